@@ -6,8 +6,8 @@ import { formatErrorCode } from "./locales/format-error.ts";
 // The core reports errors as language-independent codes. The library formats them in English.
 setErrorFormatter(formatErrorCode);
 
-export type { RunEvent } from "./app/protocols/run-event.ts";
 export { builtin, readScenario } from "./app/protocols/scenarios.ts";
+export type { RunEvent } from "./app/protocols/trace-event-type.ts";
 export { InputError, type Problem } from "./errors/input-error.ts";
 export { TraceError } from "./errors/trace-error.ts";
 export { type CheckOptions, check } from "./library/check.ts";
@@ -42,4 +42,4 @@ export type * from "./trace/format/events.ts";
 export type { AnyEvent, AnyResult, ProtocolEvent, ProtocolResult } from "./trace/format/protocol-events.ts";
 export type { CheckResult } from "./zookeeper/check/check-election.ts";
 export { Explainer } from "./zookeeper/explain/explainer.ts";
-export type * from "./zookeeper/facts/explanation.ts";
+export type * from "./zookeeper/explanation-types/explanation.ts";

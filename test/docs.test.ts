@@ -12,7 +12,7 @@ import {
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { findingKinds } from "../src/diagnose/model/kinds.ts";
+import { findingKinds } from "../src/diagnose/model/finding-kinds.ts";
 import { argumentsOf, runIn } from "./cli/fake-io.ts";
 import { renderFindingsPage } from "./diagnose/support/findings-page.ts";
 
@@ -124,7 +124,7 @@ test("docs/findings.md is generated from the rules, and has one row for each kin
   const [file, page] = [join(root, "docs/findings.md"), renderFindingsPage()];
   if (process.env["UPDATE_DOCS"]) writeFileSync(file, page);
   expect(readFileSync(file, "utf8")).toBe(page);
-  // A rule only gets a row if its file is named after its kind.
+  // A rule only gets a row if the name of its file contains its kind.
   const rows = page.slice(0, page.indexOf("## Causes")).matchAll(/^\| `([\w-]+)` \|/gm);
   expect(Array.from(rows, ([, kind]) => kind).sort()).toEqual(findingKinds.toSorted());
 });

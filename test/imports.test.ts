@@ -26,46 +26,48 @@ const table: Record<string, string> = {
   locales: "trace logs compare scenario",
   render: "trace locales compare logs chalk cli-table3 fast-string-width",
   diagnose: "deployment parsers logs scenario scenario/importers trace locales render",
-  "simulation/actors/protocol.ts": "",
-  explorer: "",
-  simulation: "scenario trace simulation/actors/protocol.ts",
+  "simulation/protocol-runner/protocol-interface.ts": "",
+  "model-checker": "",
+  simulation: "scenario trace simulation/protocol-runner/protocol-interface.ts",
 
   // The systems that ZooKeeper is compared with.
-  "protocols/api": "simulation/actors/protocol.ts compare locales render scenario trace",
-  "protocols/board": "protocols/api trace locales render",
-  "protocols/actors": "protocols/api simulation scenario compare render locales trace",
-  "protocols/*/rules": "simulation/actors/protocol.ts protocols/znodes/rules",
-  "protocols/*/formats": "protocols/*/rules protocols/znodes/formats scenario trace valibot",
-  "protocols/*/explain": `protocols/*/rules protocols/*/formats protocols/znodes/explain protocols/api
+  "protocols/api": "simulation/protocol-runner/protocol-interface.ts compare locales render scenario trace",
+  "protocols/election-table": "protocols/api trace locales render",
+  "protocols/shared": "protocols/api simulation scenario compare render locales trace",
+  "protocols/*/algorithm": "simulation/protocol-runner/protocol-interface.ts protocols/zookeeper-based/algorithm",
+  "protocols/*/formats": "protocols/*/algorithm protocols/zookeeper-based/formats scenario trace valibot",
+  "protocols/*/explain": `protocols/*/algorithm protocols/*/formats protocols/zookeeper-based/explain protocols/api
     compare trace valibot`,
-  "protocols/*/presenter": `protocols/*/rules protocols/*/explain protocols/znodes/explain protocols/znodes/presenter
-    protocols/api protocols/board locales render trace`,
-  "protocols/*/index.ts": `protocols/*/rules protocols/*/formats protocols/*/explain protocols/*/presenter
-    protocols/znodes/presenter protocols/api`,
+  "protocols/*/presenter": `protocols/*/algorithm protocols/*/explain protocols/zookeeper-based/explain
+    protocols/zookeeper-based/presenter protocols/api protocols/election-table locales render trace`,
+  "protocols/*/index.ts": `protocols/*/algorithm protocols/*/formats protocols/*/explain protocols/*/presenter
+    protocols/zookeeper-based/presenter protocols/api`,
 
-  // ZooKeeper. Only simulation/, check/ and replay/ run the election. Everything else reads the trace.
+  // ZooKeeper. Only simulation/, check/ and log-replay/ run the election. Everything else reads the trace.
   "zookeeper/election": "",
   "zookeeper/zab": "zookeeper/election",
   "zookeeper/simulation": "zookeeper/election zookeeper/zab simulation scenario trace",
-  "zookeeper/check": "zookeeper/election zookeeper/zab zookeeper/simulation explorer simulation scenario trace",
-  "zookeeper/replay": "zookeeper/election zookeeper/simulation logs trace",
+  "zookeeper/check": "zookeeper/election zookeeper/zab zookeeper/simulation model-checker simulation scenario trace",
+  "zookeeper/log-replay": "zookeeper/election zookeeper/simulation logs trace",
   "zookeeper/rounds": "trace",
   "zookeeper/timeline": "trace",
-  "zookeeper/facts": "zookeeper/rounds trace",
-  "zookeeper/statements": "zookeeper/timeline zookeeper/facts trace",
-  "zookeeper/explain": "zookeeper/timeline zookeeper/facts zookeeper/rounds trace",
-  "zookeeper/what-if": "zookeeper/explain zookeeper/facts scenario trace",
+  "zookeeper/explanation-types": "zookeeper/rounds trace",
+  "zookeeper/narration": "zookeeper/timeline zookeeper/explanation-types trace",
+  "zookeeper/explain": "zookeeper/timeline zookeeper/explanation-types zookeeper/rounds trace",
+  "zookeeper/what-if": "zookeeper/explain zookeeper/explanation-types scenario trace",
   "zookeeper/teaching/content": "zookeeper/teaching/questions zookeeper/explain scenario",
-  "zookeeper/teaching/questions": "zookeeper/explain zookeeper/facts trace",
-  "zookeeper/locales": `zookeeper/statements zookeeper/timeline zookeeper/explain zookeeper/facts zookeeper/what-if zookeeper/teaching/content
-    zookeeper/teaching/questions zookeeper/check locales trace`,
-  "zookeeper/views": `zookeeper/statements zookeeper/timeline zookeeper/explain zookeeper/facts zookeeper/rounds zookeeper/what-if zookeeper/replay
-    zookeeper/check zookeeper/locales locales render scenario trace`,
-  "zookeeper/teaching": `zookeeper/teaching/content zookeeper/teaching/questions zookeeper/explain zookeeper/facts
-    zookeeper/views zookeeper/locales locales render scenario trace`,
-  "zookeeper/service": `zookeeper/explain zookeeper/facts zookeeper/rounds zookeeper/what-if zookeeper/simulation
-    zookeeper/views zookeeper/teaching zookeeper/locales protocols/api simulation scenario compare render locales trace`,
-  "zookeeper/index.ts": "zookeeper/service zookeeper/simulation protocols/api locales",
+  "zookeeper/teaching/questions": "zookeeper/explain zookeeper/explanation-types trace",
+  "zookeeper/locales": `zookeeper/narration zookeeper/timeline zookeeper/explain zookeeper/explanation-types
+    zookeeper/what-if zookeeper/teaching/content zookeeper/teaching/questions zookeeper/check locales trace`,
+  "zookeeper/views": `zookeeper/narration zookeeper/timeline zookeeper/explain zookeeper/explanation-types
+    zookeeper/rounds zookeeper/what-if zookeeper/log-replay zookeeper/check zookeeper/locales locales render scenario
+    trace`,
+  "zookeeper/teaching": `zookeeper/teaching/content zookeeper/teaching/questions zookeeper/explain
+    zookeeper/explanation-types zookeeper/views zookeeper/locales locales render scenario trace`,
+  "zookeeper/facade": `zookeeper/explain zookeeper/explanation-types zookeeper/rounds zookeeper/what-if
+    zookeeper/simulation zookeeper/views zookeeper/teaching zookeeper/locales protocols/api simulation scenario compare
+    render locales trace`,
+  "zookeeper/index.ts": "zookeeper/facade zookeeper/simulation protocols/api locales",
 
   // Real servers. Only lab/node does I/O.
   lab: "zookeeper/simulation zookeeper/zab scenario locales trace",
@@ -73,19 +75,19 @@ const table: Record<string, string> = {
   live: "deployment parsers scenario trace zookeeper/simulation locales render",
 
   // The use cases, and the interfaces that call them.
-  app: `protocols/*/index.ts protocols/*/formats protocols/api protocols/actors zookeeper/index.ts zookeeper/locales
-    zookeeper/replay zookeeper/views zookeeper/teaching zookeeper/teaching/content zookeeper/teaching/questions
+  app: `protocols/*/index.ts protocols/*/formats protocols/api protocols/shared zookeeper/index.ts zookeeper/locales
+    zookeeper/log-replay zookeeper/views zookeeper/teaching zookeeper/teaching/content zookeeper/teaching/questions
     archives simulation diagnose lab live scenario scenario/importers compare render locales logs trace chalk
     virtual:page zookeeper/check app/json-documents.ts virtual:document-schemas`,
   // Only types: the events that a program can receive from a run.
-  "app/protocols/run-event.ts": "protocols/*/rules trace",
+  "app/protocols/trace-event-type.ts": "protocols/*/algorithm trace",
   // Only types: every JSON document that is printed.
-  "app/json-documents.ts": `app protocols/actors protocols/api protocols/*/explain zookeeper/service zookeeper/views
+  "app/json-documents.ts": `app protocols/shared protocols/api protocols/*/explain zookeeper/facade zookeeper/views
     zookeeper/check zookeeper/teaching diagnose live render`,
-  library: `app zookeeper/check app/protocols/run-event.ts zookeeper/simulation simulation archives scenario scenario/importers
-    render locales logs trace`,
-  "index.ts":
-    "app app/protocols/run-event.ts library zookeeper/check zookeeper/explain zookeeper/facts simulation scenario scenario/importers locales trace",
+  library: `app zookeeper/check app/protocols/trace-event-type.ts zookeeper/simulation simulation archives scenario
+    scenario/importers render locales logs trace`,
+  "index.ts": `app app/protocols/trace-event-type.ts library zookeeper/check zookeeper/explain
+    zookeeper/explanation-types simulation scenario scenario/importers locales trace`,
   cli: `app cli/node lab lab/node live scenario scenario/importers render locales logs trace ../package.json chalk
     commander`,
   // The Node.js adapter, which implements the Io interface of app/.
@@ -181,7 +183,8 @@ test("no folders import each other in a cycle, not even a folder and its subfold
 });
 
 /** The parts of diagnose/. Each may import only those listed before it. */
-const diagnoseLayers = "model parse evidence facts engine analysis phrases rules pipeline.ts report input".split(" ");
+const diagnoseLayers =
+  "model parse evidence ensemble-state engine analysis shared-messages rules pipeline.ts report input".split(" ");
 
 test("diagnose/ is layered, and a rule imports neither another rule nor messages", () => {
   const layerOf = (file: string) => diagnoseLayers.indexOf(file.split("/")[1] ?? "");
@@ -190,7 +193,9 @@ test("diagnose/ is layered, and a rule imports neither another rule nor messages
   const wrong = own.flatMap((file) =>
     importsOf(file, readFileSync(join(root, file), "utf8"))
       .filter((to) => to.startsWith("diagnose/"))
-      .filter((to) => layerOf(to) > layerOf(file) || (isRule(file) && /^diagnose\/(?:rules|phrases)\//.test(to)))
+      .filter(
+        (to) => layerOf(to) > layerOf(file) || (isRule(file) && /^diagnose\/(?:rules|shared-messages)\//.test(to)),
+      )
       .map((to) => `${file} imports ${to}`),
   );
   expect(own.filter((file) => layerOf(file) < 0)).toEqual([]);
@@ -224,12 +229,12 @@ test("every entry of the table matches some file", () => {
 });
 
 test("the table forbids what it does not name", () => {
-  const rules = "protocols/raft/rules/log.ts";
+  const rules = "protocols/raft/algorithm/log.ts";
   expect(mayImport(rules, "compare/protocol-results.ts")).toBe(false);
-  expect(mayImport(rules, "protocols/raft/explain/facts.ts")).toBe(false);
-  expect(mayImport(rules, "protocols/elasticsearch/rules/state.ts")).toBe(false);
+  expect(mayImport(rules, "protocols/raft/explain/explanation-types.ts")).toBe(false);
+  expect(mayImport(rules, "protocols/elasticsearch/algorithm/state.ts")).toBe(false);
   expect(mayImport(rules, "valibot")).toBe(false);
-  expect(mayImport(rules, "protocols/raft/rules/handle-input.ts")).toBe(true);
+  expect(mayImport(rules, "protocols/raft/algorithm/handle-input.ts")).toBe(true);
   expect(mayImport("zxid.ts", "errors/error-codes.ts")).toBe(false);
   expect(mayImport("elsewhere/new.ts", "zxid.ts")).toBe(false);
   expect(mayImport("trace/read/read-trace.ts", "elsewhere/new.ts")).toBe(false);

@@ -1,7 +1,7 @@
 /** Checks the table in docs/limits.md against the constants that the program enforces. A new limit needs a row in both. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { maxBytesWithoutText } from "../src/app/files/binary-stream-guard.ts";
+import { maxBytesWithoutText } from "../src/app/files/reject-binary-streams.ts";
 import { maxTargets } from "../src/app/live/status-input.ts";
 import { maxFaults } from "../src/app/run/check.ts";
 import { maxRuns } from "../src/app/run/compare.ts";
@@ -11,16 +11,16 @@ import { alwaysAllowedBytes, maxRatio } from "../src/archives/unpack-limit.ts";
 import { maxQuestions } from "../src/cli/commands/quiz.ts";
 import { maxResponseBytes } from "../src/cli/node/network.ts";
 import { maxTasks } from "../src/deployment/compose-project.ts";
-import { maxConfig, maxHeadLines } from "../src/diagnose/input/file-head.ts";
+import { maxConfig, maxHeadLines } from "../src/diagnose/input/peek-file-start.ts";
 import { maxLength as maxExportBytes } from "../src/logs/exports/json-document.ts";
-import { maxServersPerLog } from "../src/logs/identity/server-of-line.ts";
+import { maxServersPerLog } from "../src/logs/identity/which-server-wrote-line.ts";
 import { maxRun } from "../src/logs/model/shorten-repeated-characters.ts";
 import { maxReversed } from "../src/logs/repair/repair-log.ts";
 import { maxLineBytes } from "../src/logs/scan/line-scanner.ts";
 import { readAheadPerLog, totalReadAhead } from "../src/logs/timeline/timeline.ts";
 import { maxAliases } from "../src/parsers/yaml.ts";
-import { maxName, maxPartitions } from "../src/protocols/kafka-controller/formats/scenario-extension.ts";
-import { maxTimeout } from "../src/protocols/raft/formats/scenario-extension.ts";
+import { maxName, maxPartitions } from "../src/protocols/kafka-controller/formats/scenario-options.ts";
+import { maxTimeout } from "../src/protocols/raft/formats/scenario-options.ts";
 import { maxLength as maxServerList } from "../src/scenario/importers/list/server-list.ts";
 import { maxLength as maxVoteList } from "../src/scenario/importers/list/vote-list.ts";
 import { maxProseLength } from "../src/scenario/importers/prose/split-sentences.ts";
@@ -28,11 +28,11 @@ import { maxFacts } from "../src/scenario/importers/prose/statements-to-flags.ts
 import * as scenario from "../src/scenario/model/limits.ts";
 import { maxLength } from "../src/scenario/model/limits.ts";
 import { maxReportedErrors } from "../src/scenario/normalize/normalize.ts";
-import { maxInputs, maxKeptWaitLines } from "../src/simulation/actors/actor-simulation.ts";
+import { maxInputs, maxKeptWaitLines } from "../src/simulation/protocol-runner/simulation-loop.ts";
 import { maxDepth } from "../src/text/json-depth.ts";
 import { maxSearchBytes, maxVoters } from "../src/zookeeper/check/check-election.ts";
 import { inputsPerPair, inputsPerStep } from "../src/zookeeper/simulation/election-runner.ts";
-import { maxRuns as maxTrials } from "../src/zookeeper/what-if/trial-runs.ts";
+import { maxRuns as maxTrials } from "../src/zookeeper/what-if/rerun-with-changes.ts";
 import { maxEpoch, maxZxid } from "../src/zxid.ts";
 
 /** The figures of each row, by its "Quantity" cell. Sizes are in bytes. */

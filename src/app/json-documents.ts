@@ -4,23 +4,23 @@
  */
 
 import type { DiagnosisDocument } from "../diagnose/report/format.ts";
-import type { StatusDocument } from "../live/status-document.ts";
-import type { ProtocolExplanationDocument, ProtocolExplanationJson } from "../protocols/actors/explanation-json.ts";
-import type { Fact } from "../protocols/api/presenter.ts";
-import type { CuratorFact } from "../protocols/curator/explain/facts.ts";
-import type { ZenFact } from "../protocols/elasticsearch/explain/facts.ts";
-import type { KafkaFact } from "../protocols/kafka-controller/explain/facts.ts";
-import type { RaftFact } from "../protocols/raft/explain/facts.ts";
-import type { RaceFact } from "../protocols/znode-race/explain/facts.ts";
+import type { StatusDocument } from "../live/status-json-types.ts";
+import type { Fact } from "../protocols/api/presenter-interface.ts";
+import type { CuratorFact } from "../protocols/curator/explain/explanation-types.ts";
+import type { ZenFact } from "../protocols/elasticsearch/explain/explanation-types.ts";
+import type { KafkaFact } from "../protocols/kafka-controller/explain/explanation-types.ts";
+import type { RaftFact } from "../protocols/raft/explain/explanation-types.ts";
+import type { ProtocolExplanationDocument, ProtocolExplanationJson } from "../protocols/shared/explanation-json.ts";
+import type { RaceFact } from "../protocols/znode-race/explain/explanation-types.ts";
 import type { ComparisonDocument } from "../render/compare/json.ts";
 import type { ElectionsDocument } from "../render/logs/election-list.ts";
 import type { CheckDocument } from "../zookeeper/check/result-types.ts";
-import type { ExplanationDocument } from "../zookeeper/service/explanation-json.ts";
+import type { ExplanationDocument } from "../zookeeper/facade/explanation-json.ts";
 import type { ReplayDocument } from "../zookeeper/views/common/replay-report.ts";
-import type { ScenariosDocument } from "./protocols/scenarios-document.ts";
+import type { ScenariosDocument } from "./protocols/scenario-list-json.ts";
 import type { LessonDocument, LessonsDocument } from "./teaching/lessons.ts";
 import type { QuizDocument } from "./teaching/quiz-format.ts";
-import type { RulesDocument } from "./teaching/rules.ts";
+import type { RulesDocument } from "./teaching/rules-command.ts";
 
 /** A document without `type` and `version`, as `--json` prints it for compatibility with release 0.1. */
 type Untyped<T> = Omit<T, "type" | "version">;

@@ -18,7 +18,7 @@ const entryPoint = "src/cli/entry.ts";
  */
 const quick = [
   /^src\/cli\/(entry|commands\/(simulate|explain|table|scenarios))\.ts$/,
-  /^src\/(locales\/en|zookeeper\/service|trace\/read)\//,
+  /^src\/(locales\/en|zookeeper\/facade|trace\/read)\//,
   /^src\/zookeeper\/locales\/en\/(?!check|faq|lessons|myths|quiz|quorum-answers|rules|source-tour|terms)/,
 ];
 

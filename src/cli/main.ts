@@ -1,6 +1,6 @@
 import { Command } from "commander";
 import manifest from "../../package.json" with { type: "json" };
-import type { Platform, Sink } from "../app/files/io.ts";
+import type { Platform, Sink } from "../app/files/io-interface.ts";
 import type { Language } from "../locales/languages.ts";
 import type { CommandDefinition } from "./commands/command.ts";
 import { completionCommand } from "./commands/completion.ts";
@@ -8,7 +8,7 @@ import { helpCommand } from "./commands/help.ts";
 import { inferFormatFromFileName } from "./options/format.ts";
 import { languageFromArgv } from "./options/language.ts";
 import { createContext } from "./terminal/command-context.ts";
-import { protectInputs } from "./terminal/protect-inputs.ts";
+import { protectInputs } from "./terminal/prevent-overwriting-inputs.ts";
 import { reportError } from "./terminal/report-error.ts";
 import { createHelpConfiguration } from "./usage/help-format.ts";
 import { moveCommandFirst, resolveOptionAliases } from "./usage/normalize-argv.ts";

@@ -1,7 +1,7 @@
 import type { StepEvent } from "../trace/format/events.ts";
 import type { AnyEvent } from "../trace/format/protocol-events.ts";
-import { ActiveTimeClock } from "../trace/trackers/active-time.ts";
 import { LeadershipTracker } from "../trace/trackers/leadership-tracker.ts";
+import { ActiveTimeClock } from "../trace/trackers/non-idle-time.ts";
 
 /**
  * Durations in virtual ms, counted from the start of the first server. Idle time at the end of a step is excluded.

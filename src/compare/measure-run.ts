@@ -2,7 +2,7 @@ import type { ServerState, StepEvent } from "../trace/format/events.ts";
 import type { AnyEvent, MessageEvent, RoleEvent } from "../trace/format/protocol-events.ts";
 import { LeadershipTimes } from "./leadership-times.ts";
 import type { Run } from "./protocol-results.ts";
-import type { Summary } from "./summary.ts";
+import type { Summary } from "./run-summary-type.ts";
 
 /** The fields that every protocol's result line has. */
 export interface RunResult {

@@ -1,7 +1,7 @@
 /** The language-independent results of each protocol, from which tables, sentences, CSV and JSON are rendered. */
 
 import type { TwoLeadersUntil } from "./leadership-times.ts";
-import type { Summary } from "./summary.ts";
+import type { Summary } from "./run-summary-type.ts";
 
 /** The measurements of one run of one protocol. */
 export interface Run extends Summary {

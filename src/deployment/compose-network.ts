@@ -2,7 +2,7 @@
 
 import { fieldsOf } from "../parsers/object-guards.ts";
 import type { ComposeProject, ComposeService } from "./compose-project.ts";
-import type { Variable } from "./variables.ts";
+import type { Variable } from "./env-variables.ts";
 
 /**
  * A misconfigured client setting. It connects to a container by name, but uses the port that is published on the host

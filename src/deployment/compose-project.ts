@@ -7,8 +7,8 @@ import { fieldsOf } from "../parsers/object-guards.ts";
 import { readYaml } from "../parsers/yaml.ts";
 import { positionAt, splitLines } from "../text/lines.ts";
 import { type EnvFiles, parseEnvFile, stripDotSlash } from "./env-files.ts";
+import { type Variable, Variables } from "./env-variables.ts";
 import { interpolate } from "./interpolation.ts";
-import { type Variable, Variables } from "./variables.ts";
 
 type Fields = Record<string, unknown>;
 

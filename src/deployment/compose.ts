@@ -15,6 +15,7 @@ import {
   profilesOf,
 } from "./compose-project.ts";
 import type { EnvFiles } from "./env-files.ts";
+import { hasPlaceholder } from "./env-variables.ts";
 import {
   buildContainerServer,
   type ContainerServer,
@@ -22,10 +23,9 @@ import {
   serverListVariables,
   type Unevaluated,
 } from "./image-entrypoints.ts";
-import { type ImageVersion, parseImageVersion, variablesOfImage } from "./images.ts";
+import { type ImageVersion, parseImageVersion, variablesOfImage } from "./look-up-image.ts";
 import { mayHoldConfig, suppliesConfig } from "./mounts.ts";
 import { parsePortMappings, parsePublishedPorts } from "./ports.ts";
-import { hasPlaceholder } from "./variables.ts";
 
 /**
  * The host names that a container can resolve. "untold" means that they are unknown, because the network may have

@@ -4,11 +4,11 @@ import { splitShellWords, unrollLoop } from "../parsers/shell.ts";
 import { splitLines } from "../text/lines.ts";
 import type { ComposeServer } from "./compose.ts";
 import { looksLikeEnsemble } from "./compose-network.ts";
+import { type Variable, Variables } from "./env-variables.ts";
 import { buildContainerServer, serverIdVariables, serverListVariables, type Unevaluated } from "./image-entrypoints.ts";
-import { parseImageVersion, variablesOfImage } from "./images.ts";
+import { parseImageVersion, variablesOfImage } from "./look-up-image.ts";
 import { suppliesConfig } from "./mounts.ts";
 import { parsePortMappings, parsePublishedPorts } from "./ports.ts";
-import { type Variable, Variables } from "./variables.ts";
 
 /** Matches the options of `docker run` that are not followed by a separate value. */
 const flags = /^(?:-[dhitP]+|--(?:detach|interactive|tty|rm|init|privileged|publish-all|read-only)|--[\w-]+=.*)$/;

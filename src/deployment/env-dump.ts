@@ -5,8 +5,8 @@
 
 import { splitLines } from "../text/lines.ts";
 import type { ComposeServer } from "./compose.ts";
+import { Variables } from "./env-variables.ts";
 import { buildContainerServer } from "./image-entrypoints.ts";
-import { Variables } from "./variables.ts";
 
 /** Matches `ZOO_MY_ID=1` in a shell script, a list, a Dockerfile or JSON. */
 const variable = /^[\s>]*(?:[-*] +|export +|ENV +|declare -x +)?["']?((?:ZOO|ZOOKEEPER)_\w+)["']?(?: *[=:] *| +)(.*)$/;

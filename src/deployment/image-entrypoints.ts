@@ -1,11 +1,11 @@
 /** Works out the zoo.cfg and myid that the entry point of an image writes from a container's variables. */
 
 import type { Property } from "../parsers/properties.ts";
-import { bitnamiImage, confluentImage, type ImageProfile, officialImage } from "./image-profiles.ts";
-import { describeSetup, findImageProfile, type Setup } from "./images.ts";
+import { findPlaceholders, hasPlaceholder, type Variable, Variables } from "./env-variables.ts";
+import { bitnamiImage, confluentImage, type ImageProfile, officialImage } from "./known-image-conventions.ts";
+import { describeSetup, findImageProfile, type Setup } from "./look-up-image.ts";
+import { type ListProblem, parseServerList } from "./parse-server-list-variable.ts";
 import { parseServerAddress } from "./server-address.ts";
-import { type ListProblem, parseServerList } from "./server-lists.ts";
-import { findPlaceholders, hasPlaceholder, type Variable, Variables } from "./variables.ts";
 
 const configurableImages = [officialImage, bitnamiImage, confluentImage];
 

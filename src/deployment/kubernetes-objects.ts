@@ -3,9 +3,9 @@
 import { fieldsOf } from "../parsers/object-guards.ts";
 import { readYaml } from "../parsers/yaml.ts";
 import { splitLines } from "../text/lines.ts";
+import { Variables } from "./env-variables.ts";
 import type { Unevaluated } from "./image-entrypoints.ts";
 import { mayHoldConfig } from "./mounts.ts";
-import { Variables } from "./variables.ts";
 
 type Fields = Record<string, unknown>;
 type Path = readonly (string | number)[];

@@ -5,7 +5,6 @@
 import { fieldsOf } from "../parsers/object-guards.ts";
 import type { ComposeServer } from "./compose.ts";
 import { buildContainerServer, serverIdVariables, serverListVariables } from "./image-entrypoints.ts";
-import { parseImageVersion, variablesOfImage } from "./images.ts";
 import {
   type Container,
   extractContainers,
@@ -13,6 +12,7 @@ import {
   type KubernetesObject,
   parseKubernetesObjects,
 } from "./kubernetes-objects.ts";
+import { parseImageVersion, variablesOfImage } from "./look-up-image.ts";
 
 /**
  * Returns the ZooKeeper servers in Kubernetes manifests. A server is included only if its id is known, or if it

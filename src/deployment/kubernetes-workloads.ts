@@ -3,6 +3,7 @@
 import { fieldsOf } from "../parsers/object-guards.ts";
 import type { Property } from "../parsers/properties.ts";
 import { splitLines } from "../text/lines.ts";
+import { hasPlaceholder } from "./env-variables.ts";
 import {
   buildContainerServer,
   type ContainerServer,
@@ -10,9 +11,8 @@ import {
   serverIdVariables,
   type Unevaluated,
 } from "./image-entrypoints.ts";
-import { variablesOfImage } from "./images.ts";
 import { extractContainers, type KubernetesObject, parseKubernetesObjects } from "./kubernetes-objects.ts";
-import { hasPlaceholder } from "./variables.ts";
+import { variablesOfImage } from "./look-up-image.ts";
 
 /** The labels or the selector of a Kubernetes object. `line` is the line number of the first label. */
 interface Labels {

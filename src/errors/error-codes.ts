@@ -1,4 +1,4 @@
-import type { MessagePart } from "./message-parts.ts";
+import type { MessagePart } from "./error-message-fragments.ts";
 
 /** The kinds of name that an "unknown …" error can be about. */
 export type UnknownNameKind =

@@ -1,6 +1,6 @@
 import { defaultErrorMessage } from "./default-messages.ts";
 import type { ErrorCode } from "./error-codes.ts";
-import { maskFault } from "./mask-errors.ts";
+import { maskFault } from "./mask-secrets-in-errors.ts";
 import { escapeControlCharacters } from "./quote-value.ts";
 
 /** A position in the user's input. */

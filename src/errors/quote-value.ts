@@ -1,7 +1,7 @@
 /** Formats values for error messages: short, on one line, and without control characters or secrets. */
 import { maskSecrets } from "../text/mask-secrets.ts";
 import type { SidSummary } from "./error-codes.ts";
-import type { MessagePart } from "./message-parts.ts";
+import type { MessagePart } from "./error-message-fragments.ts";
 
 const maxQuoted = 60;
 const maxShown = 20;

@@ -1,6 +1,6 @@
 /** Builds the files in a server's `version-2` folder, so that the server starts with a chosen zxid and epoch. */
 import { concat, int32, int64, utf8, viewOf, withLength } from "./jute-encoding.ts";
-import { setDataType } from "./packets.ts";
+import { setDataType } from "./zookeeper-packets.ts";
 
 /** What a server has on its disk. */
 export interface Disk {

@@ -1,4 +1,4 @@
-import { clusterToArguments } from "../app/input/rerun-arguments.ts";
+import { clusterToArguments } from "../app/input/build-rerun-command.ts";
 import { loadProtocol } from "../app/protocols/load-protocol.ts";
 import type { Source } from "../app/run/explain.ts";
 import { createTables, explain as explainSource } from "../app/run/explain.ts";

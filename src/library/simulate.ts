@@ -1,5 +1,5 @@
 import { loadProtocol } from "../app/protocols/load-protocol.ts";
-import type { RunEvent } from "../app/protocols/run-event.ts";
+import type { RunEvent } from "../app/protocols/trace-event-type.ts";
 import type { Cluster } from "../scenario/model/cluster.ts";
 import { switchProtocol } from "../scenario/normalize/protocol-options.ts";
 import { traceHeader } from "../simulation/trace-header.ts";

@@ -1,11 +1,11 @@
 /** Assesses the health of a running ensemble from the status that its servers report. */
 import { epochOf, hexZxid, isEpochStart } from "../zxid.ts";
-import { type EnsembleView, hasUnsyncedFollowers } from "./ensemble-view.ts";
 import { assessQuorum } from "./fault-tolerance.ts";
 import { isVoter, type Member } from "./membership.ts";
+import { type EnsembleView, hasUnsyncedFollowers } from "./merge-server-reports.ts";
 import { predictNextLeader } from "./predict-next-leader.ts";
 import { isServing, type ServerReport } from "./query-servers.ts";
-import type { StatusDocument, StatusNote } from "./status-document.ts";
+import type { StatusDocument, StatusNote } from "./status-json-types.ts";
 
 /** Maps each kind of status note to the verdict that it causes. Kinds that are not listed do not affect the verdict. */
 const verdictByNote: Partial<Record<StatusNote["kind"], "problems" | "undecided">> = {

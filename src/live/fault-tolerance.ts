@@ -1,8 +1,8 @@
 /** Computes how many more voters may fail before the ensemble loses its quorum. */
 import { majorityOf } from "../trace/cluster/quorum.ts";
-import { type EnsembleView, hasUnsyncedFollowers, isHierarchical } from "./ensemble-view.ts";
 import { isVoter, type Member } from "./membership.ts";
-import type { QuorumStatus } from "./status-document.ts";
+import { type EnsembleView, hasUnsyncedFollowers, isHierarchical } from "./merge-server-reports.ts";
+import type { QuorumStatus } from "./status-json-types.ts";
 
 /** Returns the quorum status of an ensemble that has a leader. */
 export function assessQuorum(view: EnsembleView): QuorumStatus {

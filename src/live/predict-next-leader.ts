@@ -3,10 +3,10 @@ import { InputError } from "../errors/input-error.ts";
 import { normalize } from "../scenario/normalize/normalize.ts";
 import { simulate } from "../zookeeper/simulation/simulate.ts";
 import { isEpochStart } from "../zxid.ts";
-import { areSidsKnown, type EnsembleView, hasUnsyncedFollowers } from "./ensemble-view.ts";
+import { type Snapshot, takeSnapshot, toScenarioData } from "./ensemble-to-scenario.ts";
 import { isVoter } from "./membership.ts";
-import { type Snapshot, takeSnapshot, toScenarioData } from "./snapshot.ts";
-import type { Doubt, Prediction } from "./status-document.ts";
+import { areSidsKnown, type EnsembleView, hasUnsyncedFollowers } from "./merge-server-reports.ts";
+import type { Doubt, Prediction } from "./status-json-types.ts";
 
 export function predictNextLeader(view: EnsembleView): Prediction {
   const snapshot = takeSnapshot(view);

@@ -10,7 +10,7 @@ import { maxZxid } from "../zxid.ts";
 import { type Membership, parseConfMembership, parseOwnSid, parseVotingView } from "./membership.ts";
 import type { Reply, Send } from "./network.ts";
 import type { Target } from "./parse-addresses.ts";
-import type { ResponseError, ServerState } from "./status-document.ts";
+import type { ResponseError, ServerState } from "./status-json-types.ts";
 
 /** Everything that one server reported about itself. */
 export interface ServerReport {

@@ -4,8 +4,8 @@
  */
 import type { Scene } from "../render/animation/animation.ts";
 import type { PageMessages } from "../render/animation/page-data.ts";
-import { isLinked } from "../render/board/network.ts";
-import { actionsFor, type InsertedStep } from "./changes/change.ts";
+import { isLinked } from "../render/election-table/network-faults.ts";
+import { actionsFor, type InsertedStep } from "./scenario-edits/edit-types.ts";
 
 /**
  * An unfinished action for which the user must click on more servers. A `cut` needs the other end of the link. A

@@ -7,14 +7,14 @@ import type { Animation } from "../render/animation/animation.ts";
 import { titleOf } from "../render/headings.ts";
 import { symbolsFor } from "../render/style.ts";
 import { encodeLine } from "../trace/format/encode.ts";
-import { TraceView } from "../trace/view/trace-view.ts";
+import { TraceView } from "../trace/view/indexed-trace.ts";
 import { en as animation } from "../zookeeper/locales/en/animation.ts";
 import { zhCN as traditionalAnimation } from "../zookeeper/locales/zh-CN/animation.ts" with { script: "traditional" };
 import { zhCN as simplifiedAnimation } from "../zookeeper/locales/zh-CN/animation.ts";
 import { buildElectionAnimation } from "../zookeeper/views/animation/election-animation.ts";
-import type { Change } from "./changes/change.ts";
-import { runScenario } from "./changes/run-scenario.ts";
-import { clusterToYaml } from "./changes/scenario-yaml.ts";
+import type { Change } from "./scenario-edits/edit-types.ts";
+import { clusterToYaml } from "./scenario-edits/export-scenario-yaml.ts";
+import { runScenario } from "./scenario-edits/simulate-edited-scenario.ts";
 
 /** A simulated scenario, in the forms that the page shows and saves. */
 export interface Run {

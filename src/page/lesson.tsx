@@ -1,7 +1,7 @@
 /** The components for a lesson's text, shown before its animation, and its questions, shown afterwards. */
 import { useState } from "preact/hooks";
 import type { PageLesson, PageMessages, PageQuestion } from "../render/animation/page-data.ts";
-import { BoardTable } from "./board-view.tsx";
+import { BoardTable } from "./election-table-view.tsx";
 import { useKeys } from "./hooks.ts";
 
 interface Props {

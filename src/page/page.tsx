@@ -1,5 +1,10 @@
 import { useLayoutEffect, useMemo, useState } from "preact/hooks";
 import type { PageData } from "../render/animation/page-data.ts";
+import { Stage } from "./animation-scene-view.tsx";
+import type { Engine, Run } from "./engine.ts";
+import { Header } from "./header.tsx";
+import { prefersReducedMotion, useAddress } from "./hooks.ts";
+import { LessonText, Questions } from "./lesson.tsx";
 import {
   addChange,
   type Change,
@@ -7,12 +12,7 @@ import {
   findSceneBefore,
   formatChanges,
   parseChanges,
-} from "./changes/change.ts";
-import type { Engine, Run } from "./engine.ts";
-import { Header } from "./header.tsx";
-import { prefersReducedMotion, useAddress } from "./hooks.ts";
-import { LessonText, Questions } from "./lesson.tsx";
-import { Stage } from "./scene-view.tsx";
+} from "./scenario-edits/edit-types.ts";
 import { ShareDialog } from "./share-dialog.tsx";
 import { Contents, listSteps } from "./table-of-contents.tsx";
 import { chooseLanguage, formatAddress } from "./url-state.ts";

@@ -4,8 +4,8 @@
  */
 
 import type { ErrorCode } from "../errors/error-codes.ts";
+import type { MessagePart } from "../errors/error-message-fragments.ts";
 import type { Path } from "../errors/field-path.ts";
-import type { MessagePart } from "../errors/message-parts.ts";
 import { quote } from "../errors/quote-value.ts";
 import { maxDepth } from "../text/json-depth.ts";
 

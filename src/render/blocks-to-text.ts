@@ -1,6 +1,6 @@
 import CliTable from "cli-table3";
-import { boardToText } from "./board-text.ts";
-import type { Block, Cell, CellLine, Table } from "./output-blocks.ts";
+import { boardToText } from "./election-table-text.ts";
+import type { Block, Cell, CellLine, Table } from "./output-block-types.ts";
 import { borderCharactersFor, type Style } from "./style.ts";
 import { minCellWidth, widthOf, wrap, wrapCell } from "./text-width.ts";
 

@@ -3,7 +3,7 @@ import type { TableMessages } from "../locales/index.ts";
 import { sanitize } from "../text/sanitize.ts";
 import { supportOf } from "../trace/cluster/quorum.ts";
 import type { Header, StepAction, TraceCluster } from "../trace/format/events.ts";
-import type { Block } from "./output-blocks.ts";
+import type { Block } from "./output-block-types.ts";
 import type { Symbols } from "./style.ts";
 
 /** Builds the title of a ZooKeeper scenario, with a note on the ensemble and its initial leader. */

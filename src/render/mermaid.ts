@@ -6,9 +6,9 @@
 import type { BoardMessages } from "../locales/en/board.ts";
 import type { Party } from "../trace/format/protocol-events.ts";
 import { groupBy } from "../trace/view/group-by.ts";
-import { type Board, type BoardCell, type BoardRow, labelWithCount } from "./board/board.ts";
-import { dropShortOnlyRows, findEqualColumns, mergeEqualColumns } from "./board/columns.ts";
-import type { Block } from "./output-blocks.ts";
+import { dropShortOnlyRows, findEqualColumns, mergeEqualColumns } from "./election-table/merge-equal-columns.ts";
+import { type Board, type BoardCell, type BoardRow, labelWithCount } from "./election-table/table-types.ts";
+import type { Block } from "./output-block-types.ts";
 import { widthOf, wrap } from "./text-width.ts";
 
 /** The text and the style of an arrow. A `reply` is dashed, and a `lost` message ends in a cross. */

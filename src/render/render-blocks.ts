@@ -1,6 +1,6 @@
 import { blocksToText } from "./blocks-to-text.ts";
 import { blocksToMarkdown } from "./markdown.ts";
-import type { Block } from "./output-blocks.ts";
+import type { Block } from "./output-block-types.ts";
 import type { Style } from "./style.ts";
 
 /**

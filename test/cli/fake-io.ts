@@ -1,5 +1,5 @@
 import { resolve } from "node:path";
-import type { OutputFile, Platform as Surroundings } from "../../src/app/files/io.ts";
+import type { OutputFile, Platform as Surroundings } from "../../src/app/files/io-interface.ts";
 import type { ByteSource } from "../../src/archives/byte-source.ts";
 import { main } from "../../src/cli/main.ts";
 import { createNodeIo } from "../../src/cli/node/io.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
+import { readZooCfgTargets } from "../../src/live/addresses-from-zoo-cfg.ts";
 import { parseTargets } from "../../src/live/parse-addresses.ts";
-import { readZooCfgTargets } from "../../src/live/zoo-cfg-targets.ts";
 import { problems, run } from "../cli/fake-io.ts";
 import { fakeNetwork, healthy, srvrOnly, status } from "./recorded-servers.ts";
 

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import schemas from "virtual:document-schemas";
 import { expect } from "vitest";
 import type { Network, Reply, Request } from "../../src/live/network.ts";
-import type { StatusDocument } from "../../src/live/status-document.ts";
+import type { StatusDocument } from "../../src/live/status-json-types.ts";
 import { run } from "../cli/fake-io.ts";
 import { problemWith } from "../cli/strict-schema.ts";
 

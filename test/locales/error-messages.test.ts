@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import type { ErrorCode, UnknownNameKind } from "../../src/errors/error-codes.ts";
-import type { MessagePart } from "../../src/errors/message-parts.ts";
+import type { MessagePart } from "../../src/errors/error-message-fragments.ts";
 import { en } from "../../src/locales/en/errors.ts";
 import { phrases } from "../../src/locales/en/message-parts.ts";
 import { formatErrorCode } from "../../src/locales/format-error.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { formatChanges, parseChanges } from "../../src/page/changes/change.ts";
+import { formatChanges, parseChanges } from "../../src/page/scenario-edits/edit-types.ts";
 import { chooseLanguage, formatAddress, parseAddress } from "../../src/page/url-state.ts";
 
 test.each([

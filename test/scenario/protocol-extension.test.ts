@@ -1,9 +1,9 @@
 /** Tests that scenarios support any protocol whose extension is passed in, using a fake protocol. */
 import { describe, expect, test } from "vitest";
 import * as program from "../../src/app/protocols/scenarios.ts";
-import { applySettings, findProtocolSettings } from "../../src/scenario/flags/set-option.ts";
+import { applySettings, findProtocolSettings } from "../../src/scenario/flags/protocol-and-set-flags.ts";
 import { readDescription } from "../../src/scenario/importers/read-scenario-text.ts";
-import type { ProtocolExtensions } from "../../src/scenario/model/protocol-extension.ts";
+import type { ProtocolExtensions } from "../../src/scenario/model/protocol-specific-fields.ts";
 import { normalize } from "../../src/scenario/normalize/normalize.ts";
 import { resolveProtocolOptions } from "../../src/scenario/normalize/protocol-options.ts";
 import { serializeCluster } from "../../src/scenario/normalize/serialize.ts";
@@ -12,7 +12,7 @@ import { listSchema, sid } from "../../src/scenario/schema/valibot-helpers.ts";
 import { findIgnoredFields } from "../../src/scenario/warnings/ignored-fields.ts";
 import { applyChanges } from "../../src/scenario/what-if/apply-changes.ts";
 import { parseChanges } from "../../src/scenario/what-if/parse-changes.ts";
-import { runProtocol } from "../../src/simulation/actors/run-protocol.ts";
+import { runProtocol } from "../../src/simulation/protocol-runner/run-protocol.ts";
 import { protocol } from "../protocols/fake-protocol/protocol.ts";
 import { fakeAlone } from "../protocols/fake-protocol/register.ts";
 import { failure } from "./helpers.ts";

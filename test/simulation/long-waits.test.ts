@@ -6,7 +6,7 @@ import { describe, expect, test } from "vitest";
 import { loadProtocol } from "../../src/app/protocols/load-protocol.ts";
 import { normalize } from "../../src/app/protocols/scenarios.ts";
 import { readDescription } from "../../src/scenario/importers/read-scenario-text.ts";
-import { WaitForecast } from "../../src/simulation/wait-forecast.ts";
+import { WaitForecast } from "../../src/simulation/forecast-event-rate.ts";
 import { problems, run } from "../cli/fake-io.ts";
 
 const day = 86_400_000;

@@ -6,10 +6,10 @@ import { isEpochFile } from "../../diagnose/evidence/data-dir/epoch-files.ts";
 import type { Zone } from "../../logs/time/zone.ts";
 import { isCompanionByContent, mayBeTerminalOutput } from "../files/file-kinds.ts";
 import { findLogsCollectingErrors, openLog } from "../files/find-logs.ts";
-import type { Io } from "../files/io.ts";
+import type { Io } from "../files/io-interface.ts";
 import { mountArchives } from "../files/mount-archives.ts";
 import { isStatusResponseName } from "../files/recognize-logs.ts";
-import type { LogListener } from "../logs/log-listener.ts";
+import type { LogListener } from "../logs/log-reading-notices.ts";
 import type { DiagnosisFilter, DiagnosisResult } from "./diagnose.ts";
 import { diagnose } from "./diagnose.ts";
 

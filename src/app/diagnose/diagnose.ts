@@ -1,5 +1,5 @@
 import { isServerLog, keepClientLines, readClientLog } from "../../diagnose/evidence/clients/client-log.ts";
-import { addInput } from "../../diagnose/input/add-input.ts";
+import { addInput } from "../../diagnose/input/add-file-to-ensemble.ts";
 import { classifyFiles, unrelatedFileErrorCode } from "../../diagnose/input/classify-files.ts";
 import { Collector } from "../../diagnose/input/evidence-collector.ts";
 import {
@@ -13,16 +13,16 @@ import { findClosestGroup } from "../../diagnose/parse/group-files-by-name.ts";
 import { combineEnsembles } from "../../diagnose/report/combine-ensembles.ts";
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
-import { maskFault } from "../../errors/mask-errors.ts";
-import { withClientPortCheck } from "../../logs/messages/define-message.ts";
-import { electionPatterns } from "../../logs/messages/election.ts";
-import { failurePatterns } from "../../logs/messages/index.ts";
+import { maskFault } from "../../errors/mask-secrets-in-errors.ts";
 import type { LogRecord, LogWarning } from "../../logs/model/record.ts";
+import { withClientPortCheck } from "../../logs/patterns/define-log-pattern.ts";
+import { electionPatterns } from "../../logs/patterns/election.ts";
+import { failurePatterns } from "../../logs/patterns/index.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
 import { isBefore, type TimeArgument } from "../../logs/time/time-argument.ts";
 import type { Zone } from "../../logs/time/zone.ts";
 import { maskSecretsIn } from "../../text/mask-secrets.ts";
-import { ReplayTally } from "../../zookeeper/replay/replay-counters.ts";
+import { ReplayTally } from "../../zookeeper/log-replay/replay-counters.ts";
 import { openEnsembles } from "../logs/open-logs.ts";
 import { readElections } from "../logs/read-elections.ts";
 

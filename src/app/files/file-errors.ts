@@ -1,6 +1,6 @@
 import { BrokenArchiveError } from "../../archives/byte-source.ts";
+import type { MessagePart } from "../../errors/error-message-fragments.ts";
 import { InputError } from "../../errors/input-error.ts";
-import type { MessagePart } from "../../errors/message-parts.ts";
 import { phrases } from "../../locales/en/message-parts.ts";
 
 /** Converts a system error or a broken archive into an error about a file. Rethrows any other error. */

@@ -10,7 +10,7 @@ import type { LogWarning } from "../../logs/model/record.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
 import { fileError } from "./file-errors.ts";
 import { isLogByContent } from "./file-kinds.ts";
-import { type Io, NotTextError } from "./io.ts";
+import { type Io, NotTextError } from "./io-interface.ts";
 import { isLogName } from "./recognize-logs.ts";
 import { urlErrorCode } from "./reject-url.ts";
 

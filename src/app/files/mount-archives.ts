@@ -14,11 +14,11 @@ import {
   parentFoldersOf,
   sniffArchive,
   stripTrailingSlash,
-} from "./archive-candidates.ts";
-import { ArchiveDuplicateFinder } from "./archive-duplicates.ts";
+} from "./detect-archive-files.ts";
+import { ArchiveDuplicateFinder } from "./duplicate-files-in-archives.ts";
 import { fileError } from "./file-errors.ts";
 import { isLog } from "./find-logs.ts";
-import type { Io } from "./io.ts";
+import type { Io } from "./io-interface.ts";
 
 type Warn = (warning: LogWarning) => void;
 

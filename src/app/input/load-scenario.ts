@@ -14,12 +14,12 @@ import { findScenarioNotices } from "../../scenario/warnings/index.ts";
 import { decodeStream } from "../../text/encoding.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
 import { fileError } from "../files/file-errors.ts";
-import type { Io } from "../files/io.ts";
+import type { Io } from "../files/io-interface.ts";
 import { urlErrorCode } from "../files/reject-url.ts";
 import type { ProtocolOptions } from "../protocols/scenarios.ts";
 import { applyProtocolOptions, findScenarioName, normalize, unknownScenarioErrorCode } from "../protocols/scenarios.ts";
-import { findIgnoredFieldNotices } from "./ignored-fields.ts";
-import type { Context, Notify } from "./use-case-context.ts";
+import { findIgnoredFieldNotices } from "./ignored-field-warnings.ts";
+import type { Context, Notify } from "./io-and-notice-context.ts";
 
 /** The built-in scenario that is used if no input is given. */
 export const defaultScenario = "five-server-restart";

@@ -1,5 +1,5 @@
 import { addFileToError } from "../../errors/trace-error.ts";
-import type { Source } from "../../protocols/api/protocol-service.ts";
+import type { Source } from "../../protocols/api/protocol-facade.ts";
 import { extractJsonLines, stripPasteArtifacts } from "../../text/pasted-text.ts";
 import { isHeader } from "../../trace/format/protocol-events.ts";
 import type { Gap } from "../../trace/read/missing-lines.ts";

@@ -2,11 +2,12 @@
  * Reads a zoo.cfg for `status`. This is a separate module, so that the zoo.cfg parser is loaded only if the user passes
  * a file.
  */
+
+import { hasTiming, readZooCfgTargets } from "../../live/addresses-from-zoo-cfg.ts";
 import type { Membership } from "../../live/membership.ts";
 import type { Target } from "../../live/parse-addresses.ts";
-import { hasTiming, readZooCfgTargets } from "../../live/zoo-cfg-targets.ts";
 import { readZooCfg } from "../../scenario/importers/config/zoo-cfg.ts";
-import type { Io } from "../files/io.ts";
+import type { Io } from "../files/io-interface.ts";
 import { readInputText } from "../input/load-scenario.ts";
 import { normalize } from "../protocols/scenarios.ts";
 

@@ -4,7 +4,7 @@ import { quote } from "../../errors/quote-value.ts";
 import type { Membership } from "../../live/membership.ts";
 import type { ClientOptions, Network, Send } from "../../live/network.ts";
 import { parseTargets, type Target } from "../../live/parse-addresses.ts";
-import type { Io } from "../files/io.ts";
+import type { Io } from "../files/io-interface.ts";
 import { readInputText } from "../input/load-scenario.ts";
 
 export interface ConnectionOptions {

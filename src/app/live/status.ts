@@ -1,14 +1,14 @@
 /** Implements `zk-elect status`: queries the servers of an ensemble once, or repeatedly with `--watch`. */
 import { assessEnsemble } from "../../live/assess-health.ts";
-import { ChangeTracker } from "../../live/change-tracker.ts";
-import { buildEnsembleView, type EnsembleView } from "../../live/ensemble-view.ts";
+import { takeSnapshot } from "../../live/ensemble-to-scenario.ts";
+import { buildEnsembleView, type EnsembleView } from "../../live/merge-server-reports.ts";
 import { queryDetails, queryStates } from "../../live/query-servers.ts";
 import { statusMessagesOf } from "../../live/report/messages.ts";
 import { renderScenario } from "../../live/report/yaml.ts";
-import { takeSnapshot } from "../../live/snapshot.ts";
-import type { StatusDocument } from "../../live/status-document.ts";
+import { ChangeTracker } from "../../live/status-change-tracker.ts";
+import type { StatusDocument } from "../../live/status-json-types.ts";
 import type { Language } from "../../locales/languages.ts";
-import type { Io } from "../files/io.ts";
+import type { Io } from "../files/io-interface.ts";
 import type { StatusInput } from "./status-input.ts";
 
 export interface StatusResult {

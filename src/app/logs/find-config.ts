@@ -7,10 +7,10 @@ import {
 import type { ConfiguredMember } from "../../logs/membership/ensemble.ts";
 import type { Zone } from "../../logs/time/zone.ts";
 import { findFilesRecursively, isSampleName } from "../files/find-logs.ts";
-import type { Io } from "../files/io.ts";
+import type { Io } from "../files/io-interface.ts";
+import type { Context } from "../input/io-and-notice-context.ts";
 import { loadCluster, readInputChunks } from "../input/load-scenario.ts";
-import type { Context } from "../input/use-case-context.ts";
-import type { LogNotice } from "./log-listener.ts";
+import type { LogNotice } from "./log-reading-notices.ts";
 import type { KnownEnsemble } from "./open-logs.ts";
 
 /** The ensemble as its configuration files describe it. */

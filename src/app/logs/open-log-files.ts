@@ -7,11 +7,11 @@ import type { LogSource } from "../../logs/read/read-log.ts";
 import type { Zone } from "../../logs/time/zone.ts";
 import { sidsOf } from "../../trace/cluster/sids.ts";
 import { findLogsCollectingErrors, openLog } from "../files/find-logs.ts";
-import type { Io } from "../files/io.ts";
+import type { Io } from "../files/io-interface.ts";
 import { mountArchives } from "../files/mount-archives.ts";
-import type { Context } from "../input/use-case-context.ts";
+import type { Context } from "../input/io-and-notice-context.ts";
 import { findEnsembleConfig } from "./find-config.ts";
-import type { LogContext, LogListener } from "./log-listener.ts";
+import type { LogContext, LogListener } from "./log-reading-notices.ts";
 import { type OpenLogs, openLogs } from "./open-logs.ts";
 
 /** Returns an `Io` in which the archives among the log arguments and `--config` can be read like directories. */

@@ -1,6 +1,6 @@
 /** Opens server logs and works out which server and ensemble each belongs to. */
 
-import { groupRecordsByEnsemble } from "../../diagnose/facts/ensemble-groups.ts";
+import { groupRecordsByEnsemble } from "../../diagnose/ensemble-state/group-logs-by-ensemble.ts";
 import type { EnsembleRecords } from "../../diagnose/input/configs-by-ensemble.ts";
 import { unknownSid } from "../../diagnose/model/server-id.ts";
 import { findClosestGroup, groupsToArguments } from "../../diagnose/parse/group-files-by-name.ts";
@@ -9,20 +9,20 @@ import { areNamesZeroBased } from "../../logs/identity/id-from-name.ts";
 import { type ConfiguredMember, inferEnsemble } from "../../logs/membership/ensemble.ts";
 import { Members } from "../../logs/membership/members.ts";
 import { filterDepartureRecords } from "../../logs/membership/removed-servers.ts";
-import { nonMemberVotePatterns } from "../../logs/messages/connection-errors.ts";
-import { electionPatterns } from "../../logs/messages/election.ts";
-import { departurePatterns } from "../../logs/messages/replication-errors.ts";
-import { abortedPattern, ensembleIdentityPatterns } from "../../logs/messages/startup-errors.ts";
 import type { LogRecord } from "../../logs/model/record.ts";
+import { nonMemberVotePatterns } from "../../logs/patterns/connection-errors.ts";
+import { electionPatterns } from "../../logs/patterns/election.ts";
+import { departurePatterns } from "../../logs/patterns/replication-errors.ts";
+import { abortedPattern, ensembleIdentityPatterns } from "../../logs/patterns/startup-errors.ts";
 import { type LogSource, type ReadOptions, readLog } from "../../logs/read/read-log.ts";
 import type { Zone } from "../../logs/time/zone.ts";
-import { dropDuplicateStarts } from "../../logs/timeline/duplicate-starts.ts";
+import { dropDuplicateStarts } from "../../logs/timeline/drop-second-process-records.ts";
 import { addInferredStates } from "../../logs/timeline/inferred-states.ts";
 import { Timeline } from "../../logs/timeline/timeline.ts";
 import { defaultTiming } from "../../scenario/model/defaults.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
-import type { EnsembleInfo } from "../../zookeeper/replay/ensemble-snapshot.ts";
-import type { ElectionTimeouts } from "../../zookeeper/replay/server/replay-context.ts";
+import type { EnsembleInfo } from "../../zookeeper/log-replay/ensemble-snapshot.ts";
+import type { ElectionTimeouts } from "../../zookeeper/log-replay/server/replay-context.ts";
 
 /** Facts about an ensemble that come from its configuration or from options, not from its logs. */
 export interface KnownEnsemble {

@@ -16,11 +16,11 @@ import {
   electionToTextRow,
 } from "../../render/logs/election-list.ts";
 import type { TraceLine } from "../../trace/format/events.ts";
-import { ElectionFinder, type ElectionListener } from "../../zookeeper/replay/election-finder.ts";
-import { LiveElections } from "../../zookeeper/replay/live-elections.ts";
-import { ReplayTally } from "../../zookeeper/replay/replay-counters.ts";
-import { AllElections, type ElectionFilter, SelectedElections } from "../../zookeeper/replay/selected-elections.ts";
-import type { Divergence } from "../../zookeeper/replay/server/divergence.ts";
+import { ElectionFinder, type ElectionListener } from "../../zookeeper/log-replay/election-finder.ts";
+import { ReplayTally } from "../../zookeeper/log-replay/replay-counters.ts";
+import { AllElections, type ElectionFilter, SelectedElections } from "../../zookeeper/log-replay/selected-elections.ts";
+import type { Divergence } from "../../zookeeper/log-replay/server/log-vs-algorithm-mismatch.ts";
+import { LiveElections } from "../../zookeeper/log-replay/trace-latest-elections.ts";
 import { renderReplayJson, renderReplayText } from "../../zookeeper/views/common/replay-report.ts";
 import type { OpenLogs } from "./open-logs.ts";
 

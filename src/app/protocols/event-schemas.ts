@@ -1,5 +1,5 @@
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
-import { protocolNames } from "../../scenario/model/protocol-extension.ts";
+import { protocolNames } from "../../scenario/model/protocol-specific-fields.ts";
 import { zookeeperSchemas } from "../../trace/format/zookeeper-schemas.ts";
 import type { EventSchemas } from "../../trace/read/read-trace.ts";
 import { protocolExtensions, protocols } from "./registry.ts";

@@ -3,13 +3,13 @@
  * scenario. `load` imports the rest on demand.
  */
 
-import type { ProtocolModule } from "../../protocols/api/protocol-module.ts";
-import { curatorExtension } from "../../protocols/curator/formats/scenario-extension.ts";
-import { elasticsearchExtension } from "../../protocols/elasticsearch/formats/scenario-extension.ts";
-import { kafkaControllerExtension } from "../../protocols/kafka-controller/formats/scenario-extension.ts";
-import { raftExtension } from "../../protocols/raft/formats/scenario-extension.ts";
-import { znodeRaceExtension } from "../../protocols/znode-race/formats/scenario-extension.ts";
-import type { ProtocolExtension, ProtocolExtensions } from "../../scenario/model/protocol-extension.ts";
+import type { ProtocolModule } from "../../protocols/api/define-protocol-module.ts";
+import { curatorExtension } from "../../protocols/curator/formats/scenario-options.ts";
+import { elasticsearchExtension } from "../../protocols/elasticsearch/formats/scenario-options.ts";
+import { kafkaControllerExtension } from "../../protocols/kafka-controller/formats/scenario-options.ts";
+import { raftExtension } from "../../protocols/raft/formats/scenario-options.ts";
+import { znodeRaceExtension } from "../../protocols/znode-race/formats/scenario-options.ts";
+import type { ProtocolExtension, ProtocolExtensions } from "../../scenario/model/protocol-specific-fields.ts";
 
 interface Registered {
   readonly part: ProtocolExtension<unknown>;

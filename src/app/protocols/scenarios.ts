@@ -3,11 +3,11 @@
 import { findClosestWord } from "../../errors/did-you-mean.ts";
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { quote } from "../../errors/quote-value.ts";
-import * as settings from "../../scenario/flags/set-option.ts";
+import * as settings from "../../scenario/flags/protocol-and-set-flags.ts";
 import { builtinDescription, builtinScenarios } from "../../scenario/importers/builtin-scenarios.ts";
 import { readDescription } from "../../scenario/importers/read-scenario-text.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
-import type { ProtocolExtensions } from "../../scenario/model/protocol-extension.ts";
+import type { ProtocolExtensions } from "../../scenario/model/protocol-specific-fields.ts";
 import type { Description } from "../../scenario/model/unvalidated-scenario.ts";
 import * as normalizing from "../../scenario/normalize/normalize.ts";
 import * as protocol from "../../scenario/normalize/protocol-options.ts";

@@ -4,7 +4,7 @@ import type {
   ProtocolQueryOption,
   ProtocolService,
   TableOptions,
-} from "../../protocols/api/protocol-service.ts";
+} from "../../protocols/api/protocol-facade.ts";
 
 /** Lists the protocol-specific options, such as `--why-not`, that the user has given. */
 export function findRequestedFeatures(

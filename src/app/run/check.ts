@@ -1,8 +1,8 @@
 /** Implements `zk-elect check`: validates the options, explores every order of messages and formats the result. */
 
 import type { ErrorCode } from "../../errors/error-codes.ts";
+import type { MessagePart } from "../../errors/error-message-fragments.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
-import type { MessagePart } from "../../errors/message-parts.ts";
 import { quote } from "../../errors/quote-value.ts";
 import { isMapping } from "../../parsers/object-guards.ts";
 import { renderBlocks } from "../../render/render-blocks.ts";

@@ -1,7 +1,7 @@
 import type { Header } from "../../trace/format/events.ts";
 import { type AnyEvent, type AnyLine, type AnyResult, isHeader, isResult } from "../../trace/format/protocol-events.ts";
 import type { NumberedTraceLine } from "../../trace/read/read-trace.ts";
-import type { WholeTrace } from "../../trace/view/trace-view.ts";
+import type { WholeTrace } from "../../trace/view/indexed-trace.ts";
 import { loadProtocol } from "../protocols/load-protocol.ts";
 import type { Source } from "./explain.ts";
 import { simulateTrace } from "./simulate.ts";

@@ -7,7 +7,7 @@ import { RunStatistics } from "../../compare/statistics.ts";
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import { compareMessagesOf } from "../../locales/index.ts";
-import type { MeasuredRuns, ProtocolService } from "../../protocols/api/protocol-service.ts";
+import type { MeasuredRuns, ProtocolService } from "../../protocols/api/protocol-facade.ts";
 import { buildComparisonBlocks } from "../../render/compare/comparison-report.ts";
 import { comparisonToCsv } from "../../render/compare/csv.ts";
 import { comparisonToJson } from "../../render/compare/json.ts";

@@ -7,7 +7,7 @@ import type {
   Source,
   TableOptions,
   TracePrinter,
-} from "../../protocols/api/protocol-service.ts";
+} from "../../protocols/api/protocol-facade.ts";
 import type { Style } from "../../render/style.ts";
 import { loadProtocol } from "../protocols/load-protocol.ts";
 import { applyChanges, normalize } from "../protocols/scenarios.ts";

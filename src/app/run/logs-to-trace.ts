@@ -1,14 +1,14 @@
 /** Converts server logs to a trace, so that `explain` and `quiz` can read them. */
 
-import { readFileHead } from "../../diagnose/input/file-head.ts";
+import { readFileHead } from "../../diagnose/input/peek-file-start.ts";
 import type { LogRecord } from "../../logs/model/record.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
 import { isSentence } from "../../scenario/importers/prose/is-sentence.ts";
 import type { AnyLine } from "../../trace/format/protocol-events.ts";
-import type { Io } from "../files/io.ts";
+import type { Io } from "../files/io-interface.ts";
 import { headLength, isLogName } from "../files/recognize-logs.ts";
 import { startsLikeTrace } from "../input/open-trace.ts";
-import type { LogContext } from "../logs/log-listener.ts";
+import type { LogContext } from "../logs/log-reading-notices.ts";
 import { openLogFiles } from "../logs/open-log-files.ts";
 import { traceElections } from "../logs/read-elections.ts";
 import type { Source } from "./explain.ts";

@@ -7,10 +7,10 @@ import { readDescription } from "../../scenario/importers/read-scenario-text.ts"
 import { formatShellCommand } from "../../text/shell-quote.ts";
 import type { AnyLine, AnyResult } from "../../trace/format/protocol-events.ts";
 import { isHeader, isResult } from "../../trace/format/protocol-events.ts";
-import type { Io } from "../files/io.ts";
+import type { Io } from "../files/io-interface.ts";
 import { looksLikeLog } from "../files/recognize-logs.ts";
+import type { Context } from "../input/io-and-notice-context.ts";
 import { readInputChunks, readInputText } from "../input/load-scenario.ts";
-import type { Context } from "../input/use-case-context.ts";
 import { eventSchemas } from "../protocols/event-schemas.ts";
 import { loadProtocol } from "../protocols/load-protocol.ts";
 import type { ProtocolService } from "./explain.ts";

@@ -4,7 +4,7 @@
  */
 
 import type { Language } from "../../locales/languages.ts";
-import type { Block } from "../../render/output-blocks.ts";
+import type { Block } from "../../render/output-block-types.ts";
 import type { Style } from "../../render/style.ts";
 import { applyFlags } from "../../scenario/flags/apply-flags.ts";
 import { flagsToArgv } from "../../scenario/flags/to-argv.ts";

@@ -4,8 +4,8 @@
  */
 import { type Language, languages } from "../../locales/languages.ts";
 import type { PageLesson, PageQuestion } from "../../render/animation/page-data.ts";
-import { dropShortOnlyRows } from "../../render/board/columns.ts";
-import type { Block } from "../../render/output-blocks.ts";
+import { dropShortOnlyRows } from "../../render/election-table/merge-equal-columns.ts";
+import type { Block } from "../../render/output-block-types.ts";
 import { builtinDescription, builtinScenarios, starterScenarios } from "../../scenario/importers/builtin-scenarios.ts";
 import { plainStyle } from "../run/colourless-style.ts";
 import { loadPageRenderer } from "../run/html-page.ts";

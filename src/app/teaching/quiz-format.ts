@@ -1,7 +1,7 @@
 /** Formats a quiz for interactive use, as a worksheet, or as JSON. */
 import { boardMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
-import type { Block } from "../../render/output-blocks.ts";
+import type { Block } from "../../render/output-block-types.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
 import { quizMessagesOf } from "../../zookeeper/locales/messages.ts";
 import {
@@ -9,7 +9,7 @@ import {
   renderMarkedAnswers,
   renderQuestion,
   renderQuizSheet,
-} from "../../zookeeper/teaching/quiz/sheet.ts";
+} from "../../zookeeper/teaching/quiz/render-quiz-and-answers.ts";
 import type { QuizQuestion } from "./quiz.ts";
 import type { WhatIfQuestion } from "./what-if-question.ts";
 

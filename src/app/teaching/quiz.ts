@@ -7,7 +7,7 @@ import { symbolsFor } from "../../render/style.ts";
 import { applyFlags } from "../../scenario/flags/apply-flags.ts";
 import { flagsToArgv } from "../../scenario/flags/to-argv.ts";
 import type { TraceEvent } from "../../trace/format/events.ts";
-import { TraceView, type WholeTrace } from "../../trace/view/trace-view.ts";
+import { TraceView, type WholeTrace } from "../../trace/view/indexed-trace.ts";
 import { quizMessagesOf } from "../../zookeeper/locales/messages.ts";
 import { buildQuestions, type QuestionCounts, selectQuestions } from "../../zookeeper/teaching/questions/index.ts";
 import type { Mistake, Question } from "../../zookeeper/teaching/questions/question.ts";

@@ -1,4 +1,4 @@
-import type { ExplainTools, Source } from "../../protocols/api/protocol-service.ts";
+import type { ExplainTools, Source } from "../../protocols/api/protocol-facade.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { parseChanges } from "../../scenario/what-if/parse-changes.ts";
 import { explain } from "../run/explain.ts";

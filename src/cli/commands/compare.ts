@@ -6,7 +6,7 @@ import {
 } from "../../app/protocols/protocol-names.ts";
 import type { ProtocolOptions } from "../../app/protocols/scenarios.ts";
 import { compareProtocols, formatComparison, maxRuns } from "../../app/run/compare.ts";
-import { loadComparison } from "../../app/run/load-comparison.ts";
+import { loadComparison } from "../../app/run/load-protocols-to-compare.ts";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";

@@ -1,9 +1,9 @@
 import { Command, Option } from "commander";
+import { clusterToArguments } from "../../app/input/build-rerun-command.ts";
 import { resolveInputName } from "../../app/input/load-scenario.ts";
-import { clusterToArguments } from "../../app/input/rerun-arguments.ts";
 import type { ProtocolOptions } from "../../app/protocols/scenarios.ts";
 import { explain } from "../../app/run/explain.ts";
-import { resolveSource } from "../../app/run/resolve-source.ts";
+import { resolveSource } from "../../app/run/open-scenario-or-trace.ts";
 import { normalizeSidList } from "../../scenario/flags/parse-flags.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import {
@@ -19,8 +19,8 @@ import { addProtocolOptions } from "../options/protocol-options.ts";
 import { addScenarioOptions, type ScenarioOptions, toScenarioFlags } from "../options/scenario-options.ts";
 import type { CommandContext } from "../terminal/command-context.ts";
 import { formatStandaloneNotice, withLogNotices } from "../terminal/log-notices.ts";
-import { printExplainHints, summarizeEnding } from "../terminal/next-commands.ts";
 import { exitCode } from "../terminal/report-error.ts";
+import { printExplainHints, summarizeEnding } from "../terminal/suggest-next-commands.ts";
 import { writeOutput } from "../terminal/write-output.ts";
 import type { CommandDefinition } from "./command.ts";
 

@@ -1,5 +1,5 @@
 import { Command } from "commander";
-import type { Io } from "../../app/files/io.ts";
+import type { Io } from "../../app/files/io-interface.ts";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { helpTopicsOf } from "../../locales/index.ts";

@@ -11,7 +11,7 @@ import { QuizFormatter, toQuestionDocuments } from "../../app/teaching/quiz-form
 import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";
 import type { Language } from "../../locales/languages.ts";
-import type { Block } from "../../render/output-blocks.ts";
+import type { Block } from "../../render/output-block-types.ts";
 import { renderBlocks } from "../../render/render-blocks.ts";
 import { addTextOptions, resolveStyle, type TextOptions } from "../options/output-options.ts";
 import type { CommandContext } from "../terminal/command-context.ts";

@@ -1,5 +1,5 @@
 import { Command } from "commander";
-import { formatRules, type RulesSubject } from "../../app/teaching/rules.ts";
+import { formatRules, type RulesSubject } from "../../app/teaching/rules-command.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { addTextOptions, resolveStyle, type TextOptions } from "../options/output-options.ts";
 import type { CommandContext } from "../terminal/command-context.ts";

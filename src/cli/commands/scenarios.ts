@@ -1,6 +1,6 @@
 import { Command, Option } from "commander";
+import type { ScenariosDocument } from "../../app/protocols/scenario-list-json.ts";
 import { builtin, findMatchingScenarios } from "../../app/protocols/scenarios.ts";
-import type { ScenariosDocument } from "../../app/protocols/scenarios-document.ts";
 import { findClosestWord } from "../../errors/did-you-mean.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";

@@ -1,6 +1,6 @@
 import { Command } from "commander";
+import { buildRerunArguments } from "../../app/input/build-rerun-command.ts";
 import { defaultScenario, loadCluster, resolveInputName } from "../../app/input/load-scenario.ts";
-import { buildRerunArguments } from "../../app/input/rerun-arguments.ts";
 import { loadProtocol } from "../../app/protocols/load-protocol.ts";
 import type { ProtocolOptions } from "../../app/protocols/scenarios.ts";
 import { simulateTrace } from "../../app/run/simulate.ts";
@@ -10,7 +10,7 @@ import { addTraceOutputOptions, type TraceOutputOptions } from "../options/outpu
 import { addProtocolOptions } from "../options/protocol-options.ts";
 import { addScenarioOptions, type ScenarioOptions, toScenarioFlags } from "../options/scenario-options.ts";
 import type { CommandContext } from "../terminal/command-context.ts";
-import { printSimulateHints, summarizeEnding } from "../terminal/next-commands.ts";
+import { printSimulateHints, summarizeEnding } from "../terminal/suggest-next-commands.ts";
 import { createTracePrinter, expectationExitCode } from "../terminal/trace-printer.ts";
 import { writeOutput } from "../terminal/write-output.ts";
 import type { CommandDefinition } from "./command.ts";

@@ -1,12 +1,12 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { guardAgainstBinary } from "../../app/files/binary-stream-guard.ts";
-import type { Platform, Sink, Terminal } from "../../app/files/io.ts";
+import type { Platform, Sink, Terminal } from "../../app/files/io-interface.ts";
+import { guardAgainstBinary } from "../../app/files/reject-binary-streams.ts";
 import type { ByteSource } from "../../archives/byte-source.ts";
 import { gunzipBounded } from "../../archives/size-limit.ts";
 import { decodeBytes, decodeStream } from "../../text/encoding.ts";
+import { markIdlePeriods } from "./detect-idle-stream.ts";
 import { limitHeapGrowth, prepareHeapFor } from "./heap-limit.ts";
-import { markIdlePeriods } from "./idle-detection.ts";
 import { hasPipeWriter } from "./pipe-writer.ts";
 import { readFileBytes, readFileRange } from "./read-file.ts";
 import { createOutputFile, writeAll } from "./write-file.ts";

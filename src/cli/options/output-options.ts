@@ -1,13 +1,13 @@
 import { Chalk } from "chalk";
 import { type Command, Option } from "commander";
-import type { Io } from "../../app/files/io.ts";
+import type { Io } from "../../app/files/io-interface.ts";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
+import type { MessagePart } from "../../errors/error-message-fragments.ts";
 import { InputError } from "../../errors/input-error.ts";
-import type { MessagePart } from "../../errors/message-parts.ts";
 import { quote } from "../../errors/quote-value.ts";
 import { tableMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
-import { pictureFormats } from "../../render/picture/picture.ts";
+import { pictureFormats } from "../../render/picture/picture-formats.ts";
 import type { Style } from "../../render/style.ts";
 import { normalizeSidList, toAsciiPunctuation } from "../../scenario/flags/parse-flags.ts";
 import { resolveFormatName } from "./format.ts";

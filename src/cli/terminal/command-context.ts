@@ -1,5 +1,5 @@
-import type { Io } from "../../app/files/io.ts";
-import type { Context } from "../../app/input/use-case-context.ts";
+import type { Io } from "../../app/files/io-interface.ts";
+import type { Context } from "../../app/input/io-and-notice-context.ts";
 import type { Language } from "../../locales/languages.ts";
 import { resolveLanguage } from "../options/language.ts";
 import { formatNotice } from "./notices.ts";

@@ -1,4 +1,4 @@
-import type { Io } from "../../app/files/io.ts";
+import type { Io } from "../../app/files/io-interface.ts";
 
 /** The user's saved progress in `zk-elect learn`. */
 export interface LessonProgress {

@@ -1,5 +1,5 @@
-import type { Io } from "../../app/files/io.ts";
-import type { LogContext, LogListener, LogNotice } from "../../app/logs/log-listener.ts";
+import type { Io } from "../../app/files/io-interface.ts";
+import type { LogContext, LogListener, LogNotice } from "../../app/logs/log-reading-notices.ts";
 import type { NoElection } from "../../app/run/logs-to-trace.ts";
 import type { LocatedError } from "../../errors/input-error.ts";
 import { formatProblem } from "../../errors/input-error.ts";

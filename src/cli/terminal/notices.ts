@@ -1,4 +1,4 @@
-import type { Notice } from "../../app/input/use-case-context.ts";
+import type { Notice } from "../../app/input/io-and-notice-context.ts";
 import type { LocatedError } from "../../errors/input-error.ts";
 import { formatProblem } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";

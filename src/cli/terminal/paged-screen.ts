@@ -1,4 +1,4 @@
-import type { Io } from "../../app/files/io.ts";
+import type { Io } from "../../app/files/io-interface.ts";
 import { noticeMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
 import { widthOf } from "../../render/text-width.ts";

@@ -1,4 +1,4 @@
-import type { Io } from "../../app/files/io.ts";
+import type { Io } from "../../app/files/io-interface.ts";
 
 const firstMs = 1000;
 const everyMs = 200;

@@ -1,7 +1,7 @@
 import type { QuizQuestion } from "../../app/teaching/quiz.ts";
 import type { QuizFormatter } from "../../app/teaching/quiz-format.ts";
 import { blocksToText } from "../../render/blocks-to-text.ts";
-import type { Block } from "../../render/output-blocks.ts";
+import type { Block } from "../../render/output-block-types.ts";
 import type { Style } from "../../render/style.ts";
 import type { Screen } from "./paged-screen.ts";
 

@@ -3,7 +3,7 @@ import { createTables, type ProtocolService } from "../../app/run/explain.ts";
 import { loadPageRenderer } from "../../app/run/html-page.ts";
 import { InputError } from "../../errors/input-error.ts";
 import type { PageData } from "../../render/animation/page-data.ts";
-import { isPicture } from "../../render/picture/picture.ts";
+import { isPicture } from "../../render/picture/picture-formats.ts";
 import { encodeLine, toJson } from "../../trace/format/encode.ts";
 import type { Header } from "../../trace/format/events.ts";
 import { type AnyLine, type AnyResult, isHeader } from "../../trace/format/protocol-events.ts";

@@ -1,6 +1,6 @@
 /** Rewrites common variants of command-line arguments to the form that Commander expects. */
 import type { Command } from "commander";
-import type { Io } from "../../app/files/io.ts";
+import type { Io } from "../../app/files/io-interface.ts";
 
 /** Matches the typographic dashes that editors and chat tools substitute for `--`. */
 const typographicDashes = /^(?:[\u2013\u2014\uff0d]{1,2}|\u2014-|-\u2014)(?=[a-z])/;

@@ -2,7 +2,7 @@
  * Handles a term or question typed in place of a command: `zk-elect quorum`, `zk-elect "why an odd number of servers"`.
  */
 import { CommanderError } from "commander";
-import type { Io } from "../../app/files/io.ts";
+import type { Io } from "../../app/files/io-interface.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
@@ -33,7 +33,7 @@ async function findCommandFor(words: readonly string[], io: Io): Promise<string[
   if (words.length > 1 && parseProtocolNames(words)) return ["compare", ...words];
   const { loadDescription } = await import("../../app/input/load-scenario.ts");
   if (await succeeds(() => loadDescription(text, io))) return ["simulate", text];
-  const { formatRules } = await import("../../app/teaching/rules.ts");
+  const { formatRules } = await import("../../app/teaching/rules-command.ts");
   const isAnswered = await succeeds(() =>
     formatRules({ term: text }, "json", "en", () => resolveStyle({ color: false }, { io, language: "en" })),
   );

@@ -1,6 +1,6 @@
 /** Suggests corrections for unknown commands, options and arguments. */
 import { CommanderError } from "commander";
-import type { Io } from "../../app/files/io.ts";
+import type { Io } from "../../app/files/io-interface.ts";
 import { isLogName } from "../../app/files/recognize-logs.ts";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import type { ErrorCode } from "../../errors/error-codes.ts";

@@ -1,6 +1,6 @@
 /** Predicates that relate two findings. Rules use them to decide whether one finding causes another. */
 
-import { graceMs } from "../facts/facts.ts";
+import { graceMs } from "../ensemble-state/ensemble-state.ts";
 import type { Finding } from "../model/finding.ts";
 import type { FindingOf } from "../model/finding-helpers.ts";
 import type { FollowCause } from "../model/findings/replication.ts";

@@ -1,7 +1,7 @@
 /** Finds certificates that servers do not accept from each other. */
 
+import { type Facts, singleOccurrence } from "../ensemble-state/ensemble-state.ts";
 import type { ServerLog } from "../evidence/server-log/server-log.ts";
-import { type Facts, singleOccurrence } from "../facts/facts.ts";
 import type { TlsProblem } from "../model/findings/connections.ts";
 import type { Occurrence } from "../model/repeated-log-message.ts";
 import { exceptionMessageOf } from "../parse/java-errors.ts";

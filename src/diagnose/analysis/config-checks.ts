@@ -1,8 +1,8 @@
 /** Configuration checks that are used by several rules. */
 
+import { cached } from "../ensemble-state/analysis-cache.ts";
+import { type Facts, findingFromFiles, findingFromLogs } from "../ensemble-state/ensemble-state.ts";
 import { type ConfigFile, type ConfigLine, findConfigOwner, isWildcard } from "../evidence/config/zoo-cfg.ts";
-import { cached } from "../facts/analysis-cache.ts";
-import { type Facts, findingFromFiles, findingFromLogs } from "../facts/facts.ts";
 import type { Finding } from "../model/finding.ts";
 import { isLoopbackHost } from "../parse/local-addresses.ts";
 

@@ -2,8 +2,8 @@
  * Finds containers that try to listen on the Docker host's IP address. That address does not exist inside a container.
  */
 
+import type { Facts } from "../ensemble-state/ensemble-state.ts";
 import { type ConfigFile, findConfigOwner } from "../evidence/config/zoo-cfg.ts";
-import type { Facts } from "../facts/facts.ts";
 import type { Evidence } from "../model/finding.ts";
 import { isRemoteHost } from "../parse/local-addresses.ts";
 

@@ -2,9 +2,9 @@
 
 import { sidsOf } from "../../trace/cluster/sids.ts";
 import { groupBy } from "../../trace/view/group-by.ts";
-import { type Facts, findingFromLogs } from "../facts/facts.ts";
+import { type Facts, findingFromLogs } from "../ensemble-state/ensemble-state.ts";
 import type { Finding } from "../model/finding.ts";
-import { detectProtocol } from "../parse/foreign-protocol.ts";
+import { detectProtocol } from "../parse/detect-non-zookeeper-traffic.ts";
 
 /** Returns whether a connection failed because of SASL authentication, judging by the text of the exception. */
 export function isSaslError({ cause }: { readonly cause: string }): boolean {

@@ -2,8 +2,8 @@
 
 import type { Support } from "../../trace/cluster/quorum.ts";
 import { sidsOf } from "../../trace/cluster/sids.ts";
-import { type Facts, findingFromLogs, partitionWindowMs } from "../facts/facts.ts";
-import { determineLeadership } from "../facts/leadership.ts";
+import { type Facts, findingFromLogs, partitionWindowMs } from "../ensemble-state/ensemble-state.ts";
+import { determineLeadership } from "../ensemble-state/final-leader-and-followers.ts";
 import type { Finding } from "../model/finding.ts";
 import type { Occurrence } from "../model/repeated-log-message.ts";
 import { isKnownSid } from "../model/server-id.ts";

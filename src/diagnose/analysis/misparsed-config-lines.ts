@@ -5,8 +5,8 @@
 
 import { parseServerAddress } from "../../deployment/server-address.ts";
 import { groupBy } from "../../trace/view/group-by.ts";
+import { type Facts, findingFromFiles } from "../ensemble-state/ensemble-state.ts";
 import type { ConfigFile, ConfigLine } from "../evidence/config/zoo-cfg.ts";
-import { type Facts, findingFromFiles } from "../facts/facts.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
 import type { FindingOf } from "../model/finding-helpers.ts";
 import { decodeAsLatin1, hasTrailingComment, invisibleCharacters } from "../parse/java-properties-quirks.ts";

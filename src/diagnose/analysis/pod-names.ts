@@ -5,9 +5,9 @@
 
 import type { Service, StatefulSet } from "../../deployment/kubernetes-workloads.ts";
 import { sortUnique } from "../../trace/cluster/sids.ts";
+import { type Facts, findingFromFiles } from "../ensemble-state/ensemble-state.ts";
 import type { ConfigFile, ConfigServer } from "../evidence/config/zoo-cfg.ts";
 import type { ManifestFile } from "../evidence/kubernetes/manifests.ts";
-import { type Facts, findingFromFiles } from "../facts/facts.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
 import type { FindingOf } from "../model/finding-helpers.ts";
 import { evidenceAt } from "../model/repeated-log-message.ts";

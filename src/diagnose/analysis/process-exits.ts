@@ -1,7 +1,7 @@
 /** Turns each exit of a server process into one finding. An exit with an unknown cause is reported too. */
 
+import { type Facts, findingFromLogs, singleOccurrence } from "../ensemble-state/ensemble-state.ts";
 import type { ProcessEnd, ProcessStart, ProcessTracker } from "../evidence/server-log/process-tracker.ts";
-import { type Facts, findingFromLogs, singleOccurrence } from "../facts/facts.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
 import type { ExitCause } from "../model/findings/processes.ts";
 import { unknownSid } from "../model/server-id.ts";

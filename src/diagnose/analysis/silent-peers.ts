@@ -3,6 +3,8 @@
 import { defaultTiming } from "../../scenario/model/defaults.ts";
 import { sortUnique } from "../../trace/cluster/sids.ts";
 import { groupBy } from "../../trace/view/group-by.ts";
+import { type Facts, findingFromLogs, graceMs, singleOccurrence } from "../ensemble-state/ensemble-state.ts";
+import { determineLeadership, isServerGone, lastLogs } from "../ensemble-state/final-leader-and-followers.ts";
 import { findConfigOwner, isWildcard } from "../evidence/config/zoo-cfg.ts";
 import {
   type LookingPeriod,
@@ -13,8 +15,6 @@ import {
 } from "../evidence/server-log/looking-period.ts";
 import type { ServerLog } from "../evidence/server-log/server-log.ts";
 import type { TimeSpan } from "../evidence/server-log/uptime-tracker.ts";
-import { type Facts, findingFromLogs, graceMs, singleOccurrence } from "../facts/facts.ts";
-import { determineLeadership, isServerGone, lastLogs } from "../facts/leadership.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
 import type { FindingOf } from "../model/finding-helpers.ts";
 import type { Occurrence } from "../model/repeated-log-message.ts";

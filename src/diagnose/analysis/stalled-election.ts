@@ -2,19 +2,19 @@
 
 import { defaultTiming } from "../../scenario/model/defaults.ts";
 import { sidsOf, sortUnique } from "../../trace/cluster/sids.ts";
-import { versionOf } from "../evidence/config/zoo-cfg.ts";
-import { maxFragmentLines } from "../evidence/server-log/detect-log-excerpt.ts";
-import { lookingDurationMs } from "../evidence/server-log/looking-period.ts";
-import type { ServerLog } from "../evidence/server-log/server-log.ts";
-import type { StatusResponse } from "../evidence/status/status-response.ts";
-import { type Facts, findingFromLogs, graceMs, singleOccurrence } from "../facts/facts.ts";
+import { type Facts, findingFromLogs, graceMs, singleOccurrence } from "../ensemble-state/ensemble-state.ts";
 import {
   determineLeadership,
   isServerGone,
   lastLogs,
   responsesOfServingPeers,
   serversPossiblyServingElsewhere,
-} from "../facts/leadership.ts";
+} from "../ensemble-state/final-leader-and-followers.ts";
+import { versionOf } from "../evidence/config/zoo-cfg.ts";
+import { maxFragmentLines } from "../evidence/server-log/detect-log-excerpt.ts";
+import { lookingDurationMs } from "../evidence/server-log/looking-period.ts";
+import type { ServerLog } from "../evidence/server-log/server-log.ts";
+import type { StatusResponse } from "../evidence/status/status-response.ts";
 import type { Finding } from "../model/finding.ts";
 import type { FindingOf } from "../model/finding-helpers.ts";
 import type { ConnectCause } from "../model/findings/connections.ts";

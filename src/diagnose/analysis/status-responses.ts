@@ -1,8 +1,8 @@
 /** Helpers for the rules that read the output of `srvr`, `zkServer.sh status` and similar commands. */
 
 import { sidsOf } from "../../trace/cluster/sids.ts";
+import { type Facts, findingFromFiles } from "../ensemble-state/ensemble-state.ts";
 import type { StatusMode, StatusResponse } from "../evidence/status/status-response.ts";
-import { type Facts, findingFromFiles } from "../facts/facts.ts";
 import type { Common, Detail, Severity } from "../model/finding.ts";
 
 export function responsesInMode(mode: StatusMode, { answers }: Facts): StatusResponse[] {

@@ -1,6 +1,6 @@
 /** Builds the findings for data that cannot be loaded and disks that cannot be written. */
 
-import { type Facts, findingFromLogs } from "../facts/facts.ts";
+import { type Facts, findingFromLogs } from "../ensemble-state/ensemble-state.ts";
 import type { Finding } from "../model/finding.ts";
 import type { FindingOf } from "../model/finding-helpers.ts";
 import type { DiskProblem } from "../model/findings/replication.ts";

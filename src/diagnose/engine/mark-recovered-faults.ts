@@ -1,8 +1,8 @@
 /** Turns findings into notes if the input shows that the fault is over. Each function checks one kind of `Recovery`. */
 
 import { sidsOf } from "../../trace/cluster/sids.ts";
-import type { Facts } from "../facts/facts.ts";
-import { closingResponses, determineLeadership, lastLogs } from "../facts/leadership.ts";
+import type { Facts } from "../ensemble-state/ensemble-state.ts";
+import { closingResponses, determineLeadership, lastLogs } from "../ensemble-state/final-leader-and-followers.ts";
 import type { Finding } from "../model/finding.ts";
 import type { RuleSet } from "./rule-set.ts";
 

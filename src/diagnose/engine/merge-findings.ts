@@ -2,7 +2,7 @@
 
 import { sortUnique } from "../../trace/cluster/sids.ts";
 import { groupBy } from "../../trace/view/group-by.ts";
-import type { Facts } from "../facts/facts.ts";
+import type { Facts } from "../ensemble-state/ensemble-state.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
 import { ofKind } from "../model/finding-helpers.ts";
 import type { RuleSet } from "./rule-set.ts";

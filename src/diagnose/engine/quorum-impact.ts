@@ -1,7 +1,7 @@
 /** Computes the combined effect of all reported faults on the quorum. */
 
-import type { Facts } from "../facts/facts.ts";
-import { determineLeadership, serversPossiblyServingElsewhere } from "../facts/leadership.ts";
+import type { Facts } from "../ensemble-state/ensemble-state.ts";
+import { determineLeadership, serversPossiblyServingElsewhere } from "../ensemble-state/final-leader-and-followers.ts";
 import type { Finding } from "../model/finding.ts";
 import type { RuleSet } from "./rule-set.ts";
 

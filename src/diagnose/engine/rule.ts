@@ -1,6 +1,6 @@
 /** The interface that every rule implements. `pipeline.ts` shows when each part is used. */
 
-import type { Facts } from "../facts/facts.ts";
+import type { Facts } from "../ensemble-state/ensemble-state.ts";
 import type { Basis, Finding, Severity } from "../model/finding.ts";
 import type { FindingOf, Kind } from "../model/finding-helpers.ts";
 

@@ -1,6 +1,6 @@
 /** The order of findings in the report. */
 
-import type { Facts } from "../facts/facts.ts";
+import type { Facts } from "../ensemble-state/ensemble-state.ts";
 import type { Finding, Severity } from "../model/finding.ts";
 import { includesAny } from "../model/finding-helpers.ts";
 import type { Rank } from "./rule.ts";

@@ -6,9 +6,9 @@ import type { LogSource } from "../../logs/read/read-log.ts";
 import { detectKeeperConfig } from "../../scenario/importers/config/detect-kraft.ts";
 import { hasServerLines } from "../evidence/clients/client-log.ts";
 import { detectDataDump, parseDataFileName } from "../evidence/data-dir/data-files.ts";
-import { readPodNames } from "../evidence/document/workload-names.ts";
+import { readPodNames } from "../evidence/pasted-text/container-and-pod-names.ts";
 import { TailBuffer } from "../evidence/server-log/last-lines-summary.ts";
-import { decodeAllText, readFileHead } from "./file-head.ts";
+import { decodeAllText, readFileHead } from "./peek-file-start.ts";
 import { findEmbeddedInputs, type Input, readInputs, type SiblingFileReader } from "./read-input.ts";
 
 interface ClassifiedFiles {

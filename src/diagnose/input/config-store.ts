@@ -4,6 +4,7 @@ import type { ComposeServer } from "../../deployment/compose.ts";
 import { selectCertainSettings, type Unevaluated } from "../../deployment/image-entrypoints.ts";
 import type { KubernetesWorkloads } from "../../deployment/kubernetes-workloads.ts";
 import { splitLines } from "../../text/lines.ts";
+import { findLatestMemberList } from "../ensemble-state/membership.ts";
 import { type NamedText, SourceText } from "../evidence/config/config-source-lines.ts";
 import { type Container, containerOf } from "../evidence/config/container-setup.ts";
 import { type MyidFile, readMyidFile } from "../evidence/config/myid.ts";
@@ -16,9 +17,8 @@ import {
 } from "../evidence/config/zoo-cfg.ts";
 import type { DataFile } from "../evidence/data-dir/data-files.ts";
 import { type EpochFile, readEpochFile } from "../evidence/data-dir/epoch-files.ts";
-import type { EmbeddedFile } from "../evidence/document/embedded-files.ts";
 import type { ManifestFile } from "../evidence/kubernetes/manifests.ts";
-import { findLatestMemberList } from "../facts/membership.ts";
+import type { EmbeddedFile } from "../evidence/pasted-text/embedded-config-files.ts";
 import type { Member } from "../model/member.ts";
 import { type EnsembleRecords, selectEnsembleConfigs } from "./configs-by-ensemble.ts";
 

@@ -14,18 +14,18 @@ import { isConfigName, looksLikeConfig } from "../evidence/config/zoo-cfg.ts";
 import { type DataFile, parseDataFileName } from "../evidence/data-dir/data-files.ts";
 import { findEmptyTransactionLogs } from "../evidence/data-dir/empty-transaction-logs.ts";
 import { isEpochFile } from "../evidence/data-dir/epoch-files.ts";
+import { type Observations, readObservations } from "../evidence/evidence-reader-list.ts";
+import { isPlainManifest } from "../evidence/kubernetes/manifests.ts";
 import {
   type EmbeddedFile,
   findEmbeddedFiles,
   hasMultipleConfigs,
   hasSurroundingText,
   looksPasted,
-} from "../evidence/document/embedded-files.ts";
-import { Document } from "../evidence/document/pasted-text.ts";
-import { isPlainManifest } from "../evidence/kubernetes/manifests.ts";
-import { type Observations, readObservations } from "../evidence/readers.ts";
+} from "../evidence/pasted-text/embedded-config-files.ts";
+import { Document } from "../evidence/pasted-text/split-into-lines.ts";
 import { hasStatusResponses, looksLikeStatusOutput } from "../evidence/status/four-letter-words.ts";
-import { decodeAllText, type FileHead } from "./file-head.ts";
+import { decodeAllText, type FileHead } from "./peek-file-start.ts";
 
 /** An input other than a log. It is either a whole file or a part of a pasted text. */
 export type Input =

@@ -1,7 +1,7 @@
 /** Rewrites zoo.cfg settings as container variables, for images that generate zoo.cfg. */
-import { imageSettingsFor } from "../../deployment/images.ts";
+import { imageSettingsFor } from "../../deployment/look-up-image.ts";
+import type { Facts } from "../ensemble-state/ensemble-state.ts";
 import { findCommonSetup } from "../evidence/config/container-setup.ts";
-import type { Facts } from "../facts/facts.ts";
 
 /** Returns the image's variable for each setting, or undefined if there is a zoo.cfg that the user can edit. */
 export function envVariablesBySetting(facts: Facts): Readonly<Record<string, string>> | undefined {

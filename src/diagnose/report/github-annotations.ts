@@ -1,4 +1,4 @@
-import { replaceIdsWithNames } from "../facts/server-names.ts";
+import { replaceIdsWithNames } from "../ensemble-state/server-display-names.ts";
 import type { Diagnosis } from "../model/diagnosis.ts";
 import type { Finding } from "../model/finding.ts";
 import type { DiagnoseMessages } from "./en/index.ts";

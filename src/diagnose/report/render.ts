@@ -1,6 +1,6 @@
-import type { Block } from "../../render/output-blocks.ts";
+import type { Block } from "../../render/output-block-types.ts";
 import { sanitize } from "../../text/sanitize.ts";
-import { replaceIdsWithNames } from "../facts/server-names.ts";
+import { replaceIdsWithNames } from "../ensemble-state/server-display-names.ts";
 import type { Diagnosis } from "../model/diagnosis.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
 import { unknownSid } from "../model/server-id.ts";

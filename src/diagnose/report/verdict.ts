@@ -1,13 +1,13 @@
 /** Decides whether the ensemble is healthy, has problems, or cannot be judged from the input. */
 
 import { sidsOf } from "../../trace/cluster/sids.ts";
-import { findLeaderByOpenPort } from "../analysis/host-ports.ts";
-import { hasOnlyServiceUnits, sourceFilesOf } from "../evidence/readers.ts";
+import { findLeaderByOpenPort } from "../analysis/closed-ports-on-hosts.ts";
+import { type Facts, graceMs, hasNoServerEvidence } from "../ensemble-state/ensemble-state.ts";
+import { currentResponses, isServerGone, lastLogs } from "../ensemble-state/final-leader-and-followers.ts";
+import { hasOnlyServiceUnits, sourceFilesOf } from "../evidence/evidence-reader-list.ts";
 import { maxFragmentLines } from "../evidence/server-log/detect-log-excerpt.ts";
 import type { TailBuffer } from "../evidence/server-log/last-lines-summary.ts";
 import type { ServerLog } from "../evidence/server-log/server-log.ts";
-import { type Facts, graceMs, hasNoServerEvidence } from "../facts/facts.ts";
-import { currentResponses, isServerGone, lastLogs } from "../facts/leadership.ts";
 import type { Doubt, Leadership, Verdict } from "../model/diagnosis.ts";
 import type { Finding } from "../model/finding.ts";
 

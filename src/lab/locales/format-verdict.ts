@@ -1,4 +1,4 @@
-import type { Verdict } from "../verdict.ts";
+import type { Verdict } from "../compare-with-simulation.ts";
 import type { LabMessages } from "./en/index.ts";
 
 /**

@@ -1,7 +1,7 @@
 /** Talks to the client port of a lab server. */
 import { connect, type Socket } from "node:net";
 import { loopback } from "../config-files.ts";
-import { buildConnectRequest, buildWriteRequests } from "../packets.ts";
+import { buildConnectRequest, buildWriteRequests } from "../zookeeper-packets.ts";
 
 const answerTimeoutMs = 2000;
 

@@ -2,7 +2,7 @@
 import { connect, createServer, type Server, type Socket } from "node:net";
 import { loopback, type Ports } from "../config-files.ts";
 import { concat } from "../jute-encoding.ts";
-import { type Channel, parseSender, replaceSenderAddress } from "../packets.ts";
+import { type Channel, parseSender, replaceSenderAddress } from "../zookeeper-packets.ts";
 import { listen } from "./ports.ts";
 
 /** Returns whether traffic from one server to another is held back. */

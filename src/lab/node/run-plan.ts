@@ -4,7 +4,7 @@ import type { Action } from "../../scenario/model/cluster.ts";
 import type { Prelude } from "../initial-leader.ts";
 import { LabTimeout } from "../lab-error.ts";
 import type { LabRun } from "../lab-run.ts";
-import type { Plan } from "../plan.ts";
+import type { Plan } from "../scenario-to-run-plan.ts";
 import { Ensemble, type EnsembleOptions } from "./ensemble.ts";
 
 /** Creates the ensemble of a plan, with its data files. The caller must dispose it. */

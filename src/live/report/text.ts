@@ -2,7 +2,7 @@
 import { type Style, symbolsFor } from "../../render/style.ts";
 import { widthOf, wrap } from "../../render/text-width.ts";
 import { isServing } from "../query-servers.ts";
-import type { ServerStatus, StatusChange, StatusDocument, StatusNote } from "../status-document.ts";
+import type { ServerStatus, StatusChange, StatusDocument, StatusNote } from "../status-json-types.ts";
 import type { StatusMessages } from "./en/index.ts";
 import { statusMessagesOf } from "./messages.ts";
 

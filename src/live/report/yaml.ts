@@ -1,4 +1,4 @@
-import { type Snapshot, toScenarioData } from "../snapshot.ts";
+import { type Snapshot, toScenarioData } from "../ensemble-to-scenario.ts";
 import type { StatusMessages } from "./en/index.ts";
 
 /**

@@ -1,10 +1,10 @@
 import type { Support } from "../../trace/cluster/quorum.ts";
 import type { StateReason, StepAction } from "../../trace/format/events.ts";
 import type { Outage } from "../../trace/trackers/outages.ts";
+import { extractNumbers, formatCrashPoint, parseWriteStep } from "../shared/describe-scenario-steps.ts";
 import { serverLabel } from "../shared/lists.ts";
 import { parseLinkNames } from "../shared/network-links.ts";
 import { formatSpan, type Span } from "../shared/numbers.ts";
-import { extractNumbers, formatCrashPoint, parseWriteStep } from "../shared/steps.ts";
 import { type CandidateCount, isOneEach } from "../shared/vote-counts.ts";
 import {
   capitalize,

@@ -1,7 +1,7 @@
 import type { Group, NarratedDifference } from "../../compare/difference-types.ts";
 import type { Row, Runs } from "../../compare/protocol-results.ts";
 import type { Support } from "../../trace/cluster/quorum.ts";
-import { splitWriteOutcomes } from "../shared/write-outcomes.ts";
+import { splitWriteOutcomes } from "../shared/group-protocols-by-lost-writes.ts";
 import { groupByWatchPattern } from "../shared/znode-watch-patterns.ts";
 import { list, plural } from "./grammar.ts";
 

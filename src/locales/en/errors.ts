@@ -1,5 +1,5 @@
 import type { SidSummary } from "../../errors/error-codes.ts";
-import type { MessagePart } from "../../errors/message-parts.ts";
+import type { MessagePart } from "../../errors/error-message-fragments.ts";
 import { type ErrorMessages, formatByCode } from "../shared/error-catalog.ts";
 import { flagExample } from "../shared/example-command.ts";
 import { list, plural, pluralForm, servers } from "./grammar.ts";

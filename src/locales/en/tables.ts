@@ -1,15 +1,15 @@
 import type { Support } from "../../trace/cluster/quorum.ts";
 import type { ServerState, StateReason, StepAction } from "../../trace/format/events.ts";
-import { formatServerRanges } from "../shared/lists.ts";
-import { parseLinkNames } from "../shared/network-links.ts";
-import type { Span } from "../shared/numbers.ts";
 import {
   type CrashPointMessages,
   extractNumbers,
   formatCrashPoint,
   formatStepCommand,
   parseWriteStep,
-} from "../shared/steps.ts";
+} from "../shared/describe-scenario-steps.ts";
+import { formatServerRanges } from "../shared/lists.ts";
+import { parseLinkNames } from "../shared/network-links.ts";
+import type { Span } from "../shared/numbers.ts";
 import {
   capitalize,
   formatNeededSupport,

@@ -1,6 +1,6 @@
 import type { Outage } from "../../trace/trackers/outages.ts";
+import { extractNumbers } from "./describe-scenario-steps.ts";
 import { formatThousands } from "./numbers.ts";
-import { extractNumbers } from "./steps.ts";
 
 /** The timeout after which followers abandon a silent leader: syncLimit ticks of tickTime ms. */
 export interface SyncTimeout {

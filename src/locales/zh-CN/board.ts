@@ -1,9 +1,9 @@
 import type { StepAction } from "../../trace/format/events.ts";
 import type { BoardMessages, PassedOverReason } from "../en/board.ts";
+import { extractNumbers, formatCrashPoint, parseWriteStep } from "../shared/describe-scenario-steps.ts";
 import { serverLabel } from "../shared/lists.ts";
 import { parseLinkNames } from "../shared/network-links.ts";
 import { formatSpan } from "../shared/numbers.ts";
-import { extractNumbers, formatCrashPoint, parseWriteStep } from "../shared/steps.ts";
 import { isOneEach } from "../shared/vote-counts.ts";
 import { duration, explainUnknownQuorum, list, servers } from "./grammar.ts";
 import { linksText, networkText } from "./links.ts";

@@ -1,7 +1,7 @@
 import type { Group } from "../../compare/difference-types.ts";
 import type { Support } from "../../trace/cluster/quorum.ts";
 import type { CompareMessages } from "../en/compare.ts";
-import { splitWriteOutcomes } from "../shared/write-outcomes.ts";
+import { splitWriteOutcomes } from "../shared/group-protocols-by-lost-writes.ts";
 import { groupByWatchPattern } from "../shared/znode-watch-patterns.ts";
 import { list } from "./grammar.ts";
 

@@ -1,9 +1,14 @@
 import type { Support } from "../../trace/cluster/quorum.ts";
 import type { ServerState, StateReason, StepAction } from "../../trace/format/events.ts";
 import type { TableCatalog } from "../en/tables.ts";
+import {
+  extractNumbers,
+  formatCrashPoint,
+  formatStepCommand,
+  parseWriteStep,
+} from "../shared/describe-scenario-steps.ts";
 import { parseLinkNames } from "../shared/network-links.ts";
 import { formatSpan } from "../shared/numbers.ts";
-import { extractNumbers, formatCrashPoint, formatStepCommand, parseWriteStep } from "../shared/steps.ts";
 import { formatNeededSupport, formatSupport, servers } from "./grammar.ts";
 import { linksText } from "./links.ts";
 

@@ -166,7 +166,7 @@ export type Entry =
       readonly electionEpoch: number;
     }
   /**
-   * A log message that reports a failure or helps to explain one. `signature` names the pattern in `src/logs/messages/`
+   * A log message that reports a failure or helps to explain one. `signature` names the pattern in `src/logs/patterns/`
    * that matched, such as "own-id". `args` has the values captured from the message.
    */
   | { readonly kind: "failure"; readonly signature: string; readonly args: Readonly<Record<string, string>> };

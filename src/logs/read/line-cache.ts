@@ -4,7 +4,7 @@
  */
 
 import type { FoundLine } from "../scan/line-scanner.ts";
-import { ByteTimestampParser, timestampLength } from "../scan/timestamp-bytes.ts";
+import { ByteTimestampParser, timestampLength } from "../scan/parse-timestamp-from-bytes.ts";
 import type { ParsedLine } from "./line-parser.ts";
 
 /** The maximum length of a cached line and the total cache size, in bytes. */

@@ -1,12 +1,17 @@
 import { isShellErrorReply } from "../../text/shell-prompt.ts";
-import { type LineTime, type LoggingServer, maxClockJitterMs, ServerAttribution } from "../identity/server-of-line.ts";
+import {
+  type LineTime,
+  type LoggingServer,
+  maxClockJitterMs,
+  ServerAttribution,
+} from "../identity/which-server-wrote-line.ts";
 import { sanitizeLine } from "../layout/layouts.ts";
-import { isMessagePrefix, isTruncatedEntry } from "../messages/truncated-messages.ts";
 import type { Line } from "../model/parsed-line.ts";
 import type { Entry, LogRecord, LogWarning, Pattern } from "../model/record.ts";
+import { isMessagePrefix, isTruncatedEntry } from "../patterns/truncated-messages.ts";
 import { toSearchableUtf8 } from "../repair/convert-to-utf8.ts";
 import { repairLog } from "../repair/repair-log.ts";
-import { isGeneratedHeadingName } from "../repair/server-headings.ts";
+import { isGeneratedHeadingName } from "../repair/server-name-headings.ts";
 import { stripMarkup } from "../repair/strip-markup.ts";
 import type { KeywordIndex } from "../scan/keyword-index.ts";
 import { chunkBytes, type FoundLine, LineScanner, maxLookaheadLines } from "../scan/line-scanner.ts";
@@ -15,7 +20,7 @@ import { daysFromCivil, type Zone } from "../time/zone.ts";
 import { addJoinProgress } from "./learner-connection-progress.ts";
 import type { LineCache } from "./line-cache.ts";
 import { isStackTraceLine, type LineReader, type ParsedLine } from "./line-parser.ts";
-import { type LineParser, lineParserFor } from "./shared-line-parser.ts";
+import { type LineParser, lineParserFor } from "./line-parser-lookup-tables.ts";
 import { WarningCollector } from "./warnings.ts";
 
 /**

@@ -3,7 +3,7 @@
  * on a different line than the message.
  */
 
-import { mapLines } from "./map-lines.ts";
+import { mapLines } from "./transform-each-line.ts";
 
 const quote = "(?:> ?)*";
 const stamp = "\\[?\\d{4}-\\d\\d-\\d\\d[ T]\\d\\d:\\d\\d:\\d\\d[.,\\d]*\\]?";

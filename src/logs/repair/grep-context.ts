@@ -1,5 +1,5 @@
 /** Handles the output of `grep -A`, `-B` or `-C`: matching lines with context, and "--" where lines are omitted. */
-import { mapLines } from "./map-lines.ts";
+import { mapLines } from "./transform-each-line.ts";
 
 /** Checks whether the lines are grep output with context. Events may be missing from such an excerpt. */
 export function isGrepExcerpt(lines: readonly string[]): boolean {

@@ -2,7 +2,7 @@
  * Rejoins log lines that were wrapped, for example by an email program. This repair is for logs with too few wrapped
  * lines to detect the wrap width.
  */
-import { mapLines } from "./map-lines.ts";
+import { mapLines } from "./transform-each-line.ts";
 
 /** A log line shorter than this is assumed not to have been wrapped, because no program wraps at a smaller width. */
 const minLength = 40;

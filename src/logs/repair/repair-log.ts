@@ -15,7 +15,7 @@ import { hasFoldedHeaders, unfoldHeaders } from "./email-wrapped-lines.ts";
 import { isGrepExcerpt, normalizeGrepPrefixes } from "./grep-context.ts";
 import { isJavaUtilLogging, joinTwoLineEntries } from "./java-util-logging.ts";
 import { hasBrokenLines, type LineInterpreter, rejoinBrokenLines } from "./rejoin-wrapped-messages.ts";
-import { hasServerHeadings, normalizeServerHeadings } from "./server-headings.ts";
+import { hasServerHeadings, normalizeServerHeadings } from "./server-name-headings.ts";
 import { findTruncatedDates, restoreTruncatedDates } from "./truncated-dates.ts";
 import { hasSplitHeaders, joinSplitHeaders } from "./two-line-entries.ts";
 import { detectWrapWidth, unwrapLines } from "./word-wrapped-lines.ts";

@@ -3,7 +3,7 @@
  * messages from being recognized.
  */
 import { withMinFirstChunk } from "../../text/encoding.ts";
-import { mapLines } from "./map-lines.ts";
+import { mapLines } from "./transform-each-line.ts";
 
 /**
  * Matches the ESC character that starts a colour code. Also matches the text that `cat -v`, rsyslog and programming

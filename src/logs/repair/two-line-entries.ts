@@ -1,5 +1,5 @@
 /** Handles layouts that put the timestamp and other header fields on a separate line above the message. */
-import { mapLines } from "./map-lines.ts";
+import { mapLines } from "./transform-each-line.ts";
 
 const minSplitEntries = 3;
 

@@ -1,5 +1,5 @@
 /** Rejoins lines that an email program or a web page has word-wrapped to a fixed width. */
-import { mapLines } from "./map-lines.ts";
+import { mapLines } from "./transform-each-line.ts";
 
 /** The minimum width at which any program wraps lines. */
 const minWidth = 50;

@@ -1,8 +1,8 @@
-import { isBeforeStart } from "../messages/startup-errors.ts";
 import type { LogRecord, LogWarning } from "../model/record.ts";
+import { isBeforeStart } from "../patterns/startup-errors.ts";
 import { MonotonicClock, outOfOrderMs } from "../time/monotonic-clock.ts";
-import { StreamQueue } from "./active-log-queue.ts";
 import { CausalOrder } from "./causal-order.ts";
+import { StreamQueue } from "./logs-being-merged.ts";
 import type { TimedRecord } from "./timed-record.ts";
 
 /**

@@ -6,10 +6,10 @@
 import { useMemo } from "preact/hooks";
 import { type Animation, maxLinkedServers, type Scene } from "../../render/animation/animation.ts";
 import type { PageMessages } from "../../render/animation/page-data.ts";
-import type { CutLink } from "../../render/board/board.ts";
-import { isLinked } from "../../render/board/network.ts";
+import { isLinked } from "../../render/election-table/network-faults.ts";
+import type { CutLink } from "../../render/election-table/table-types.ts";
 import { paintAttributes } from "../../render/picture/colours.ts";
-import { crossPath, zigzagPath } from "../../render/picture/network.ts";
+import { crossPath, zigzagPath } from "../../render/picture/draw-network-faults.ts";
 import { along, type ClusterLayout, layOutCluster, lineBetween } from "./layout.ts";
 import { arrowheadPath, FlightLegend, Flights, linePath } from "./moving-messages.tsx";
 import { ServerNode } from "./server-node.tsx";

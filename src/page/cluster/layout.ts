@@ -1,6 +1,6 @@
 /** Places the servers of the cluster drawing, and the labels of the messages between them. Sizes are in px. */
 import { type Flight, maxLinkedServers } from "../../render/animation/animation.ts";
-import type { CutLink } from "../../render/board/board.ts";
+import type { CutLink } from "../../render/election-table/table-types.ts";
 import { emWidth } from "../../render/picture/svg.ts";
 
 export interface Point {

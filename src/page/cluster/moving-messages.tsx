@@ -6,7 +6,7 @@ import { useMemo } from "preact/hooks";
 import type { Fate, Scene } from "../../render/animation/animation.ts";
 import type { PageMessages } from "../../render/animation/page-data.ts";
 import { type Colour, paintAttributes } from "../../render/picture/colours.ts";
-import { crossPath } from "../../render/picture/network.ts";
+import { crossPath } from "../../render/picture/draw-network-faults.ts";
 import {
   along,
   type ClusterLayout,

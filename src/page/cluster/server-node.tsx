@@ -1,7 +1,7 @@
-import { chooseCellText } from "../../render/animation/draw-board.ts";
-import type { BoardCell } from "../../render/board/board.ts";
-import { shapeOf } from "../../render/picture/cells.ts";
+import { chooseCellText } from "../../render/animation/draw-election-table.ts";
+import type { BoardCell } from "../../render/election-table/table-types.ts";
 import { type Colour, paintAttributes } from "../../render/picture/colours.ts";
+import { shapeOf } from "../../render/picture/draw-table-cells.ts";
 import { drawCentredText, fitText } from "../../render/picture/text.ts";
 import { type ClusterLayout, logLabelBox } from "./layout.ts";
 

@@ -1,14 +1,14 @@
-import { defaultLeaderTitle } from "../api/presenter.ts";
-import { defineProtocolModule } from "../api/protocol-module.ts";
-import { labelZnodeMessage } from "../znodes/presenter/message-labels.ts";
+import { defineProtocolModule } from "../api/define-protocol-module.ts";
+import { defaultLeaderTitle } from "../api/presenter-interface.ts";
+import { labelZnodeMessage } from "../zookeeper-based/presenter/message-labels.ts";
+import { curator as protocol } from "./algorithm/curator.ts";
 import { explain, summarize } from "./explain/explain.ts";
-import { curatorSchemas } from "./formats/schemas.ts";
-import { renderCuratorBoard } from "./presenter/board.ts";
+import { curatorSchemas } from "./formats/trace-event-schemas.ts";
 import { csvColumns } from "./presenter/csv-columns.ts";
+import { renderCuratorBoard } from "./presenter/election-table.ts";
 import { messagesOf } from "./presenter/messages.ts";
 import { shortExplanation } from "./presenter/short-explanation.ts";
-import { renderSection } from "./presenter/step-tables.ts";
-import { curator as protocol } from "./rules/curator.ts";
+import { renderSection } from "./presenter/tables-per-scenario-step.ts";
 
 export const curator = defineProtocolModule(protocol, {
   schemas: curatorSchemas,

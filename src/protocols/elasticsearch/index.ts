@@ -1,14 +1,14 @@
-import { defineProtocolModule } from "../api/protocol-module.ts";
+import { defineProtocolModule } from "../api/define-protocol-module.ts";
+import { zen } from "./algorithm/protocol-definition.ts";
 import { explain } from "./explain/explain.ts";
 import { summarize } from "./explain/summary.ts";
-import { schemas } from "./formats/schemas.ts";
-import { renderZenBoard } from "./presenter/board/index.ts";
+import { schemas } from "./formats/trace-event-schemas.ts";
 import { csvColumns } from "./presenter/csv-columns.ts";
+import { renderZenBoard } from "./presenter/election-table/index.ts";
 import { labelMessage } from "./presenter/message-labels.ts";
 import { fullMessagesOf } from "./presenter/messages.ts";
 import { shortExplanation } from "./presenter/short-explanation.ts";
-import { renderSection } from "./presenter/step-tables.ts";
-import { zen } from "./rules/protocol.ts";
+import { renderSection } from "./presenter/tables-per-scenario-step.ts";
 
 /** The rules and presenter of Elasticsearch's Zen discovery. */
 export const elasticsearch = defineProtocolModule(zen, {

@@ -1,17 +1,17 @@
-import { defaultLeaderTitle, type Presenter } from "../api/presenter.ts";
-import { defineProtocolModule } from "../api/protocol-module.ts";
+import { defineProtocolModule } from "../api/define-protocol-module.ts";
+import { defaultLeaderTitle, type Presenter } from "../api/presenter-interface.ts";
+import { protocol } from "./algorithm/protocol-definition.ts";
 import type { TimedRaftEvent } from "./explain/analyze-run.ts";
 import { explain } from "./explain/explain.ts";
-import type { RaftFact } from "./explain/facts.ts";
+import type { RaftFact } from "./explain/explanation-types.ts";
 import { summarize } from "./explain/summary.ts";
-import { schemas } from "./formats/schemas.ts";
-import { renderRaftBoard } from "./presenter/board/index.ts";
+import { schemas } from "./formats/trace-event-schemas.ts";
 import { csvColumns } from "./presenter/csv-columns.ts";
+import { renderRaftBoard } from "./presenter/election-table/index.ts";
 import { labelMessage } from "./presenter/message-labels.ts";
 import { messagesOf } from "./presenter/messages.ts";
 import { shortExplanation } from "./presenter/short-explanation.ts";
-import { renderSection } from "./presenter/step-tables.ts";
-import { protocol } from "./rules/protocol.ts";
+import { renderSection } from "./presenter/tables-per-scenario-step.ts";
 
 export const presenter: Presenter<TimedRaftEvent, RaftFact> = {
   schemas,

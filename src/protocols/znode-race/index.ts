@@ -1,15 +1,15 @@
-import { defaultLeaderTitle } from "../api/presenter.ts";
-import { defineProtocolModule } from "../api/protocol-module.ts";
-import { labelZnodeMessage } from "../znodes/presenter/message-labels.ts";
+import { defineProtocolModule } from "../api/define-protocol-module.ts";
+import { defaultLeaderTitle } from "../api/presenter-interface.ts";
+import { labelZnodeMessage } from "../zookeeper-based/presenter/message-labels.ts";
+import { leaderPath } from "./algorithm/types.ts";
+import { znodeRace as protocol } from "./algorithm/znode-race.ts";
 import { explain, summarize } from "./explain/explain.ts";
-import { raceSchemas } from "./formats/schemas.ts";
-import { renderRaceBoard } from "./presenter/board.ts";
+import { raceSchemas } from "./formats/trace-event-schemas.ts";
 import { csvColumns } from "./presenter/csv-columns.ts";
+import { renderRaceBoard } from "./presenter/election-table.ts";
 import { messagesOf } from "./presenter/messages.ts";
 import { shortExplanation } from "./presenter/short-explanation.ts";
-import { renderSection } from "./presenter/step-tables.ts";
-import { leaderPath } from "./rules/types.ts";
-import { znodeRace as protocol } from "./rules/znode-race.ts";
+import { renderSection } from "./presenter/tables-per-scenario-step.ts";
 
 export const znodeRace = defineProtocolModule(protocol, {
   schemas: raceSchemas,

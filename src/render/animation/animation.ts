@@ -3,7 +3,7 @@
  * and shows the servers and the election table at one moment.
  */
 import type { Presence } from "../../trace/trackers/server-status.ts";
-import type { BoardCell, BoardRow, NetworkState } from "../board/board.ts";
+import type { BoardCell, BoardRow, NetworkState } from "../election-table/table-types.ts";
 
 export interface Animation {
   /**

@@ -1,7 +1,7 @@
 import type { Row } from "../../compare/protocol-results.ts";
 import type { CompareMessages } from "../../locales/en/compare.ts";
 import type { TableMessages } from "../../locales/index.ts";
-import type { Cell } from "../output-blocks.ts";
+import type { Cell } from "../output-block-types.ts";
 import type { Symbols } from "../style.ts";
 
 /** The messages and symbols needed to render a comparison. */

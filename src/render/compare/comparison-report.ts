@@ -8,7 +8,7 @@ import { sanitize } from "../../text/sanitize.ts";
 import { sortUnique } from "../../trace/cluster/sids.ts";
 import type { Header, StepAction } from "../../trace/format/events.ts";
 import { buildTitleBlock } from "../headings.ts";
-import type { Block } from "../output-blocks.ts";
+import type { Block } from "../output-block-types.ts";
 import { type ComparisonContext, formatTimeWithoutService, formatTwoLeadersTime, textCell } from "./cells.ts";
 import { buildStatisticsBlocks } from "./statistics.ts";
 

@@ -1,7 +1,7 @@
 import type { Comparison } from "../../compare/comparison.ts";
 import type { Numbers, Row, Runs } from "../../compare/protocol-results.ts";
 import type { CompareMessages } from "../../locales/en/compare.ts";
-import type { Block, Cell } from "../output-blocks.ts";
+import type { Block, Cell } from "../output-block-types.ts";
 import type { Symbols } from "../style.ts";
 import { type ComparisonContext, formatTimeWithoutService, formatTwoLeadersTime, textCell } from "./cells.ts";
 

@@ -6,7 +6,7 @@ import { sanitize } from "../../text/sanitize.ts";
 import { groupBy } from "../../trace/view/group-by.ts";
 import { formatCsvLine } from "../csv.ts";
 import { blocksToMarkdown } from "../markdown.ts";
-import type { Cell } from "../output-blocks.ts";
+import type { Cell } from "../output-block-types.ts";
 import { widthOf, wrapCell } from "../text-width.ts";
 
 /** Fixed column widths for a list of elections that is printed row by row, before the later rows are known. */

@@ -2,7 +2,7 @@
  * Draws the vote arrows between two rows of the election table. Each sender gets a horizontal line, with a branch down
  * to each receiver.
  */
-import type { AdoptedVote, ElectedBy } from "../board/board.ts";
+import type { AdoptedVote, ElectedBy } from "../election-table/table-types.ts";
 import { type Colour, paintAttributes } from "./colours.ts";
 import type { Layout, RowPosition } from "./layout.ts";
 import { svgElement } from "./svg.ts";

@@ -1,5 +1,5 @@
-import type { Board } from "../board/board.ts";
-import { findNewCuts, heightOfCuts } from "./network.ts";
+import type { Board } from "../election-table/table-types.ts";
+import { findNewCuts, heightOfCuts } from "./draw-network-faults.ts";
 
 /** Width of a slide in px. */
 export const width = 1280;

@@ -4,15 +4,15 @@
 
 import { boardMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
-import type { Board, BoardRow, CutLink } from "../board/board.ts";
-import { labelWithCount } from "../board/board.ts";
-import { dropShortOnlyRows, mergeEqualColumns } from "../board/columns.ts";
-import type { Block } from "../output-blocks.ts";
+import { dropShortOnlyRows, mergeEqualColumns } from "../election-table/merge-equal-columns.ts";
+import type { Board, BoardRow, CutLink } from "../election-table/table-types.ts";
+import { labelWithCount } from "../election-table/table-types.ts";
+import type { Block } from "../output-block-types.ts";
 import { drawElectionArrows, drawVoteArrows } from "./arrows.ts";
-import { drawCell, drawLifelines, drawRowLabel, shapeOf } from "./cells.ts";
 import { darkStyle, paintAttributes } from "./colours.ts";
+import { drawCuts, drawSplit, findNewCuts, heightOfCuts } from "./draw-network-faults.ts";
+import { drawCell, drawLifelines, drawRowLabel, shapeOf } from "./draw-table-cells.ts";
 import { computeLayout, countWidth, type Layout, labelWidth, margin, maxSideLabelHeight, width } from "./layout.ts";
-import { drawCuts, drawSplit, findNewCuts, heightOfCuts } from "./network.ts";
 import { emWidth, escapeXml, svgElement, wrapToEmWidth } from "./svg.ts";
 import { drawCentredText, drawText, fitText } from "./text.ts";
 

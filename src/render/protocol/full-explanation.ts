@@ -4,7 +4,7 @@ import type { ExplanationMessages } from "../../locales/en/explanation.ts";
 import type { ProtocolMessages } from "../../locales/en/other-protocols.ts";
 import type { TableMessages } from "../../locales/index.ts";
 import { sortUnique } from "../../trace/cluster/sids.ts";
-import type { Block } from "../output-blocks.ts";
+import type { Block } from "../output-block-types.ts";
 
 /** One or more sentences, with the trace lines that prove them. */
 export interface TextWithEvidence {

@@ -3,7 +3,7 @@
  */
 import type { ExplanationMessages } from "../../locales/en/explanation.ts";
 import type { TableMessages } from "../../locales/index.ts";
-import type { Block } from "../output-blocks.ts";
+import type { Block } from "../output-block-types.ts";
 
 /** The texts of the default, short output of `explain`, already translated and ready to be laid out. */
 export interface ShortExplanationText {

@@ -4,10 +4,10 @@ import type { TableMessages } from "../../locales/index.ts";
 import { sanitize, stripControlCharacters } from "../../text/sanitize.ts";
 import { expectedLeader } from "../../trace/cluster/expected-leader.ts";
 import type { ProtocolEvent, ProtocolTrace } from "../../trace/format/protocol-events.ts";
-import { type Segment, viewOf } from "../../trace/view/trace-view.ts";
-import { groupByState } from "../group-by-state.ts";
+import { type Segment, viewOf } from "../../trace/view/indexed-trace.ts";
+import { groupByState } from "../group-servers-by-state.ts";
 import { buildClusterTitleBlock, buildHeadingBlock } from "../headings.ts";
-import type { Block } from "../output-blocks.ts";
+import type { Block } from "../output-block-types.ts";
 import type { Symbols } from "../style.ts";
 
 /** The translated texts and symbols needed to lay out the tables of a protocol's messages. */

@@ -1,8 +1,8 @@
 /** Determines which servers are running before the first step, and validates the initial and the expected leader. */
 
 import type { ErrorCode } from "../../errors/error-codes.ts";
+import type { MessagePart } from "../../errors/error-message-fragments.ts";
 import type { Path } from "../../errors/field-path.ts";
-import type { MessagePart } from "../../errors/message-parts.ts";
 import { summarizeSids } from "../../errors/quote-value.ts";
 import type { Server, Step } from "../model/cluster.ts";
 import type { ValidationIssue } from "../model/unvalidated-scenario.ts";

@@ -5,7 +5,7 @@ import type { Cluster, Network, SlowLink, Timing } from "../model/cluster.ts";
 import { defaultNetwork, defaultTiming } from "../model/defaults.ts";
 import type { ValidationIssue } from "../model/unvalidated-scenario.ts";
 import type { ClusterData } from "../schema/cluster-schema.ts";
-import { checkLinks, expandLinkDirections } from "./links.ts";
+import { checkLinks, expandLinkDirections } from "./network-links.ts";
 
 type Report = (finding: ValidationIssue) => void;
 

@@ -7,7 +7,7 @@ import { stripColours } from "../../text/sanitize.ts";
 import { readZxid } from "../../zxid.ts";
 import type { Cluster, LocalizedText } from "../model/cluster.ts";
 import { defaultCommitLogCount, defaultRelease } from "../model/defaults.ts";
-import type { ProtocolExtensions } from "../model/protocol-extension.ts";
+import type { ProtocolExtensions } from "../model/protocol-specific-fields.ts";
 import { type Description, describeLocation, type ValidationIssue } from "../model/unvalidated-scenario.ts";
 import { checkShape } from "../schema/validate-against-schema.ts";
 import { rewriteFlagErrors } from "./flag-errors.ts";
@@ -20,10 +20,10 @@ import {
 } from "./initial-leader.ts";
 import { normalizeNetwork, normalizeTiming } from "./network.ts";
 import { checkProtocolOptions, extractProtocolFields } from "./protocol-options.ts";
-import { checkCommitted } from "./server-history.ts";
 import { normalizeServers } from "./servers.ts";
 import { checkStepPreconditions } from "./step-preconditions.ts";
 import { checkCrashPoints, checkCuts, checkWriteTargets, completePartitions, normalizeStep } from "./steps.ts";
+import { checkCommitted } from "./validate-epochs-and-logs.ts";
 
 /**
  * Validates a scenario and returns its cluster with all defaults applied.

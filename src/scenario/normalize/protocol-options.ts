@@ -3,7 +3,7 @@
 import { type Path, parsePath } from "../../errors/field-path.ts";
 import { InputError } from "../../errors/input-error.ts";
 import type { Cluster } from "../model/cluster.ts";
-import type { ProtocolExtensions } from "../model/protocol-extension.ts";
+import type { ProtocolExtensions } from "../model/protocol-specific-fields.ts";
 import type { ValidationIssue } from "../model/unvalidated-scenario.ts";
 
 /**

@@ -6,7 +6,7 @@ import { summarizeSids } from "../../errors/quote-value.ts";
 import type { Action, Server, Step } from "../model/cluster.ts";
 import type { ValidationIssue } from "../model/unvalidated-scenario.ts";
 import type { StepData } from "../schema/step-schema.ts";
-import { checkLinks, expandLinkDirections } from "./links.ts";
+import { checkLinks, expandLinkDirections } from "./network-links.ts";
 
 /** Adds one more side to each partition step that does not name every server. That side has all the unnamed servers. */
 export function completePartitions(steps: readonly Step[], servers: readonly Server[]): Step[] {

@@ -9,7 +9,7 @@ import { hexZxidPattern, maxEpoch, pairZxidPattern, parseZxid } from "../../zxid
 import { releases } from "../model/cluster.ts";
 import { unknownZxid } from "../model/defaults.ts";
 import { maxCount, maxLinks, maxLog, maxMs, maxSeed, maxServers, maxSid, maxSteps, maxTicks } from "../model/limits.ts";
-import { type ProtocolExtensions, protocolNames } from "../model/protocol-extension.ts";
+import { type ProtocolExtensions, protocolNames } from "../model/protocol-specific-fields.ts";
 import { parseStatusWords, statusWords } from "../model/server-states.ts";
 import { cutLinksSchema, linkSchema } from "./link-schema.ts";
 import { stepSchema } from "./step-schema.ts";

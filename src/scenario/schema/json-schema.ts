@@ -1,5 +1,5 @@
 /** Generates the JSON Schema of a scenario, for editors and other programs. */
-import type { ProtocolExtensions } from "../model/protocol-extension.ts";
+import type { ProtocolExtensions } from "../model/protocol-specific-fields.ts";
 import { buildClusterSchema } from "./cluster-schema.ts";
 
 /**

@@ -4,7 +4,7 @@
  */
 import * as v from "valibot";
 import type { ErrorCode } from "../../errors/error-codes.ts";
-import type { MessagePart } from "../../errors/message-parts.ts";
+import type { MessagePart } from "../../errors/error-message-fragments.ts";
 import { describeValue } from "../../errors/quote-value.ts";
 import { isMapping } from "../../parsers/object-guards.ts";
 import { maxMs, maxSid } from "../model/limits.ts";

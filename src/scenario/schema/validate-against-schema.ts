@@ -5,7 +5,7 @@ import { formatPath } from "../../errors/field-path.ts";
 import { describeValue, quote } from "../../errors/quote-value.ts";
 import { isMapping } from "../../parsers/object-guards.ts";
 import { hasTooManySteps, maxSteps } from "../model/limits.ts";
-import type { ProtocolExtensions } from "../model/protocol-extension.ts";
+import type { ProtocolExtensions } from "../model/protocol-specific-fields.ts";
 import type { ValidationIssue } from "../model/unvalidated-scenario.ts";
 import { buildClusterSchema, type ClusterData } from "./cluster-schema.ts";
 import { errorCodeOfIssue } from "./valibot-helpers.ts";

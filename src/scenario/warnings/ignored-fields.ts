@@ -1,5 +1,5 @@
 import { isMapping } from "../../parsers/object-guards.ts";
-import type { ProtocolExtensions } from "../model/protocol-extension.ts";
+import type { ProtocolExtensions } from "../model/protocol-specific-fields.ts";
 
 /**
  * Returns the names of the scenario's fields and steps that the selected protocol ignores. They are in the order of the

@@ -4,11 +4,11 @@ import type { Path } from "../../errors/field-path.ts";
 import { InputError, type InputLocation, type LocatedError } from "../../errors/input-error.ts";
 import { summarizeSids } from "../../errors/quote-value.ts";
 import type { Cluster, Server } from "../model/cluster.ts";
-import type { ProtocolExtensions } from "../model/protocol-extension.ts";
+import type { ProtocolExtensions } from "../model/protocol-specific-fields.ts";
 import { type Change, formatChange } from "../model/what-if-change.ts";
 import { normalize } from "../normalize/normalize.ts";
 import { serializeCluster } from "../normalize/serialize.ts";
-import { applyChangesToSteps } from "./change-steps.ts";
+import { applyChangesToSteps } from "./apply-changes-to-steps.ts";
 import { whatIfFlag } from "./parse-changes.ts";
 
 /**

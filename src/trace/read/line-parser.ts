@@ -1,6 +1,6 @@
 import * as v from "valibot";
 import type { ErrorCode } from "../../errors/error-codes.ts";
-import type { MessagePart } from "../../errors/message-parts.ts";
+import type { MessagePart } from "../../errors/error-message-fragments.ts";
 import { describeValue } from "../../errors/quote-value.ts";
 import { TraceError } from "../../errors/trace-error.ts";
 import { isJsonTooDeep, maxDepth } from "../../text/json-depth.ts";

@@ -1,4 +1,4 @@
-import { initiallyCutLinks, type Link, linkConnects, parseLinks } from "../cluster/links.ts";
+import { initiallyCutLinks, type Link, linkConnects, parseLinks } from "../cluster/network-link-settings.ts";
 import { sortUnique } from "../cluster/sids.ts";
 import type { StepAction, TraceCluster } from "../format/events.ts";
 import { parseSidList } from "./leadership-tracker.ts";

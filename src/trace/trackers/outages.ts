@@ -12,7 +12,7 @@ import type {
   TraceCluster,
   TraceEvent,
 } from "../format/events.ts";
-import { ActiveTimeClock } from "./active-time.ts";
+import { ActiveTimeClock } from "./non-idle-time.ts";
 import { Reachability } from "./reachability.ts";
 
 /**

@@ -4,14 +4,14 @@ import {
   type SearchOptions,
   type SearchProgress,
   searchBreadthFirst,
-} from "../../explorer/breadth-first.ts";
-import { walkRandomly } from "../../explorer/random-walks.ts";
+} from "../../model-checker/breadth-first.ts";
+import { walkRandomly } from "../../model-checker/random-walks.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { createSeededRandom } from "../../simulation/random.ts";
+import { violationLabel, winnerLabel } from "./checked-properties.ts";
 import { buildCounterexample, type Counterexample } from "./counterexample.ts";
 import { ElectionModel } from "./election-model.ts";
-import { findElectionStart } from "./election-start.ts";
-import { violationLabel, winnerLabel } from "./properties.ts";
+import { findElectionStart } from "./find-election-to-check.ts";
 import {
   type CheckBounds,
   type CheckDocument,

@@ -2,9 +2,9 @@ import type { Cluster, Network } from "../../scenario/model/cluster.ts";
 import { defaultNetwork } from "../../scenario/model/defaults.ts";
 import { traceHeader } from "../../simulation/trace-header.ts";
 import type { Header, ResultEvent, TraceEvent } from "../../trace/format/events.ts";
+import { runWithManualElection } from "./caller-scheduled-election.ts";
 import type { ElectionModel } from "./election-model.ts";
-import type { ElectionStart } from "./election-start.ts";
-import { runWithManualElection } from "./manual-election.ts";
+import type { ElectionStart } from "./find-election-to-check.ts";
 import type { CheckViolation, PropertyName } from "./result-types.ts";
 import { serverKey } from "./server-state-cache.ts";
 

@@ -1,6 +1,6 @@
-import { IdTable, type Model } from "../../explorer/model.ts";
-import type { ElectionStart } from "./election-start.ts";
-import { createLabeller } from "./properties.ts";
+import { IdTable, type Model } from "../../model-checker/model-interface.ts";
+import { createLabeller } from "./checked-properties.ts";
+import type { ElectionStart } from "./find-election-to-check.ts";
 import type { CheckAction, CheckBounds, FaultKind } from "./result-types.ts";
 import { down, noMessage, type ServerEntry, ServerTable, type Transition } from "./server-state-cache.ts";
 

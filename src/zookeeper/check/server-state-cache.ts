@@ -1,4 +1,4 @@
-import { IdTable } from "../../explorer/model.ts";
+import { IdTable } from "../../model-checker/model-interface.ts";
 import { stepElection } from "../election/fast-leader-election.ts";
 import type { ElectionInput } from "../election/inputs-and-effects.ts";
 import type { Notification } from "../election/notification.ts";

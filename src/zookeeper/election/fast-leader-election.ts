@@ -6,7 +6,6 @@ import type {
   StepResult,
 } from "./inputs-and-effects.ts";
 import type { Notification } from "./notification.ts";
-import { reportRules } from "./release-rules.ts";
 import {
   decidedState,
   decisionNotification,
@@ -14,6 +13,7 @@ import {
   proposalNotification,
   type ServerState,
 } from "./server-state.ts";
+import { reportRules } from "./version-differences.ts";
 import { type Comparison, compareVotes, noVote, type Rule, unknownZxid, type Vote } from "./vote.ts";
 import { type VoteEquality, VoteSet } from "./vote-set.ts";
 

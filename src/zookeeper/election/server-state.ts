@@ -1,6 +1,6 @@
 import type { Notification, PeerState } from "./notification.ts";
 import type { QuorumVerifier } from "./quorum.ts";
-import type { ReportRules } from "./release-rules.ts";
+import type { ReportRules } from "./version-differences.ts";
 import { noVote, type Vote } from "./vote.ts";
 import { VoteSet } from "./vote-set.ts";
 

@@ -1,6 +1,6 @@
 import { expectedLeader } from "../../trace/cluster/expected-leader.ts";
 import type { Header, ResultEvent, TraceEvent } from "../../trace/format/events.ts";
-import type { Explanation, Loss, Unknown } from "../facts/explanation.ts";
+import type { Explanation, Loss, Unknown } from "../explanation-types/explanation.ts";
 import { ElectionTracker } from "../timeline/election-tracker.ts";
 import { buildAnswer } from "./why-leader-won.ts";
 import { explainLosses } from "./why-others-lost.ts";

@@ -2,7 +2,7 @@ import { initialServerStates } from "../../trace/cluster/initial-states.ts";
 import { supportOf } from "../../trace/cluster/quorum.ts";
 import type { Header, ResultEvent, TraceEvent } from "../../trace/format/events.ts";
 import { condenseThreshold } from "../../trace/view/large-cluster-threshold.ts";
-import type { Explanation } from "../facts/explanation.ts";
+import type { Explanation } from "../explanation-types/explanation.ts";
 import { RoundLogBuilder } from "../rounds/round-log-builder.ts";
 import { ElectionTracker } from "../timeline/election-tracker.ts";
 import { ConclusionTracker } from "./election-result-tracker.ts";

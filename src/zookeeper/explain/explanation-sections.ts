@@ -4,13 +4,13 @@ import { sidsOf, sortUnique } from "../../trace/cluster/sids.ts";
 import { isBetterVote } from "../../trace/cluster/vote-order.ts";
 import type { DecideEvent, Header, ServerState } from "../../trace/format/events.ts";
 import { groupBy } from "../../trace/view/group-by.ts";
-import type { Fact, JoinedFact, Part, ShortFact } from "../facts/explanation.ts";
+import type { Fact, JoinedFact, Part, ShortFact } from "../explanation-types/explanation.ts";
 import type { Proposal, Section } from "../rounds/round-log-types.ts";
 import type { ElectionTracker } from "../timeline/election-tracker.ts";
-import { buildLoggedFacts, buildPhaseFacts } from "./phase-facts.ts";
-import { buildRoundFacts } from "./round-facts.ts";
+import { buildRoundFacts } from "./explain-election-round.ts";
+import { buildLoggedFacts, buildPhaseFacts } from "./explain-zab-phases.ts";
 import type { EventIndex } from "./trackers/event-index.ts";
-import { countBeforeLine, lastBeforeLine } from "./trackers/search-by-line.ts";
+import { countBeforeLine, lastBeforeLine } from "./trackers/search-by-trace-line.ts";
 import type { TransactionTracker } from "./trackers/transaction-tracker.ts";
 import { canWin } from "./why-leader-won.ts";
 

@@ -1,6 +1,6 @@
 import type { Support } from "../../trace/cluster/quorum.ts";
 import type { StateReason } from "../../trace/format/events.ts";
-import type { Fact } from "../facts/explanation.ts";
+import type { Fact } from "../explanation-types/explanation.ts";
 
 /**
  * A placeholder in the lists of Java methods. It is replaced by QuorumMaj.containsQuorum or

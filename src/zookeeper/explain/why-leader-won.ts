@@ -2,7 +2,7 @@ import { groupSupportOf, supportOf } from "../../trace/cluster/quorum.ts";
 import { sidsOf, sortUnique } from "../../trace/cluster/sids.ts";
 import { isBetterVote, sameVote } from "../../trace/cluster/vote-order.ts";
 import type { TraceServer, Vote } from "../../trace/format/events.ts";
-import type { Answer, Field } from "../facts/explanation.ts";
+import type { Answer, Field } from "../explanation-types/explanation.ts";
 import type { ElectionTracker, WonElection } from "../timeline/election-tracker.ts";
 import { findFinalLeader, isFollowedByQuorum, mayHaveQuorum } from "../timeline/final-leader.ts";
 import { endsMidElection } from "../timeline/unfinished-election.ts";

@@ -1,7 +1,7 @@
-import { linkLatency } from "../../trace/cluster/links.ts";
+import { linkLatency } from "../../trace/cluster/network-link-settings.ts";
 import { firstDifference, isBetterVote } from "../../trace/cluster/vote-order.ts";
 import type { Header, TraceServer, Vote } from "../../trace/format/events.ts";
-import type { Answer, Criterion, Loss } from "../facts/explanation.ts";
+import type { Answer, Criterion, Loss } from "../explanation-types/explanation.ts";
 import type { ElectionTracker, NetworkReach, WonElection } from "../timeline/election-tracker.ts";
 import { ownVote, type VoteTracker } from "../timeline/vote-tracker.ts";
 import { comparisonOf } from "./trackers/vote-comparison.ts";

@@ -12,10 +12,10 @@ import type {
 } from "../../trace/format/events.ts";
 import { condenseThreshold } from "../../trace/view/large-cluster-threshold.ts";
 import { groupIntoRounds } from "./group-into-rounds.ts";
-import { HistoryTracker } from "./history-tracker.ts";
 import { type RoundLog, type Section, simultaneousCrashMs } from "./round-log-types.ts";
 import { type OnDiscard, ServerProgress } from "./server-progress.ts";
 import type { Batch } from "./transaction-batch.ts";
+import { HistoryTracker } from "./zxid-and-epoch-tracker.ts";
 
 /** A section of the output (one scenario step or election), with its sequence number. */
 interface NumberedSection {

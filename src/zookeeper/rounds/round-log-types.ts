@@ -17,8 +17,8 @@ import type {
   Vote,
   VoteEvent,
 } from "../../trace/format/events.ts";
-import type { LogPosition } from "./history-tracker.ts";
 import type { Batch } from "./transaction-batch.ts";
+import type { LogPosition } from "./zxid-and-epoch-tracker.ts";
 
 /** A received notification, and the receiver's vote that it was compared with. */
 export interface ReceivedVote {

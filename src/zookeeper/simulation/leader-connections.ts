@@ -1,5 +1,5 @@
 import type { Cluster } from "../../scenario/model/cluster.ts";
-import { Links } from "../../simulation/links.ts";
+import { Links } from "../../simulation/network-links.ts";
 import type { StateReason } from "../../trace/format/events.ts";
 import type { QuorumVerifier } from "../election/quorum.ts";
 import {

@@ -1,8 +1,8 @@
 import type { Network as Conditions, LinkEnds } from "../../scenario/model/cluster.ts";
-import { Channels } from "../../simulation/channel.ts";
 import { Timeline } from "../../simulation/event-queue.ts";
-import type { Links } from "../../simulation/links.ts";
+import type { Links } from "../../simulation/network-links.ts";
 import { createSeededRandom } from "../../simulation/random.ts";
+import { Channels } from "../../simulation/tcp-channel.ts";
 import type { Notification } from "../election/notification.ts";
 
 /** A notification in flight, with all recipients that receive it at the same time. Servers are given by index. */

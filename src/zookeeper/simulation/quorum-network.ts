@@ -1,7 +1,7 @@
 import type { Network as Conditions } from "../../scenario/model/cluster.ts";
-import { type Channel, type ChannelConditionsLookup, Channels } from "../../simulation/channel.ts";
 import { Timeline } from "../../simulation/event-queue.ts";
 import { createSeededRandom } from "../../simulation/random.ts";
+import { type Channel, type ChannelConditionsLookup, Channels } from "../../simulation/tcp-channel.ts";
 import { epochOf } from "../../zxid.ts";
 import type { Packet } from "../zab/packets.ts";
 import { lastZxidOf } from "../zab/transaction-log.ts";

@@ -1,8 +1,8 @@
 import { InputError } from "../../errors/input-error.ts";
 import type { Action, Cluster, CrashPoint, Step } from "../../scenario/model/cluster.ts";
 import { serializeStep } from "../../scenario/normalize/serialize.ts";
-import { Links } from "../../simulation/links.ts";
-import { WaitForecast } from "../../simulation/wait-forecast.ts";
+import { WaitForecast } from "../../simulation/forecast-event-rate.ts";
+import { Links } from "../../simulation/network-links.ts";
 import type { ResultEvent, StateReason, TraceEvent } from "../../trace/format/events.ts";
 import { epochOf } from "../../zxid.ts";
 import type { Notification } from "../election/notification.ts";

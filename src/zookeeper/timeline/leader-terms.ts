@@ -1,6 +1,6 @@
 import type { DecideEvent, PhaseEvent, StateEvent } from "../../trace/format/events.ts";
 import type { Occurrence } from "../../trace/view/event-position.ts";
-import type { ZooKeeperView } from "../../trace/view/zookeeper-view.ts";
+import type { ZooKeeperView } from "../../trace/view/typed-zookeeper-trace.ts";
 
 /** A period in which one server is LEADING. Pausing the server does not end it. */
 export interface LeaderTerm {

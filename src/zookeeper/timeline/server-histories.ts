@@ -3,7 +3,7 @@
 import type { TraceCluster, TraceEvent, Vote, VoteEvent } from "../../trace/format/events.ts";
 import { ServerTimeline } from "../../trace/trackers/server-timeline.ts";
 import type { Occurrence } from "../../trace/view/event-position.ts";
-import type { ZooKeeperView } from "../../trace/view/zookeeper-view.ts";
+import type { ZooKeeperView } from "../../trace/view/typed-zookeeper-trace.ts";
 
 /** What a server is doing at one moment, as far as the trace shows. */
 export type ServerActivity =

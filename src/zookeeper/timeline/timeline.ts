@@ -13,8 +13,8 @@ import type { DecideEvent, ResultEvent, ServerState, VoteEvent } from "../../tra
 import { type Outage, OutageTracker } from "../../trace/trackers/outages.ts";
 import { findSilentServers } from "../../trace/trackers/silent-servers.ts";
 import type { Occurrence } from "../../trace/view/event-position.ts";
-import type { Span } from "../../trace/view/leaderships.ts";
-import type { ZooKeeperView } from "../../trace/view/zookeeper-view.ts";
+import type { Span } from "../../trace/view/leadership-periods.ts";
+import type { ZooKeeperView } from "../../trace/view/typed-zookeeper-trace.ts";
 import { ElectionTracker } from "./election-tracker.ts";
 import { findFinalLeader, mayHaveQuorum } from "./final-leader.ts";
 import { findLeaderTerms, type LeaderTerm } from "./leader-terms.ts";

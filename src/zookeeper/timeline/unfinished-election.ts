@@ -2,7 +2,7 @@
 
 import { supportOf } from "../../trace/cluster/quorum.ts";
 import type { Header, ServerState, TraceServer } from "../../trace/format/events.ts";
-import type { ZooKeeperView } from "../../trace/view/zookeeper-view.ts";
+import type { ZooKeeperView } from "../../trace/view/typed-zookeeper-trace.ts";
 
 /**
  * An election counts as stuck after this many ms without a vote. A normal election ends about 200 ms after the last

@@ -1,5 +1,5 @@
 import type { ServerState, StateEvent, TraceServer } from "../../trace/format/events.ts";
-import type { ZooKeeperView } from "../../trace/view/zookeeper-view.ts";
+import type { ZooKeeperView } from "../../trace/view/typed-zookeeper-trace.ts";
 
 /**
  * A range of trace events during which one server's state is unknown. This happens only in traces made from real logs.

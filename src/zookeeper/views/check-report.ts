@@ -1,18 +1,18 @@
 /** The text output of `zk-elect check`. */
 
 import { boardMessagesOf } from "../../locales/index.ts";
-import type { BoardRow } from "../../render/board/board.ts";
-import type { Block } from "../../render/output-blocks.ts";
+import type { BoardRow } from "../../render/election-table/table-types.ts";
+import type { Block } from "../../render/output-block-types.ts";
 import { type Style, symbolsFor } from "../../render/style.ts";
 import { widthOf } from "../../render/text-width.ts";
 import { isBetterVote } from "../../trace/cluster/vote-order.ts";
 import type { TraceEvent } from "../../trace/format/events.ts";
-import { TraceView } from "../../trace/view/trace-view.ts";
+import { TraceView } from "../../trace/view/indexed-trace.ts";
 import type { CheckResult } from "../check/check-election.ts";
 import type { Counterexample } from "../check/counterexample.ts";
 import type { PropertyName } from "../check/result-types.ts";
 import { checkMessagesOf } from "../locales/messages.ts";
-import { renderElectionBoard } from "./board/index.ts";
+import { renderElectionBoard } from "./election-table/index.ts";
 
 /** Details of the checked scenario that the text report needs in addition to the check's result. */
 export interface ScenarioTraits {

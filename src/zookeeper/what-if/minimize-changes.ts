@@ -2,8 +2,8 @@ import type { Cluster } from "../../scenario/model/cluster.ts";
 import type { Change } from "../../scenario/model/what-if-change.ts";
 import { startOrder } from "./describe-change.ts";
 import { moveInStartOrder } from "./propose-changes.ts";
+import type { Trials } from "./rerun-with-changes.ts";
 import type { ExplainedRun, StartOrder } from "./result-types.ts";
-import type { Trials } from "./trial-runs.ts";
 
 /**
  * A set of scenario changes in which one change was reduced. `change` is the original, and `instead` is its

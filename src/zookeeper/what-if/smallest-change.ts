@@ -1,11 +1,11 @@
 import { type Change, formatChanges, targetOf } from "../../scenario/model/what-if-change.ts";
-import { finalLeaderOf } from "../explain/first-divergence.ts";
-import type { Explanation, Loss } from "../facts/explanation.ts";
+import { finalLeaderOf } from "../explain/first-difference-between-runs.ts";
+import type { Explanation, Loss } from "../explanation-types/explanation.ts";
 import { toChangeFact } from "./describe-change.ts";
 import { minimizeChanges } from "./minimize-changes.ts";
 import { proposeFixes } from "./propose-changes.ts";
+import { type RerunnableScenario, Trials } from "./rerun-with-changes.ts";
 import type { NoChange, SmallestChange } from "./result-types.ts";
-import { type RerunnableScenario, Trials } from "./trial-runs.ts";
 
 /**
  * The maximum number of successive changes that `--why-not` tries. A few are usually enough, but a large ensemble may

@@ -1,9 +1,9 @@
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { type Change, formatChanges } from "../../scenario/model/what-if-change.ts";
-import { findFirstDivergence } from "../explain/first-divergence.ts";
+import { findFirstDivergence } from "../explain/first-difference-between-runs.ts";
 import { toChangeFact } from "./describe-change.ts";
+import type { Runner } from "./rerun-with-changes.ts";
 import type { WhatIf } from "./result-types.ts";
-import type { Runner } from "./trial-runs.ts";
 
 /**
  * Runs a scenario without and with the changes, and finds the first difference between the runs.

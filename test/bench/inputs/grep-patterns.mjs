@@ -2,11 +2,11 @@
 import { build } from "esbuild";
 
 const source = `
-  import { electionPatterns } from "./messages/election.ts";
-  import { failurePatterns } from "./messages/index.ts";
-  import { fileHeadingKeywords, idKeywords } from "./identity/writers.ts";
-  import { abortedPattern, ensembleIdentityPatterns } from "./messages/startup-errors.ts";
-  import { nonMemberVotePatterns } from "./messages/connection-errors.ts";
+  import { electionPatterns } from "./patterns/election.ts";
+  import { failurePatterns } from "./patterns/index.ts";
+  import { fileHeadingKeywords, idKeywords } from "./identity/which-server-wrote-line.ts";
+  import { abortedPattern, ensembleIdentityPatterns } from "./patterns/startup-errors.ts";
+  import { nonMemberVotePatterns } from "./patterns/connection-errors.ts";
   import { KeywordIndex } from "./scan/keyword-index.ts";
   const wordsOf = (...patterns) => new KeywordIndex(patterns.flat(), [...idKeywords, ...fileHeadingKeywords]).words;
   export const trace = wordsOf(electionPatterns, ensembleIdentityPatterns, nonMemberVotePatterns, abortedPattern);

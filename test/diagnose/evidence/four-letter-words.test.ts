@@ -1,8 +1,8 @@
 /** What people copy from a terminal, or save, when they ask servers how they are. */
 
 import { describe, expect, test } from "vitest";
-import { commandTarget } from "../../../src/diagnose/evidence/document/host-from-command.ts";
-import { Document } from "../../../src/diagnose/evidence/document/pasted-text.ts";
+import { commandTarget } from "../../../src/diagnose/evidence/pasted-text/host-from-shell-command.ts";
+import { Document } from "../../../src/diagnose/evidence/pasted-text/split-into-lines.ts";
 import { readStatusResponses } from "../../../src/diagnose/evidence/status/four-letter-words.ts";
 import { run } from "../../cli/fake-io.ts";
 import { cfg, logOf, refused, type Said } from "../support/log-builder.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { TailBuffer } from "../../../src/diagnose/evidence/server-log/last-lines-summary.ts";
-import { decodeAllText, readFileHead } from "../../../src/diagnose/input/file-head.ts";
+import { decodeAllText, readFileHead } from "../../../src/diagnose/input/peek-file-start.ts";
 import { stripTrailingComment } from "../../../src/diagnose/parse/java-properties-quirks.ts";
 import { maxRun, shortenLongRuns } from "../../../src/logs/model/shorten-repeated-characters.ts";
 import { toSearchableUtf8 } from "../../../src/logs/repair/convert-to-utf8.ts";

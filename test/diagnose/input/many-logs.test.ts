@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
+import { findDuplicateLogs, findDuplicateServerLogs } from "../../../src/diagnose/ensemble-state/duplicate-logs.ts";
 import { ServerLog } from "../../../src/diagnose/evidence/server-log/server-log.ts";
-import { findDuplicateLogs, findDuplicateServerLogs } from "../../../src/diagnose/facts/duplicate-logs.ts";
 import type { LogRecord } from "../../../src/logs/model/record.ts";
 import { Timeline } from "../../../src/logs/timeline/timeline.ts";
 

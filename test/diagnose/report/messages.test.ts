@@ -1,7 +1,7 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { findingKinds } from "../../../src/diagnose/model/kinds.ts";
+import { findingKinds } from "../../../src/diagnose/model/finding-kinds.ts";
 import { diagnoseMessagesOf } from "../../../src/diagnose/report/messages.ts";
 import { buildDiagnosisBlocks } from "../../../src/diagnose/report/render.ts";
 import { languages } from "../../../src/locales/languages.ts";

@@ -1,7 +1,7 @@
 /** Generates docs/findings.md from the rules. */
 
 import { readdirSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import type { Cause, Tag } from "../../../src/diagnose/engine/rule.ts";
 import type { AnyRule } from "../../../src/diagnose/engine/rule-set.ts";
 import type { Finding } from "../../../src/diagnose/model/finding.ts";
@@ -47,10 +47,17 @@ function topics(): string[] {
     .sort();
 }
 
+/** Returns the longest kind that a file's name contains. For example, `no-database` wins over `database`. */
+function kindInFileName(file: string, all: readonly AnyRule[]): string | undefined {
+  const words = `-${basename(file, ".ts")}-`;
+  const contained = all.map(({ kind }) => kind).filter((kind) => words.includes(`-${kind}-`));
+  return contained.sort((a, b) => b.length - a.length)[0];
+}
+
 function topicSection(topic: string, all: readonly AnyRule[]): string {
-  const files = readdirSync(join(rulesFolder, topic));
+  const kinds = readdirSync(join(rulesFolder, topic)).map((file) => kindInFileName(file, all));
   const rows = all
-    .filter(({ kind }) => files.includes(`${kind}.ts`))
+    .filter(({ kind }) => kinds.includes(kind))
     .map(({ kind, summary, severities, needs, basis }) => [
       codeList([kind]),
       summary,

@@ -3,14 +3,14 @@ import { join } from "node:path";
 import { isMyidFile } from "../../../src/diagnose/evidence/config/myid.ts";
 import { isConfigName, looksLikeConfig } from "../../../src/diagnose/evidence/config/zoo-cfg.ts";
 import { isEpochFile } from "../../../src/diagnose/evidence/data-dir/epoch-files.ts";
-import { Document } from "../../../src/diagnose/evidence/document/pasted-text.ts";
+import { Document } from "../../../src/diagnose/evidence/pasted-text/split-into-lines.ts";
 import { looksLikeStatusOutput } from "../../../src/diagnose/evidence/status/four-letter-words.ts";
 import { Collector } from "../../../src/diagnose/input/evidence-collector.ts";
 import type { Diagnosis } from "../../../src/diagnose/model/diagnosis.ts";
 import { unknownSid } from "../../../src/diagnose/model/server-id.ts";
-import { withClientPortCheck } from "../../../src/logs/messages/define-message.ts";
-import { electionPatterns } from "../../../src/logs/messages/election.ts";
-import { failurePatterns } from "../../../src/logs/messages/index.ts";
+import { withClientPortCheck } from "../../../src/logs/patterns/define-log-pattern.ts";
+import { electionPatterns } from "../../../src/logs/patterns/election.ts";
+import { failurePatterns } from "../../../src/logs/patterns/index.ts";
 import { readLog } from "../../../src/logs/read/read-log.ts";
 
 const patterns = [...electionPatterns, ...failurePatterns].map(withClientPortCheck);

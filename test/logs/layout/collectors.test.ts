@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { failurePatterns } from "../../../src/logs/messages/index.ts";
+import { failurePatterns } from "../../../src/logs/patterns/index.ts";
 import { dateOf, daysFromCivil } from "../../../src/logs/time/zone.ts";
 import { run } from "../../cli/fake-io.ts";
 import { coarse, exact, type Layout, names, timeless } from "../support/collectors.ts";

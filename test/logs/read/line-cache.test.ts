@@ -1,6 +1,6 @@
 /** Tests that a cached log line gives the same result as parsing the line again. */
 import { describe, expect, test } from "vitest";
-import { electionPatterns } from "../../../src/logs/messages/election.ts";
+import { electionPatterns } from "../../../src/logs/patterns/election.ts";
 import { LineCache } from "../../../src/logs/read/line-cache.ts";
 import { LineReader, type ParsedLine } from "../../../src/logs/read/line-parser.ts";
 import { LineScanner } from "../../../src/logs/scan/line-scanner.ts";

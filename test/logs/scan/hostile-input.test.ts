@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { electionPatterns } from "../../../src/logs/messages/election.ts";
-import { failurePatterns } from "../../../src/logs/messages/index.ts";
+import { electionPatterns } from "../../../src/logs/patterns/election.ts";
+import { failurePatterns } from "../../../src/logs/patterns/index.ts";
 import { createKeywordSearch } from "../../../src/logs/scan/keyword-search.ts";
 import { read, recordings } from "../support/recordings.ts";
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { onPingResponse } from "../../../src/protocols/elasticsearch/rules/pinging.ts";
-import { zen } from "../../../src/protocols/elasticsearch/rules/protocol.ts";
-import type { Node } from "../../../src/protocols/elasticsearch/rules/state.ts";
+import { onPingResponse } from "../../../src/protocols/elasticsearch/algorithm/pinging.ts";
+import { zen } from "../../../src/protocols/elasticsearch/algorithm/protocol-definition.ts";
+import type { Node } from "../../../src/protocols/elasticsearch/algorithm/state.ts";
 import { problems, run } from "../../cli/fake-io.ts";
 import { told } from "./run.ts";
 

@@ -1,9 +1,9 @@
 /** Registers the fake protocol. A test of the whole program mocks the protocol registry with `withFakeProtocol`. */
 import * as v from "valibot";
 import { InputError } from "../../../src/errors/input-error.ts";
-import type { Fact, Presenter } from "../../../src/protocols/api/presenter.ts";
+import type { Fact, Presenter } from "../../../src/protocols/api/presenter-interface.ts";
 import { buildCsvColumns } from "../../../src/render/protocol/csv.ts";
-import type { ProtocolExtension, ProtocolExtensions } from "../../../src/scenario/model/protocol-extension.ts";
+import type { ProtocolExtension, ProtocolExtensions } from "../../../src/scenario/model/protocol-specific-fields.ts";
 import {
   either,
   integer,

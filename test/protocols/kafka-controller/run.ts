@@ -1,12 +1,12 @@
 /** Helpers that simulate Kafka on a scenario directly, without the command line. */
 
+import { kafkaController as protocol } from "../../../src/protocols/kafka-controller/algorithm/protocol-definition.ts";
 import type { KafkaTrace } from "../../../src/protocols/kafka-controller/explain/trace-types.ts";
-import { kafkaControllerExtension } from "../../../src/protocols/kafka-controller/formats/scenario-extension.ts";
+import { kafkaControllerExtension } from "../../../src/protocols/kafka-controller/formats/scenario-options.ts";
 import { kafkaController } from "../../../src/protocols/kafka-controller/index.ts";
-import { kafkaController as protocol } from "../../../src/protocols/kafka-controller/rules/protocol.ts";
 import type { Cluster, Server, Step } from "../../../src/scenario/model/cluster.ts";
 import { defaultTiming } from "../../../src/scenario/model/defaults.ts";
-import { runProtocol } from "../../../src/simulation/actors/run-protocol.ts";
+import { runProtocol } from "../../../src/simulation/protocol-runner/run-protocol.ts";
 
 export const { presenter } = kafkaController;
 

@@ -3,7 +3,7 @@
 import { expect, test } from "vitest";
 import { readScenario } from "../../../src/app/protocols/scenarios.ts";
 import { InputError } from "../../../src/errors/input-error.ts";
-import { kafkaControllerExtension } from "../../../src/protocols/kafka-controller/formats/scenario-extension.ts";
+import { kafkaControllerExtension } from "../../../src/protocols/kafka-controller/formats/scenario-options.ts";
 import { clusterOf } from "./run.ts";
 
 const cluster = clusterOf([8, 8, 7], [], 2);

@@ -3,12 +3,12 @@
  * (§9.6).
  */
 import { describe, expect, test } from "vitest";
-import type { RaftEvent } from "../../../src/protocols/raft/rules/events.ts";
-import { step } from "../../../src/protocols/raft/rules/handle-input.ts";
-import { createInitialServers } from "../../../src/protocols/raft/rules/initial-state.ts";
-import type { RaftMessage } from "../../../src/protocols/raft/rules/messages.ts";
-import { crash, type RaftOptions, type Server } from "../../../src/protocols/raft/rules/server.ts";
-import type { Effect, Ensemble, Input } from "../../../src/simulation/actors/protocol.ts";
+import type { RaftEvent } from "../../../src/protocols/raft/algorithm/events.ts";
+import { step } from "../../../src/protocols/raft/algorithm/handle-input.ts";
+import { createInitialServers } from "../../../src/protocols/raft/algorithm/initial-state.ts";
+import type { RaftMessage } from "../../../src/protocols/raft/algorithm/messages.ts";
+import { crash, type RaftOptions, type Server } from "../../../src/protocols/raft/algorithm/server.ts";
+import type { Effect, Ensemble, Input } from "../../../src/simulation/protocol-runner/protocol-interface.ts";
 
 const options: RaftOptions = { electionTimeout: [150, 300], heartbeat: 50, preVote: false };
 const zxid = (epoch: number, counter: number) => (BigInt(epoch) << 32n) + BigInt(counter);

@@ -4,9 +4,9 @@
 
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { protocol } from "../../../src/protocols/raft/rules/protocol.ts";
+import { protocol } from "../../../src/protocols/raft/algorithm/protocol-definition.ts";
 import { defaultNetwork, defaultTiming } from "../../../src/scenario/model/defaults.ts";
-import { runProtocol } from "../../../src/simulation/actors/run-protocol.ts";
+import { runProtocol } from "../../../src/simulation/protocol-runner/run-protocol.ts";
 import { property, runs } from "../../property-runs.ts";
 import { type Run, runOf } from "./arbitrary.ts";
 import { type Line, NaiveRaft } from "./reference-model.ts";

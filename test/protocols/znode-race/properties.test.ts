@@ -1,11 +1,11 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { znodeRace } from "../../../src/protocols/znode-race/rules/znode-race.ts";
+import { znodeRace } from "../../../src/protocols/znode-race/algorithm/znode-race.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
-import { runProtocol } from "../../../src/simulation/actors/run-protocol.ts";
+import { runProtocol } from "../../../src/simulation/protocol-runner/run-protocol.ts";
 import { property, runs } from "../../property-runs.ts";
 import { read } from "../../scenario/helpers.ts";
-import { faultsIn, faulty, type Traced } from "../znodes/faults.ts";
+import { faultsIn, faulty, type Traced } from "../zookeeper-based/faults.ts";
 
 const all = ["fail", "restart", "pause", "resume", "partition", "heal", "wait"] as const;
 

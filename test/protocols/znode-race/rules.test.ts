@@ -4,12 +4,17 @@
  * requests and replies are those of ZooKeeper.java and DataTree.
  */
 import { describe, expect, test } from "vitest";
-import type { RaceEvent, RaceMessage, RaceOptions, RaceState } from "../../../src/protocols/znode-race/rules/types.ts";
-import { znodeRace } from "../../../src/protocols/znode-race/rules/znode-race.ts";
-import type { Reply, Request } from "../../../src/protocols/znodes/rules/messages.ts";
-import type { Address, ClusterView } from "../../../src/simulation/actors/protocol.ts";
+import type {
+  RaceEvent,
+  RaceMessage,
+  RaceOptions,
+  RaceState,
+} from "../../../src/protocols/znode-race/algorithm/types.ts";
+import { znodeRace } from "../../../src/protocols/znode-race/algorithm/znode-race.ts";
+import type { Reply, Request } from "../../../src/protocols/zookeeper-based/algorithm/messages.ts";
+import type { Address, ClusterView } from "../../../src/simulation/protocol-runner/protocol-interface.ts";
 
-import { One as AnyOne, ofThree } from "../znodes/actor-harness.ts";
+import { One as AnyOne, ofThree } from "../zookeeper-based/actor-harness.ts";
 
 class One extends AnyOne<RaceState, RaceMessage, RaceEvent, RaceOptions> {
   constructor(address: Address = 2, partitions = 2) {

@@ -2,11 +2,11 @@
 
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { BoardCell } from "../../../src/render/board/board.ts";
+import type { BoardCell } from "../../../src/render/election-table/table-types.ts";
 import { run } from "../../cli/fake-io.ts";
 import { property, runs } from "../../property-runs.ts";
 import { linesOf } from "../explain/build-trace.ts";
-import { recorded, traced } from "../replay/support/trace-logs.ts";
+import { recorded, traced } from "../log-replay/support/trace-logs.ts";
 import { runOf } from "../simulation/arbitrary.ts";
 import { claimsOf, findBoardFaults, toTrace } from "./board.ts";
 import { type BoardClaims, findFalseBoardClaims, type RawTrace } from "./check-board.ts";

@@ -2,15 +2,15 @@
 import { en } from "../../../src/locales/en/board.ts";
 import { symbolsFor } from "../../../src/render/style.ts";
 import type { Header, ResultEvent, TraceEvent, TraceLine } from "../../../src/trace/format/events.ts";
-import { TraceView } from "../../../src/trace/view/trace-view.ts";
-import { buildChapters } from "../../../src/zookeeper/views/board/build-rows.ts";
+import { TraceView } from "../../../src/trace/view/indexed-trace.ts";
+import { buildChapters } from "../../../src/zookeeper/views/election-table/build-rows.ts";
 import {
   findElectionStatements,
   findOutcomeStatement,
   findServiceStatements,
-} from "../../../src/zookeeper/views/board/header-and-footer-facts.ts";
-import { renderElectionBoard } from "../../../src/zookeeper/views/board/index.ts";
-import { findVoteChangeReasons } from "../../../src/zookeeper/views/board/vote-change-reasons.ts";
+} from "../../../src/zookeeper/views/election-table/header-and-footer-data.ts";
+import { renderElectionBoard } from "../../../src/zookeeper/views/election-table/index.ts";
+import { findVoteChangeReasons } from "../../../src/zookeeper/views/election-table/vote-change-reasons.ts";
 import { type BoardClaims, findFalseBoardClaims, type RawTrace } from "./check-board.ts";
 
 /**

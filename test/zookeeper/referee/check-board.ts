@@ -2,10 +2,13 @@
  * Checks an election table against the raw events of its trace. It reads the cells, counts and labels as English text.
  * It shares no code with the views or the timeline, and imports only types.
  */
-import type { BoardRow } from "../../../src/render/board/board.ts";
+import type { BoardRow } from "../../../src/render/election-table/table-types.ts";
 import type { Header, ResultEvent, ServerState, TraceEvent, Vote } from "../../../src/trace/format/events.ts";
-import type { FooterStatement, OutcomeStatement } from "../../../src/zookeeper/views/board/header-and-footer-facts.ts";
-import type { VoteChangeReason } from "../../../src/zookeeper/views/board/vote-change-reasons.ts";
+import type {
+  FooterStatement,
+  OutcomeStatement,
+} from "../../../src/zookeeper/views/election-table/header-and-footer-data.ts";
+import type { VoteChangeReason } from "../../../src/zookeeper/views/election-table/vote-change-reasons.ts";
 
 export interface RawTrace {
   readonly header: Header;

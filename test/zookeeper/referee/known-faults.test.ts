@@ -6,11 +6,11 @@ import { expect, test } from "vitest";
 import { builtin } from "../../../src/app/protocols/scenarios.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import type { TraceLine } from "../../../src/trace/format/events.ts";
-import type { StepStatement } from "../../../src/zookeeper/statements/step-statement.ts";
+import type { StepStatement } from "../../../src/zookeeper/narration/what-happened-item-types.ts";
 import { argumentsOf, run } from "../../cli/fake-io.ts";
 import { read } from "../../trace/helpers.ts";
 import { linesOf } from "../explain/build-trace.ts";
-import { configOf, logsOf, traced } from "../replay/support/trace-logs.ts";
+import { configOf, logsOf, traced } from "../log-replay/support/trace-logs.ts";
 import { checkCaptions } from "./check-captions.ts";
 import { captionsOf, type Explained, explainLines, findExplanationFaults } from "./explanation.ts";
 

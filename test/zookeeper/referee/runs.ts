@@ -4,10 +4,10 @@
  */
 import { readScenario } from "../../../src/app/protocols/scenarios.ts";
 import type { TraceEvent, TraceLine } from "../../../src/trace/format/events.ts";
-import { TraceView } from "../../../src/trace/view/trace-view.ts";
-import type { ZooKeeperView } from "../../../src/trace/view/zookeeper-view.ts";
+import { TraceView } from "../../../src/trace/view/indexed-trace.ts";
+import type { ZooKeeperView } from "../../../src/trace/view/typed-zookeeper-trace.ts";
 import { linesOf } from "../explain/build-trace.ts";
-import { configOf, type Logs, logsOf, recorded } from "../replay/support/trace-logs.ts";
+import { configOf, type Logs, logsOf, recorded } from "../log-replay/support/trace-logs.ts";
 
 /** The seeds to try. `REFEREE_RUNS=5000` tries more. */
 export const seeds = Array.from({ length: Number(process.env["REFEREE_RUNS"] ?? 300) }, (_, at) => at + 1);

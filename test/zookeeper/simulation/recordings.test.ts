@@ -7,7 +7,7 @@ import { builtinDescription } from "../../../src/scenario/importers/builtin-scen
 import type { ResultEvent, TraceLine } from "../../../src/trace/format/events.ts";
 import { hexZxid } from "../../../src/zxid.ts";
 import { linesOf } from "../../trace/helpers.ts";
-import { configOf, logsOf, textOf, traced } from "../replay/support/trace-logs.ts";
+import { configOf, logsOf, textOf, traced } from "../log-replay/support/trace-logs.ts";
 import { stories } from "./recorded/scenarios.ts";
 import { asFarAsRecorded, staysOf } from "./recorded/server-phases.ts";
 

@@ -9,7 +9,7 @@ import { builtinScenarios } from "../../../src/scenario/importers/builtin-scenar
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import { traceHeader } from "../../../src/simulation/trace-header.ts";
 import type { Header, ResultEvent, TraceEvent } from "../../../src/trace/format/events.ts";
-import { TraceView } from "../../../src/trace/view/trace-view.ts";
+import { TraceView } from "../../../src/trace/view/indexed-trace.ts";
 import { simulate } from "../../../src/zookeeper/simulation/simulate.ts";
 import { buildQuestions, selectQuestions } from "../../../src/zookeeper/teaching/questions/index.ts";
 import {

@@ -9,7 +9,7 @@ import { splitLines } from "../../../text/lines.ts";
 import type { Evidence } from "../../model/finding.ts";
 import type { ClientTrouble } from "../../model/findings/clients.ts";
 import type { ForeignProtocol } from "../../model/findings/connections.ts";
-import { detectProtocol } from "../../parse/foreign-protocol.ts";
+import { detectProtocol } from "../../parse/detect-non-zookeeper-traffic.ts";
 import {
   clientErrorPatterns,
   connectFailedPattern,

@@ -2,7 +2,7 @@
 
 import type { Evidence } from "../../model/finding.ts";
 import { evidenceAt } from "../../model/repeated-log-message.ts";
-import type { Document } from "../document/pasted-text.ts";
+import type { Document } from "../pasted-text/split-into-lines.ts";
 
 export interface ConnectString {
   /** Each server as `zk1:2181` or as a bare name. */

@@ -2,7 +2,7 @@
 
 import type { ComposeServer, Scaled } from "../../../deployment/compose.ts";
 import type { BadVariable, Unevaluated } from "../../../deployment/image-entrypoints.ts";
-import type { Setup } from "../../../deployment/images.ts";
+import type { Setup } from "../../../deployment/look-up-image.ts";
 import type { Evidence } from "../../model/finding.ts";
 import type { SourceText } from "./config-source-lines.ts";
 import type { MyidFile } from "./myid.ts";

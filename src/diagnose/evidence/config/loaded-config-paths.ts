@@ -1,8 +1,8 @@
 /** Reads the path of the configuration that a server loads at startup. */
 
-import { type ImageVariables, variablesOfImage } from "../../../deployment/images.ts";
+import { type ImageVariables, variablesOfImage } from "../../../deployment/look-up-image.ts";
 import type { Evidence } from "../../model/finding.ts";
-import type { Document } from "../document/pasted-text.ts";
+import type { Document } from "../pasted-text/split-into-lines.ts";
 
 export interface LoadedConfigPath {
   readonly path: string;

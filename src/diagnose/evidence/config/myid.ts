@@ -1,5 +1,5 @@
 import type { Scaled } from "../../../deployment/compose.ts";
-import type { Setup } from "../../../deployment/images.ts";
+import type { Setup } from "../../../deployment/look-up-image.ts";
 import { splitLines } from "../../../text/lines.ts";
 import type { Evidence } from "../../model/finding.ts";
 

@@ -9,7 +9,7 @@ import { splitLines } from "../../../text/lines.ts";
 import type { Evidence } from "../../model/finding.ts";
 import type { Member } from "../../model/member.ts";
 import { invisibleCharacters, stripTrailingComment } from "../../parse/java-properties-quirks.ts";
-import type { LineContext } from "../document/pasted-text.ts";
+import type { LineContext } from "../pasted-text/split-into-lines.ts";
 import { SourceText } from "./config-source-lines.ts";
 import { findCrlfLine, restoreLineEndings } from "./crlf.ts";
 import type { MyidFile } from "./myid.ts";

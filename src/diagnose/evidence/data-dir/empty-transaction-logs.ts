@@ -3,7 +3,7 @@
  * does not name the file.
  */
 
-import type { Document } from "../document/pasted-text.ts";
+import type { Document } from "../pasted-text/split-into-lines.ts";
 import type { DataFile } from "./data-files.ts";
 import { parseDataFileName } from "./data-files.ts";
 

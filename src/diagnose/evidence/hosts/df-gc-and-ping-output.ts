@@ -1,6 +1,6 @@
 /** Parses `df` output for full disks, garbage collection logs for long pauses, and `ping` output for packet loss. */
 import type { Evidence } from "../../model/finding.ts";
-import type { Document } from "../document/pasted-text.ts";
+import type { Document } from "../pasted-text/split-into-lines.ts";
 
 interface OnHost {
   /** The host on which the command ran, or "" if it is not named. */

@@ -1,7 +1,7 @@
 /** Reads /etc/hosts as a terminal shows it, possibly for several hosts. */
 import type { Evidence } from "../../model/finding.ts";
 import { isIpv4Loopback } from "../../parse/local-addresses.ts";
-import type { Document } from "../document/pasted-text.ts";
+import type { Document } from "../pasted-text/split-into-lines.ts";
 
 interface HostsLine {
   readonly address: string;

@@ -2,7 +2,7 @@
 
 import type { Evidence } from "../../model/finding.ts";
 import type { FirewallTool } from "../../model/findings/hosts.ts";
-import type { Document } from "../document/pasted-text.ts";
+import type { Document } from "../pasted-text/split-into-lines.ts";
 import { allowsPort, type Chain, parseIptablesRule } from "./iptables.ts";
 
 export interface Firewall {

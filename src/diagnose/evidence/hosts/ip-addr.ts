@@ -1,7 +1,7 @@
 /** Reads the addresses of hosts from `ip addr` or `ifconfig`, and from the /etc/hosts lines in the same text. */
 import type { Evidence } from "../../model/finding.ts";
 import { isIpv4Loopback } from "../../parse/local-addresses.ts";
-import type { Document } from "../document/pasted-text.ts";
+import type { Document } from "../pasted-text/split-into-lines.ts";
 import { parseHostsLine } from "./etc-hosts.ts";
 
 export interface HostAddress {

@@ -2,7 +2,7 @@
 
 import type { Evidence } from "../../model/finding.ts";
 import { parsePort } from "../../parse/socket-address.ts";
-import type { Document } from "../document/pasted-text.ts";
+import type { Document } from "../pasted-text/split-into-lines.ts";
 
 interface Listener {
   readonly address: string;

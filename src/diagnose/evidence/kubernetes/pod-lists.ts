@@ -2,8 +2,8 @@
 
 import { groupBy } from "../../../trace/view/group-by.ts";
 import type { PodEnsemble } from "../../model/findings/processes.ts";
-import type { Document } from "../document/pasted-text.ts";
-import { workloadOf } from "../document/workload-names.ts";
+import { workloadOf } from "../pasted-text/container-and-pod-names.ts";
+import type { Document } from "../pasted-text/split-into-lines.ts";
 import { parsePodRow } from "./pod-rows.ts";
 
 export interface ListedPod {

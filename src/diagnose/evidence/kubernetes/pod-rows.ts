@@ -2,7 +2,7 @@
  * Parses a row of `kubectl get pods`, such as `qa2  pod/zk-1  0/1  CrashLoopBackOff  5 (2m ago)  1d`. The namespace is
  * optional.
  */
-import { isZooKeeperWorkload, workloadNamedInLine } from "../document/workload-names.ts";
+import { isZooKeeperWorkload, workloadNamedInLine } from "../pasted-text/container-and-pod-names.ts";
 
 export interface PodRow {
   /** The pod's namespace, or undefined if the list has no namespace column. */

@@ -1,7 +1,7 @@
 /** Reads the desired number of pods of a StatefulSet, from kubectl or from a manifest. */
 
 import type { Evidence } from "../../model/finding.ts";
-import type { Document } from "../document/pasted-text.ts";
+import type { Document } from "../pasted-text/split-into-lines.ts";
 
 export interface ReplicaCount {
   /** The name of the StatefulSet. */

@@ -4,8 +4,8 @@
  */
 
 import type { Evidence } from "../../model/finding.ts";
-import type { Document } from "../document/pasted-text.ts";
-import { areDeploymentsZeroBased } from "../document/workload-names.ts";
+import { areDeploymentsZeroBased } from "../pasted-text/container-and-pod-names.ts";
+import type { Document } from "../pasted-text/split-into-lines.ts";
 import { parsePodRow } from "./pod-rows.ts";
 
 export interface UnsafeRollingUpdate {

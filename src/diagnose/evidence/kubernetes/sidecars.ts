@@ -4,7 +4,7 @@
  */
 
 import type { Evidence } from "../../model/finding.ts";
-import type { Document } from "../document/pasted-text.ts";
+import type { Document } from "../pasted-text/split-into-lines.ts";
 
 /** Matches the proxy container, or a setting that injects it into each pod. */
 const sidecar =

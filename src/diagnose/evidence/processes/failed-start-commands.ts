@@ -6,7 +6,7 @@
 import { translateOsMessages } from "../../../logs/os-messages/chinese.ts";
 import type { Evidence } from "../../model/finding.ts";
 import type { FailedStartCause } from "../../model/findings/processes.ts";
-import type { Document } from "../document/pasted-text.ts";
+import type { Document } from "../pasted-text/split-into-lines.ts";
 
 export interface FailedStartCommand {
   readonly why: FailedStartCause;

@@ -2,7 +2,7 @@
 
 import { sidFromName } from "../../../logs/identity/id-from-name.ts";
 import type { Evidence } from "../../model/finding.ts";
-import type { Document } from "../document/pasted-text.ts";
+import type { Document } from "../pasted-text/split-into-lines.ts";
 import { readProcessList } from "./process-list.ts";
 
 export interface ManualKill {

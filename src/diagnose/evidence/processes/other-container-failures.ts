@@ -3,10 +3,10 @@
  * errors look the same for any program, so the line prefix is used to identify the container.
  */
 
-import { exitErrorPatterns } from "../../../logs/messages/exit-errors.ts";
+import { exitErrorPatterns } from "../../../logs/patterns/exit-errors.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { isServerLog } from "../clients/client-log.ts";
-import type { Document } from "../document/pasted-text.ts";
+import type { Document } from "../pasted-text/split-into-lines.ts";
 
 export interface NeighbourFailure {
   /** The name of the container in the line prefix, such as "kafka_1". */

@@ -1,7 +1,7 @@
 /** Reads process listings: the output of `jps`, `ps` and `docker ps`. */
 
 import type { Evidence } from "../../model/finding.ts";
-import type { Document } from "../document/pasted-text.ts";
+import type { Document } from "../pasted-text/split-into-lines.ts";
 
 export interface HostProcesses {
   /** The host or container of the listing, or "" if it is not named. */

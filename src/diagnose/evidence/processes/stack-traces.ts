@@ -1,8 +1,8 @@
 /** Reads exceptions that were pasted without the log message above them. */
 
-import { failurePatterns } from "../../../logs/messages/index.ts";
+import { failurePatterns } from "../../../logs/patterns/index.ts";
 import type { Evidence } from "../../model/finding.ts";
-import type { Document } from "../document/pasted-text.ts";
+import type { Document } from "../pasted-text/split-into-lines.ts";
 
 export interface StackTrace {
   /** The innermost exception in the stack trace's "Caused by" chain. */

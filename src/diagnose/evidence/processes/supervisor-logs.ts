@@ -3,7 +3,7 @@
 import { findTimestamps } from "../../../logs/time/timestamp.ts";
 import type { Evidence } from "../../model/finding.ts";
 import type { Supervisor } from "../../model/findings/processes.ts";
-import type { Document, LineContext } from "../document/pasted-text.ts";
+import type { Document, LineContext } from "../pasted-text/split-into-lines.ts";
 
 type Event = "stops" | "serves" | "down" | "list" | "other";
 

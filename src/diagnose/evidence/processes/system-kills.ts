@@ -6,7 +6,7 @@
 import { groupBy } from "../../../trace/view/group-by.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { type ExitCode, exitCodes, type Killer } from "../../model/findings/processes.ts";
-import type { Document } from "../document/pasted-text.ts";
+import { findOutdatedRows, type ListedPod, readPodLists } from "../kubernetes/pod-lists.ts";
 import {
   areDeploymentsZeroBased,
   isZooKeeperWorkload,
@@ -17,8 +17,8 @@ import {
   readPodNames,
   type WorkloadName,
   workloadNamedInLine,
-} from "../document/workload-names.ts";
-import { findOutdatedRows, type ListedPod, readPodLists } from "../kubernetes/pod-lists.ts";
+} from "../pasted-text/container-and-pod-names.ts";
+import type { Document } from "../pasted-text/split-into-lines.ts";
 
 export interface SystemKill {
   readonly by: Killer;

@@ -1,7 +1,7 @@
 /** Tracks the follower connections that a leader closes. They are keyed by address, because the log may not show the id. */
 
-import type { ThreadAwareEntry } from "../../../logs/messages/define-message.ts";
 import type { LogRecord } from "../../../logs/model/record.ts";
+import type { ThreadAwareEntry } from "../../../logs/patterns/define-log-pattern.ts";
 import { countOccurrence, evidenceOf, type Occurrence } from "../../model/repeated-log-message.ts";
 import { ipOf } from "../../parse/socket-address.ts";
 

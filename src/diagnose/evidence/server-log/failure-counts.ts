@@ -44,7 +44,7 @@ export class FailureCounts {
   }
 
   /**
-   * Returns the counts of the messages with these signatures (the names in `src/logs/messages`), in order of first
+   * Returns the counts of the messages with these signatures (the names in `src/logs/patterns`), in order of first
    * occurrence.
    */
   of(...signatures: string[]): FailureCount[] {

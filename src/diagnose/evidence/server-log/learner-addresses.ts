@@ -1,8 +1,8 @@
 /** Maps the addresses of learners to their ids. When a leader closes a connection, it logs only the address. */
 
-import type { ThreadAwareEntry } from "../../../logs/messages/define-message.ts";
 import { memoize } from "../../../logs/model/memoize.ts";
 import type { LogRecord } from "../../../logs/model/record.ts";
+import type { ThreadAwareEntry } from "../../../logs/patterns/define-log-pattern.ts";
 import { remoteIpv4Of, stripPort } from "../../parse/socket-address.ts";
 
 /** Maximum number of addresses that are tracked, which limits the memory used for a damaged log. */

@@ -1,5 +1,5 @@
-import type { ThreadAwareEntry } from "../../../logs/messages/define-message.ts";
 import type { Entry, LoggedVote, LogRecord } from "../../../logs/model/record.ts";
+import type { ThreadAwareEntry } from "../../../logs/patterns/define-log-pattern.ts";
 import { sortUnique } from "../../../trace/cluster/sids.ts";
 import type { PeerState } from "../../../trace/format/events.ts";
 import { epochOf } from "../../../zxid.ts";

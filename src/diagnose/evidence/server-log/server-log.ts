@@ -1,6 +1,6 @@
 import { DialledPeerTracker } from "../../../logs/membership/contacted-peers.ts";
-import type { ThreadAwareEntry } from "../../../logs/messages/define-message.ts";
 import type { Entry, LogRecord } from "../../../logs/model/record.ts";
+import type { ThreadAwareEntry } from "../../../logs/patterns/define-log-pattern.ts";
 import { defaultTiming } from "../../../scenario/model/defaults.ts";
 import type { PeerState } from "../../../trace/format/events.ts";
 import type { Evidence } from "../../model/finding.ts";

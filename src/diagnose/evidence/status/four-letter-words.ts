@@ -8,13 +8,13 @@ import { hexZxid } from "../../../zxid.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { stripPort } from "../../parse/socket-address.ts";
 import type { ConfigFile } from "../config/zoo-cfg.ts";
-import { type CommandTarget, commandPort, commandTarget } from "../document/host-from-command.ts";
-import type { Document } from "../document/pasted-text.ts";
-import { assignLoopHosts } from "../document/shell-loops.ts";
+import { type CommandTarget, commandPort, commandTarget } from "../pasted-text/host-from-shell-command.ts";
+import { assignLoopHosts } from "../pasted-text/shell-loops.ts";
+import type { Document } from "../pasted-text/split-into-lines.ts";
 import type { ServerLog } from "../server-log/server-log.ts";
 import { selectLatestResponses } from "./latest-responses.ts";
 import { findMissingResponses, type MissingResponse } from "./missing-responses.ts";
-import { isStatusListLine, readStatusList, type Status } from "./solr-exhibitor.ts";
+import { isStatusListLine, readStatusList, type Status } from "./solr-and-exhibitor-status.ts";
 import { emptyStatusDetails, type StatusMode, type StatusResponse } from "./status-response.ts";
 
 const responseStart = /^(?:Zookeeper version: |zk_version\s|\s*\{)/;

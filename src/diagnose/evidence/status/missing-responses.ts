@@ -1,7 +1,7 @@
 /** Finds status commands that got no reply, in a terminal session where other servers did reply. */
 import { parsePromptCommand } from "../../../text/shell-prompt.ts";
-import { type CommandTarget, commandPort, commandTarget } from "../document/host-from-command.ts";
-import { parseShellLoop } from "../document/shell-loops.ts";
+import { type CommandTarget, commandPort, commandTarget } from "../pasted-text/host-from-shell-command.ts";
+import { parseShellLoop } from "../pasted-text/shell-loops.ts";
 
 export interface MissingResponse extends CommandTarget {
   readonly port: number | null;

@@ -3,7 +3,7 @@
  */
 
 import type { Evidence } from "../../model/finding.ts";
-import type { Document } from "../document/pasted-text.ts";
+import type { Document } from "../pasted-text/split-into-lines.ts";
 
 export interface RefusedCommands {
   readonly commands: readonly string[];

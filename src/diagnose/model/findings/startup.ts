@@ -1,5 +1,5 @@
 import type { Scaled } from "../../../deployment/compose.ts";
-import type { Setup } from "../../../deployment/images.ts";
+import type { Setup } from "../../../deployment/look-up-image.ts";
 import type { QuorumState } from "./quorum-state.ts";
 
 /** Findings about server ids and startup. */

@@ -2,7 +2,7 @@
 
 import { list, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import type { Doubt, Leadership } from "../../model/diagnosis.ts";
-import { serverLogLocations, verb } from "../../phrases/en/common.ts";
+import { serverLogLocations, verb } from "../../shared-messages/en/common.ts";
 
 const howToGetLogs =
   "Use the log files, docker compose logs --no-color, or kubectl logs --tail=-1 POD (with -l, kubectl prints only the last 10 lines by default).";

@@ -3,9 +3,6 @@
 import { list, plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import type { Diagnosis, Doubt, LeaderChange, Leadership } from "../../model/diagnosis.ts";
 import type { Severity } from "../../model/finding.ts";
-import { duration, servedAfterRestart, timeOf } from "../../phrases/en/common.ts";
-import { inPast } from "../../phrases/en/past-tense.ts";
-import type { Messages } from "../../phrases/messages.ts";
 import { messages as clientsMessages } from "../../rules/clients/messages.en.ts";
 import { messages as containersMessages } from "../../rules/containers/messages.en.ts";
 import { messages as dataMessages } from "../../rules/data/messages.en.ts";
@@ -22,6 +19,9 @@ import { messages as startupMessages } from "../../rules/startup/messages.en.ts"
 import { messages as statusMessages } from "../../rules/status/messages.en.ts";
 import { messages as storageMessages } from "../../rules/storage/messages.en.ts";
 import { messages as topologyMessages } from "../../rules/topology/messages.en.ts";
+import { duration, servedAfterRestart, timeOf } from "../../shared-messages/en/common.ts";
+import { inPast } from "../../shared-messages/en/past-tense.ts";
+import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 import { doubtText } from "./inconclusive-verdict.ts";
 import { describeUnchecked } from "./unchecked-settings.ts";
 

@@ -2,7 +2,7 @@
 
 import { list, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { Doubt, Leadership } from "../../model/diagnosis.ts";
-import { serverLogLocations } from "../../phrases/zh-CN/common.ts";
+import { serverLogLocations } from "../../shared-messages/zh-CN/common.ts";
 
 const howToGetLogs =
   "可以使用日志文件、docker compose logs --no-color 或 kubectl logs --tail=-1 POD（带 -l 时，kubectl 默认只输出最后 10 行）。";

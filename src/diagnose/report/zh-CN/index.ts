@@ -1,8 +1,6 @@
 /** Simplified Chinese messages of the report, with those of all rules. */
 
 import { list, padBeforeChinese, servers } from "../../../locales/zh-CN/grammar.ts";
-import type { Messages } from "../../phrases/messages.ts";
-import { duration, inPast, servedAfterRestart, timeOf } from "../../phrases/zh-CN/common.ts";
 import { messages as clientsMessages } from "../../rules/clients/messages.zh-CN.ts";
 import { messages as containersMessages } from "../../rules/containers/messages.zh-CN.ts";
 import { messages as dataMessages } from "../../rules/data/messages.zh-CN.ts";
@@ -19,6 +17,8 @@ import { messages as startupMessages } from "../../rules/startup/messages.zh-CN.
 import { messages as statusMessages } from "../../rules/status/messages.zh-CN.ts";
 import { messages as storageMessages } from "../../rules/storage/messages.zh-CN.ts";
 import { messages as topologyMessages } from "../../rules/topology/messages.zh-CN.ts";
+import type { Messages } from "../../shared-messages/message-catalog-type.ts";
+import { duration, inPast, servedAfterRestart, timeOf } from "../../shared-messages/zh-CN/common.ts";
 import type { DiagnoseMessages } from "../en/index.ts";
 import { doubtText } from "./inconclusive-verdict.ts";
 import { describeUnchecked } from "./unchecked-settings.ts";

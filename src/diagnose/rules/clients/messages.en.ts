@@ -2,10 +2,10 @@
 
 import { list, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import type { ClientTls } from "../../model/findings/connections.ts";
-import { duration, protocolNames, Servers, subject, verb } from "../../phrases/en/common.ts";
-import { joinServers, nameServers, restart, restoreLostData } from "../../phrases/en/procedures.ts";
-import type { Messages } from "../../phrases/messages.ts";
-import { numberSteps } from "../../phrases/shared/procedures.ts";
+import { duration, protocolNames, Servers, subject, verb } from "../../shared-messages/en/common.ts";
+import { joinServers, nameServers, restart, restoreLostData } from "../../shared-messages/en/procedures.ts";
+import type { Messages } from "../../shared-messages/message-catalog-type.ts";
+import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
 
 const longerSessionHint =
   " A session timeout of 15 s or more usually outlasts an election (maxSessionTimeout must allow that value).";

@@ -2,10 +2,10 @@
 
 import { list, padWithinChinese, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { ClientTls } from "../../model/findings/connections.ts";
-import type { Messages } from "../../phrases/messages.ts";
-import { numberSteps } from "../../phrases/shared/procedures.ts";
-import { all, duration, protocolNames } from "../../phrases/zh-CN/common.ts";
-import { joinServers, nameServers, restart, restoreLostData } from "../../phrases/zh-CN/procedures.ts";
+import type { Messages } from "../../shared-messages/message-catalog-type.ts";
+import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
+import { all, duration, protocolNames } from "../../shared-messages/zh-CN/common.ts";
+import { joinServers, nameServers, restart, restoreLostData } from "../../shared-messages/zh-CN/procedures.ts";
 import type { clientTlsText as englishClientTls } from "./messages.en.ts";
 
 const networkPathFix =

@@ -1,12 +1,12 @@
 /** English messages for the findings about containers and pods. */
 
 import { list, plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
-import { Servers, serversAndHosts, verb, withQuorumState } from "../../phrases/en/common.ts";
-import { joinIfUsed, oneAtATime } from "../../phrases/en/procedures.ts";
-import { copiesOf, oneByOne } from "../../phrases/en/replicas.ts";
-import type { Messages } from "../../phrases/messages.ts";
-import { correctedList, listFor } from "../../phrases/shared/containers.ts";
-import { numberSteps } from "../../phrases/shared/procedures.ts";
+import { Servers, serversAndHosts, verb, withQuorumState } from "../../shared-messages/en/common.ts";
+import { joinIfUsed, oneAtATime } from "../../shared-messages/en/procedures.ts";
+import { copiesOf, oneByOne } from "../../shared-messages/en/replicas.ts";
+import type { Messages } from "../../shared-messages/message-catalog-type.ts";
+import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
+import { correctedList, listFor } from "../../shared-messages/shared/format-container-settings.ts";
 
 export const messages: Messages<
   | "bad-variable"

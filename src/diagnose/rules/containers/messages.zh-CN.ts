@@ -1,12 +1,12 @@
 /** Simplified Chinese messages for the findings about containers and pods. */
 
 import { list, servers } from "../../../locales/zh-CN/grammar.ts";
-import type { Messages } from "../../phrases/messages.ts";
-import { correctedList, listFor } from "../../phrases/shared/containers.ts";
-import { numberSteps } from "../../phrases/shared/procedures.ts";
-import { serversAndHosts, withQuorumState } from "../../phrases/zh-CN/common.ts";
-import { joinIfUsed, oneAtATime } from "../../phrases/zh-CN/procedures.ts";
-import { copiesOf, oneByOne } from "../../phrases/zh-CN/replicas.ts";
+import type { Messages } from "../../shared-messages/message-catalog-type.ts";
+import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
+import { correctedList, listFor } from "../../shared-messages/shared/format-container-settings.ts";
+import { serversAndHosts, withQuorumState } from "../../shared-messages/zh-CN/common.ts";
+import { joinIfUsed, oneAtATime } from "../../shared-messages/zh-CN/procedures.ts";
+import { copiesOf, oneByOne } from "../../shared-messages/zh-CN/replicas.ts";
 
 export const messages: Messages<
   | "bad-variable"

@@ -1,6 +1,6 @@
 import { groupBy } from "../../../trace/view/group-by.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { type Facts, findingFromFiles } from "../../facts/facts.ts";
+import { type Facts, findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";
 
 export const noServerListRule: Rule<"no-server-list"> = {

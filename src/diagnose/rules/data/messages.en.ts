@@ -1,7 +1,7 @@
 /** English messages for the findings about lost or inconsistent data. */
 
 import { list, plural, pluralForm } from "../../../locales/en/grammar.ts";
-import { first, Servers } from "../../phrases/en/common.ts";
+import { first, Servers } from "../../shared-messages/en/common.ts";
 import {
   electNewestData,
   nameServers,
@@ -10,8 +10,8 @@ import {
   restart,
   restoreLostData,
   resyncFromLeader,
-} from "../../phrases/en/procedures.ts";
-import type { Messages } from "../../phrases/messages.ts";
+} from "../../shared-messages/en/procedures.ts";
+import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 
 /** Formats the zxids as "zxid 0x100000003 before, 0x0 now". Lists each server if their zxids differ. */
 function zxidText(lost: readonly { readonly sid: number; readonly had: string; readonly now: string }[]): string {

@@ -1,8 +1,8 @@
 /** Simplified Chinese messages for the findings about lost or inconsistent data. */
 
 import { list, servers } from "../../../locales/zh-CN/grammar.ts";
-import type { Messages } from "../../phrases/messages.ts";
-import { of } from "../../phrases/zh-CN/common.ts";
+import type { Messages } from "../../shared-messages/message-catalog-type.ts";
+import { of } from "../../shared-messages/zh-CN/common.ts";
 import {
   electNewestData,
   nameServers,
@@ -11,7 +11,7 @@ import {
   restart,
   restoreLostData,
   resyncFromLeader,
-} from "../../phrases/zh-CN/procedures.ts";
+} from "../../shared-messages/zh-CN/procedures.ts";
 
 function zxidText(lost: readonly { readonly sid: number; readonly had: string; readonly now: string }[]): string {
   const pairs = lost.map(({ had, now }) => `zxid 原为 ${had}，现为 ${now}`);

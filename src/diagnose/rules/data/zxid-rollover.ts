@@ -1,6 +1,6 @@
 import { groupBy } from "../../../trace/view/group-by.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findingFromLogs } from "../../facts/facts.ts";
+import { findingFromLogs } from "../../ensemble-state/ensemble-state.ts";
 
 export const zxidRolloverRule: Rule<"zxid-rollover"> = {
   kind: "zxid-rollover",

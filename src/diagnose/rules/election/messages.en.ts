@@ -12,10 +12,10 @@ import {
   pingHint,
   reconnectFix,
   Servers,
-} from "../../phrases/en/common.ts";
-import { joinServers, oneAtATime, resyncFromLeader } from "../../phrases/en/procedures.ts";
-import type { Messages } from "../../phrases/messages.ts";
-import { numberSteps } from "../../phrases/shared/procedures.ts";
+} from "../../shared-messages/en/common.ts";
+import { joinServers, oneAtATime, resyncFromLeader } from "../../shared-messages/en/procedures.ts";
+import type { Messages } from "../../shared-messages/message-catalog-type.ts";
+import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
 
 const missingCauses: Record<MissingCause, string> = {
   refused: "connection refused",

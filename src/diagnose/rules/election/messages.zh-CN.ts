@@ -4,8 +4,8 @@ import { list, padBeforeChinese, servers } from "../../../locales/zh-CN/grammar.
 import type { Support } from "../../../trace/cluster/quorum.ts";
 import type { StateReason } from "../../../trace/format/events.ts";
 import type { MissingCause } from "../../model/findings/replication.ts";
-import type { Messages } from "../../phrases/messages.ts";
-import { numberSteps } from "../../phrases/shared/procedures.ts";
+import type { Messages } from "../../shared-messages/message-catalog-type.ts";
+import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
 import {
   duration,
   leaderName,
@@ -15,8 +15,8 @@ import {
   pingHint,
   reasonSuffix,
   reconnectFix,
-} from "../../phrases/zh-CN/common.ts";
-import { joinServers, oneAtATime, resyncFromLeader } from "../../phrases/zh-CN/procedures.ts";
+} from "../../shared-messages/zh-CN/common.ts";
+import { joinServers, oneAtATime, resyncFromLeader } from "../../shared-messages/zh-CN/procedures.ts";
 
 const missingCauses: Record<MissingCause, string> = {
   refused: "连接被拒绝",

@@ -3,11 +3,11 @@ import {
   isReportedWithElection,
   listenAtOtherAddress,
 } from "../../analysis/cause-effect-predicates.ts";
-import { hasLostVoteThread } from "../../analysis/causes-shared-by-rules.ts";
+import { hasLostVoteThread } from "../../analysis/common-causes-of-findings.ts";
 import { firewallHints } from "../../analysis/failed-connections.ts";
 import { findStalledElections } from "../../analysis/stalled-election.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../facts/analysis-cache.ts";
+import { findingsOf } from "../../ensemble-state/analysis-cache.ts";
 import type { Finding } from "../../model/finding.ts";
 import { type FindingOf, includesAll, includesAny } from "../../model/finding-helpers.ts";
 import type { MissingCause } from "../../model/findings/replication.ts";

@@ -1,10 +1,10 @@
 import type { ElectionSummary } from "../../../logs/model/election-summary.ts";
 import { sortUnique } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
-import { sharesServer } from "../../analysis/causes-shared-by-rules.ts";
+import { sharesServer } from "../../analysis/common-causes-of-findings.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
-import { isLoss, isReelection } from "../../facts/reelections.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../ensemble-state/ensemble-state.ts";
+import { isLoss, isReelection } from "../../ensemble-state/reelections.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";
 
 export const repeatedElectionsRule: Rule<"repeated-elections"> = {

@@ -7,10 +7,10 @@ import {
   unidentifiedResponders,
 } from "../../analysis/status-responses.ts";
 import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../ensemble-state/ensemble-state.ts";
+import { isDeposed } from "../../ensemble-state/final-leader-and-followers.ts";
 import type { LeaderTerm } from "../../evidence/server-log/role-tracker.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log.ts";
-import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
-import { isDeposed } from "../../facts/leadership.ts";
 import type { Finding } from "../../model/finding.ts";
 import { type FindingOf, ofKind } from "../../model/finding-helpers.ts";
 import { isKnownSid } from "../../model/server-id.ts";

@@ -2,9 +2,9 @@
 
 import { list, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import type { RecoverableError } from "../../model/findings/processes.ts";
-import { first, Servers, verb } from "../../phrases/en/common.ts";
-import { nameServers, oneAtATime, restart, resyncFromLeader } from "../../phrases/en/procedures.ts";
-import type { Messages } from "../../phrases/messages.ts";
+import { first, Servers, verb } from "../../shared-messages/en/common.ts";
+import { nameServers, oneAtATime, restart, resyncFromLeader } from "../../shared-messages/en/procedures.ts";
+import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 
 interface MishapMessage {
   /**

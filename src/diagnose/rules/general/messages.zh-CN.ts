@@ -2,9 +2,9 @@
 
 import { list, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { RecoverableError } from "../../model/findings/processes.ts";
-import type { Messages } from "../../phrases/messages.ts";
-import { all, of } from "../../phrases/zh-CN/common.ts";
-import { nameServers, oneAtATime, restart, resyncFromLeader } from "../../phrases/zh-CN/procedures.ts";
+import type { Messages } from "../../shared-messages/message-catalog-type.ts";
+import { all, of } from "../../shared-messages/zh-CN/common.ts";
+import { nameServers, oneAtATime, restart, resyncFromLeader } from "../../shared-messages/zh-CN/procedures.ts";
 
 interface MishapMessage {
   readonly what: (who: string, about: string) => string;

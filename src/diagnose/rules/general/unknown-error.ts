@@ -1,11 +1,11 @@
-import { failurePatterns } from "../../../logs/messages/index.ts";
-import { persistentErrorPattern } from "../../../logs/messages/persistent-errors.ts";
+import { persistentErrorPattern } from "../../../logs/patterns/errors-lasting-until-restart.ts";
+import { failurePatterns } from "../../../logs/patterns/index.ts";
 import { sidsOf } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import type { EarlierFindings, Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromLogs, type LogTail, singleOccurrence } from "../../ensemble-state/ensemble-state.ts";
+import { determineLeadership } from "../../ensemble-state/final-leader-and-followers.ts";
 import { isZooKeeperLine, type LastError } from "../../evidence/server-log/last-lines-summary.ts";
-import { type Facts, findingFromLogs, type LogTail, singleOccurrence } from "../../facts/facts.ts";
-import { determineLeadership } from "../../facts/leadership.ts";
 import { areAllNotes, type FindingOf } from "../../model/finding-helpers.ts";
 import { evidenceAt } from "../../model/repeated-log-message.ts";
 import { classifyDiskError, exceptionMessageOf } from "../../parse/java-errors.ts";

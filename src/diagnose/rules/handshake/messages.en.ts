@@ -12,10 +12,10 @@ import {
   subject,
   verb,
   withQuorumState,
-} from "../../phrases/en/common.ts";
-import { nameServers, oneAtATime } from "../../phrases/en/procedures.ts";
-import type { Messages } from "../../phrases/messages.ts";
-import { numberSteps } from "../../phrases/shared/procedures.ts";
+} from "../../shared-messages/en/common.ts";
+import { nameServers, oneAtATime } from "../../shared-messages/en/procedures.ts";
+import type { Messages } from "../../shared-messages/message-catalog-type.ts";
+import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
 
 /** Returns the fix for a server whose authentication fails. */
 function saslFix(sids: readonly number[], peer: number | null, reason: string): string {

@@ -2,8 +2,8 @@
 
 import { list, padWithinChinese, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { Certificate, TlsProblem } from "../../model/findings/connections.ts";
-import type { Messages } from "../../phrases/messages.ts";
-import { numberSteps } from "../../phrases/shared/procedures.ts";
+import type { Messages } from "../../shared-messages/message-catalog-type.ts";
+import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
 import {
   all,
   hearsOnlyItself,
@@ -12,8 +12,8 @@ import {
   protocolNames,
   subject,
   withQuorumState,
-} from "../../phrases/zh-CN/common.ts";
-import { nameServers, restart } from "../../phrases/zh-CN/procedures.ts";
+} from "../../shared-messages/zh-CN/common.ts";
+import { nameServers, restart } from "../../shared-messages/zh-CN/procedures.ts";
 import type { certificateText as englishCertificate } from "./messages.en.ts";
 
 /** Returns the fix for a server whose authentication fails. */

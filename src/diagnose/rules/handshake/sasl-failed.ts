@@ -2,7 +2,7 @@ import { sortUnique } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import { isSaslError, kerberosReason } from "../../analysis/handshakes.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { type Facts, findingFromLogs } from "../../facts/facts.ts";
+import { type Facts, findingFromLogs } from "../../ensemble-state/ensemble-state.ts";
 import { type FindingOf, peersOf, sidsAndPeers } from "../../model/finding-helpers.ts";
 
 export const saslFailedRule: Rule<"sasl-failed"> = {

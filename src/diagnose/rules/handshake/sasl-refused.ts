@@ -1,7 +1,7 @@
 import { sidsOf } from "../../../trace/cluster/sids.ts";
 import { isSaslError, kerberosReason } from "../../analysis/handshakes.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { type Facts, findingFromLogs } from "../../facts/facts.ts";
+import { type Facts, findingFromLogs } from "../../ensemble-state/ensemble-state.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";
 import { isKnownSid } from "../../model/server-id.ts";
 import { exceptionMessageOf } from "../../parse/java-errors.ts";

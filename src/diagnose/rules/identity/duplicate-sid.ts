@@ -2,10 +2,15 @@ import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import { containerSetup, findTwinsInOneLog } from "../../analysis/startup-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
+import { findDuplicateServerLogs } from "../../ensemble-state/duplicate-logs.ts";
+import {
+  type Facts,
+  findingFromFiles,
+  findingFromLogs,
+  singleOccurrence,
+} from "../../ensemble-state/ensemble-state.ts";
 import type { MyidFile } from "../../evidence/config/myid.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log.ts";
-import { findDuplicateServerLogs } from "../../facts/duplicate-logs.ts";
-import { type Facts, findingFromFiles, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import type { Finding } from "../../model/finding.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";
 

@@ -1,12 +1,12 @@
 /** English messages for the findings about server ids. */
 
 import { capitalize, list, pluralForm, servers, spellOutCount } from "../../../locales/en/grammar.ts";
-import { first, subject } from "../../phrases/en/common.ts";
-import { moveDataDir, nameServers, oneAtATime, restart } from "../../phrases/en/procedures.ts";
-import { copiesOf, oneByOne } from "../../phrases/en/replicas.ts";
-import type { Messages } from "../../phrases/messages.ts";
-import { partedPlaces } from "../../phrases/shared/addresses.ts";
-import { numberSteps } from "../../phrases/shared/procedures.ts";
+import { first, subject } from "../../shared-messages/en/common.ts";
+import { moveDataDir, nameServers, oneAtATime, restart } from "../../shared-messages/en/procedures.ts";
+import { copiesOf, oneByOne } from "../../shared-messages/en/replicas.ts";
+import type { Messages } from "../../shared-messages/message-catalog-type.ts";
+import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
+import { partedPlaces } from "../../shared-messages/shared/format-addresses.ts";
 
 /**
  * Returns the steps to fix a container's id: first `correction`, which changes the id variable, and then the removal of

@@ -1,12 +1,12 @@
 /** Simplified Chinese messages for the findings about server ids. */
 
 import { list, servers } from "../../../locales/zh-CN/grammar.ts";
-import type { Messages } from "../../phrases/messages.ts";
-import { partedPlaces } from "../../phrases/shared/addresses.ts";
-import { numberSteps } from "../../phrases/shared/procedures.ts";
-import { of, subject } from "../../phrases/zh-CN/common.ts";
-import { moveDataDir, nameServers, oneAtATime, restart } from "../../phrases/zh-CN/procedures.ts";
-import { copiesOf, oneByOne } from "../../phrases/zh-CN/replicas.ts";
+import type { Messages } from "../../shared-messages/message-catalog-type.ts";
+import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
+import { partedPlaces } from "../../shared-messages/shared/format-addresses.ts";
+import { of, subject } from "../../shared-messages/zh-CN/common.ts";
+import { moveDataDir, nameServers, oneAtATime, restart } from "../../shared-messages/zh-CN/procedures.ts";
+import { copiesOf, oneByOne } from "../../shared-messages/zh-CN/replicas.ts";
 
 /**
  * Returns the steps to fix a container's id: first `correction`, which changes the id variable, and then the removal of

@@ -1,7 +1,7 @@
 import { isSameServer } from "../../analysis/cause-effect-predicates.ts";
 import { checkMyids } from "../../analysis/startup-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../facts/analysis-cache.ts";
+import { findingsOf } from "../../ensemble-state/analysis-cache.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";
 import { isKnownSid } from "../../model/server-id.ts";
 

@@ -1,6 +1,6 @@
 import { checkMyids } from "../../analysis/startup-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../facts/analysis-cache.ts";
+import { findingsOf } from "../../ensemble-state/analysis-cache.ts";
 
 export const myidNotNumberRule: Rule<"myid-not-number"> = {
   kind: "myid-not-number",

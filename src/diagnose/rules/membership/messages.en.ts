@@ -1,9 +1,9 @@
 /** English messages for the findings about the member list. */
 
 import { list, pluralForm, servers } from "../../../locales/en/grammar.ts";
-import { first, Servers, verb, withQuorumState } from "../../phrases/en/common.ts";
-import { oneAtATime, restart } from "../../phrases/en/procedures.ts";
-import type { Messages } from "../../phrases/messages.ts";
+import { first, Servers, verb, withQuorumState } from "../../shared-messages/en/common.ts";
+import { oneAtATime, restart } from "../../shared-messages/en/procedures.ts";
+import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 
 const refusals = {
   off: "reconfiguration is disabled",

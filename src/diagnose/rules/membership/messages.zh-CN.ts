@@ -1,9 +1,9 @@
 /** Simplified Chinese messages for the findings about the member list. */
 
 import { list, servers } from "../../../locales/zh-CN/grammar.ts";
-import type { Messages } from "../../phrases/messages.ts";
-import { of, withQuorumState } from "../../phrases/zh-CN/common.ts";
-import { oneAtATime, restart } from "../../phrases/zh-CN/procedures.ts";
+import type { Messages } from "../../shared-messages/message-catalog-type.ts";
+import { of, withQuorumState } from "../../shared-messages/zh-CN/common.ts";
+import { oneAtATime, restart } from "../../shared-messages/zh-CN/procedures.ts";
 
 const refusals = {
   off: "没有启用动态重配置",

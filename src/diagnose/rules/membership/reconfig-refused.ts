@@ -1,9 +1,9 @@
 import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromLogs } from "../../ensemble-state/ensemble-state.ts";
+import { lastLogs } from "../../ensemble-state/final-leader-and-followers.ts";
 import type { FailureCount } from "../../evidence/server-log/failure-counts.ts";
-import { type Facts, findingFromLogs } from "../../facts/facts.ts";
-import { lastLogs } from "../../facts/leadership.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";
 import { reconfigRefusals } from "../../model/findings/leaders.ts";
 

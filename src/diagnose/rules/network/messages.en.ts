@@ -17,11 +17,11 @@ import {
   serversAndHosts,
   verb,
   withQuorumState,
-} from "../../phrases/en/common.ts";
-import { oneAtATime, restart } from "../../phrases/en/procedures.ts";
-import type { Messages } from "../../phrases/messages.ts";
-import { isOfPod, loopbackOf } from "../../phrases/shared/addresses.ts";
-import { numberSteps } from "../../phrases/shared/procedures.ts";
+} from "../../shared-messages/en/common.ts";
+import { oneAtATime, restart } from "../../shared-messages/en/procedures.ts";
+import type { Messages } from "../../shared-messages/message-catalog-type.ts";
+import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
+import { isOfPod, loopbackOf } from "../../shared-messages/shared/format-addresses.ts";
 
 const connectionErrors: Record<ConnectCause, string> = {
   refused: "the connection is refused",

@@ -3,9 +3,9 @@
 import { list, padBeforeChinese, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { ConnectCause } from "../../model/findings/connections.ts";
 import { mayBeRefused } from "../../parse/java-errors.ts";
-import type { Messages } from "../../phrases/messages.ts";
-import { isOfPod, loopbackOf } from "../../phrases/shared/addresses.ts";
-import { numberSteps } from "../../phrases/shared/procedures.ts";
+import type { Messages } from "../../shared-messages/message-catalog-type.ts";
+import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
+import { isOfPod, loopbackOf } from "../../shared-messages/shared/format-addresses.ts";
 import {
   all,
   duration,
@@ -19,8 +19,8 @@ import {
   reconnectFix,
   serversAndHosts,
   withQuorumState,
-} from "../../phrases/zh-CN/common.ts";
-import { oneAtATime, restart } from "../../phrases/zh-CN/procedures.ts";
+} from "../../shared-messages/zh-CN/common.ts";
+import { oneAtATime, restart } from "../../shared-messages/zh-CN/procedures.ts";
 
 const connectionErrors: Record<ConnectCause, string> = {
   refused: "连接被拒绝",

@@ -1,7 +1,7 @@
 import { findLeaderLosses } from "../../analysis/leader-losses.ts";
 import { findSilentPeers } from "../../analysis/silent-peers.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../facts/analysis-cache.ts";
+import { findingsOf } from "../../ensemble-state/analysis-cache.ts";
 
 export const partitionRule: Rule<"partition"> = {
   kind: "partition",

@@ -1,11 +1,11 @@
 import { hasOtherAddress, isNotCalledBack, isSameServer } from "../../analysis/cause-effect-predicates.ts";
-import { hasLostVoteThread } from "../../analysis/causes-shared-by-rules.ts";
+import { hasLostVoteThread } from "../../analysis/common-causes-of-findings.ts";
 import { checkEachConfig } from "../../analysis/config-checks.ts";
 import { findSilentPeers } from "../../analysis/silent-peers.ts";
 import type { Rule } from "../../engine/rule.ts";
+import { findingsOf } from "../../ensemble-state/analysis-cache.ts";
+import { findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
 import { type ConfigFile, isWildcard } from "../../evidence/config/zoo-cfg.ts";
-import { findingsOf } from "../../facts/analysis-cache.ts";
-import { findingFromFiles } from "../../facts/facts.ts";
 import { type FindingOf, peersOf, sidsAndPeers } from "../../model/finding-helpers.ts";
 
 export const wildcardAddressRule: Rule<"wildcard-address"> = {

@@ -1,6 +1,6 @@
 import type { Rule } from "../../engine/rule.ts";
-import { type Facts, findingFromFiles } from "../../facts/facts.ts";
-import { determineLeadership } from "../../facts/leadership.ts";
+import { type Facts, findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
+import { determineLeadership } from "../../ensemble-state/final-leader-and-followers.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";
 
 export const killedByHandRule: Rule<"killed-by-hand"> = {

@@ -13,9 +13,9 @@ import {
   timeOf,
   verb,
   withQuorumState,
-} from "../../phrases/en/common.ts";
-import { joinIfUsed, nameServers, resyncFromLeader } from "../../phrases/en/procedures.ts";
-import type { Messages } from "../../phrases/messages.ts";
+} from "../../shared-messages/en/common.ts";
+import { joinIfUsed, nameServers, resyncFromLeader } from "../../shared-messages/en/procedures.ts";
+import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 
 const isUnstarted = (by: Killer): by is NotStartedCause => Object.hasOwn(notStartedReasons, by);
 

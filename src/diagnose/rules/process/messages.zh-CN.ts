@@ -2,7 +2,7 @@
 
 import { padBeforeChinese, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { ExitCause, ExitCode, Killer, NotStartedCause, PodEnsemble } from "../../model/findings/processes.ts";
-import type { Messages } from "../../phrases/messages.ts";
+import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 import {
   abortFixes,
   all,
@@ -13,8 +13,8 @@ import {
   serversAndHosts,
   timeOf,
   withQuorumState,
-} from "../../phrases/zh-CN/common.ts";
-import { joinIfUsed, nameServers, resyncFromLeader } from "../../phrases/zh-CN/procedures.ts";
+} from "../../shared-messages/zh-CN/common.ts";
+import { joinIfUsed, nameServers, resyncFromLeader } from "../../shared-messages/zh-CN/procedures.ts";
 
 /** Returns two sentences on how many pods of an ensemble are ready, and what that means for the quorum. */
 function readyText({ namespace, ready, of: count }: PodEnsemble): string {

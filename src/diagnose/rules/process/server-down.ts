@@ -1,8 +1,8 @@
-import { findServersReportedAbsent } from "../../analysis/servers-reported-absent.ts";
+import { findServersReportedAbsent } from "../../analysis/servers-already-reported-down.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { type Facts, findingFromLogs, graceMs } from "../../facts/facts.ts";
-import { determineLeadership } from "../../facts/leadership.ts";
-import { findServerAbsence, type ServerAbsence } from "../../facts/liveness.ts";
+import { type Facts, findingFromLogs, graceMs } from "../../ensemble-state/ensemble-state.ts";
+import { determineLeadership } from "../../ensemble-state/final-leader-and-followers.ts";
+import { findServerAbsence, type ServerAbsence } from "../../ensemble-state/find-down-servers.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";
 
 export const serverDownRule: Rule<"server-down"> = {

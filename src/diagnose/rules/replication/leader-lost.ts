@@ -1,10 +1,10 @@
 import { sidsOf } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
-import { leaderLossCauses } from "../../analysis/causes-shared-by-rules.ts";
+import { leaderLossCauses } from "../../analysis/common-causes-of-findings.ts";
 import type { Rule } from "../../engine/rule.ts";
+import { findingFromLogs } from "../../ensemble-state/ensemble-state.ts";
 import { isFragment } from "../../evidence/server-log/detect-log-excerpt.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log.ts";
-import { findingFromLogs } from "../../facts/facts.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { type FindingOf, sidsAndLeader } from "../../model/finding-helpers.ts";
 import type { Occurrence } from "../../model/repeated-log-message.ts";

@@ -2,10 +2,16 @@
 
 import { list, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import type { FollowCause } from "../../model/findings/replication.ts";
-import { first, leaderName, Servers, verb } from "../../phrases/en/common.ts";
-import { nameServers, oneAtATime, rebuildFrom, restart, resyncFromLeader } from "../../phrases/en/procedures.ts";
-import type { Messages } from "../../phrases/messages.ts";
-import { anywhere } from "../../phrases/shared/addresses.ts";
+import { first, leaderName, Servers, verb } from "../../shared-messages/en/common.ts";
+import {
+  nameServers,
+  oneAtATime,
+  rebuildFrom,
+  restart,
+  resyncFromLeader,
+} from "../../shared-messages/en/procedures.ts";
+import type { Messages } from "../../shared-messages/message-catalog-type.ts";
+import { anywhere } from "../../shared-messages/shared/format-addresses.ts";
 
 const followProblem = (cause: FollowCause, address: string) => {
   if (address === "") return followProblems[cause];

@@ -2,10 +2,16 @@
 
 import { list, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { FollowCause } from "../../model/findings/replication.ts";
-import type { Messages } from "../../phrases/messages.ts";
-import { anywhere } from "../../phrases/shared/addresses.ts";
-import { all, leaderName, of, reasonSuffix } from "../../phrases/zh-CN/common.ts";
-import { nameServers, oneAtATime, rebuildFrom, restart, resyncFromLeader } from "../../phrases/zh-CN/procedures.ts";
+import type { Messages } from "../../shared-messages/message-catalog-type.ts";
+import { anywhere } from "../../shared-messages/shared/format-addresses.ts";
+import { all, leaderName, of, reasonSuffix } from "../../shared-messages/zh-CN/common.ts";
+import {
+  nameServers,
+  oneAtATime,
+  rebuildFrom,
+  restart,
+  resyncFromLeader,
+} from "../../shared-messages/zh-CN/procedures.ts";
 
 const followProblem = (cause: FollowCause, address: string) => {
   if (address === "") return followProblems[cause];

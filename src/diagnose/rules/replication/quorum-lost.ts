@@ -1,8 +1,8 @@
 import { isSoonAfter, occurredOnce } from "../../analysis/cause-effect-predicates.ts";
-import { isPartOfRepeatedElections } from "../../analysis/causes-shared-by-rules.ts";
+import { isPartOfRepeatedElections } from "../../analysis/common-causes-of-findings.ts";
 import { findLeaderLosses } from "../../analysis/leader-losses.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../facts/analysis-cache.ts";
+import { findingsOf } from "../../ensemble-state/analysis-cache.ts";
 import { includesAll } from "../../model/finding-helpers.ts";
 
 export const quorumLostRule: Rule<"quorum-lost"> = {

@@ -2,8 +2,8 @@ import { isBareIpv6 } from "../../../deployment/server-address.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import { checkEachConfig } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule.ts";
+import { findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
 import type { ConfigFile } from "../../evidence/config/zoo-cfg.ts";
-import { findingFromFiles } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";
 import { decodeAsLatin1, invisibleCharacters } from "../../parse/java-properties-quirks.ts";
 

@@ -3,9 +3,9 @@
 import { list, pluralForm, servers, spellOutCount } from "../../../locales/en/grammar.ts";
 import { expandExponent } from "../../../locales/shared/numbers.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";
-import { duration } from "../../phrases/en/common.ts";
-import { joinIfUsed } from "../../phrases/en/procedures.ts";
-import type { Messages } from "../../phrases/messages.ts";
+import { duration } from "../../shared-messages/en/common.ts";
+import { joinIfUsed } from "../../shared-messages/en/procedures.ts";
+import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 
 const usualValues: Readonly<Record<string, number>> = { tickTime: 2000, initLimit: 10, syncLimit: 5 };
 

@@ -3,9 +3,9 @@
 import { expandExponent } from "../../../locales/shared/numbers.ts";
 import { list, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";
-import type { Messages } from "../../phrases/messages.ts";
-import { duration } from "../../phrases/zh-CN/common.ts";
-import { joinIfUsed } from "../../phrases/zh-CN/procedures.ts";
+import type { Messages } from "../../shared-messages/message-catalog-type.ts";
+import { duration } from "../../shared-messages/zh-CN/common.ts";
+import { joinIfUsed } from "../../shared-messages/zh-CN/procedures.ts";
 
 const usualValues: Readonly<Record<string, number>> = { tickTime: 2000, initLimit: 10, syncLimit: 5 };
 

@@ -1,6 +1,6 @@
 import { classifyExits } from "../../analysis/process-exits.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../facts/analysis-cache.ts";
+import { findingsOf } from "../../ensemble-state/analysis-cache.ts";
 import { includesAny } from "../../model/finding-helpers.ts";
 
 export const invalidConfigRule: Rule<"invalid-config"> = {

@@ -4,7 +4,7 @@ import { list, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import { extractInvalidNumber } from "../../../locales/shared/numbers.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";
 import type { SettingProblem } from "../../model/findings/startup.ts";
-import { abortFixes, first, portPurposes, Servers, subject, timeOf, verb } from "../../phrases/en/common.ts";
+import { abortFixes, first, portPurposes, Servers, subject, timeOf, verb } from "../../shared-messages/en/common.ts";
 import {
   joinServers,
   nameServers,
@@ -12,11 +12,11 @@ import {
   replaceStandalone,
   restart,
   resyncFromLeader,
-} from "../../phrases/en/procedures.ts";
-import type { Messages } from "../../phrases/messages.ts";
-import { isOfPod, portSettings, rootPort } from "../../phrases/shared/addresses.ts";
-import { hostsIn, listFor } from "../../phrases/shared/containers.ts";
-import { numberSteps } from "../../phrases/shared/procedures.ts";
+} from "../../shared-messages/en/procedures.ts";
+import type { Messages } from "../../shared-messages/message-catalog-type.ts";
+import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
+import { isOfPod, portSettings, rootPort } from "../../shared-messages/shared/format-addresses.ts";
+import { hostsIn, listFor } from "../../shared-messages/shared/format-container-settings.ts";
 
 const doesNotStart = "The server does not start.";
 

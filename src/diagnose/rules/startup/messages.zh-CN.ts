@@ -4,11 +4,11 @@ import { extractInvalidNumber } from "../../../locales/shared/numbers.ts";
 import { list, padAfterChinese, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";
 import type { SettingProblem } from "../../model/findings/startup.ts";
-import type { Messages } from "../../phrases/messages.ts";
-import { isOfPod, portSettings, rootPort } from "../../phrases/shared/addresses.ts";
-import { hostsIn, listFor } from "../../phrases/shared/containers.ts";
-import { numberSteps } from "../../phrases/shared/procedures.ts";
-import { abortFixes, all, of, portPurposes, subject, timeOf } from "../../phrases/zh-CN/common.ts";
+import type { Messages } from "../../shared-messages/message-catalog-type.ts";
+import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
+import { isOfPod, portSettings, rootPort } from "../../shared-messages/shared/format-addresses.ts";
+import { hostsIn, listFor } from "../../shared-messages/shared/format-container-settings.ts";
+import { abortFixes, all, of, portPurposes, subject, timeOf } from "../../shared-messages/zh-CN/common.ts";
 import {
   joinServers,
   nameServers,
@@ -16,7 +16,7 @@ import {
   replaceStandalone,
   restart,
   resyncFromLeader,
-} from "../../phrases/zh-CN/procedures.ts";
+} from "../../shared-messages/zh-CN/procedures.ts";
 
 type StandAlone = FindingOf<"stand-alone">;
 

@@ -1,8 +1,13 @@
 import { sidsOf } from "../../../trace/cluster/sids.ts";
 import type { Rule } from "../../engine/rule.ts";
+import {
+  type Facts,
+  findingFromFiles,
+  findingFromLogs,
+  singleOccurrence,
+} from "../../ensemble-state/ensemble-state.ts";
 import type { ConfigFile } from "../../evidence/config/zoo-cfg.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log.ts";
-import { type Facts, findingFromFiles, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";
 
 export const noClientPortRule: Rule<"no-client-port"> = {

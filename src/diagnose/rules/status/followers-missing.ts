@@ -1,8 +1,8 @@
 import { responsesInMode } from "../../analysis/status-responses.ts";
 import type { Rule } from "../../engine/rule.ts";
+import { findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
+import type { Members } from "../../ensemble-state/membership.ts";
 import type { StatusResponse } from "../../evidence/status/status-response.ts";
-import { findingFromFiles } from "../../facts/facts.ts";
-import type { Members } from "../../facts/membership.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";
 
 export const followersMissingRule: Rule<"followers-missing"> = {

@@ -1,11 +1,11 @@
 /** English messages for the findings about status commands. */
 
 import { list, plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
-import { noRouteHint, Servers, timeOf, verb } from "../../phrases/en/common.ts";
-import { nameServers, oneAtATime } from "../../phrases/en/procedures.ts";
-import type { Messages } from "../../phrases/messages.ts";
-import { chartValue, commandsFor } from "../../phrases/shared/containers.ts";
-import { numberSteps } from "../../phrases/shared/procedures.ts";
+import { noRouteHint, Servers, timeOf, verb } from "../../shared-messages/en/common.ts";
+import { nameServers, oneAtATime } from "../../shared-messages/en/procedures.ts";
+import type { Messages } from "../../shared-messages/message-catalog-type.ts";
+import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
+import { chartValue, commandsFor } from "../../shared-messages/shared/format-container-settings.ts";
 
 const roles: Readonly<Record<string, string>> = {
   leader: "is the leader",

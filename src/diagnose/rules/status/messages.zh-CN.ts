@@ -1,11 +1,11 @@
 /** Simplified Chinese messages for the findings about status commands. */
 
 import { list, padBeforeChinese, servers } from "../../../locales/zh-CN/grammar.ts";
-import type { Messages } from "../../phrases/messages.ts";
-import { chartValue, commandsFor } from "../../phrases/shared/containers.ts";
-import { numberSteps } from "../../phrases/shared/procedures.ts";
-import { all, noRouteHint, timeOf } from "../../phrases/zh-CN/common.ts";
-import { nameServers, oneAtATime } from "../../phrases/zh-CN/procedures.ts";
+import type { Messages } from "../../shared-messages/message-catalog-type.ts";
+import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
+import { chartValue, commandsFor } from "../../shared-messages/shared/format-container-settings.ts";
+import { all, noRouteHint, timeOf } from "../../shared-messages/zh-CN/common.ts";
+import { nameServers, oneAtATime } from "../../shared-messages/zh-CN/procedures.ts";
 
 /** Returns the fix for a server whose own log does not say why it rejects clients. */
 function notServingFix(name: string, restartedAt: string | undefined): string {

@@ -5,8 +5,8 @@ import { classifyExits } from "../../analysis/process-exits.ts";
 import { findLoadFailures } from "../../analysis/startup-failures.ts";
 import { toDiskFinding } from "../../analysis/storage-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../facts/analysis-cache.ts";
-import type { Facts } from "../../facts/facts.ts";
+import { findingsOf } from "../../ensemble-state/analysis-cache.ts";
+import type { Facts } from "../../ensemble-state/ensemble-state.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";
 import type { DiskProblem } from "../../model/findings/replication.ts";
 

@@ -1,8 +1,8 @@
 import { sortUnique } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { type Facts, findingFromFiles } from "../../facts/facts.ts";
-import { isHostServing, serversOnHost, unidentifiedHosts } from "../../facts/servers-and-ports-by-host.ts";
+import { type Facts, findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
+import { isHostServing, serversOnHost, unidentifiedHosts } from "../../ensemble-state/servers-and-ports-by-host.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";
 
 export const diskFullRule: Rule<"disk-full"> = {

@@ -4,8 +4,15 @@ import { list, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";
 import type { DiskProblem } from "../../model/findings/replication.ts";
 import type { DatabaseProblem } from "../../model/findings/startup.ts";
-import { duration, first, Servers, servedAfterRestart, serversAndHosts, timeOf } from "../../phrases/en/common.ts";
-import { inPast } from "../../phrases/en/past-tense.ts";
+import {
+  duration,
+  first,
+  Servers,
+  servedAfterRestart,
+  serversAndHosts,
+  timeOf,
+} from "../../shared-messages/en/common.ts";
+import { inPast } from "../../shared-messages/en/past-tense.ts";
 import {
   freeDiskSpace,
   initializeEnsemble,
@@ -15,9 +22,9 @@ import {
   restoreFromBackup,
   resyncFromLeader,
   sortDataFiles,
-} from "../../phrases/en/procedures.ts";
-import type { Messages } from "../../phrases/messages.ts";
-import { numberSteps } from "../../phrases/shared/procedures.ts";
+} from "../../shared-messages/en/procedures.ts";
+import type { Messages } from "../../shared-messages/message-catalog-type.ts";
+import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
 
 const databaseProblems: Record<DatabaseProblem, string> = {
   "current-epoch": "its currentEpoch file is older than the data",

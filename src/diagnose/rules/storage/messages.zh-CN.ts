@@ -3,9 +3,17 @@
 import { list, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { DiskProblem } from "../../model/findings/replication.ts";
 import type { DatabaseProblem } from "../../model/findings/startup.ts";
-import type { Messages } from "../../phrases/messages.ts";
-import { numberSteps } from "../../phrases/shared/procedures.ts";
-import { all, duration, inPast, of, servedAfterRestart, serversAndHosts, timeOf } from "../../phrases/zh-CN/common.ts";
+import type { Messages } from "../../shared-messages/message-catalog-type.ts";
+import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
+import {
+  all,
+  duration,
+  inPast,
+  of,
+  servedAfterRestart,
+  serversAndHosts,
+  timeOf,
+} from "../../shared-messages/zh-CN/common.ts";
 import {
   freeDiskSpace,
   initializeEnsemble,
@@ -15,7 +23,7 @@ import {
   restoreFromBackup,
   resyncFromLeader,
   sortDataFiles,
-} from "../../phrases/zh-CN/procedures.ts";
+} from "../../shared-messages/zh-CN/procedures.ts";
 
 const databaseProblems: Record<DatabaseProblem, string> = {
   "current-epoch": "currentEpoch 文件比数据旧",

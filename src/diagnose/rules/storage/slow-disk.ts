@@ -1,7 +1,7 @@
 import { sidsOf } from "../../../trace/cluster/sids.ts";
 import type { Rule } from "../../engine/rule.ts";
+import { findingFromLogs, partitionWindowMs } from "../../ensemble-state/ensemble-state.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log.ts";
-import { findingFromLogs, partitionWindowMs } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";
 import { isKnownSid } from "../../model/server-id.ts";
 

@@ -1,4 +1,4 @@
-import { ensembleSizeCauses } from "../../analysis/causes-shared-by-rules.ts";
+import { ensembleSizeCauses } from "../../analysis/common-causes-of-findings.ts";
 import { checkEachConfig, checkEnsembleSize } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { ofKind } from "../../model/finding-helpers.ts";

@@ -2,11 +2,11 @@
 
 import { list, plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import type { PortUse } from "../../model/findings/configs.ts";
-import { first, portPurposes, Servers } from "../../phrases/en/common.ts";
-import { oneAtATime, separateDataDirs } from "../../phrases/en/procedures.ts";
-import type { Messages } from "../../phrases/messages.ts";
-import { twoPorts } from "../../phrases/shared/addresses.ts";
-import { numberSteps } from "../../phrases/shared/procedures.ts";
+import { first, portPurposes, Servers } from "../../shared-messages/en/common.ts";
+import { oneAtATime, separateDataDirs } from "../../shared-messages/en/procedures.ts";
+import type { Messages } from "../../shared-messages/message-catalog-type.ts";
+import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
+import { twoPorts } from "../../shared-messages/shared/format-addresses.ts";
 
 const portUseText = ({ id, what }: PortUse) =>
   id === null ? `the ${portPurposes[what]}` : `the ${portPurposes[what]} of S${id}`;

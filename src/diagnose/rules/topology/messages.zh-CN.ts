@@ -2,11 +2,11 @@
 
 import { list, padAfterChinese, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { PortUse } from "../../model/findings/configs.ts";
-import type { Messages } from "../../phrases/messages.ts";
-import { twoPorts } from "../../phrases/shared/addresses.ts";
-import { numberSteps } from "../../phrases/shared/procedures.ts";
-import { of, portPurposes } from "../../phrases/zh-CN/common.ts";
-import { oneAtATime, separateDataDirs } from "../../phrases/zh-CN/procedures.ts";
+import type { Messages } from "../../shared-messages/message-catalog-type.ts";
+import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
+import { twoPorts } from "../../shared-messages/shared/format-addresses.ts";
+import { of, portPurposes } from "../../shared-messages/zh-CN/common.ts";
+import { oneAtATime, separateDataDirs } from "../../shared-messages/zh-CN/procedures.ts";
 
 const portUseText = ({ id, what }: PortUse) =>
   id === null ? portPurposes[what] : `S${id} 的${padAfterChinese(portPurposes[what])}`;

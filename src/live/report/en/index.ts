@@ -1,6 +1,6 @@
 /** English messages of `status`. A `name` is "S3" if the server's sid is known, and otherwise its address. */
 import { duration, list, plural, pluralForm } from "../../../locales/en/grammar.ts";
-import type { Doubt, QuorumStatus, ResponseError } from "../../status-document.ts";
+import type { Doubt, QuorumStatus, ResponseError } from "../../status-json-types.ts";
 
 type Names = readonly string[];
 

@@ -1,6 +1,6 @@
 /** Simplified Chinese messages of `status`. */
 import { duration, list } from "../../../locales/zh-CN/grammar.ts";
-import type { ResponseError } from "../../status-document.ts";
+import type { ResponseError } from "../../status-json-types.ts";
 import type { StatusMessages } from "../en/index.ts";
 
 const connectErrors: Readonly<Record<string, string>> = {

@@ -1,15 +1,15 @@
-import type { Summary } from "../../../compare/summary.ts";
+import type { Summary } from "../../../compare/run-summary-type.ts";
 import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
-import { type Step, viewOf } from "../../../trace/view/trace-view.ts";
-import type { Part, ProtocolExplanation, Statement } from "../../api/presenter.ts";
+import { type Step, viewOf } from "../../../trace/view/indexed-trace.ts";
+import type { Part, ProtocolExplanation, Statement } from "../../api/presenter-interface.ts";
 import {
   expiryNoticeFacts,
   leaderlessGapFacts,
   overlapAndFencingFacts,
   sessionExpiryFacts,
   sortFacts,
-} from "../../znodes/explain/facts.ts";
-import { measureZnodeOutages } from "../../znodes/explain/outages.ts";
+} from "../../zookeeper-based/explain/explanation-types.ts";
+import { measureZnodeOutages } from "../../zookeeper-based/explain/outages.ts";
 import {
   type CuratorFact,
   type CuratorTrace,
@@ -18,7 +18,7 @@ import {
   optionsOf,
   type RequeueMode,
   type TracedCuratorEvent,
-} from "./facts.ts";
+} from "./explanation-types.ts";
 
 type CuratorStep = Step<CuratorTrace["events"][number]>;
 

@@ -1,13 +1,13 @@
-import { viewOf } from "../../../trace/view/trace-view.ts";
-import type { Presenter } from "../../api/presenter.ts";
-import { explainNonLeaders } from "../../znodes/explain/why-not-leader.ts";
+import { viewOf } from "../../../trace/view/indexed-trace.ts";
+import type { Presenter } from "../../api/presenter-interface.ts";
+import { explainNonLeaders } from "../../zookeeper-based/explain/why-not-leader.ts";
 import {
   type CuratorFact,
   type CuratorTrace,
   findQueues,
   optionsOf,
   type TracedCuratorEvent,
-} from "../explain/facts.ts";
+} from "../explain/explanation-types.ts";
 import type { LossReason } from "./en/explain-short.ts";
 import { messagesOf } from "./messages.ts";
 

@@ -1,8 +1,8 @@
 /**
  * Determines from a trace whether Elasticsearch's master candidates were ranked by cluster state version or only by id.
  */
-import { oncePerTrace, viewOf } from "../../../trace/view/trace-view.ts";
-import { defaultOrder } from "../rules/options.ts";
+import { oncePerTrace, viewOf } from "../../../trace/view/indexed-trace.ts";
+import { defaultOrder } from "../algorithm/options.ts";
 import type { ZenTrace } from "./collect-facts.ts";
 
 /** Whether candidates are ranked by cluster state version first, instead of only by lowest id. */

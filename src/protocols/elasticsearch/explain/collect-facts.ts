@@ -5,10 +5,10 @@
 
 import type { ProtocolTrace } from "../../../trace/format/protocol-events.ts";
 import type { Occurrence } from "../../../trace/view/event-position.ts";
-import { type Range, viewOf } from "../../../trace/view/trace-view.ts";
-import type { Statement } from "../../api/presenter.ts";
-import type { StateEvent, ZenEvent } from "../rules/events.ts";
-import type { ZenFact } from "./facts.ts";
+import { type Range, viewOf } from "../../../trace/view/indexed-trace.ts";
+import type { Statement } from "../../api/presenter-interface.ts";
+import type { StateEvent, ZenEvent } from "../algorithm/events.ts";
+import type { ZenFact } from "./explanation-types.ts";
 
 export type ZenTrace = ProtocolTrace<ZenEvent & { readonly t: number }>;
 export type ZenStatement = Statement<ZenFact>;

@@ -1,9 +1,9 @@
-import { viewOf } from "../../../trace/view/trace-view.ts";
-import type { Part, ProtocolExplanation } from "../../api/presenter.ts";
-import { majority } from "../rules/options.ts";
+import { viewOf } from "../../../trace/view/indexed-trace.ts";
+import type { Part, ProtocolExplanation } from "../../api/presenter-interface.ts";
+import { majority } from "../algorithm/options.ts";
 import { isDecidedByStateVersion, ordersByStateVersion } from "./candidate-ranking.ts";
 import { collectFacts, listZenEvents, type ZenStatement, type ZenTrace } from "./collect-facts.ts";
-import type { NotMaster, ZenFact } from "./facts.ts";
+import type { NotMaster, ZenFact } from "./explanation-types.ts";
 import { findMasterOverlaps, sidesAt } from "./overlapping-masters.ts";
 
 /**

@@ -1,8 +1,8 @@
 /** Tracks which master each node accepts over the course of a trace. */
 import { sortUnique } from "../../../trace/cluster/sids.ts";
-import { oncePerTrace, viewOf } from "../../../trace/view/trace-view.ts";
+import { oncePerTrace, viewOf } from "../../../trace/view/indexed-trace.ts";
 import type { ZenTrace } from "./collect-facts.ts";
-import type { Side } from "./facts.ts";
+import type { Side } from "./explanation-types.ts";
 
 /** A period in which two or more nodes were master at once. */
 export interface Overlap {

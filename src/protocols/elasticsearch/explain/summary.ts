@@ -1,4 +1,4 @@
-import type { Summary } from "../../../compare/summary.ts";
+import type { Summary } from "../../../compare/run-summary-type.ts";
 import { measureTimeWithoutService } from "../../../compare/time-without-service.ts";
 import { listZenEvents, type ZenTrace } from "./collect-facts.ts";
 import { minimumMasterNodesOf } from "./explain.ts";

@@ -1,6 +1,6 @@
 import { createMessageLookup, type Language } from "../../../locales/languages.ts";
-import type { FactMessages } from "../../api/presenter.ts";
-import type { ZenFact } from "../explain/facts.ts";
+import type { FactMessages } from "../../api/presenter-interface.ts";
+import type { ZenFact } from "../explain/explanation-types.ts";
 import * as en from "./en/index.ts";
 import * as zhCN from "./zh-CN/index.ts";
 

@@ -1,8 +1,8 @@
 import { groupBy } from "../../../trace/view/group-by.ts";
-import type { Presenter, ServerGroupFact } from "../../api/presenter.ts";
+import type { Presenter, ServerGroupFact } from "../../api/presenter-interface.ts";
+import type { ZenEvent } from "../algorithm/events.ts";
 import { explain } from "../explain/explain.ts";
-import type { ZenFact } from "../explain/facts.ts";
-import type { ZenEvent } from "../rules/events.ts";
+import type { ZenFact } from "../explain/explanation-types.ts";
 import { fullMessagesOf, messagesOf } from "./messages.ts";
 
 /** Elasticsearch's short explanation: which candidate ranked first, and why the other nodes are not master. */

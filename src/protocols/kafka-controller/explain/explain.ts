@@ -3,16 +3,16 @@
  * scenario step.
  */
 import type { StepAction } from "../../../trace/format/events.ts";
-import { lineOf, viewOf } from "../../../trace/view/trace-view.ts";
-import type { Part, ProtocolExplanation, Statement } from "../../api/presenter.ts";
-import { controllerPath } from "../rules/model/znodes.ts";
-import type { KafkaFact, ReplicaState } from "./facts.ts";
+import { lineOf, viewOf } from "../../../trace/view/indexed-trace.ts";
+import type { Part, ProtocolExplanation, Statement } from "../../api/presenter-interface.ts";
+import { controllerPath } from "../algorithm/model/znodes.ts";
+import { raceFacts } from "./controller-election-facts.ts";
+import type { KafkaFact, ReplicaState } from "./explanation-types.ts";
 import { sumOf } from "./group-partitions.ts";
 import { termFacts } from "./missing-or-stale-controller.ts";
 import { inSyncFacts, leaderSelectionFacts } from "./partition-facts.ts";
-import { raceFacts } from "./race-facts.ts";
+import { leaderChanges } from "./records-after-leader-change.ts";
 import { dropRepeatedRpcFacts, rpcFacts } from "./rpc-facts.ts";
-import { leaderChanges } from "./surviving-records.ts";
 import type { KafkaTrace } from "./trace-types.ts";
 import { writeFacts } from "./write-facts.ts";
 

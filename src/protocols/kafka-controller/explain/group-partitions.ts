@@ -1,5 +1,5 @@
 import { groupBy } from "../../../trace/view/group-by.ts";
-import type { Alike } from "./facts.ts";
+import type { Alike } from "./explanation-types.ts";
 
 const maxNames = 3;
 

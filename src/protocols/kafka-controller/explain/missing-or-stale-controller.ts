@@ -1,8 +1,8 @@
-import type { Leadership } from "../../../trace/view/leaderships.ts";
-import { type Range, viewOf } from "../../../trace/view/trace-view.ts";
-import type { Statement } from "../../api/presenter.ts";
-import { initialEpoch } from "../rules/initial-leader.ts";
-import type { KafkaFact } from "./facts.ts";
+import { type Range, viewOf } from "../../../trace/view/indexed-trace.ts";
+import type { Leadership } from "../../../trace/view/leadership-periods.ts";
+import type { Statement } from "../../api/presenter-interface.ts";
+import { initialEpoch } from "../algorithm/initial-leader.ts";
+import type { KafkaFact } from "./explanation-types.ts";
 import type { KafkaTrace } from "./trace-types.ts";
 
 /**

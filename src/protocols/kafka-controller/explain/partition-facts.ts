@@ -3,10 +3,10 @@
  * same thing happened share an entry.
  */
 
-import { lineOf, viewOf } from "../../../trace/view/trace-view.ts";
-import type { Statement } from "../../api/presenter.ts";
-import { decodePartitionState, statePath } from "../rules/model/znodes.ts";
-import type { KafkaFact } from "./facts.ts";
+import { lineOf, viewOf } from "../../../trace/view/indexed-trace.ts";
+import type { Statement } from "../../api/presenter-interface.ts";
+import { decodePartitionState, statePath } from "../algorithm/model/znodes.ts";
+import type { KafkaFact } from "./explanation-types.ts";
 import { groupByKey, sumOf, toPartitionGroup } from "./group-partitions.ts";
 import type { AnyEvent, IndexedEvent, KafkaTrace } from "./trace-types.ts";
 

@@ -4,9 +4,9 @@
  */
 
 import { sortUnique } from "../../../trace/cluster/sids.ts";
-import { lineOf, viewOf } from "../../../trace/view/trace-view.ts";
-import type { Statement } from "../../api/presenter.ts";
-import type { KafkaFact } from "./facts.ts";
+import { lineOf, viewOf } from "../../../trace/view/indexed-trace.ts";
+import type { Statement } from "../../api/presenter-interface.ts";
+import type { KafkaFact } from "./explanation-types.ts";
 import { groupByKey } from "./group-partitions.ts";
 import type { AnyEvent, IndexedEvent, KafkaTrace } from "./trace-types.ts";
 

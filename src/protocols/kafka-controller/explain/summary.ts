@@ -1,8 +1,8 @@
-import type { Summary } from "../../../compare/summary.ts";
-import { viewOf } from "../../../trace/view/trace-view.ts";
-import { measureZnodeOutages } from "../../znodes/explain/outages.ts";
-import { controllerPath } from "../rules/model/znodes.ts";
-import { hasUndecidedRecords, leaderChanges } from "./surviving-records.ts";
+import type { Summary } from "../../../compare/run-summary-type.ts";
+import { viewOf } from "../../../trace/view/indexed-trace.ts";
+import { measureZnodeOutages } from "../../zookeeper-based/explain/outages.ts";
+import { controllerPath } from "../algorithm/model/znodes.ts";
+import { hasUndecidedRecords, leaderChanges } from "./records-after-leader-change.ts";
 import type { KafkaTrace } from "./trace-types.ts";
 
 /**

@@ -2,8 +2,8 @@
 
 import type { ProtocolEvent, ProtocolTrace } from "../../../trace/format/protocol-events.ts";
 import type { Occurrence } from "../../../trace/view/event-position.ts";
-import type { TraceView } from "../../../trace/view/trace-view.ts";
-import type { KafkaEvent } from "../rules/model/events.ts";
+import type { TraceView } from "../../../trace/view/indexed-trace.ts";
+import type { KafkaEvent } from "../algorithm/model/events.ts";
 
 export type TracedEvent = KafkaEvent & { readonly t: number };
 export type AnyEvent = ProtocolEvent<TracedEvent>;

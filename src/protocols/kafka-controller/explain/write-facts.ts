@@ -3,11 +3,11 @@
  * and which a new leader kept or lost.
  */
 
-import { lineOf, viewOf } from "../../../trace/view/trace-view.ts";
-import type { Statement } from "../../api/presenter.ts";
-import type { KafkaFact } from "./facts.ts";
+import { lineOf, viewOf } from "../../../trace/view/indexed-trace.ts";
+import type { Statement } from "../../api/presenter-interface.ts";
+import type { KafkaFact } from "./explanation-types.ts";
 import { groupByKey, sumOf, toPartitionGroup } from "./group-partitions.ts";
-import { findCommittedLater, findWrittenRecords, type PartitionLeaderChange } from "./surviving-records.ts";
+import { findCommittedLater, findWrittenRecords, type PartitionLeaderChange } from "./records-after-leader-change.ts";
 import type { IndexedEvent, KafkaTrace } from "./trace-types.ts";
 
 type KafkaStatement = Statement<KafkaFact>;

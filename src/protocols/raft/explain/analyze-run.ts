@@ -6,12 +6,12 @@ import type { ServerState } from "../../../trace/format/events.ts";
 import type { ProtocolEvent, ProtocolTrace, RoleEvent } from "../../../trace/format/protocol-events.ts";
 import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
 import type { Occurrence } from "../../../trace/view/event-position.ts";
-import type { Leadership, Overlap } from "../../../trace/view/leaderships.ts";
-import { oncePerTrace, viewOf } from "../../../trace/view/trace-view.ts";
-import type { RaftEvent } from "../rules/events.ts";
-import { createInitialServers, initialCommitIndex, initialTerm } from "../rules/initial-state.ts";
-import { append, commonPrefixLength, type End, emptyLog, entriesUpTo, type Log } from "../rules/log.ts";
-import type { Config, RaftOptions } from "../rules/server.ts";
+import { oncePerTrace, viewOf } from "../../../trace/view/indexed-trace.ts";
+import type { Leadership, Overlap } from "../../../trace/view/leadership-periods.ts";
+import type { RaftEvent } from "../algorithm/events.ts";
+import { createInitialServers, initialCommitIndex, initialTerm } from "../algorithm/initial-state.ts";
+import { append, commonPrefixLength, type End, emptyLog, entriesUpTo, type Log } from "../algorithm/log.ts";
+import type { Config, RaftOptions } from "../algorithm/server.ts";
 
 /** A Raft event with its time. */
 export type TimedRaftEvent = RaftEvent & { readonly t: number };

@@ -1,7 +1,7 @@
-import type { Statement } from "../../api/presenter.ts";
+import type { Statement } from "../../api/presenter-interface.ts";
 import type { Candidacy, RaftEventOf, RaftRun, Step } from "./analyze-run.ts";
-import type { Answer, RaftFact } from "./facts.ts";
-import { type RepeatedFailedTerms, roundsOf, sortBySid, votesOf } from "./rounds.ts";
+import type { Answer, RaftFact } from "./explanation-types.ts";
+import { type RepeatedFailedTerms, roundsOf, sortBySid, votesOf } from "./voting-rounds.ts";
 
 type RaftStatement = Statement<RaftFact>;
 

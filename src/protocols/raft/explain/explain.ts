@@ -1,7 +1,7 @@
 import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
 import type { Occurrence } from "../../../trace/view/event-position.ts";
-import type { Part, ProtocolExplanation, Statement } from "../../api/presenter.ts";
-import { endOf } from "../rules/log.ts";
+import type { Part, ProtocolExplanation, Statement } from "../../api/presenter-interface.ts";
+import { endOf } from "../algorithm/log.ts";
 import {
   analyzeRun,
   type Candidacy,
@@ -12,7 +12,7 @@ import {
   type Step,
 } from "./analyze-run.ts";
 import { buildElectionFacts } from "./candidacies.ts";
-import type { RaftFact } from "./facts.ts";
+import type { RaftFact } from "./explanation-types.ts";
 import { buildLateWinFacts, findLateRequests, findLateWins } from "./late-votes.ts";
 import { buildLogFacts } from "./log-facts.ts";
 import { detectSlowNetwork } from "./slow-network.ts";

@@ -1,9 +1,9 @@
 import { maxOf, minOf } from "../../../trace/cluster/min-max.ts";
 import type { Occurrence } from "../../../trace/view/event-position.ts";
-import type { Statement } from "../../api/presenter.ts";
+import type { Statement } from "../../api/presenter-interface.ts";
 import { eventsOfType, type RaftEventOf, type RaftRun, type Step } from "./analyze-run.ts";
 import { groupRefusals } from "./candidacies.ts";
-import type { LateFact, WonLateFact } from "./facts.ts";
+import type { LateFact, WonLateFact } from "./explanation-types.ts";
 
 /**
  * Finds vote requests that were sent in an earlier scenario step but are answered only in the given step, because the

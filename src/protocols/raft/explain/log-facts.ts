@@ -1,6 +1,6 @@
 import { sortUnique } from "../../../trace/cluster/sids.ts";
 import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
-import type { Statement } from "../../api/presenter.ts";
+import type { Statement } from "../../api/presenter-interface.ts";
 import {
   commonPrefixLength,
   type End,
@@ -10,9 +10,9 @@ import {
   type Log,
   lengthOf,
   termAt,
-} from "../rules/log.ts";
+} from "../algorithm/log.ts";
 import { eventsOfType, type RaftRun, type Step } from "./analyze-run.ts";
-import type { RaftFact } from "./facts.ts";
+import type { RaftFact } from "./explanation-types.ts";
 
 type RaftStatement = Statement<RaftFact>;
 

@@ -1,7 +1,7 @@
 import * as v from "valibot";
-import { optionsOf, raftExtension } from "../formats/scenario-extension.ts";
+import { optionsOf, raftExtension } from "../formats/scenario-options.ts";
 import type { RaftTrace } from "./analyze-run.ts";
-import type { Slow } from "./facts.ts";
+import type { Slow } from "./explanation-types.ts";
 
 const network = v.looseObject({ latency: v.union([v.number(), v.tuple([v.number(), v.number()])]) });
 

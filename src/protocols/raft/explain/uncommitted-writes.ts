@@ -1,6 +1,6 @@
-import type { Summary } from "../../../compare/summary.ts";
-import { initialCommitIndex, initialTerm } from "../rules/initial-state.ts";
-import { commonPrefixLength, emptyLog, entriesUpTo, type Log, lengthOf } from "../rules/log.ts";
+import type { Summary } from "../../../compare/run-summary-type.ts";
+import { initialCommitIndex, initialTerm } from "../algorithm/initial-state.ts";
+import { commonPrefixLength, emptyLog, entriesUpTo, type Log, lengthOf } from "../algorithm/log.ts";
 import {
   configOf,
   firstTerm,

@@ -1,7 +1,7 @@
-import type { Statement } from "../../api/presenter.ts";
-import { endOf, isUpToDate } from "../rules/log.ts";
+import type { Statement } from "../../api/presenter-interface.ts";
+import { endOf, isUpToDate } from "../algorithm/log.ts";
 import { eventsOfType, type RaftRun, type RaftTrace, type Step } from "./analyze-run.ts";
-import type { RaftFact } from "./facts.ts";
+import type { RaftFact } from "./explanation-types.ts";
 
 type Labelled = Statement<RaftFact> & { readonly label: string };
 

@@ -1,7 +1,7 @@
 import { groupBy } from "../../../trace/view/group-by.ts";
-import type { FactMessages, Presenter, ServerGroupFact } from "../../api/presenter.ts";
+import type { FactMessages, Presenter, ServerGroupFact } from "../../api/presenter-interface.ts";
 import { analyzeRun, type TimedRaftEvent } from "../explain/analyze-run.ts";
-import type { RaftFact } from "../explain/facts.ts";
+import type { RaftFact } from "../explain/explanation-types.ts";
 import { explainLosses } from "../explain/why-not-leader.ts";
 import { messagesOf } from "./messages.ts";
 

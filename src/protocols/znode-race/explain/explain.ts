@@ -1,14 +1,14 @@
-import type { Summary } from "../../../compare/summary.ts";
-import { type Step, viewOf } from "../../../trace/view/trace-view.ts";
-import type { Part, ProtocolExplanation, Statement } from "../../api/presenter.ts";
+import type { Summary } from "../../../compare/run-summary-type.ts";
+import { type Step, viewOf } from "../../../trace/view/indexed-trace.ts";
+import type { Part, ProtocolExplanation, Statement } from "../../api/presenter-interface.ts";
 import {
   expiryNoticeFacts,
   leaderlessGapFacts,
   overlapAndFencingFacts,
   sessionExpiryFacts,
   sortFacts,
-} from "../../znodes/explain/facts.ts";
-import { measureZnodeOutages } from "../../znodes/explain/outages.ts";
+} from "../../zookeeper-based/explain/explanation-types.ts";
+import { measureZnodeOutages } from "../../zookeeper-based/explain/outages.ts";
 import {
   partitionsOf,
   type RaceFact,
@@ -17,7 +17,7 @@ import {
   type TracedRaceEvent,
   tallyOf,
   timeoutOf,
-} from "./facts.ts";
+} from "./explanation-types.ts";
 
 type RaceStep = Step<RaceTrace["events"][number]>;
 

@@ -1,7 +1,7 @@
-import { viewOf } from "../../../trace/view/trace-view.ts";
-import type { Presenter } from "../../api/presenter.ts";
-import { explainNonLeaders } from "../../znodes/explain/why-not-leader.ts";
-import { type RaceFact, type RaceTrace, type TracedRaceEvent, tallyOf } from "../explain/facts.ts";
+import { viewOf } from "../../../trace/view/indexed-trace.ts";
+import type { Presenter } from "../../api/presenter-interface.ts";
+import { explainNonLeaders } from "../../zookeeper-based/explain/why-not-leader.ts";
+import { type RaceFact, type RaceTrace, type TracedRaceEvent, tallyOf } from "../explain/explanation-types.ts";
 import type { LossReason } from "./en/explain-short.ts";
 import { messagesOf } from "./messages.ts";
 

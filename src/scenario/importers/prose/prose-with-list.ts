@@ -15,7 +15,7 @@ import type { Description } from "../../model/unvalidated-scenario.ts";
 import { parseTupleHeading, votePattern } from "../../values/vote-tuples.ts";
 import type { Fact } from "./sentence/statement-types.ts";
 import { findUnaccounted, notUnderstood } from "./sentence-errors.ts";
-import { dropOutcomes } from "./skip-stated-results.ts";
+import { dropOutcomes } from "./skip-narrated-outcomes.ts";
 import { isProse, isTableRow, listFactKinds, splitProseFromList } from "./split-prose-from-list.ts";
 import {
   boundaryPatterns,

@@ -8,7 +8,7 @@ import { flagsToArgv } from "../../flags/to-argv.ts";
 import { mergeNotices } from "../../model/import-notice.ts";
 import type { Description } from "../../model/unvalidated-scenario.ts";
 import { findUnaccounted, notUnderstood } from "./sentence-errors.ts";
-import { dropOutcomes } from "./skip-stated-results.ts";
+import { dropOutcomes } from "./skip-narrated-outcomes.ts";
 import {
   boundaryPatterns,
   maxProseLength,

@@ -1,6 +1,6 @@
 /** Splits a text into sentences and parses each one. */
 
-import { isGeneralStatement } from "./detect-general-sentences.ts";
+import { isGeneralStatement } from "./detect-general-remarks.ts";
 import { type ParsedSentence, parseSentence } from "./sentence/parse-sentence.ts";
 import type { Fact } from "./sentence/statement-types.ts";
 import { tokenize } from "./sentence/tokenize.ts";

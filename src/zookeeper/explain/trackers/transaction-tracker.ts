@@ -9,10 +9,14 @@ import type {
   ZxidRange,
 } from "../../../trace/format/events.ts";
 import { counterOf } from "../../../zxid.ts";
-import type { Fate, KeptFact, ZabFact } from "../../facts/zab-facts.ts";
-import { HistoryTracker } from "../../rounds/history-tracker.ts";
-import { buildInitialDisks, findPossibleConfirmation, findServersWithRange } from "../../rounds/initial-history.ts";
+import type { Fate, KeptFact, ZabFact } from "../../explanation-types/zab-entries.ts";
+import {
+  buildInitialDisks,
+  findPossibleConfirmation,
+  findServersWithRange,
+} from "../../rounds/initial-zxids-and-epochs.ts";
 import type { Batch } from "../../rounds/transaction-batch.ts";
+import { HistoryTracker } from "../../rounds/zxid-and-epoch-tracker.ts";
 import type { ZxidSet } from "../../rounds/zxid-set.ts";
 import type { EventAtLine } from "../../timeline/vote-tracker.ts";
 

@@ -14,7 +14,7 @@ import { formatSpan, type Span } from "../../../locales/shared/numbers.ts";
 import { maxOf } from "../../../trace/cluster/min-max.ts";
 import type { GroupSupport, Support } from "../../../trace/cluster/quorum.ts";
 import type { Rule, ServerState, StateReason } from "../../../trace/format/events.ts";
-import type { Criterion, Field, Loss, ReportedFact } from "../../facts/explanation.ts";
+import type { Criterion, Field, Loss, ReportedFact } from "../../explanation-types/explanation.ts";
 import { zab } from "./explain-phases.ts";
 
 /**

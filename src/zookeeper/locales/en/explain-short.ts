@@ -10,14 +10,14 @@ import {
   shortServers,
 } from "../../../locales/en/grammar.ts";
 import { en as service } from "../../../locales/en/outages.ts";
+import { parseWriteStep } from "../../../locales/shared/describe-scenario-steps.ts";
 import { formatSpan, formatThousands } from "../../../locales/shared/numbers.ts";
 import type { SyncTimeout } from "../../../locales/shared/outages.ts";
-import { parseWriteStep } from "../../../locales/shared/steps.ts";
 import type { Support } from "../../../trace/cluster/quorum.ts";
 import type { Outage } from "../../../trace/trackers/outages.ts";
-import type { AnswerClaim } from "../../statements/answer-statements.ts";
-import type { LossStatement } from "../../statements/loss-statements.ts";
-import type { StepClaim, VoteRule } from "../../statements/step-statement.ts";
+import type { StepClaim, VoteRule } from "../../narration/what-happened-item-types.ts";
+import type { AnswerClaim } from "../../narration/who-leads-and-why.ts";
+import type { LossStatement } from "../../narration/why-others-lost.ts";
 
 type Claim<Kind> = Extract<StepClaim | AnswerClaim, { kind: Kind }>;
 

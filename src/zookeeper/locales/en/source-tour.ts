@@ -1,4 +1,4 @@
-import type { JavaBranch } from "../../explain/java-branches.ts";
+import type { JavaBranch } from "../../explain/look-for-leader-branches.ts";
 import type { TourStepId } from "../../teaching/content/source-tour.ts";
 
 /** The messages of the tour through ZooKeeper's source code, in English. */

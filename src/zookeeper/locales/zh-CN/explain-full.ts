@@ -4,7 +4,7 @@ import { explainUnknownQuorum, formatSupport, list, servers } from "../../../loc
 import { maxOf } from "../../../trace/cluster/min-max.ts";
 import type { GroupSupport, Support } from "../../../trace/cluster/quorum.ts";
 import type { StateReason } from "../../../trace/format/events.ts";
-import type { Criterion, Loss } from "../../facts/explanation.ts";
+import type { Criterion, Loss } from "../../explanation-types/explanation.ts";
 import type { ComparedVote, ExplainMessages, LossNumbers, WinnerNumbers } from "../en/explain-full.ts";
 import { zab } from "./explain-phases.ts";
 

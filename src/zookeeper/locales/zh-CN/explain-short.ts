@@ -1,5 +1,5 @@
+import { parseWriteStep } from "../../../locales/shared/describe-scenario-steps.ts";
 import { formatSpan, formatThousands } from "../../../locales/shared/numbers.ts";
-import { parseWriteStep } from "../../../locales/shared/steps.ts";
 import { zhCN as frame } from "../../../locales/zh-CN/explanation.ts";
 import {
   duration,

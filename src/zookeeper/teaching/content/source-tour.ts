@@ -2,7 +2,7 @@
  * One step of the tour through ZooKeeper's source, which runs from server startup to the end of an election. The text
  * is in each language's `source-tour.ts`. A test checks the Java names against the real classes.
  */
-import type { JavaBranch } from "../../explain/java-branches.ts";
+import type { JavaBranch } from "../../explain/look-for-leader-branches.ts";
 
 interface Step {
   /** The label printed for the step. */

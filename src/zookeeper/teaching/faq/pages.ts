@@ -1,6 +1,6 @@
 /** The output of `zk-elect rules TERM`, as blocks for display and as data for JSON. */
 import { type Language, languages } from "../../../locales/languages.ts";
-import type { Block } from "../../../render/output-blocks.ts";
+import type { Block } from "../../../render/output-block-types.ts";
 import type { QuorumCounts } from "../../locales/en/quorum-answers.ts";
 import {
   glossaryMessagesOf,

@@ -1,6 +1,6 @@
 /** Lists further FAQ entries below an answer, because the best match for a question may be the wrong one. */
 import type { Language } from "../../../locales/languages.ts";
-import type { Block } from "../../../render/output-blocks.ts";
+import type { Block } from "../../../render/output-block-types.ts";
 import { rulesMessagesOf } from "../../locales/messages.ts";
 import { rankFaqEntries } from "./matching.ts";
 import { buildPageForEntry, type FaqPage, type RelatedEntry } from "./pages.ts";

@@ -1,4 +1,4 @@
-import type { Block } from "../../../render/output-blocks.ts";
+import type { Block } from "../../../render/output-block-types.ts";
 import type { MythMessages } from "../../locales/en/myths.ts";
 import { allMyths, type MythGroup, type MythId } from "../content/myths.ts";
 import type { TermId } from "../content/terms.ts";

@@ -1,4 +1,4 @@
-import type { Block } from "../../../render/output-blocks.ts";
+import type { Block } from "../../../render/output-block-types.ts";
 import type { RulesMessages } from "../../locales/en/rules.ts";
 import { normalizeTermName } from "../content/terms.ts";
 

@@ -1,7 +1,7 @@
 import { formatServerRanges } from "../../../locales/shared/lists.ts";
-import type { Block } from "../../../render/output-blocks.ts";
-import { findExecutedBranches, type JavaBranch, javaBranches } from "../../explain/java-branches.ts";
-import type { Explanation } from "../../facts/explanation.ts";
+import type { Block } from "../../../render/output-block-types.ts";
+import { findExecutedBranches, type JavaBranch, javaBranches } from "../../explain/look-for-leader-branches.ts";
+import type { Explanation } from "../../explanation-types/explanation.ts";
 import type { SourceTourMessages } from "../../locales/en/source-tour.ts";
 import { branchSteps, getTourStep, sourceTour, type TourStop } from "../content/source-tour.ts";
 

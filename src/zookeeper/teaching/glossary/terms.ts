@@ -1,4 +1,4 @@
-import type { Block } from "../../../render/output-blocks.ts";
+import type { Block } from "../../../render/output-block-types.ts";
 import type { GlossaryMessages } from "../../locales/en/terms.ts";
 import { normalizeTermName, type TermId, termOf, terms } from "../content/terms.ts";
 

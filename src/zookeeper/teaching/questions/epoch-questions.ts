@@ -1,6 +1,6 @@
 /** Builds quiz questions about two numbers that are often confused: a leader's epoch and the election epoch. */
 import type { DecideEvent, ReceiveEvent, StateEvent, VoteEvent } from "../../../trace/format/events.ts";
-import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
+import type { ZooKeeperView } from "../../../trace/view/typed-zookeeper-trace.ts";
 import { buildChoices, type ClockQuestion, type EpochQuestion } from "./question.ts";
 
 const ascending = (a: number, b: number) => a - b;

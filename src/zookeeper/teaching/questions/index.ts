@@ -1,4 +1,4 @@
-import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
+import type { ZooKeeperView } from "../../../trace/view/typed-zookeeper-trace.ts";
 import { clockQuestions, epochQuestions } from "./epoch-questions.ts";
 import { decisionQuestions, leaderQuestions } from "./leader-questions.ts";
 import type { Question } from "./question.ts";

@@ -5,7 +5,7 @@ import { sidsOf } from "../../../trace/cluster/sids.ts";
 import { isBetterVote } from "../../../trace/cluster/vote-order.ts";
 import type { SettledEvent, TraceEvent, Vote } from "../../../trace/format/events.ts";
 import type { Occurrence } from "../../../trace/view/event-position.ts";
-import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
+import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/view/typed-zookeeper-trace.ts";
 import {
   buildChoices,
   type DecisionQuestion,

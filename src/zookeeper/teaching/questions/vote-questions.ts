@@ -1,6 +1,6 @@
 import { sameVote } from "../../../trace/cluster/vote-order.ts";
 import type { ReceiveEvent, Vote } from "../../../trace/format/events.ts";
-import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
+import type { ZooKeeperView } from "../../../trace/view/typed-zookeeper-trace.ts";
 import { buildChoices, type IncomingVote, type VoteQuestion } from "./question.ts";
 import { mistakenVotes } from "./vote-rules.ts";
 

@@ -1,8 +1,8 @@
 /** Builds quiz questions about what happens to the servers' writes when a new leader takes over. */
 import { majorityOf } from "../../../trace/cluster/quorum.ts";
 import type { SyncReason } from "../../../trace/format/events.ts";
-import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
-import { trackLastWrites } from "../../explain/trackers/last-writes.ts";
+import type { ZooKeeperView } from "../../../trace/view/typed-zookeeper-trace.ts";
+import { trackLastWrites } from "../../explain/trackers/last-zxid-per-server.ts";
 import {
   buildChoices,
   type DataQuestion,

@@ -1,17 +1,17 @@
 /** Renders quiz questions in the user's language. */
 import type { BoardMessages } from "../../../locales/en/board.ts";
-import type { Block } from "../../../render/output-blocks.ts";
+import type { Block } from "../../../render/output-block-types.ts";
 import type { Symbols } from "../../../render/style.ts";
 import { supportOf } from "../../../trace/cluster/quorum.ts";
 import { sidsOf } from "../../../trace/cluster/sids.ts";
 import { firstDifference, isBetterVote, sameVote } from "../../../trace/cluster/vote-order.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
-import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
+import type { ZooKeeperView } from "../../../trace/view/typed-zookeeper-trace.ts";
 import type { QuizMessages } from "../../locales/en/quiz.ts";
-import { type BoardNotation, formatBoardVote, formatBoardZxid } from "../../views/common/notation.ts";
+import { type BoardNotation, formatBoardVote, formatBoardZxid } from "../../views/common/vote-and-zxid-notation.ts";
 import { type Mistake, type Question, refutingScenarios, type VoteQuestion } from "../questions/question.ts";
-import { chooseQuizNotation, renderBoardBefore } from "./board.ts";
+import { chooseQuizNotation, renderBoardBefore } from "./election-table.ts";
 
 /** One choice of a quiz question, in the user's language. */
 export interface RenderedChoice {

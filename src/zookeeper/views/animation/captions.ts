@@ -1,7 +1,7 @@
 import type { BoardMessages } from "../../../locales/en/board.ts";
 import type { AnimationMessages } from "../../locales/en/animation.ts";
-import type { CaptionStatement } from "../../statements/caption-statement.ts";
-import { type BoardNotation, formatBoardVote, formatBoardZxid } from "../common/notation.ts";
+import type { CaptionStatement } from "../../narration/animation-caption-types.ts";
+import { type BoardNotation, formatBoardVote, formatBoardZxid } from "../common/vote-and-zxid-notation.ts";
 import type { PlannedScene } from "./scene.ts";
 
 interface Context {

@@ -1,8 +1,8 @@
 import type { KnownVote } from "../../../render/animation/animation.ts";
 import type { Vote } from "../../../trace/format/events.ts";
-import type { Frame } from "../board/build-rows.ts";
-import { type CellState, isSameCellState } from "../board/cell-state.ts";
-import { formatBoardVote } from "../common/notation.ts";
+import { formatBoardVote } from "../common/vote-and-zxid-notation.ts";
+import type { Frame } from "../election-table/build-rows.ts";
+import { type CellState, isSameCellState } from "../election-table/cell-state.ts";
 import type { SceneContext } from "./scene.ts";
 
 /** The largest ensemble for which each server's counted votes are shown. With more servers, they are unreadable. */

@@ -1,15 +1,15 @@
 /** Builds the parts that every animation scene has: the servers, the network and the vote count. */
 import type { BoardMessages } from "../../../locales/en/board.ts";
 import type { Scene, Tally } from "../../../render/animation/animation.ts";
-import type { NetworkLookup } from "../../../render/board/network.ts";
-import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
-import type { trackLastWrites } from "../../explain/trackers/last-writes.ts";
+import type { NetworkLookup } from "../../../render/election-table/network-faults.ts";
+import type { ZooKeeperView } from "../../../trace/view/typed-zookeeper-trace.ts";
+import type { trackLastWrites } from "../../explain/trackers/last-zxid-per-server.ts";
 import type { AnimationMessages } from "../../locales/en/animation.ts";
-import type { CaptionStatement } from "../../statements/caption-statement.ts";
-import type { Frame } from "../board/build-rows.ts";
-import { buildCell, countLeaders, formatRowLabel, type RowContext } from "../board/render-rows.ts";
-import { countVotes, type VoteCount } from "../board/vote-counts.ts";
-import { formatBoardZxid } from "../common/notation.ts";
+import type { CaptionStatement } from "../../narration/animation-caption-types.ts";
+import { formatBoardZxid } from "../common/vote-and-zxid-notation.ts";
+import type { Frame } from "../election-table/build-rows.ts";
+import { buildCell, countLeaders, formatRowLabel, type RowContext } from "../election-table/render-rows.ts";
+import { countVotes, type VoteCount } from "../election-table/vote-counts.ts";
 
 /** The data shared by all scenes of an election's animation. */
 export interface SceneContext {

@@ -3,17 +3,17 @@
  * events.
  */
 import { type Fate, type Flight, maxLinkedServers } from "../../../render/animation/animation.ts";
-import type { NetworkState } from "../../../render/board/board.ts";
-import { isLinked } from "../../../render/board/network.ts";
+import { isLinked } from "../../../render/election-table/network-faults.ts";
+import type { NetworkState } from "../../../render/election-table/table-types.ts";
 import { sameVote } from "../../../trace/cluster/vote-order.ts";
 import type { ReceiveEvent, SendEvent, Vote, VoteEvent } from "../../../trace/format/events.ts";
 import type { Occurrence } from "../../../trace/view/event-position.ts";
-import type { Range } from "../../../trace/view/trace-view.ts";
+import type { Range } from "../../../trace/view/indexed-trace.ts";
 import { votersOf } from "../../timeline/server-histories.ts";
 import { timelineOf } from "../../timeline/timeline.ts";
-import type { Frame, VoteChange } from "../board/build-rows.ts";
-import { isUnresponsive } from "../board/cell-state.ts";
-import { formatBoardVote } from "../common/notation.ts";
+import { formatBoardVote } from "../common/vote-and-zxid-notation.ts";
+import type { Frame, VoteChange } from "../election-table/build-rows.ts";
+import { isUnresponsive } from "../election-table/cell-state.ts";
 import type { SceneContext } from "./scene.ts";
 
 /** A notification between two servers, which are given by sid. */

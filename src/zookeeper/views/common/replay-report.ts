@@ -3,7 +3,7 @@ import type { FormattedAction, LogMessages } from "../../../locales/en/logs.ts";
 import type { TableMessages } from "../../../locales/index.ts";
 import { sanitize } from "../../../text/sanitize.ts";
 import { hexZxid } from "../../../zxid.ts";
-import type { Act, Divergence } from "../../replay/server/divergence.ts";
+import type { Act, Divergence } from "../../log-replay/server/log-vs-algorithm-mismatch.ts";
 
 /**
  * The result of checking logs against the election algorithm: how much was checked, and where the logs differ from it.

@@ -2,7 +2,7 @@ import type { SyncTimeout } from "../../../locales/shared/outages.ts";
 import type { Timing } from "../../../scenario/model/cluster.ts";
 import { defaultTiming } from "../../../scenario/model/defaults.ts";
 import type { Outage } from "../../../trace/trackers/outages.ts";
-import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
+import type { ZooKeeperView } from "../../../trace/view/typed-zookeeper-trace.ts";
 
 /**
  * Returns the timeout settings that determined when followers noticed a silent leader. Returns undefined if the outage

@@ -1,10 +1,10 @@
-import { extractNumbers } from "../../../locales/shared/steps.ts";
+import { extractNumbers } from "../../../locales/shared/describe-scenario-steps.ts";
 import { sanitize } from "../../../text/sanitize.ts";
 import { minOf } from "../../../trace/cluster/min-max.ts";
 import { sidsOf } from "../../../trace/cluster/sids.ts";
 import type { StateReason } from "../../../trace/format/events.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
-import type { CrashedFact, Fact, LookingFact, Part } from "../../facts/explanation.ts";
+import type { CrashedFact, Fact, LookingFact, Part } from "../../explanation-types/explanation.ts";
 import { spanOf } from "../rounds/decisions.ts";
 import { type ExplainContext, factsOfKind, formatVote } from "./render-context.ts";
 

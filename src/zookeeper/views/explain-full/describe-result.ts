@@ -2,9 +2,9 @@ import type { TableMessages } from "../../../locales/index.ts";
 import type { Support } from "../../../trace/cluster/quorum.ts";
 import { sortUnique } from "../../../trace/cluster/sids.ts";
 import { condenseThreshold } from "../../../trace/view/large-cluster-threshold.ts";
-import type { Answer, Comparison, Explanation, Loss, Part } from "../../facts/explanation.ts";
+import type { Answer, Comparison, Explanation, Loss, Part } from "../../explanation-types/explanation.ts";
 import type { ExplainMessages } from "../../locales/en/explain-full.ts";
-import { chooseVoteNotation, formatRoundVote, formatRoundZxid } from "../common/notation.ts";
+import { chooseVoteNotation, formatRoundVote, formatRoundZxid } from "../common/vote-and-zxid-notation.ts";
 import { factsOfKind, findUncomparedField, formatComparedNumbers, formatComparison } from "./render-context.ts";
 
 /**

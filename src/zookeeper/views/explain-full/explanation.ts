@@ -1,14 +1,14 @@
 import type { TableMessages } from "../../../locales/index.ts";
 import { formatServerRanges } from "../../../locales/shared/lists.ts";
 import { buildHeadingBlock } from "../../../render/headings.ts";
-import type { Block } from "../../../render/output-blocks.ts";
+import type { Block } from "../../../render/output-block-types.ts";
 import type { Symbols } from "../../../render/style.ts";
 import { sanitize } from "../../../text/sanitize.ts";
 import { sidsOf } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import { condenseThreshold } from "../../../trace/view/large-cluster-threshold.ts";
 import { includesSelectedServer, stepNumbers } from "../../explain/filter-explanation.ts";
-import type { Explanation, Part, Unknown } from "../../facts/explanation.ts";
+import type { Explanation, Part, Unknown } from "../../explanation-types/explanation.ts";
 import type { ExplainMessages } from "../../locales/en/explain-full.ts";
 import { describeAnswer, describeLoss } from "./describe-result.ts";
 import { groupRepeatedParts } from "./group-repeated-sections.ts";

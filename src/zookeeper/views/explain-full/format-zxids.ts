@@ -1,7 +1,7 @@
 import type { ZxidRange } from "../../../trace/format/events.ts";
 import { epochOf } from "../../../zxid.ts";
 import type { ZxidListText } from "../../locales/en/explain-phases.ts";
-import { formatRoundZxid } from "../common/notation.ts";
+import { formatRoundZxid } from "../common/vote-and-zxid-notation.ts";
 
 /**
  * Formats a zxid as epoch:counter, such as `1:8`, if `split` is true or the zxid has an epoch. Otherwise as a plain

@@ -1,4 +1,4 @@
-import type { Fact, Part } from "../../facts/explanation.ts";
+import type { Fact, Part } from "../../explanation-types/explanation.ts";
 
 /**
  * Groups consecutive elections that have the same course. In real logs, a server can find and abandon a leader for

@@ -1,7 +1,7 @@
 import type { Support } from "../../../trace/cluster/quorum.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import { javaReferencesOf } from "../../explain/java-references.ts";
-import type { Fact } from "../../facts/explanation.ts";
+import type { Fact } from "../../explanation-types/explanation.ts";
 
 /**
  * Lists the ZooKeeper Java methods that a sentence of the explanation describes, grouped by class. An example is

@@ -1,4 +1,4 @@
-import type { Fact } from "../../facts/explanation.ts";
+import type { Fact } from "../../explanation-types/explanation.ts";
 
 /**
  * A paragraph of the explanation. `kinds` names the types of event that it describes, to look up their Java methods.

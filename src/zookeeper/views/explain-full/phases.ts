@@ -2,7 +2,7 @@ import { sidsOf } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import { compareZxids, counterOf, epochOf } from "../../../zxid.ts";
 import { includesSelectedServer } from "../../explain/filter-explanation.ts";
-import type { DiscoveredFact, Fact, Part, RefusedFact, SynchronizedFact } from "../../facts/explanation.ts";
+import type { DiscoveredFact, Fact, Part, RefusedFact, SynchronizedFact } from "../../explanation-types/explanation.ts";
 import type { SyncDescription } from "../../locales/en/explain-phases.ts";
 import { describeZxidRanges, formatZxidInContext } from "./format-zxids.ts";
 import type { ExplanationEntry } from "./paragraph.ts";

@@ -2,9 +2,9 @@ import type { TableMessages } from "../../../locales/index.ts";
 import type { Symbols } from "../../../render/style.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import type { FactFilter } from "../../explain/filter-explanation.ts";
-import type { Comparison, Explanation, Fact } from "../../facts/explanation.ts";
+import type { Comparison, Explanation, Fact } from "../../explanation-types/explanation.ts";
 import type { ComparedVote, ExplainMessages } from "../../locales/en/explain-full.ts";
-import { formatRoundVote, formatRoundZxid, type RoundNotation } from "../common/notation.ts";
+import { formatRoundVote, formatRoundZxid, type RoundNotation } from "../common/vote-and-zxid-notation.ts";
 
 /** Selects what the full explanation shows. */
 export interface ExplanationSelection extends FactFilter {

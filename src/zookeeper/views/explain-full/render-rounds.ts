@@ -1,4 +1,4 @@
-import type { Block } from "../../../render/output-blocks.ts";
+import type { Block } from "../../../render/output-block-types.ts";
 import { maxOf } from "../../../trace/cluster/min-max.ts";
 import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
 import { sameVote } from "../../../trace/cluster/vote-order.ts";
@@ -6,7 +6,13 @@ import type { Vote } from "../../../trace/format/events.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import { condenseThreshold } from "../../../trace/view/large-cluster-threshold.ts";
 import { roundOf } from "../../explain/filter-explanation.ts";
-import type { Fact, InitialVoteFact, Part, VoteChangedFact, VoteLostFact } from "../../facts/explanation.ts";
+import type {
+  Fact,
+  InitialVoteFact,
+  Part,
+  VoteChangedFact,
+  VoteLostFact,
+} from "../../explanation-types/explanation.ts";
 import type { ComparedVote } from "../../locales/en/explain-full.ts";
 import { formatJavaReferences } from "./java-references.ts";
 import { type ExplainContext, factsOfKind, findUncomparedField, formatVote, toComparedVote } from "./render-context.ts";

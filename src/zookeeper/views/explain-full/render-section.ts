@@ -1,4 +1,4 @@
-import type { Block } from "../../../render/output-blocks.ts";
+import type { Block } from "../../../render/output-block-types.ts";
 import { supportOf } from "../../../trace/cluster/quorum.ts";
 import { sidsOf } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
@@ -9,8 +9,8 @@ import {
   isInRounds,
   roundOf,
 } from "../../explain/filter-explanation.ts";
-import type { DecidedFact, EstablishedFact, Fact, JoinedFact, Part } from "../../facts/explanation.ts";
-import { chooseVoteNotation, describeNotation, formatRoundZxid } from "../common/notation.ts";
+import type { DecidedFact, EstablishedFact, Fact, JoinedFact, Part } from "../../explanation-types/explanation.ts";
+import { chooseVoteNotation, describeNotation, formatRoundZxid } from "../common/vote-and-zxid-notation.ts";
 import { describeDecidedRoles, spanOf } from "../rounds/decisions.ts";
 import { describePartStart, findCrashesAfterDecision, firstDecisionTime } from "./describe-election-start.ts";
 import { formatJavaReferences } from "./java-references.ts";

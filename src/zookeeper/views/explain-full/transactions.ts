@@ -2,7 +2,7 @@ import { type Support, supportOf } from "../../../trace/cluster/quorum.ts";
 import { sidsOf } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import { compareZxids, epochOf } from "../../../zxid.ts";
-import type { Explanation, Fact, Fate, Part } from "../../facts/explanation.ts";
+import type { Explanation, Fact, Fate, Part } from "../../explanation-types/explanation.ts";
 import type { ExplainMessages } from "../../locales/en/explain-full.ts";
 import type { ZxidListText } from "../../locales/en/explain-phases.ts";
 import { describeZxidRange, describeZxidRanges, formatZxidInContext } from "./format-zxids.ts";

@@ -1,6 +1,6 @@
-import type { AnswerStatement } from "../../statements/answer-statements.ts";
-import type { LossStatement } from "../../statements/loss-statements.ts";
-import { formatBoardZxid } from "../common/notation.ts";
+import type { AnswerStatement } from "../../narration/who-leads-and-why.ts";
+import type { LossStatement } from "../../narration/why-others-lost.ts";
+import { formatBoardZxid } from "../common/vote-and-zxid-notation.ts";
 import { formatFieldComparison, type SentenceContext } from "./render-context.ts";
 
 export function renderAnswerStatement(statement: AnswerStatement, { words, notation }: SentenceContext): string {

@@ -2,10 +2,10 @@
 
 import type { StepAction } from "../../../trace/format/events.ts";
 import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
-import type { StepStatement } from "../../statements/step-statement.ts";
-import { timeOfDay } from "../board/render-rows.ts";
-import { formatBoardVote } from "../common/notation.ts";
+import type { StepStatement } from "../../narration/what-happened-item-types.ts";
 import { findDetectionTimeout, isRestartedWait, timingOf } from "../common/timeout-settings.ts";
+import { formatBoardVote } from "../common/vote-and-zxid-notation.ts";
+import { timeOfDay } from "../election-table/render-rows.ts";
 import { formatFieldComparison, type SentenceContext } from "./render-context.ts";
 
 export interface StepItem {

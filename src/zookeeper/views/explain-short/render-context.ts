@@ -1,8 +1,8 @@
 import type { BoardMessages } from "../../../locales/en/board.ts";
 import type { Vote } from "../../../trace/format/events.ts";
-import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
+import type { ZooKeeperView } from "../../../trace/view/typed-zookeeper-trace.ts";
 import type { ShortExplanationMessages } from "../../locales/en/explain-short.ts";
-import { type BoardNotation, formatBoardZxid } from "../common/notation.ts";
+import { type BoardNotation, formatBoardZxid } from "../common/vote-and-zxid-notation.ts";
 
 /** The translated messages, zxid format and trace needed to write the sentences of the short explanation. */
 export interface SentenceContext {

@@ -1,11 +1,11 @@
 import type { TableMessages } from "../../../locales/index.ts";
-import type { Block } from "../../../render/output-blocks.ts";
+import type { Block } from "../../../render/output-block-types.ts";
 import { supportOf } from "../../../trace/cluster/quorum.ts";
 import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
 import type { DecideEvent, Header } from "../../../trace/format/events.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import type { Proposal, Section } from "../../rounds/round-log-types.ts";
-import { formatRoundVote, formatRoundZxid } from "../common/notation.ts";
+import { formatRoundVote, formatRoundZxid } from "../common/vote-and-zxid-notation.ts";
 import { countTransactions } from "../phases/format-zxids.ts";
 import { batchNotation } from "../phases/render-context.ts";
 import { describeSynchronization } from "../phases/write-outcomes.ts";

@@ -1,7 +1,7 @@
 import type { TableMessages } from "../../../locales/index.ts";
-import { groupByState } from "../../../render/group-by-state.ts";
+import { groupByState } from "../../../render/group-servers-by-state.ts";
 import { buildHeadingBlock, buildTitleBlock } from "../../../render/headings.ts";
-import type { Block } from "../../../render/output-blocks.ts";
+import type { Block } from "../../../render/output-block-types.ts";
 import type { Symbols } from "../../../render/style.ts";
 import { sanitize } from "../../../text/sanitize.ts";
 import { expectedLeader } from "../../../trace/cluster/expected-leader.ts";
@@ -14,7 +14,7 @@ import { condenseThreshold } from "../../../trace/view/large-cluster-threshold.t
 import { phaseMessagesOf } from "../../locales/messages.ts";
 import { mergeRows } from "../../rounds/group-into-rounds.ts";
 import type { Round, RoundLog, Row, Section } from "../../rounds/round-log-types.ts";
-import { chooseSectionNotation, describeNotation } from "../common/notation.ts";
+import { chooseSectionNotation, describeNotation } from "../common/vote-and-zxid-notation.ts";
 import { batchNotation, createZabContext } from "../phases/render-context.ts";
 import { renderPhases } from "../phases/render-phases.ts";
 import { describeWriteOutcomes } from "../phases/write-outcomes.ts";

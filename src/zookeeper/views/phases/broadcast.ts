@@ -1,11 +1,11 @@
 import { serverCell } from "../../../locales/shared/lists.ts";
-import type { Block, Cell, Table } from "../../../render/output-blocks.ts";
+import type { Block, Cell, Table } from "../../../render/output-block-types.ts";
 import { supportOf } from "../../../trace/cluster/quorum.ts";
 import type { LeaderAttempt } from "../../rounds/leadership-attempts.ts";
 import type { Section } from "../../rounds/round-log-types.ts";
 import { type Batch, batchOutcomeOf } from "../../rounds/transaction-batch.ts";
 import { rangeOf } from "../../rounds/zxid-set.ts";
-import { formatRoundZxid } from "../common/notation.ts";
+import { formatRoundZxid } from "../common/vote-and-zxid-notation.ts";
 import { votersAmong } from "../rounds/decisions.ts";
 import { elapsedTimeColumn } from "./discovery.ts";
 import { formatZxidRange, mergeRanges } from "./format-zxids.ts";

@@ -1,6 +1,6 @@
-import type { Block, Cell } from "../../../render/output-blocks.ts";
+import type { Block, Cell } from "../../../render/output-block-types.ts";
 import type { AttemptMember, LeaderAttempt } from "../../rounds/leadership-attempts.ts";
-import { formatRoundZxid } from "../common/notation.ts";
+import { formatRoundZxid } from "../common/vote-and-zxid-notation.ts";
 import { buildMemberTable, type Column, textCell } from "./per-server-table.ts";
 import type { ZabContext } from "./render-context.ts";
 

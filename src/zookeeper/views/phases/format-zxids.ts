@@ -1,6 +1,6 @@
 import type { ZxidRange } from "../../../trace/format/events.ts";
 import { compareZxids } from "../../../zxid.ts";
-import { formatRoundZxid } from "../common/notation.ts";
+import { formatRoundZxid } from "../common/vote-and-zxid-notation.ts";
 import type { SectionContext } from "../rounds/round-tables.ts";
 
 /** Maximum number of zxid ranges listed in one sentence or table cell. */

@@ -1,5 +1,5 @@
 import { serverCell } from "../../../locales/shared/lists.ts";
-import type { Cell, Table } from "../../../render/output-blocks.ts";
+import type { Cell, Table } from "../../../render/output-block-types.ts";
 import { condenseThreshold } from "../../../trace/view/large-cluster-threshold.ts";
 import type { AttemptMember, LeaderAttempt } from "../../rounds/leadership-attempts.ts";
 import type { ZabContext } from "./render-context.ts";

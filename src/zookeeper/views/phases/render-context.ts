@@ -2,7 +2,7 @@ import type { Header } from "../../../trace/format/events.ts";
 import { epochOf } from "../../../zxid.ts";
 import type { Section } from "../../rounds/round-log-types.ts";
 import type { Batch } from "../../rounds/transaction-batch.ts";
-import type { RoundNotation } from "../common/notation.ts";
+import type { RoundNotation } from "../common/vote-and-zxid-notation.ts";
 import type { SectionContext } from "../rounds/round-tables.ts";
 
 /** The data needed to render the discovery, synchronization and broadcast tables of one scenario step or election. */

@@ -1,4 +1,4 @@
-import type { Block } from "../../../render/output-blocks.ts";
+import type { Block } from "../../../render/output-block-types.ts";
 import { findLeaderAttempts } from "../../rounds/leadership-attempts.ts";
 import { renderServingTable, renderWritesTable } from "./broadcast.ts";
 import { renderDiscovery } from "./discovery.ts";

@@ -2,7 +2,7 @@ import { sanitize } from "../../../text/sanitize.ts";
 import type { PhaseEvent } from "../../../trace/format/events.ts";
 import type { PhaseMessages } from "../../locales/en/phases.ts";
 import { toValidRanges } from "../../rounds/zxid-set.ts";
-import { formatRoundZxid } from "../common/notation.ts";
+import { formatRoundZxid } from "../common/vote-and-zxid-notation.ts";
 import { countTransactions } from "./format-zxids.ts";
 import type { ZabContext } from "./render-context.ts";
 

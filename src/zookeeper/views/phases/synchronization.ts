@@ -1,9 +1,9 @@
-import type { Block, Cell } from "../../../render/output-blocks.ts";
+import type { Block, Cell } from "../../../render/output-block-types.ts";
 import { supportOf } from "../../../trace/cluster/quorum.ts";
 import { sidsOf } from "../../../trace/cluster/sids.ts";
 import type { AttemptMember, LeaderAttempt } from "../../rounds/leadership-attempts.ts";
 import { toValidRanges } from "../../rounds/zxid-set.ts";
-import { formatRoundZxid } from "../common/notation.ts";
+import { formatRoundZxid } from "../common/vote-and-zxid-notation.ts";
 import { elapsedTimeColumn } from "./discovery.ts";
 import { formatRangeLines } from "./format-zxids.ts";
 import { buildMemberTable, type Column, textCell } from "./per-server-table.ts";

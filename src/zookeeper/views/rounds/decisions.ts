@@ -1,6 +1,6 @@
 import type { StateTransitions } from "../../../locales/en/tables.ts";
 import type { Span } from "../../../locales/shared/numbers.ts";
-import { groupByState } from "../../../render/group-by-state.ts";
+import { groupByState } from "../../../render/group-servers-by-state.ts";
 import { maxOf, minOf } from "../../../trace/cluster/min-max.ts";
 import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
 import type { Header, ServerState, TraceCluster } from "../../../trace/format/events.ts";

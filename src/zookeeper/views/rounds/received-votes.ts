@@ -1,9 +1,9 @@
 import type { TableMessages } from "../../../locales/index.ts";
-import type { Tone } from "../../../render/output-blocks.ts";
+import type { Tone } from "../../../render/output-block-types.ts";
 import { sanitize } from "../../../text/sanitize.ts";
 import type { ReceiveEvent, Rule, TallyEvent, Vote } from "../../../trace/format/events.ts";
 import type { ReceivedVote } from "../../rounds/round-log-types.ts";
-import { formatRoundVote, formatRoundZxid, type RoundNotation } from "../common/notation.ts";
+import { formatRoundVote, formatRoundZxid, type RoundNotation } from "../common/vote-and-zxid-notation.ts";
 
 export interface ReceivedVoteText {
   readonly text: string;

@@ -1,12 +1,12 @@
 import type { TableMessages } from "../../../locales/index.ts";
 import { serverCell } from "../../../locales/shared/lists.ts";
-import type { Cell, CellLine, Table } from "../../../render/output-blocks.ts";
+import type { Cell, CellLine, Table } from "../../../render/output-block-types.ts";
 import type { Symbols } from "../../../render/style.ts";
 import { supportOf } from "../../../trace/cluster/quorum.ts";
 import type { TallyEvent, TraceCluster, Vote } from "../../../trace/format/events.ts";
 import type { PhaseMessages } from "../../locales/en/phases.ts";
 import type { ReceivedVote, Round, Row } from "../../rounds/round-log-types.ts";
-import { formatRoundVote, type RoundNotation } from "../common/notation.ts";
+import { formatRoundVote, type RoundNotation } from "../common/vote-and-zxid-notation.ts";
 import { describeReceivedVote, type ReceivedVoteContext } from "./received-votes.ts";
 
 /** The data and translated messages needed to render the tables of one scenario step or election. */

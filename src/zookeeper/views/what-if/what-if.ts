@@ -1,19 +1,19 @@
 import { serverCell } from "../../../locales/shared/lists.ts";
-import { groupByState } from "../../../render/group-by-state.ts";
-import type { Block, Cell } from "../../../render/output-blocks.ts";
+import { groupByState } from "../../../render/group-servers-by-state.ts";
+import type { Block, Cell } from "../../../render/output-block-types.ts";
 import type { ServerState } from "../../../trace/format/events.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import { condenseThreshold } from "../../../trace/view/large-cluster-threshold.ts";
-import type { FirstDivergence, ServerAction } from "../../explain/first-divergence.ts";
-import { finalLeaderOf } from "../../explain/first-divergence.ts";
-import type { Explanation } from "../../facts/explanation.ts";
+import type { FirstDivergence, ServerAction } from "../../explain/first-difference-between-runs.ts";
+import { finalLeaderOf } from "../../explain/first-difference-between-runs.ts";
+import type { Explanation } from "../../explanation-types/explanation.ts";
 import type { ActionText, PlaceText } from "../../locales/en/what-if.ts";
 import type { ExplainedRun, WhatIf } from "../../what-if/result-types.ts";
-import { chooseVoteNotation, formatRoundVote, type RoundNotation } from "../common/notation.ts";
+import { chooseVoteNotation, formatRoundVote, type RoundNotation } from "../common/vote-and-zxid-notation.ts";
 import { findWinnerSupporters } from "../explain-full/describe-result.ts";
 import { formatComparison } from "../explain-full/render-context.ts";
 import { describeTransactionFates } from "../explain-full/transactions.ts";
-import type { WhyNotMessages } from "./why-not.ts";
+import type { WhyNotMessages } from "./why-server-did-not-win.ts";
 
 /** Renders the outcomes of the original and the changed run side by side, and the point where they first differ. */
 export function renderWhatIf(whatIf: WhatIf, words: WhyNotMessages): Block[] {

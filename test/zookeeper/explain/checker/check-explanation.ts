@@ -2,7 +2,7 @@
 
 import type { TraceLine } from "../../../../src/trace/format/events.ts";
 import { Explainer } from "../../../../src/zookeeper/explain/explainer.ts";
-import type { Explanation } from "../../../../src/zookeeper/facts/explanation.ts";
+import type { Explanation } from "../../../../src/zookeeper/explanation-types/explanation.ts";
 import { text } from "../../election/step-results.ts";
 import { same } from "./assertions.ts";
 import { checkAnswer, checkEverybody, checkLoss } from "./losses.ts";

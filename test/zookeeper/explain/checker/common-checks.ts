@@ -1,7 +1,7 @@
 /** Checks that several kinds of explanation entries share. */
 
 import type { ReceiveEvent, TraceEvent, Vote } from "../../../../src/trace/format/events.ts";
-import type { Comparison } from "../../../../src/zookeeper/facts/explanation.ts";
+import type { Comparison } from "../../../../src/zookeeper/explanation-types/explanation.ts";
 import { type Placed, same } from "./assertions.ts";
 import { held, sameVote, supportOf } from "./quorums.ts";
 import type { Known, Reading } from "./reference-model.ts";

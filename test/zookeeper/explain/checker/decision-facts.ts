@@ -6,7 +6,7 @@ import type {
   JoinedFact,
   QuorumReachedFact,
   WaitBrokenFact,
-} from "../../../../src/zookeeper/facts/explanation.ts";
+} from "../../../../src/zookeeper/explanation-types/explanation.ts";
 import { anchor, holds, same } from "./assertions.ts";
 import { checkSupport, electionsOf, type Place, reporters } from "./common-checks.ts";
 import { canWin, compare, held, isQuorum, serverOf } from "./quorums.ts";

@@ -5,7 +5,7 @@ import type {
   ShortFact,
   TooFewFact,
   WaitedFact,
-} from "../../../../src/zookeeper/facts/explanation.ts";
+} from "../../../../src/zookeeper/explanation-types/explanation.ts";
 import { anchor, holds, same } from "./assertions.ts";
 import { checkSupport, type Place } from "./common-checks.ts";
 import { groupsOf, isQuorum, participants, sameVote, supportOf } from "./quorums.ts";

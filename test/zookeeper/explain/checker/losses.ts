@@ -4,7 +4,13 @@
  */
 
 import type { TraceServer, Vote } from "../../../../src/trace/format/events.ts";
-import type { Answer, Criterion, Explanation, Field, Loss } from "../../../../src/zookeeper/facts/explanation.ts";
+import type {
+  Answer,
+  Criterion,
+  Explanation,
+  Field,
+  Loss,
+} from "../../../../src/zookeeper/explanation-types/explanation.ts";
 import { anchor, checkLines, holds, type Placed, same } from "./assertions.ts";
 import { checkNumbers, electionsOf } from "./common-checks.ts";
 import { canWin, compare, groupsOf, participants, sameVote, serverOf, supportOf } from "./quorums.ts";

@@ -7,7 +7,7 @@ import type {
   ReportedFact,
   VoteChangedFact,
   VoteLostFact,
-} from "../../../../src/zookeeper/facts/explanation.ts";
+} from "../../../../src/zookeeper/explanation-types/explanation.ts";
 import { anchor, holds, type Placed, same } from "./assertions.ts";
 import { checkComparison, checkRound, type Place, reporters } from "./common-checks.ts";
 import { held, isQuorum } from "./quorums.ts";

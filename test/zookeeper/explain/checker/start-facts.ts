@@ -4,7 +4,7 @@ import type {
   InitialVoteFact,
   LookingFact,
   StillLookingFact,
-} from "../../../../src/zookeeper/facts/explanation.ts";
+} from "../../../../src/zookeeper/explanation-types/explanation.ts";
 import { anchor, same } from "./assertions.ts";
 import { checkRound, type Place } from "./common-checks.ts";
 

@@ -13,7 +13,7 @@ import type {
   SurvivedFact,
   SynchronizedFact,
   UndoneFact,
-} from "../../../../src/zookeeper/facts/explanation.ts";
+} from "../../../../src/zookeeper/explanation-types/explanation.ts";
 import { among, anchor, holds, same } from "./assertions.ts";
 import type { Place } from "./common-checks.ts";
 import { isQuorum, supportOf } from "./quorums.ts";

@@ -1,7 +1,7 @@
 import { pluralForm, servers, serversInOrder } from "../../../../locales/en/grammar.ts";
-import type { FactMessages } from "../../../api/presenter.ts";
-import { en as sessions } from "../../../znodes/presenter/en/explain-full.ts";
-import type { CuratorFact } from "../../explain/facts.ts";
+import type { FactMessages } from "../../../api/presenter-interface.ts";
+import { en as sessions } from "../../../zookeeper-based/presenter/en/explain-full.ts";
+import type { CuratorFact } from "../../explain/explanation-types.ts";
 
 /** One row of the event table: something that happened to a server or to its znode in the queue. */
 export type CuratorTraceEvent =

@@ -1,9 +1,9 @@
 import { pluralForm, servers, serversInOrder } from "../../../../locales/en/grammar.ts";
 import { formatThousands } from "../../../../locales/shared/numbers.ts";
-import type { ServerGroupFact, ShortFactMessages } from "../../../api/presenter.ts";
-import type { Absence } from "../../../znodes/explain/why-server-is-absent.ts";
-import { en as sessions } from "../../../znodes/presenter/en/explain-short.ts";
-import type { CuratorFact } from "../../explain/facts.ts";
+import type { ServerGroupFact, ShortFactMessages } from "../../../api/presenter-interface.ts";
+import type { Absence } from "../../../zookeeper-based/explain/why-server-is-absent.ts";
+import { en as sessions } from "../../../zookeeper-based/presenter/en/explain-short.ts";
+import type { CuratorFact } from "../../explain/explanation-types.ts";
 
 /**
  * Why a server is not the leader. `behind`: it is later in the queue. `back`: it led before and has queued again.

@@ -1,6 +1,6 @@
 import { duration, plural, pluralForm, shortServers } from "../../../../locales/en/grammar.ts";
-import type { ShortFactMessages } from "../../../api/presenter.ts";
-import type { ZenFact } from "../../explain/facts.ts";
+import type { ShortFactMessages } from "../../../api/presenter-interface.ts";
+import type { ZenFact } from "../../explain/explanation-types.ts";
 
 const givenUp = {
   "master-crashed": () => "its connection broke",

@@ -1,9 +1,9 @@
 import { pluralForm, serverList, shortServers } from "../../../../locales/en/grammar.ts";
 import { en as tables } from "../../../../locales/en/tables.ts";
 import { serverCell } from "../../../../locales/shared/lists.ts";
-import type { FactMessages } from "../../../api/presenter.ts";
-import type { RoundFact, Side, ZenFact } from "../../explain/facts.ts";
-import type { ZenEvent } from "../../rules/events.ts";
+import type { FactMessages } from "../../../api/presenter-interface.ts";
+import type { ZenEvent } from "../../algorithm/events.ts";
+import type { RoundFact, Side, ZenFact } from "../../explain/explanation-types.ts";
 
 const after = (ms: number) => (ms === 0 ? "at once" : `after ${ms} ms`);
 const tries = (count: number) => (count === 1 ? "a ping" : `${count} pings in a row`);

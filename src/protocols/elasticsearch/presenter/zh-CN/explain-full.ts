@@ -1,8 +1,8 @@
 import { serverCell } from "../../../../locales/shared/lists.ts";
 import { servers } from "../../../../locales/zh-CN/grammar.ts";
 import { zhCN as tables } from "../../../../locales/zh-CN/tables.ts";
-import type { FactMessages } from "../../../api/presenter.ts";
-import type { Side, ZenFact } from "../../explain/facts.ts";
+import type { FactMessages } from "../../../api/presenter-interface.ts";
+import type { Side, ZenFact } from "../../explain/explanation-types.ts";
 import type { ZenFullMessages } from "../en/explain-full.ts";
 
 const after = (ms: number) => (ms === 0 ? " 立即" : ` 在 ${ms} ms 后`);

@@ -1,8 +1,8 @@
 import { zhCN as board } from "../../../../locales/zh-CN/board.ts";
 import { servers } from "../../../../locales/zh-CN/grammar.ts";
 import { parseSidList } from "../../../../trace/trackers/leadership-tracker.ts";
-import type { ShortFactMessages } from "../../../api/presenter.ts";
-import type { ZenFact } from "../../explain/facts.ts";
+import type { ShortFactMessages } from "../../../api/presenter-interface.ts";
+import type { ZenFact } from "../../explain/explanation-types.ts";
 import { zhCN as onBoard } from "./board.ts";
 
 /** The simplified Chinese messages of Elasticsearch's short explanation. */

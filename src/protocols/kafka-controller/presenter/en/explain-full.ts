@@ -1,8 +1,8 @@
 import { capitalize, list, plural, pluralForm, servers, serversInOrder } from "../../../../locales/en/grammar.ts";
 import { en as tables } from "../../../../locales/en/tables.ts";
-import type { FactMessages } from "../../../api/presenter.ts";
-import type { Alike, KafkaFact, ReplicaState } from "../../explain/facts.ts";
-import type { Selector } from "../../rules/model/partition-leader-selectors.ts";
+import type { FactMessages } from "../../../api/presenter-interface.ts";
+import type { Selector } from "../../algorithm/model/partition-leader-selectors.ts";
+import type { Alike, KafkaFact, ReplicaState } from "../../explain/explanation-types.ts";
 import type { KafkaTableMessages } from "./table-messages.ts";
 
 const partitions = ({ count, names }: Alike) =>

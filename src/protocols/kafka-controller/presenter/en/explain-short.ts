@@ -2,10 +2,10 @@ import { list, plural, pluralForm, servers, serversInOrder } from "../../../../l
 import { orderedLabel } from "../../../../locales/shared/lists.ts";
 import { formatThousands } from "../../../../locales/shared/numbers.ts";
 import type { StepAction } from "../../../../trace/format/events.ts";
-import type { ShortFactMessages } from "../../../api/presenter.ts";
-import type { Absence as Away } from "../../../znodes/explain/why-server-is-absent.ts";
-import { en as sessions } from "../../../znodes/presenter/en/explain-short.ts";
-import type { Alike, KafkaFact, ReplicaState } from "../../explain/facts.ts";
+import type { ShortFactMessages } from "../../../api/presenter-interface.ts";
+import type { Absence as Away } from "../../../zookeeper-based/explain/why-server-is-absent.ts";
+import { en as sessions } from "../../../zookeeper-based/presenter/en/explain-short.ts";
+import type { Alike, KafkaFact, ReplicaState } from "../../explain/explanation-types.ts";
 import { words } from "./explain-full.ts";
 
 /**

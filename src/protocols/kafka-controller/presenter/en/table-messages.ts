@@ -1,5 +1,5 @@
-import type { PartitionChangeReason } from "../../rules/model/events.ts";
-import type { Selector } from "../../rules/model/partition-leader-selectors.ts";
+import type { PartitionChangeReason } from "../../algorithm/model/events.ts";
+import type { Selector } from "../../algorithm/model/partition-leader-selectors.ts";
 
 /** The messages of Kafka's tables, which every language must provide. */
 export interface KafkaTableMessages {

@@ -1,7 +1,7 @@
 import { list, serversInOrder } from "../../../../locales/zh-CN/grammar.ts";
 import { zhCN as tables } from "../../../../locales/zh-CN/tables.ts";
-import type { FactMessages } from "../../../api/presenter.ts";
-import type { Alike, KafkaFact, ReplicaState } from "../../explain/facts.ts";
+import type { FactMessages } from "../../../api/presenter-interface.ts";
+import type { Alike, KafkaFact, ReplicaState } from "../../explain/explanation-types.ts";
 import { classOf } from "../en/explain-full.ts";
 import type { KafkaTableMessages } from "../en/table-messages.ts";
 

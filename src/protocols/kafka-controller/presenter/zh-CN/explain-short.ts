@@ -2,8 +2,8 @@ import { orderedLabel } from "../../../../locales/shared/lists.ts";
 import { formatThousands } from "../../../../locales/shared/numbers.ts";
 import { list, servers, serversInOrder } from "../../../../locales/zh-CN/grammar.ts";
 import type { StepAction } from "../../../../trace/format/events.ts";
-import { zhCN as sessions } from "../../../znodes/presenter/zh-CN/explain-short.ts";
-import type { Alike, KafkaFact, ReplicaState } from "../../explain/facts.ts";
+import { zhCN as sessions } from "../../../zookeeper-based/presenter/zh-CN/explain-short.ts";
+import type { Alike, KafkaFact, ReplicaState } from "../../explain/explanation-types.ts";
 import type { KafkaShortMessages } from "../en/explain-short.ts";
 import { words } from "./explain-full.ts";
 

@@ -1,6 +1,6 @@
 import { capitalize, plural, pluralForm, shortServers } from "../../../../locales/en/grammar.ts";
-import type { ShortFactMessages } from "../../../api/presenter.ts";
-import type { Answer, Entries, RaftFact } from "../../explain/facts.ts";
+import type { ShortFactMessages } from "../../../api/presenter-interface.ts";
+import type { Answer, Entries, RaftFact } from "../../explain/explanation-types.ts";
 
 export const entries = ({ first, last }: Pick<Entries, "first" | "last">) =>
   first === last ? `entry ${first}` : `entries ${first} to ${last}`;

@@ -1,9 +1,9 @@
 import { capitalize, plural, pluralForm, shortServers } from "../../../../locales/en/grammar.ts";
 import { en as steps } from "../../../../locales/en/tables.ts";
 import { joinList } from "../../../../locales/shared/lists.ts";
-import type { FactMessages } from "../../../api/presenter.ts";
-import type { Answer, Entries, LateFact, RaftFact, WonLateFact } from "../../explain/facts.ts";
-import type { End } from "../../rules/log.ts";
+import type { FactMessages } from "../../../api/presenter-interface.ts";
+import type { End } from "../../algorithm/log.ts";
+import type { Answer, Entries, LateFact, RaftFact, WonLateFact } from "../../explain/explanation-types.ts";
 
 const log = ({ term, index }: End) => `(${term}, ${index})`;
 

@@ -1,8 +1,8 @@
 import { en as board } from "../../../../locales/en/board.ts";
 import { pluralForm, sentence, shortServers } from "../../../../locales/en/grammar.ts";
 import { parseSidList } from "../../../../trace/trackers/leadership-tracker.ts";
-import type { ShortFactMessages } from "../../../api/presenter.ts";
-import type { RaftFact } from "../../explain/facts.ts";
+import type { ShortFactMessages } from "../../../api/presenter-interface.ts";
+import type { RaftFact } from "../../explain/explanation-types.ts";
 import { en as onBoard } from "./board.ts";
 
 /** The English messages of Raft's short explanation. */

@@ -1,5 +1,5 @@
 import { servers } from "../../../../locales/zh-CN/grammar.ts";
-import type { Answer, Entries } from "../../explain/facts.ts";
+import type { Answer, Entries } from "../../explain/explanation-types.ts";
 import type { RaftBoardMessages } from "../en/board.ts";
 
 export const entries = ({ first, last }: Pick<Entries, "first" | "last">) =>

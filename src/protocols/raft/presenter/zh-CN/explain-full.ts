@@ -1,8 +1,8 @@
 import { servers } from "../../../../locales/zh-CN/grammar.ts";
 import { zhCN as steps } from "../../../../locales/zh-CN/tables.ts";
-import type { FactMessages } from "../../../api/presenter.ts";
-import type { Answer, Entries, RaftFact } from "../../explain/facts.ts";
-import type { End } from "../../rules/log.ts";
+import type { FactMessages } from "../../../api/presenter-interface.ts";
+import type { End } from "../../algorithm/log.ts";
+import type { Answer, Entries, RaftFact } from "../../explain/explanation-types.ts";
 import type { RaftTableMessages } from "../en/explain-full.ts";
 
 const log = ({ term, index }: End) => `(${term}, ${index})`;

@@ -1,7 +1,7 @@
 import { list, plural, pluralForm, servers, serversInOrder } from "../../../../locales/en/grammar.ts";
-import type { FactMessages } from "../../../api/presenter.ts";
-import { en as sessions } from "../../../znodes/presenter/en/explain-full.ts";
-import type { RaceFact } from "../../explain/facts.ts";
+import type { FactMessages } from "../../../api/presenter-interface.ts";
+import { en as sessions } from "../../../zookeeper-based/presenter/en/explain-full.ts";
+import type { RaceFact } from "../../explain/explanation-types.ts";
 
 /** A row in the first partition's event table. Servers with the same event in the same millisecond share a row. */
 export type Row =

@@ -1,9 +1,9 @@
 import { list, pluralForm, servers } from "../../../../locales/en/grammar.ts";
 import { formatThousands } from "../../../../locales/shared/numbers.ts";
-import type { ShortFactMessages } from "../../../api/presenter.ts";
-import type { Absence } from "../../../znodes/explain/why-server-is-absent.ts";
-import { en as sessions } from "../../../znodes/presenter/en/explain-short.ts";
-import type { RaceFact } from "../../explain/facts.ts";
+import type { ShortFactMessages } from "../../../api/presenter-interface.ts";
+import type { Absence } from "../../../zookeeper-based/explain/why-server-is-absent.ts";
+import { en as sessions } from "../../../zookeeper-based/presenter/en/explain-short.ts";
+import type { RaceFact } from "../../explain/explanation-types.ts";
 
 /**
  * Why a server is not the leader. `late`: it lost the race. `before`: it is a former leader. `taken`: the znode already

@@ -1,5 +1,5 @@
 import { servers, serversInOrder } from "../../../../locales/zh-CN/grammar.ts";
-import { zhCN as sessions } from "../../../znodes/presenter/zh-CN/explain-full.ts";
+import { zhCN as sessions } from "../../../zookeeper-based/presenter/zh-CN/explain-full.ts";
 import type { RaceFullMessages } from "../en/explain-full.ts";
 
 /** The simplified Chinese messages for `explain --full` and the tables of the znode-race protocol. */

@@ -1,0 +1,133 @@
+/** Finds the input files that may be archives, and detects their type. */
+
+import { archiveKindOf } from "../../archives/archive-kind.ts";
+import type { ByteSource } from "../../archives/byte-source.ts";
+import { type ArchiveKind, isCompressed } from "../../archives/detect-format.ts";
+import { isArchiveName, parseSplitArchiveName } from "../../archives/file-names.ts";
+import { detectTtyChanges, undoTtyChanges } from "../../archives/repair-tty-damage.ts";
+import { gunzipBounded } from "../../archives/size-limit.ts";
+import { decodeStream, withMinFirstChunk } from "../../text/encoding.ts";
+import { findFilesRecursively, findMatchingFiles, toForwardSlashes } from "./find-logs.ts";
+import type { Io } from "./io-interface.ts";
+import { guardAgainstBinary } from "./reject-binary-streams.ts";
+
+/**
+ * Lists the files that may be archives. `named` has every file given as an argument. `found` has the files with an
+ * archive's name, such as logs.tgz, from the given directories.
+ */
+export function findArchiveCandidates(names: readonly string[], io: Io) {
+  const folders = names.filter((name) => existsAs("directory", name, io));
+  const others = names.filter((name) => !folders.includes(name));
+  return {
+    named: new Set(others.flatMap((name) => candidatesFor(name, io))),
+    found: folders.flatMap((name) => candidatesFor(name, io)),
+  };
+}
+
+function candidatesFor(name: string, io: Io): string[] {
+  if (name === "-") return io.stdinIsPiped ? [name] : [];
+  const above = [stripTrailingSlash(name), ...parentFoldersOf(name)].find((folder) => existsAs("file", folder, io));
+  if (above !== undefined) return [above];
+  try {
+    const path = toForwardSlashes(name, io);
+    if (io.find(path) === "file") return [path];
+    return io.find(path) === "directory" ? findFilesRecursively(path, io, isArchiveName) : findMatchingFiles(path, io);
+  } catch {
+    // Ignore a file system error while listing possible archives. It is reported later, when the file is read.
+    return [];
+  }
+}
+
+/** Removes trailing slashes from a path, except from the root `/`. */
+export function stripTrailingSlash(path: string): string {
+  return path.replace(/(?<=.)\/+$/, "");
+}
+
+export function existsAs(kind: "file" | "directory", path: string, io: Io): boolean {
+  try {
+    return io.find(path) === kind;
+  } catch {
+    return false;
+  }
+}
+
+/** Returns the ancestor folders of a path, nearest first. */
+export function parentFoldersOf(path: string): string[] {
+  const ends = [...path.matchAll(/(?<=[^/])\/+(?=[^/])/g)].map(({ index }) => index);
+  return ends.reverse().map((end) => path.slice(0, end));
+}
+
+/** Returns the split archive that a file is part of, or undefined. `logs.zip` counts as a part if `logs.z01` exists. */
+export function findSplitArchive(file: string, io: Io): ReturnType<typeof parseSplitArchiveName> {
+  const first = file.replace(/\.zip$/i, ".z01");
+  return parseSplitArchiveName(first !== file && existsAs("file", first, io) ? first : file);
+}
+
+/** Number of bytes that are read to detect a file's type. */
+const sniffBytes = 1 << 13;
+
+/**
+ * Detects a file's archive type from its first bytes. A pipe can be read only once. So for a pipe that is not an
+ * archive, the returned `io` delivers those first bytes again.
+ */
+export async function sniffArchive(
+  file: string,
+  io: Io,
+): Promise<{
+  readonly kind: ArchiveKind | undefined;
+  readonly raw: ByteSource | AsyncIterable<Uint8Array>;
+  readonly io: Io;
+}> {
+  const raw = io.raw(file);
+  if (raw.length !== undefined) {
+    for await (const head of withMinFirstChunk(raw.part(0, sniffBytes), sniffBytes)) {
+      const changes = detectTtyChanges(head, raw.length);
+      if (!changes) return { kind: await archiveKindOf(head), raw, io };
+      for await (const before of withMinFirstChunk(undoTtyChanges(raw.part(0, sniffBytes), changes), sniffBytes))
+        return { kind: await archiveKindOf(before), raw: undoTtyChanges(raw.part(0), changes), io };
+    }
+    return { kind: undefined, raw, io };
+  }
+  const { head, all } = await peekStream(raw.part(0));
+  const kind = await archiveKindOf(head);
+  if (kind) return { kind, raw: all, io };
+  const bytes = () => guardAgainstBinary(gunzipBounded(file, all));
+  const text = () => decodeStream(gunzipBounded(file, withoutPauses(all)));
+  const again =
+    file === "-"
+      ? { stdinBytes: bytes, stdin: text }
+      : {
+          readBytes: (other: string) => (other === file ? bytes() : io.readBytes(other)),
+          read: (other: string) => (other === file ? text() : io.read(other)),
+        };
+  return { kind, raw, io: { ...io, ...again } };
+}
+
+/**
+ * Returns the first bytes of a pipe, and a stream that still yields all of the pipe's bytes. If the pipe carries text,
+ * the function waits only for the first line.
+ */
+async function peekStream(chunks: AsyncIterable<Uint8Array>) {
+  const rest = chunks[Symbol.asyncIterator]();
+  const first: Uint8Array[] = [];
+  let head = Buffer.alloc(0);
+  while (head.length < sniffBytes && (isCompressed(head) || !head.includes("\n"))) {
+    const next = await rest.next();
+    if (next.done) break;
+    first.push(new Uint8Array(next.value));
+    head = Buffer.concat([head, next.value]);
+  }
+  async function* all(): AsyncGenerator<Uint8Array> {
+    try {
+      yield* first;
+      for (let next = await rest.next(); !next.done; next = await rest.next()) yield next.value;
+    } finally {
+      await rest.return?.();
+    }
+  }
+  return { head, all: all() };
+}
+
+async function* withoutPauses(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  for await (const chunk of chunks) if (chunk.length > 0) yield chunk;
+}

@@ -1,0 +1,45 @@
+/** Reads the logs of a lab run in the same way as `trace` reads a user's logs. */
+import type { LabRun } from "../../lab/lab-run.ts";
+import type { Plan } from "../../lab/scenario-to-run-plan.ts";
+import type { LogWarning } from "../../logs/model/record.ts";
+import type { TraceLine } from "../../trace/format/events.ts";
+import { openLogs } from "./open-logs.ts";
+import { type ElectionFilter, type ReplayTally, tallyElections, traceElections } from "./read-elections.ts";
+
+interface LabLogs {
+  /**
+   * The trace built from the servers' logs. It omits the election that set up the initial leader, unless the scenario
+   * caused no other election.
+   */
+  readonly lines: readonly TraceLine[];
+  /** True if the scenario has an initial leader, and its steps caused no election. */
+  readonly isOnlyPrelude: boolean;
+  /** The result of checking all logged elections against the election algorithm. */
+  readonly tally: ReplayTally;
+}
+
+export async function readLabLogs(
+  plan: Plan,
+  logs: LabRun["logs"],
+  warn: (warning: LogWarning) => void,
+): Promise<LabLogs> {
+  const members = plan.members.map(({ sid, role, weight, group }) => {
+    return { sid, role, ...(weight !== undefined && { weight }), ...(group !== undefined && { group }) };
+  });
+  const open = (onWarning: typeof warn) => {
+    const sources = logs.map(({ file, text }) => ({ file, chunks: toChunks(text) }));
+    return openLogs(sources, { members, timing: plan.ticks, zone: 0 }, { warn: onWarning });
+  };
+  const tally = await tallyElections(await open(warn), null);
+  const isInScenario: ElectionFilter = ({ start }) =>
+    logs.some(({ file, preludeLines }) => file === start.file && start.line > preludeLines);
+  const lines: TraceLine[] = [];
+  const isOnlyPrelude = plan.prelude !== undefined && !tally.elections.some(isInScenario);
+  const wanted = plan.prelude && !isOnlyPrelude ? isInScenario : "all";
+  await traceElections(await open(() => {}), wanted, (line) => lines.push(line));
+  return { lines, isOnlyPrelude, tally };
+}
+
+async function* toChunks(text: string): AsyncGenerator<Uint8Array> {
+  yield new TextEncoder().encode(text);
+}

@@ -1,0 +1,85 @@
+import { InputError } from "../../errors/input-error.ts";
+import { applyFlags, type ScenarioFlags } from "../../scenario/flags/apply-flags.ts";
+import { flagsToArgv } from "../../scenario/flags/to-argv.ts";
+import { builtinDescription } from "../../scenario/importers/builtin-scenarios.ts";
+import { readDescription } from "../../scenario/importers/read-scenario-text.ts";
+import { maxLength } from "../../scenario/model/limits.ts";
+import type { Description } from "../../scenario/model/unvalidated-scenario.ts";
+import { looksLikeLog } from "../files/recognize-logs.ts";
+import { buildRerunArguments, isPipe, toInputArgument } from "../input/build-rerun-command.ts";
+import { buildCluster, readInputChunks, resolveBuiltin } from "../input/load-scenario.ts";
+import { detectTrace, openTrace } from "../input/open-trace.ts";
+import type { LogContext } from "../logs/log-reading-notices.ts";
+import type { ProtocolOptions } from "../protocols/scenarios.ts";
+import type { Source } from "./explain.ts";
+import type { NoElection } from "./logs-to-trace.ts";
+
+/** The opened input of `explain` or `quiz`, with the command-line arguments that name the input. */
+export interface ResolvedSource {
+  readonly source: Source;
+  /** The arguments that open the same input again, or undefined if it came from a pipe. */
+  readonly arguments: readonly string[] | undefined;
+}
+
+/**
+ * Opens the input of `explain` or `quiz`: a trace, logs, a scenario file or a built-in scenario. `-` is standard input.
+ *
+ * @param name the input, or undefined if the flags describe the cluster
+ * @param others additional log files
+ * @param flags changes to the scenario; they are rejected for a trace or logs
+ */
+export async function resolveSource(
+  name: string | undefined,
+  others: readonly string[],
+  flags: ScenarioFlags,
+  options: ProtocolOptions & { brief?: true },
+  context: LogContext,
+): Promise<ResolvedSource | NoElection> {
+  const { notify } = context;
+  const cluster = (base: Description | undefined): ResolvedSource => ({
+    source: { kind: "cluster", cluster: buildCluster(applyFlags(base, flags), options, notify) },
+    arguments: buildRerunArguments(name, flags, options),
+  });
+  if (name === undefined) return cluster(undefined);
+  // Check for a built-in scenario first, to avoid loading the log readers, which is slow.
+  const builtin = others.length === 0 ? builtinDescription(name) : undefined;
+  if (builtin && context.io.find(name) === undefined) return cluster(builtin);
+  const { mountLogArchives } = await import("../logs/open-log-files.ts");
+  const { detectLogFile, isDirectoryOrPattern, openLogsAsSource } = await import("./logs-to-trace.ts");
+  const { isLog, io } = await detectLogFile(name, await mountLogArchives([name, ...others], undefined, context));
+  const inLogs = async (begun?: AsyncIterable<Uint8Array>) => {
+    checkFlags(flags, options);
+    const all = [name, ...others];
+    const found = await openLogsAsSource(all, { ...context, io }, begun);
+    return "standalone" in found
+      ? found
+      : { ...found, arguments: isPipe(name) ? undefined : all.flatMap(toInputArgument) };
+  };
+  if (isLog || others.length > 0 || isDirectoryOrPattern(name, io)) return inLogs();
+  const known = await resolveBuiltin(name, io);
+  if (known) return cluster(known);
+  const { isTrace, text: chunks } = await detectTrace(readInputChunks(name, io));
+  if (isTrace) {
+    checkFlags(flags, options);
+    const source = await openTrace(name, chunks, options.brief === true, (gap) => notify({ kind: "trace-gap", gap }));
+    return { source, arguments: isPipe(name) ? undefined : toInputArgument(name) };
+  }
+  const rest = chunks[Symbol.asyncIterator]();
+  let text = String((await rest.next()).value ?? "");
+  if (looksLikeLog(text)) return inLogs(bytesOf(text, rest));
+  for (let next = await rest.next(); !next.done && text.length <= maxLength; next = await rest.next())
+    text += next.value;
+  return cluster(await readDescription(text, name));
+}
+
+async function* bytesOf(first: string, rest: AsyncIterator<string>): AsyncGenerator<Uint8Array> {
+  const encoder = new TextEncoder();
+  yield encoder.encode(first);
+  for (let next = await rest.next(); !next.done; next = await rest.next()) yield encoder.encode(next.value);
+}
+
+/** Rejects flags that change a scenario, because the input is a trace or a log. */
+function checkFlags(flags: ScenarioFlags, options: ProtocolOptions): void {
+  const given = new Set(flagsToArgv(flags, options).filter((word) => word.startsWith("--")));
+  if (given.size > 0) throw new InputError([...given].map((path) => ({ path, fault: ["onlyScenario"] })));
+}

@@ -1,0 +1,47 @@
+import type { Io } from "../../app/files/io-interface.ts";
+import { InputError } from "../../errors/input-error.ts";
+
+/** Wraps an `Io` so that it refuses to overwrite any file that the program has read. */
+export function protectInputs(io: Io): Io {
+  const inputs = new Set<string>();
+  const pathOf = (file: string) => {
+    try {
+      return io.realPath(file);
+    } catch {
+      return undefined;
+    }
+  };
+  const reading = <T>(read: (file: string) => T) => {
+    return (file: string) => {
+      const path = pathOf(file);
+      if (path !== undefined) inputs.add(path);
+      return read(file);
+    };
+  };
+  const check = (file: string) => {
+    const path = pathOf(file);
+    if (path !== undefined && inputs.has(path)) throw new InputError([{ file, fault: ["outputIsInput"] }]);
+  };
+  return {
+    ...io,
+    read: reading(io.read),
+    readBytes: reading(io.readBytes),
+    raw: reading(io.raw),
+    create: (file) => {
+      check(file);
+      const made = io.create(file);
+      const commit = () => {
+        try {
+          // Check again that the output file is not an input, because it may have been read after the output was
+          // opened.
+          check(file);
+        } catch (error) {
+          made.discard();
+          throw error;
+        }
+        made.commit();
+      };
+      return { write: made.write, discard: made.discard, commit };
+    },
+  };
+}

@@ -1,0 +1,67 @@
+/** Finds clients that cannot reach running servers, by comparing client logs with server logs. */
+
+import { findTimestamps } from "../../logs/time/timestamp.ts";
+import { sortUnique } from "../../trace/cluster/sids.ts";
+import type { Facts } from "../ensemble-state/ensemble-state.ts";
+import { determineLeadership } from "../ensemble-state/final-leader-and-followers.ts";
+import type { Evidence, Finding } from "../model/finding.ts";
+import { areAllNotes, type FindingOf } from "../model/finding-helpers.ts";
+import { portOf } from "../parse/socket-address.ts";
+
+export function isCutOffFromHealthyServers(
+  client: FindingOf<"client-log">,
+  facts: Facts,
+  reported: readonly Finding[],
+): boolean {
+  // A server accepts TCP connections even without a leader. So a wrong port or a connection timeout is a client
+  // problem, whether or not a leader exists.
+  const shouldConnect =
+    findUnusedPorts(client, loggedClientPorts(facts)).length > 0 || client.trouble === "unreached" || isServed(facts);
+  return areAllNotes(reported) && neverConnected(client, facts) && shouldConnect;
+}
+
+type ClientLogFinding = FindingOf<"client-log">;
+
+/** Returns the client ports on which the servers listen, according to their logs. */
+export function loggedClientPorts({ tallies }: Facts): number[] {
+  const ports = tallies.of("client-port").map(({ args }) => Number(/\d+$/.exec(args["address"] ?? "")?.[0]));
+  return sortUnique(new Set(ports));
+}
+
+function neverConnected({ trouble, hadSession, evidence }: ClientLogFinding, { tallies }: Facts): boolean {
+  const [line] = evidence;
+  if (hadSession || !line || !/^(?:refused|unreached|silent)$/.test(trouble)) return false;
+  const bound = tallies.of("client-port").map(({ last }) => last);
+  // Require that the client failed after the servers opened their ports. An earlier failure may have been temporary.
+  return bound.length > 0 && bound.every((one) => isAfter(line, one));
+}
+
+/**
+ * Returns the servers' real client ports if the client was refused because it used a different port. Otherwise returns
+ * an empty list.
+ */
+export function findUnusedPorts({ servers, trouble }: ClientLogFinding, listens: readonly number[]): readonly number[] {
+  const called = servers.flatMap((one) => portOf(one) ?? []);
+  const isOther = trouble === "refused" && called.length > 0 && !called.some((port) => listens.includes(Number(port)));
+  return isOther ? listens : [];
+}
+
+function isServed(facts: Facts): boolean {
+  return determineLeadership(facts).isSeen || facts.tallies.of("stand-alone").length > 0;
+}
+
+/**
+ * Returns whether `line` was logged after `bound`. Returns true if the order is unknown. Compares line numbers within
+ * one file, and timestamps across files.
+ */
+function isAfter(line: Evidence, bound: Evidence): boolean {
+  if (line.file === bound.file) return line.line > bound.line;
+  const [one, other] = [line.at, bound.at].map((at) => findTimestamps(at ?? "")[0]?.stamp);
+  return !one || !other || one.yearless !== other.yearless || one.local >= other.local;
+}
+
+/**
+ * The longest time that a healthy follower may lag behind its leader, in ms. If a server rejects a client for longer
+ * than this, the server is not just lagging: it lacks data that the client has seen.
+ */
+export const maxLagMs = 60_000;

@@ -1,0 +1,124 @@
+/** Finds hosts where a ZooKeeper port is closed, or is open only on an address that other servers cannot reach. */
+
+import { type Facts, findingFromFiles } from "../ensemble-state/ensemble-state.ts";
+import {
+  clientPorts,
+  electionPorts,
+  isHostServing,
+  isOneHost,
+  peerPorts,
+  serversOnHost,
+  unidentifiedHosts,
+} from "../ensemble-state/servers-and-ports-by-host.ts";
+import type { PortListing } from "../evidence/hosts/listening-ports.ts";
+import type { Evidence, Finding } from "../model/finding.ts";
+import { mayBeRefused } from "../parse/java-errors.ts";
+import { loopbackListener } from "../parse/local-addresses.ts";
+import { ipv4Of } from "../parse/socket-address.ts";
+
+export function checkListeningPorts(facts: Facts): Finding[] {
+  const { listings } = facts.machines;
+  const isSeveral = facts.members.sids.length > 1 || new Set(listings.map(({ host }) => host)).size > 1;
+  const reported = listings.flatMap((listing): Finding[] => {
+    const { host, listeners, shows, evidence } = listing;
+    const sids = serversOnHost(host, facts);
+    const hosts = unidentifiedHosts([{ host, sids }]);
+    // Skip a host whose server works, and a host that is not in the server list.
+    if (
+      isHostServing(host, sids, facts) ||
+      (sids.length === 0 && facts.configs.some(({ servers }) => servers.size > 0))
+    )
+      return [];
+    const elections = electionPorts(sids, facts);
+    const own = listeners.filter(({ port }) => elections.includes(port));
+    const local = own.filter(({ address }) => loopbackListener.test(address));
+    if (
+      local.length > 0 &&
+      local.length === own.length &&
+      !isOneHost(facts) &&
+      !hostsSeveralServers(listing, elections)
+    ) {
+      const addresses = local.map(({ address, port }) => `${address}:${port}`);
+      return [
+        findingFromFiles(
+          "error",
+          sids,
+          local.map((one) => one.evidence),
+          { kind: "loopback", addresses },
+        ),
+      ];
+    }
+    const reached = own.length > 0 ? findExternalAddresses(listing, own, sids, facts) : [];
+    if (reached.length > 0) {
+      const addresses = own.map(({ address, port }) => `${address}:${port}`);
+      const lines = own.map((one) => one.evidence);
+      return [findingFromFiles("error", sids, lines, { kind: "loopback", addresses, reached })];
+    }
+    const clients = clientPorts(sids, facts);
+    const isUp = listeners.some(({ port }) => clients.includes(port));
+    const away = (isUp ? elections : clients).filter(
+      (port) => shows(port) && !listeners.some((one) => one.port === port),
+    );
+    if (own.length > 0 || away.length === 0 || (isUp && !isSeveral)) return [];
+    const lines = isUp ? rowsAt(listing, clients) : [evidence];
+    return [findingFromFiles("error", sids, lines, { kind: "not-listening", hosts, ports: away, isUp })];
+  });
+  return reported;
+}
+
+const anyAddress = /^(?:0\.0\.0\.0|\*|\[?::\]?)$/;
+
+/**
+ * Detects a server that listens on the wrong address of its host. Returns the addresses that other servers would use,
+ * or an empty list if there is no such problem.
+ */
+function findExternalAddresses(
+  { host }: PortListing,
+  own: PortListing["listeners"],
+  sids: readonly number[],
+  { machines, logs }: Facts,
+): string[] {
+  const places = own.map(({ address }) => address.replace(/^\[?::ffff:|\]$/g, ""));
+  if (places.some((place) => anyAddress.test(place))) return [];
+  const cards = machines.addresses.filter((one) => one.host === host && one.name === host);
+  const outer = cards.filter(({ isInner }) => !isInner).map(({ address }) => address);
+  if (outer.length > 0 && places.every((place) => cards.some((one) => one.isInner && one.address === place)))
+    return [...new Set(outer)];
+  const called = logs.flatMap(({ unreachable }) =>
+    [...unreachable].flatMap(([sid, { address, cause }]) =>
+      mayBeRefused(cause) && sids.includes(sid) ? (ipv4Of(address) ?? []) : [],
+    ),
+  );
+  // The host's IP addresses may have changed. Report a mismatch only if the host still has the addresses that its peers
+  // tried.
+  const isOwn = called.every((address) => outer.includes(address));
+  return isOwn && !called.some((address) => places.includes(address)) ? [...new Set(called)] : [];
+}
+
+/**
+ * Returns whether several ZooKeeper servers seem to run on one host. The sign is a second loopback listener on a port
+ * similar to the election port, such as 3889 or 13888.
+ */
+function hostsSeveralServers({ listeners }: PortListing, [first = 0]: readonly number[]): boolean {
+  const isNear = (port: number) => port !== first && (Math.abs(port - first) < 10 || port % 10_000 === first % 10_000);
+  return listeners.some(({ port, address }) => isNear(port) && loopbackListener.test(address));
+}
+
+function rowsAt({ listeners }: PortListing, ports: readonly number[]): Evidence[] {
+  return listeners.filter(({ port }) => ports.includes(port)).map(({ evidence }) => evidence);
+}
+
+/**
+ * Returns the leader's host, based on open ports: only a leader listens on the quorum port. Returns null unless there
+ * are several port listings and exactly one host has that port open.
+ */
+export function findLeaderByOpenPort(facts: Facts): string | null {
+  const { listings } = facts.machines;
+  const open = listings.filter(({ host, listeners }) => {
+    const elections = electionPorts(serversOnHost(host, facts), facts);
+    const ports = peerPorts(serversOnHost(host, facts), facts).filter((port) => !elections.includes(port));
+    return listeners.some(({ port }) => ports.includes(port));
+  });
+  const [first, ...more] = new Set(open.map(({ host }) => host));
+  return listings.length > 1 && more.length === 0 && first ? first : null;
+}

@@ -1,0 +1,455 @@
+/** Determines which server is the leader and which servers are followers when the logs end. */
+
+import { sidsOf, sortUnique } from "../../trace/cluster/sids.ts";
+import { groupBy } from "../../trace/view/group-by.ts";
+import { lookingDurationMs } from "../evidence/server-log/looking-period.ts";
+import type { ServerLog } from "../evidence/server-log/server-log.ts";
+import type { StatusResponse } from "../evidence/status/status-response.ts";
+import type { Leadership } from "../model/diagnosis.ts";
+import type { Evidence } from "../model/finding.ts";
+import { isKnownSid } from "../model/server-id.ts";
+import { mayBeRefused, parseSyncedSids } from "../parse/java-errors.ts";
+import { findChangedAddress } from "./changed-addresses.ts";
+import { type Facts, graceMs } from "./ensemble-state.ts";
+import { findServerAbsence, wasLookingWhileUnreachable } from "./find-down-servers.ts";
+
+/** How far the clocks of servers may differ, in ms. */
+const slackMs = 60_000;
+
+/** A server that has failed to follow this many times counts as a follower only once it has synchronized. */
+const manyFailures = 2;
+
+/**
+ * Returns the most recent log of each server. Ignores the log of a duplicate process that exited because its port was
+ * in use.
+ */
+export function lastLogs(logs: readonly ServerLog[]): ServerLog[] {
+  return groupBy(logs, ({ sid }) => String(sid)).map((group) => {
+    const own = group.filter((log) => !isSecondProcess(log));
+    return (own.length > 0 ? own : group).reduce((last, log) => (log.until >= last.until ? log : last));
+  });
+}
+
+const inUse = /Address already in use/;
+
+function isSecondProcess({ exit, lastErrors }: ServerLog): boolean {
+  return exit !== undefined && lastErrors.some(({ said, reason }) => inUse.test(`${said.text} ${reason}`));
+}
+
+/**
+ * Returns whether a server is down at the end of the logs. The evidence is an exit in the server's own log, or broken
+ * or failed connections in its peers' logs.
+ */
+export function isServerGone(sid: number, facts: Facts): boolean {
+  const { logs } = facts;
+  // If no peer failed to connect to the server, check whether existing connections to the server broke.
+  const gone = logs.some(({ unreachable }) => unreachable.has(sid)) ? undefined : findServerAbsence(sid, facts);
+  if (gone?.since && !gone.until && (isLostByAll(sid, gone.since.ms ?? 0, facts) || hasLeft(sid, facts))) return true;
+  const keeps = logs.filter(
+    ({ state, service, broken }) =>
+      state === "LEADING" && service.isDone && service.present.has(sid) && !broken.has(sid),
+  );
+  return logs.some((log) => {
+    if (log.sid === sid) return log.exit !== undefined && !isSecondProcess(log);
+    const refused = log.unreachable.get(sid);
+    // The server is not down if the leader still had a connection to it after the failed attempt.
+    if (keeps.some(({ until }) => until >= (refused?.seen.last.ms ?? 0))) return false;
+    // A failed connection does not prove that the server is down if the network is partitioned, or if the address was
+    // outdated.
+    if (refused && (isCutOff(log, sid, logs) || findChangedAddress(sid, refused.address, facts) !== null)) return false;
+    // The server is down only if its own log does not show it running after the failed connection.
+    return (
+      refused !== undefined &&
+      !logs.some(
+        (own) =>
+          own.sid === sid && (continuesAfter(own, refused.seen.last) || wasLookingWhileUnreachable(own, refused.seen)),
+      )
+    );
+  });
+}
+
+/**
+ * Returns whether a log continues after a given line. If the times are equal, it compares line numbers in the same
+ * file.
+ */
+function continuesAfter({ until, last }: ServerLog, { ms, file, line }: Evidence): boolean {
+  return until > (ms ?? 0) || (until === ms && last.file === file && last.line > line);
+}
+
+/** Returns whether every other server that still logs after `sinceMs` has lost its connection to the server `sid`. */
+function isLostByAll(sid: number, sinceMs: number, { logs }: Facts): boolean {
+  return logs.every((log) => log.sid === sid || log.until <= sinceMs || log.broken.has(sid));
+}
+
+/**
+ * Returns whether the server `sid` disconnected from a leader that is still leading. Returns false if the input has no
+ * log of that server.
+ */
+function hasLeft(sid: number, { logs }: Facts): boolean {
+  const isLogged = logs.some((log) => log.sid === sid);
+  return isLogged && logs.some(({ state, service }) => state === "LEADING" && service.departed.has(sid));
+}
+
+/**
+ * Returns whether connections to a peer time out because of a network partition, rather than because the peer is down.
+ */
+function isCutOff(log: ServerLog, peer: number, logs: readonly ServerLog[]): boolean {
+  if (log.unreachable.get(peer)?.cause !== "timeout") return false;
+  return logs.some((own) => own.sid === peer && (isMutual(log, own) || wasPartitionedFrom(log, own, logs)));
+}
+
+/**
+ * Returns whether connections also timed out in the opposite direction: from the second log's server to the first,
+ * while the first was running.
+ */
+function isMutual({ sid, first, until }: ServerLog, own: ServerLog): boolean {
+  const back = own.unreachable.get(sid);
+  const ms = back?.seen.last.ms ?? 0;
+  return back?.cause === "timeout" && ms >= (first.ms ?? 0) && ms <= until;
+}
+
+/**
+ * Returns whether two servers were on opposite sides of a partition. The first server stayed synchronized with the
+ * leader, while the second server's connection to that leader timed out.
+ */
+function wasPartitionedFrom({ sid, looking }: ServerLog, { service }: ServerLog, logs: readonly ServerLog[]): boolean {
+  const { leaderSilent: silent } = service;
+  const before = logs.find((log) => log.sid === silent?.leader)?.service.quorumLost;
+  if (!silent || !before || !looking) return false;
+  const isNear = Math.abs((looking.since.ms ?? 0) - (silent.last.ms ?? 0)) < slackMs;
+  return isNear && parseSyncedSids(before.reason)?.includes(sid) === true;
+}
+
+/**
+ * Returns the status responses that come after all log lines in a single input file. Returns an empty list unless those
+ * responses show a healthy ensemble.
+ */
+export function closingResponses({ logs, answers }: Pick<Facts, "logs" | "answers">): readonly StatusResponse[] {
+  const [first] = logs;
+  if (!first || logs.some(({ last }) => last.file !== first.last.file)) return [];
+  const line = Math.max(...logs.map(({ last }) => last.line));
+  const below = answers.filter(({ evidence }) => evidence.file === first.last.file && evidence.line > line);
+  // If the log lines may come from a different server than the responses, also require a response from a follower.
+  const isOwn = logs.every((log) => below.some(({ since }) => since !== undefined && log.first.line >= since));
+  return showOneLeader(below) && (isOwn || below.some(({ mode }) => mode === "follower")) ? below : [];
+}
+
+/** Returns whether exactly one status response says "leader", and all others show a healthy server. */
+function showOneLeader(answers: readonly StatusResponse[]): boolean {
+  const leading = answers.filter(({ mode }) => mode === "leader");
+  return leading.length === 1 && answers.every(({ mode }) => /^(?:leader|follower|observer|alive|running)$/.test(mode));
+}
+
+/**
+ * Returns the status responses that describe the current state. Responses are ignored if a log shows a server that is
+ * down or stuck LOOKING, unless they were pasted after the logs.
+ */
+export function currentResponses(facts: Pick<Facts, "logs" | "answers" | "members">): readonly StatusResponse[] {
+  const { logs, answers } = facts;
+  if (logs.length === 0) return answers;
+  const isCalm = logs.every((log) => !log.exit && !isSearching(log, answers) && !hasLostPeers(log, answers));
+  if (isCalm && showOneLeader(answers)) return answers;
+  const closing = closingResponses(facts);
+  return closing.length > 0 ? closing : responsesOfServingPeers(facts);
+}
+
+/**
+ * Handles an input where every log is from a LOOKING server, but other servers report "leader" or "follower" to a
+ * status command. Returns those status responses, or an empty list if the logs show that they are outdated.
+ */
+export function responsesOfServingPeers(facts: Pick<Facts, "logs" | "answers" | "members">): readonly StatusResponse[] {
+  const { logs, answers, members } = facts;
+  const led = answers.filter(({ mode }) => mode === "leader" || mode === "follower" || mode === "observer");
+  const isLooking = logs.length > 0 && lastLogs(logs).every(({ looking, exit }) => looking && !exit);
+  const leaders = new Set(led.flatMap(({ mode, sid, host }) => (mode === "leader" ? [sid ?? host] : [])));
+  if (!isLooking || led.length === 0 || leaders.size > 1 || closingResponses(facts).length > 0) return [];
+  // A response may be outdated if it is from a server that is now LOOKING, or that now refuses connections.
+  const isOld = ({ sid, host, evidence }: StatusResponse) =>
+    logs.some((log) => {
+      if (log.sid === sid || (host === "" && log.last.file === evidence.file)) return true;
+      return [...log.unreachable].some(
+        ([peer, { cause, address }]) =>
+          mayBeRefused(cause) && (sid === undefined ? host !== "" && address.includes(host) : peer === sid),
+      );
+    });
+  const others = members.participants.filter((sid) => !logs.some((log) => log.sid === sid));
+  const { have, need, guessed } = members.supportOf(others);
+  return led.some(isOld) || (have < need && !guessed) ? [] : led;
+}
+
+/**
+ * Returns whether a server seems stuck in an election. Its log must end in LOOKING, and that state must have lasted
+ * long or the server must have no status response.
+ */
+function isSearching({ sid, looking }: ServerLog, answers: readonly StatusResponse[]): boolean {
+  return looking !== undefined && (lookingDurationMs(looking) >= graceMs || !areAnswering([sid], answers));
+}
+
+/**
+ * Returns whether a server has lost a peer. An unreachable peer counts as lost if it voted earlier or has no status
+ * response. Other failed connections are normal during startup.
+ */
+function hasLostPeers({ unreachable, heard }: ServerLog, answers: readonly StatusResponse[]): boolean {
+  const gone = [...unreachable.keys()];
+  return gone.some((peer) => heard.has(peer)) || !areAnswering(gone, answers);
+}
+
+function areAnswering(sids: readonly number[], answers: readonly StatusResponse[]): boolean {
+  const silent = sids.filter((sid) => !answers.some((answer) => answer.sid === sid));
+  return silent.length <= answers.filter(({ sid }) => sid === undefined).length;
+}
+
+/** Returns whether a leader logged that it has a quorum, or logged enough synchronized followers. */
+function hasFollowers({ sid, service }: ServerLog, facts: Facts): boolean {
+  return service.isDone || (service.synchronised.size > 0 && hasQuorum(facts, [sid, ...service.synchronised]));
+}
+
+/**
+ * Returns the peers that already supported the same leader when this follower joined. The follower must have created a
+ * client session since joining, as proof that the leader has a quorum. Otherwise the list is empty.
+ */
+function findFellowFollowers({ sid, service, together, foundMs, servedMs }: ServerLog): number[] {
+  if (servedMs <= foundMs || !service.isDone) return [];
+  return [...together].flatMap(([peer, { leader }]) => (leader === service.leader && peer !== sid ? [peer] : []));
+}
+
+/**
+ * Determines the leader and its followers at the end of the input. The evidence is the leader's own log, the logs of at
+ * least two followers, or status responses.
+ */
+export function determineLeadership(facts: Facts): Leadership {
+  const leadership = findLeaderAndFollowers(facts);
+  const observing = leadership.following.filter((sid) => isObserver(sid, facts));
+  return observing.length === 0 ? leadership : { ...leadership, observing };
+}
+
+/**
+ * Returns whether a server is an observer. The server's own log or status response takes precedence over the server
+ * list.
+ */
+function isObserver(sid: number, { logs, answers, members }: Facts): boolean {
+  const state = lastLogs(logs).find((log) => log.sid === sid)?.state;
+  if (state === "FOLLOWING" || state === "OBSERVING") return state === "OBSERVING";
+  const mode = answers.findLast((answer) => answer.sid === sid && /^(?:follower|observer)$/.test(answer.mode))?.mode;
+  return mode ? mode === "observer" : members.has(sid) && !members.participants.includes(sid);
+}
+
+function findLeaderAndFollowers(facts: Facts): Leadership {
+  const { members, answers, quiet } = facts;
+  const current = lastLogs(facts.logs).filter(({ sid }) => isKnownSid(sid));
+  const leading = current
+    .filter((log) => log.state === "LEADING" && hasFollowers(log, facts) && !isServerGone(log.sid, facts))
+    .filter((log) => !isDeposed(log, current) && !hasSuccessor(log, current, facts))
+    .sort((a, b) => b.until - a.until)[0];
+  // Ignore followers whose logs end before this leader's term began, with a margin for clock differences.
+  const sinceMs = (leading?.service.terms.at(-1)?.from.ms ?? Number.NEGATIVE_INFINITY) - slackMs;
+  // Count a server as a follower if it has synchronized. If the leader's log shows a quorum, also count a server that
+  // only reached the FOLLOWING state, unless it repeatedly failed to follow.
+  const followers = current.filter(
+    ({ sid, state, service, until }) =>
+      (state === "FOLLOWING" || state === "OBSERVING") &&
+      (service.isDone || (leading !== undefined && service.failures < manyFailures)) &&
+      until >= sinceMs &&
+      !isServerGone(sid, facts) &&
+      (leading !== undefined || wouldExitBeNoticed(sid, current)),
+  );
+  const byLeader = groupBy(
+    followers.filter((one) => one.service.leader !== null && !current.some((log) => contradictsFollower(log, one))),
+    ({ service }) => String(service.leader),
+  );
+  const largest = [...byLeader].sort((a, b) => b.length - a.length)[0] ?? [];
+  const led = leading?.sid ?? largest[0]?.service.leader ?? null;
+  const own = followers.filter(
+    (log) => log.sid !== led && (leading ? !endsUnderEarlierLeader(log, leading) : log.service.leader === led),
+  );
+  // Some logs end before the leader's term began. Count such a server as a follower if the leader logged that the
+  // server connected.
+  const beginsMs = leading?.service.terms.at(-1)?.from.ms ?? Number.NEGATIVE_INFINITY;
+  const come = current
+    .filter(({ sid, until, exit }) => sid !== led && !exit && until < beginsMs && leading?.service.present.has(sid))
+    .filter((log) => !leading || !votedAfterTermBegan(log, leading));
+  const found = leading
+    ? []
+    : own.flatMap(findFellowFollowers).filter((sid) => sid !== led && !isServerGone(sid, facts));
+  const logged = new Set(current.map(({ sid }) => sid));
+  const shown = sortUnique(new Set([...sidsOf([...own, ...come]), ...found.filter((sid) => !logged.has(sid))]));
+  const named = leading ? connectedFollowersOf(leading) : [];
+  const kept = named.filter((sid) => !logged.has(sid) && !isServerGone(sid, facts));
+  const following = sortUnique(new Set([...shown, ...kept]));
+  // Count only current members toward the quorum. A removed server may keep following a leader that has no quorum.
+  const heard = following.filter((sid) => !facts.lists.lacks(sid));
+  const isShown = leading !== undefined || (led !== null && heard.length > 1 && hasQuorum(facts, [led, ...heard]));
+  const known = new Set([...current.map(({ sid }) => sid), ...answers.flatMap(({ sid }) => sid ?? []), ...quiet]);
+  // A server answers "leader" only while it has a quorum, so a status response can identify the leader too.
+  const given = current.length === 0 ? answers : currentResponses(facts);
+  const reportedLeader =
+    given.find(({ mode }) => mode === "leader")?.sid ?? given.find((one) => one.leader)?.leader ?? null;
+  // If no follower's log confirms the leader, prefer the status responses, which are probably newer than the leader's
+  // log.
+  const isAlone = isShown && shown.length === 0 && given.length > 0 && !isLosingQuorum(leading, facts);
+  // Use the status responses. The leader may stay null, because a host name does not always show the server id.
+  if ((!isShown || isAlone) && (reportedLeader !== null || (current.length > 0 && given.length > 0))) {
+    const others = given.flatMap(({ sid, mode }) => (mode === "follower" || mode === "observer" ? (sid ?? []) : []));
+    const away = members.sids.filter((sid) => sid !== reportedLeader && !others.includes(sid));
+    const missing = away.filter((sid) => current.some((log) => log.sid === sid));
+    return {
+      leader: reportedLeader,
+      elected: null,
+      isSeen: true,
+      following: sortUnique(others),
+      missing: reportedLeader === null ? [] : missing,
+      missingSince: findMissingSince(missing, facts),
+      unlogged: away.filter((sid) => !missing.includes(sid)),
+    };
+  }
+  const missing = sidsOf(current.filter((log) => !hasUnknownState(log, facts) && !isJoining(log, facts))).filter(
+    (sid) => sid !== led && !following.includes(sid) && members.has(sid),
+  );
+  return {
+    leader: isShown ? led : null,
+    elected: isShown ? null : findElectedServer(current, facts),
+    // The leader counts as confirmed if at least one follower is known, or if the leader logged a quorum without naming
+    // the members.
+    isSeen: isShown && (following.length > 0 || named.length === 0) && !isLosingQuorum(leading, facts),
+    following,
+    missing: isShown ? missing : [],
+    missingSince: isShown ? findMissingSince(missing, facts) : null,
+    unlogged: sortUnique(new Set([...members.sids, ...kept].filter((sid) => !known.has(sid)))),
+  };
+}
+
+/**
+ * Returns whether a server voted after a leader's last term began. It compares epochs instead of timestamps, because
+ * the clocks of the two servers may differ.
+ */
+function votedAfterTermBegan({ votedEpoch }: ServerLog, leader: ServerLog): boolean {
+  const epoch = leader.service.terms.at(-1)?.epoch;
+  return epoch !== undefined && votedEpoch !== undefined && votedEpoch >= epoch;
+}
+
+/** Returns whether another running server won an election after this leader's last term began. */
+function hasSuccessor(leader: ServerLog, logs: readonly ServerLog[], facts: Facts): boolean {
+  return logs.some(
+    (log) =>
+      log !== leader && log.state === "LEADING" && votedAfterTermBegan(log, leader) && !isServerGone(log.sid, facts),
+  );
+}
+
+/** Returns the followers that joined a leader and have not left, according to its log. */
+function connectedFollowersOf({ sid, service }: ServerLog): number[] {
+  const { present, synchronised, departed, terms } = service;
+  const all = new Set([...present, ...synchronised, ...(terms.at(-1)?.sids ?? [])]);
+  return [...all].filter((one) => one !== sid && !departed.has(one));
+}
+
+/**
+ * Returns whether the leader's log ends with too few connected followers for a quorum, so the leader is about to step
+ * down.
+ */
+function isLosingQuorum(leading: ServerLog | undefined, facts: Facts): boolean {
+  const { present, departed } = leading?.service ?? {};
+  if (!leading || !present || !departed || departed.size === 0) return false;
+  return !hasQuorum(facts, [leading.sid, ...present]);
+}
+
+/**
+ * Returns whether the logs would reveal that the server `sid` has stopped. That is so if a peer has a connection to the
+ * server, or if no log ends later than the server's own.
+ */
+function wouldExitBeNoticed(sid: number, current: readonly ServerLog[]): boolean {
+  const others = current.filter((log) => log.sid !== sid);
+  const untilMs = Math.max(...current.map(({ until }) => until));
+  return (
+    others.length === 0 ||
+    others.some((log) => log.wouldNoticeExit(sid)) ||
+    current.some((log) => log.sid === sid && log.until === untilMs)
+  );
+}
+
+/**
+ * Returns whether a leader's log contradicts the log of `follower`. The first argument is the log of the server that
+ * `follower` names as its leader. There is a contradiction if that server is FOLLOWING or has restarted since.
+ */
+function contradictsFollower({ sid, state, start, isStarting, until }: ServerLog, follower: ServerLog): boolean {
+  const startedMs = (isStarting ? until : start?.ms) ?? Number.NEGATIVE_INFINITY;
+  const hasRestarted = state !== "LEADING" && startedMs > follower.until;
+  return sid === follower.service.leader && (state === "FOLLOWING" || hasRestarted);
+}
+
+/**
+ * Returns whether a leader has been replaced: one of its followers timed out and then became the new leader. The old
+ * leader's log may still end in LEADING after a pause or a partition.
+ */
+export function isDeposed({ sid, foundMs }: ServerLog, logs: readonly ServerLog[]): boolean {
+  return logs.some(({ service: { leaderSilent, terms }, start }) => {
+    // If a follower's log starts after the election, it does not name the leader. Assume that the follower timed out on
+    // this leader.
+    const leftMs =
+      (leaderSilent && (leaderSilent.leader ?? sid) === sid && leaderSilent.last.ms) || Number.NEGATIVE_INFINITY;
+    // Ignore a follower that restarted after the timeout, because it may now lead a second ensemble with another server
+    // list.
+    return leftMs > Math.max(foundMs, start?.ms ?? foundMs) && (terms.at(-1)?.from.ms ?? leftMs) > leftMs;
+  });
+}
+
+/**
+ * Returns whether a log says nothing about its server's state: no role, no start and no failure. This is typical of a
+ * log that begins after the last election.
+ */
+function hasUnknownState(
+  { sid, stream, state, start, isStarting, foundMs, longest, service }: ServerLog,
+  facts: Facts,
+): boolean {
+  const hasFailed = facts.lives.some((one) => one.stream === stream && one.ends.size > 0) || isServerGone(sid, facts);
+  const followsUnknownLeader = state === "FOLLOWING" && service.leader === null && service.failures === 0;
+  const isUnknown = followsUnknownLeader || (state === undefined && !Number.isFinite(foundMs));
+  return isUnknown && !start && !isStarting && !longest && !hasFailed;
+}
+
+/** Returns whether a server chose its leader just before the logs end, and is not synchronized yet. */
+function isJoining({ sid, state, service, foundMs }: ServerLog, facts: Facts): boolean {
+  const isFirstAttempt = !service.isDone && service.failures < manyFailures && facts.endMs - foundMs < graceMs;
+  return (state === "FOLLOWING" || state === "OBSERVING") && isFirstAttempt && !isServerGone(sid, facts);
+}
+
+/**
+ * Returns whether a follower's log is too old to prove that the follower belongs to the current leader. Either the log
+ * ends under an earlier leader, or the current leader lost the follower after the log ends.
+ */
+function endsUnderEarlierLeader({ sid, service, until }: ServerLog, leading: ServerLog): boolean {
+  const { present, terms, departed } = leading.service;
+  if (until <= (departed.get(sid)?.last.ms ?? Number.NEGATIVE_INFINITY)) return true;
+  const isOther = service.leader !== null && service.leader !== leading.sid;
+  return isOther && present.size > 0 && !present.has(sid) && until < (terms.at(-1)?.from.ms ?? 0);
+}
+
+function findMissingSince(missing: readonly number[], facts: Facts): string | null {
+  const wasThere = (sid: number) => facts.logs.some((log) => log.sid === sid && log.state !== undefined);
+  const since = missing.map((sid) => (wasThere(sid) ? findServerAbsence(sid, facts)?.since : undefined));
+  const [first] = since.toSorted((a, b) => (a?.ms ?? 0) - (b?.ms ?? 0));
+  return since.includes(undefined) ? null : (first?.at ?? null);
+}
+
+function findElectedServer(current: readonly ServerLog[], facts: Facts): number | null {
+  const up = current.filter(({ sid }) => !isServerGone(sid, facts));
+  const leaders = up.filter(({ state }) => state === "LEADING").sort((a, b) => b.foundMs - a.foundMs);
+  // Ignore leaders whose logs end before the most recent leader was elected.
+  const [leading, ...others] = leaders.filter(({ until }) => until >= (leaders[0]?.foundMs ?? 0));
+  return leading && others.length === 0 && !up.some(({ looking }) => looking) ? leading.sid : null;
+}
+
+function hasQuorum({ members }: Facts, sids: readonly number[]): boolean {
+  const { have, need } = members.supportOf(sids);
+  return have >= need;
+}
+
+/**
+ * Checks whether the servers in `sids` might form a quorum of their own. Servers known to be LOOKING or down are
+ * excluded. Returns the remaining servers if they are enough for a quorum, and otherwise an empty list.
+ */
+export function serversPossiblyServingElsewhere(sids: readonly number[], facts: Facts): number[] {
+  const silent = sids.filter((sid) => !facts.logs.some((log) => log.sid === sid && (log.looking || log.exit)));
+  const ended = new Set(facts.lives.filter(({ isOver }) => isOver).map(({ sid }) => sid));
+  const perhaps = silent.filter((sid) => !ended.has(sid));
+  return hasQuorum(facts, perhaps) ? perhaps : [];
+}

@@ -1,0 +1,60 @@
+/**
+ * Finds display names for servers whose id was only guessed. The report then says "zk-1" instead of an id that may be
+ * wrong.
+ */
+
+import { serverLabelFromName, sidFromName } from "../../logs/identity/id-from-name.ts";
+import { groupBy } from "../../trace/view/group-by.ts";
+import { stripDeploymentSuffix } from "../evidence/pasted-text/container-and-pod-names.ts";
+import type { ServerName } from "../model/diagnosis.ts";
+import type { Facts } from "./ensemble-state.ts";
+
+/** Returns display names for servers whose id is not confirmed by any log line, myid file or configuration. */
+export function collectServerNames(facts: Facts): ServerName[] {
+  const { assumed, logs, kills, answers, myids, quiet } = facts;
+  const isAssumed = (file: string, sid: number) => assumed.some((one) => one.file === file && one.sid === sid);
+  const sure = logs.filter(({ first, sid }) => !isAssumed(first.file, sid));
+  // Learn how file names map to ids from the logs whose id is confirmed. For example, if log zk-1 is from server 1,
+  // then zk-2 is from server 2.
+  const counts = new Set(sure.map(({ first, sid }) => numberingOf(first.file, sid)));
+  const shown = new Set([...sure.map(({ sid }) => sid), ...[...quiet, ...myids.flatMap(({ id }) => id ?? [])]]);
+  const hosts = answers.flatMap(({ host, sid }) =>
+    sid === undefined ? [] : [{ sid, name: stripDeploymentSuffix(host) }],
+  );
+  const killed = kills.flatMap(({ name, sid }) =>
+    sid === undefined ? [] : [{ sid, name: stripDeploymentSuffix(name) }],
+  );
+  const all = [...assumed, ...killed, ...hosts].flatMap(({ sid, name }): ServerName[] => {
+    const called = serverLabelFromName(name);
+    const isKnown = shown.has(sid) || counts.has(numberingOf(name, sid)) || isListed(called ?? "", sid, facts);
+    return called === undefined || isKnown ? [] : [{ sid, name: called }];
+  });
+  return groupBy(all, ({ sid }) => String(sid)).map((group) => ({ sid: group[0].sid, name: joinNames(group) }));
+}
+
+/**
+ * Returns the numbering scheme of a name, as a key. For example, "zk-0" for server 1 gives "zk-# 1": the name pattern,
+ * and the id minus the number in the name.
+ */
+function numberingOf(name: string, sid: number): string {
+  const number = sidFromName(name, false);
+  return `${number === undefined ? name : (serverLabelFromName(name) ?? name).replace(String(number), "#")} ${sid - (number ?? 0)}`;
+}
+
+/** Returns whether a configuration has a server line with this id and this host name. */
+function isListed(name: string, id: number, { configs }: Facts): boolean {
+  return configs.some(({ servers }) =>
+    servers.get(id)?.endpoints.some(({ host }) => host === name || host.startsWith(`${name}.`)),
+  );
+}
+
+/** Joins the names that were seen for one server id with "/". Drops a name that is part of a longer one. */
+function joinNames(all: readonly ServerName[]): string {
+  const names = [...new Set(all.map(({ name }) => name))];
+  return names.filter((name) => !names.some((other) => other !== name && other.includes(name))).join("/");
+}
+
+/** Replaces each server label such as "S2" in a text with the server's name, if it has one. */
+export function replaceIdsWithNames(text: string, names: readonly ServerName[]): string {
+  return names.reduce((said, { sid, name }) => said.replace(new RegExp(`\\bS${sid}\\b`, "g"), () => name), text);
+}

@@ -1,0 +1,15 @@
+/** Reads the modification times of myid files. */
+
+import type { Evidence } from "../../model/finding.ts";
+import type { Document } from "../pasted-text/split-into-lines.ts";
+
+/** Returns the lines of `ls -l` and `stat` output that show when a myid file was modified. */
+export function readMyidTimes(document: Document): Evidence[] {
+  let isOfMyid = false;
+  return document.lines.flatMap((line, at): Evidence[] => {
+    if (/^\s*File: /.test(line)) isOfMyid = /\bmyid\b/.test(line);
+    const isRow = /^-[rwxsStT-]{9}.*\bmyid$/.test(line.trim());
+    if (!isRow && !(isOfMyid && /^Modify: /.test(line))) return [];
+    return [document.evidenceAt(at)];
+  });
+}

@@ -1,0 +1,174 @@
+/** Finds files inside a longer text. Users paste configurations into issues and emails, next to their logs. */
+
+import { splitLines } from "../../../text/lines.ts";
+import { containsFullPrompt } from "../../../text/shell-prompt.ts";
+import { readPrintedMyids } from "./myid-file-contents.ts";
+import { buildLineContexts, codeFencePattern, type Document, type LineContext, showsFile } from "./split-into-lines.ts";
+
+export interface EmbeddedFile {
+  readonly kind: "config" | "compose" | "manifest" | "myid";
+  /** The number of the file's first line in the surrounding text, starting at 1. */
+  readonly line: number;
+  /**
+   * The content of the file, padded at the top with empty lines so that its line numbers match the surrounding text.
+   */
+  readonly text: string;
+  /** For a configuration, the path and the host that the surrounding text names. */
+  readonly shown?: LineContext;
+  /** For a myid file, its host, or "" if the host is not named. */
+  readonly host?: string;
+}
+
+/** Matches the start or end of a code block in Markdown, Jira or HTML. */
+const codeMarkup = /^[ \t>]*(?:```|~~~|\{(?:code|noformat)\b|<pre\b)/m;
+const logLine = /\[myid[:=]\d*\]|^[ \t[]*\d{4}-\d\d-\d\d .{0,200}\b(?:INFO|WARN|ERROR)\b/m;
+
+/** Returns whether the input is more than a single plain file, because it contains markup, log lines or commands. */
+export function hasSurroundingText(text: string): boolean {
+  return looksPasted(text) || splitLines(text).some(showsFile);
+}
+
+/** Returns whether a text contains markup, log lines or shell prompts. Commands in a script do not count. */
+export function looksPasted(text: string): boolean {
+  return codeMarkup.test(text) || logLine.test(text) || containsFullPrompt(text);
+}
+
+/** Returns whether a text contains several configurations, such as those of all servers of an ensemble. */
+export function hasMultipleConfigs(text: string): boolean {
+  return findConfigs(stripLinePrefixes(splitLines(text))).length > 1;
+}
+
+const setting = /^\s*([A-Za-z][\w.-]*)\s*=\s*\S/;
+const commonKey = /^(?:server\.\d+|clientPort|dataDir|tickTime|initLimit|syncLimit|dynamicConfigFile)$/;
+/** Keys that occur once per configuration. A second occurrence starts the next configuration. */
+const uniqueKey = /^(?:clientPort|dataDir|tickTime)$/;
+/** The number of common settings that a pasted zoo.cfg must have. Fewer are probably just quoted in a sentence. */
+const minSettings = 3;
+
+export function findEmbeddedFiles(document: Document): EmbeddedFile[] {
+  const lines = stripLinePrefixes(document.lines);
+  const compose = findYamlBlocks(lines, /^(\s*)services\s*:\s*$/, "compose");
+  const manifests = findYamlBlocks(lines, /^(\s*)apiVersion\s*:/, "manifest");
+  // Use the original lines here. `stripLinePrefixes` would mistake the ids 1, 2, 3 for line numbers and remove them.
+  const myids = readPrintedMyids(document).map((one): EmbeddedFile => ({ kind: "myid", ...one }));
+  return [...findConfigs(lines), ...compose, ...manifests, ...myids];
+}
+
+/** Matches a log message that ends with the first line of a member list. The other members follow on their own lines. */
+const memberListMessage = /^[\s#]*[^\s#].*\bserver\.\d+=/;
+
+/** Removes line numbers, and the `>` of a quoted email or of a shell's continuation prompt. */
+function stripLinePrefixes(lines: readonly string[]): string[] {
+  return stripLineNumbers(lines.map((line) => line.replace(/^(?:> ?)+/, "")));
+}
+
+/** Removes the line numbers that `cat -n` and editors add. */
+function stripLineNumbers(lines: readonly string[]): string[] {
+  const numbered = lines.map((line) => /^\s*(\d+)(?:\t| {2}|$)(.*)$/.exec(line));
+  const numberAt = (at: number) => Number(numbered[at]?.[1] ?? Number.NaN);
+  return lines.map((line, at) => {
+    const isConsecutive = numberAt(at) === numberAt(at - 1) + 1 || numberAt(at) + 1 === numberAt(at + 1);
+    return isConsecutive ? (numbered[at]?.[2] as string) : line;
+  });
+}
+
+/** Matches a line of a member list as servers log it since 3.5. */
+const loggedMember = /^(?:server\.\d+=\S+:(?:participant|observer)(?:;\S+)?|version=[\da-f]+\)?)?\s*$/;
+
+const nearLines = 3;
+
+/**
+ * Matches configuration file names such as zoo.cfg. If such a name introduces some text, one setting is enough to
+ * recognize a configuration.
+ */
+const configName = /\.(?:cfg|conf|properties|dynamic(?:\.[\da-f]{1,16})?)$/;
+
+/** Finds blocks of consecutive zoo.cfg settings. A block may include comments and empty lines. */
+function findConfigs(lines: readonly string[]): EmbeddedFile[] {
+  const configs: EmbeddedFile[] = [];
+  const shown = buildLineContexts(lines);
+  let keys: string[] = [];
+  let from = 0;
+  const end = (to: number) => {
+    const own = shown[from];
+    // Fewer settings are required if they fill a whole code block that follows a host name.
+    const isWhole =
+      own !== undefined &&
+      own.host !== "" &&
+      codeFencePattern.test(lines[from - 1] ?? "") &&
+      codeFencePattern.test(lines[to] ?? "");
+    const enough = configName.test(own?.path ?? "") ? 1 : isWhole ? minSettings - 1 : minSettings;
+    const isConfig =
+      keys.filter((key) => commonKey.test(key)).length >= enough && !belongsToMemberList(lines, from, to);
+    if (isConfig) configs.push({ ...extractFile("config", lines, from, to, 0), ...(own && { shown: own }) });
+    keys = [];
+  };
+  for (const [at, line] of lines.entries()) {
+    // End the configuration at the heading of the next file, which may look like a comment.
+    if (shown[at]?.from === at) end(at);
+    const key = setting.exec(line)?.[1];
+    if (key === undefined) {
+      if (!/^\s*(?:#.*)?$/.test(line)) end(at);
+      continue;
+    }
+    if (uniqueKey.test(key) && keys.includes(key)) end(at);
+    if (keys.length === 0) from = at;
+    // Count every `server.N` on the line. A user may have written all servers on one line by mistake.
+    keys.push(...(key.startsWith("server.") ? (line.match(/\bserver\.\d+(?=\s*=)/g) ?? [key]) : [key]));
+  }
+  end(lines.length);
+  return configs;
+}
+
+/**
+ * Returns whether the lines `from` to `to` continue a log message that lists the servers. Such lines only look like a
+ * zoo.cfg. In a reversed log, the message comes after these lines.
+ */
+function belongsToMemberList(lines: readonly string[], from: number, to: number): boolean {
+  // Look a few lines up, because empty lines or the rest of a wrapped line may follow the log message.
+  const above = lines.slice(0, from).filter((line) => /\S/.test(line));
+  // The input may also start in the middle of a logged server list. A log line then follows the list.
+  if (
+    above.length === 0 &&
+    logLine.test(lines[to] ?? "") &&
+    lines.slice(from, to).every((line) => loggedMember.test(line))
+  )
+    return true;
+  return [...above.slice(-nearLines), lines[to] ?? ""].some((line) => memberListMessage.test(line));
+}
+
+/** Finds the YAML around a key such as `services:`: all adjacent lines that are indented at least as far as the key. */
+function findYamlBlocks(lines: readonly string[], key: RegExp, kind: "compose" | "manifest"): EmbeddedFile[] {
+  return lines.flatMap((line, at) => {
+    const indent = key.exec(line)?.[1]?.length;
+    if (indent === undefined) return [];
+    const isPart = (one: string | undefined) =>
+      one !== undefined &&
+      (/^\s*$/.test(one) || (/^\s*$/.test(one.slice(0, indent)) && /^(?:[\w.-]+\s*:|\s|#|- )/.test(one.slice(indent))));
+    let [from, to] = [at, at + 1];
+    while (isPart(lines[from - 1])) from--;
+    while (isPart(lines[to])) to++;
+    return [extractFile(kind, replaceTabs(lines), from, to, indent)];
+  });
+}
+
+/** Replaces tab indentation, which YAML forbids, with the indentation of a neighbouring line. */
+function replaceTabs(lines: readonly string[]): string[] {
+  const indentOf = (line = "") => /^ */.exec(line)?.[0] ?? "";
+  return lines.map((line, at) => {
+    if (!/^ *\t/.test(line)) return line;
+    const above = lines[at - 1] ?? "";
+    return indentOf(/:\s*$/.test(above) ? lines[at + 1] : above) + line.trimStart();
+  });
+}
+
+function extractFile(
+  kind: EmbeddedFile["kind"],
+  lines: readonly string[],
+  from: number,
+  to: number,
+  indent: number,
+): EmbeddedFile {
+  const own = lines.slice(from, to).map((line) => line.slice(indent));
+  return { kind, line: from + 1, text: "\n".repeat(from) + own.join("\n") };
+}

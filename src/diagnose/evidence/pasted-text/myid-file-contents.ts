@@ -1,0 +1,119 @@
+/** Finds the contents of myid files in terminal output, such as that of `cat myid` on one or several hosts. */
+import { translateOsMessages } from "../../../logs/os-messages/chinese.ts";
+import { parsePromptCommand } from "../../../text/shell-prompt.ts";
+import { commandTarget } from "./host-from-shell-command.ts";
+import { parseShellLoop, type ShellLoop } from "./shell-loops.ts";
+import type { Document } from "./split-into-lines.ts";
+
+export interface PrintedMyid {
+  /** The line number, starting at 1. */
+  readonly line: number;
+  /** The content of the file, or the error that says it is missing. */
+  readonly text: string;
+  /** The host on which the file was printed, or "" if the host is not named. */
+  readonly host: string;
+}
+
+/** Matches a command that prints myid files, even inside another command or followed by one. */
+const printsMyid = /\b(?:cat|more|type|head|tail|grep)\b[^|;&]*\bmyid\b["'\s)]*(?:[;&].*)?$/;
+/** Matches "zk1: 1", as pdsh and grep print it. */
+const idWithHost = /^([\w.@/-]+?)(?:\/myid)?: ?(\d{1,15})$/;
+/** Matches the notices that kubectl and ssh print before the output. */
+const toolNotice = /^(?:Defaulted container|Defaulting container|Unable to use a TTY|Warning: |Use 'kubectl)/i;
+
+/**
+ * Returns the myid files that a terminal session prints. Ignores a "No such file" error if the same host prints the
+ * file later.
+ */
+export function readPrintedMyids(document: Document): PrintedMyid[] {
+  const { lines } = document;
+  const shown = lines.flatMap((line, at): PrintedMyid[] => {
+    const { host = "", path = "", from } = document.contextAt(at) ?? {};
+    if (!printsMyid.test(line))
+      return from === at && /(?:^|[/\\])myid$/.test(path) ? readBelowHeading(lines, at + 1, host) : [];
+    const loop = parseShellLoop(lines, at);
+    if (loop) return readLoopOutput(lines, loop);
+    const below = [...lines.keys()].slice(at + 1).filter((next) => !toolNotice.test(lines[next] ?? ""));
+    const own =
+      parseId(lines[below[0] ?? -1]) ??
+      (one.test(parsePromptCommand(line) ?? "") ? parseNonNumericContent(lines, below[0] ?? -1) : undefined);
+    return own === undefined ? readIdsOfSeveralHosts(lines, below) : [{ line: (below[0] ?? 0) + 1, text: own, host }];
+  });
+  const isShownAgain = (one: PrintedMyid) => shown.some((later) => later.line > one.line && later.host === one.host);
+  // Keep one result per line. An id is found twice if the line above it is both command output and a heading.
+  const once = [...new Map(shown.toReversed().map((one) => [one.line, one])).values()].toReversed();
+  return once.filter((one) => !showsMissingMyid(one.text) || !isShownAgain(one));
+}
+
+/** Reads the id below a heading that names a myid file. */
+function readBelowHeading(lines: readonly string[], from: number, host: string): PrintedMyid[] {
+  const at = lines.findIndex((line, at) => at >= from && !/^\s*(?:```.*)?$/.test(line));
+  const text = at - from > maxLinesBetween ? undefined : parseId(lines[at]);
+  return text === undefined ? [] : [{ line: at + 1, text, host }];
+}
+
+/** Maximum number of empty lines and code fences between the heading and the id. */
+const maxLinesBetween = 2;
+
+/** Returns the id in a line, or the whole line if it says that the file is missing. */
+function parseId(line = ""): string | undefined {
+  const content = translateOsMessages(line.trim());
+  // If the file has no final line break, the next prompt follows the id on the same line.
+  return /^\d{1,15}(?=$|\[[\w.-]+@)/.exec(content)?.[0] ?? (showsMissingMyid(content) ? content : undefined);
+}
+
+/**
+ * Returns the content of a printed myid file, for the case that the content is not a number. Accepts only a single line
+ * that is neither a shell prompt nor a shell error.
+ */
+function parseNonNumericContent(lines: readonly string[], at: number): string | undefined {
+  const content = lines[at]?.trim() ?? "";
+  const next = lines[at + 1] ?? "";
+  const isAlone = /^\s*(?:```.*)?$/.test(next) || parsePromptCommand(next) !== undefined;
+  const isWords =
+    /^[\w'"<{$-]/.test(content) &&
+    parsePromptCommand(content) === undefined &&
+    !idWithHost.test(content) &&
+    !shellMessage.test(content);
+  return isAlone && isWords ? content : undefined;
+}
+
+const one = /^(?:sudo )?(?:cat|more|head) (?:-\S+ )*\S*myid$/;
+/** Matches messages of the shell or a tool, such as `cat: …`, `-bash: …`, `Error from server …` and `Password:`. */
+const shellMessage = /^[\w./-]+: |^(?:error|cannot|sudo|permission|password)\b/i;
+
+/**
+ * Reads server ids from the output of a shell loop. If the loop prints headings, takes the first id below each heading.
+ * Otherwise expects exactly one id per iteration.
+ */
+function readLoopOutput(lines: readonly string[], { turns, printed, all }: ShellLoop): PrintedMyid[] {
+  const idAt = (at: number) => parseId(lines[at]) ?? /^[^=]*[:\s](\d{1,15})$/.exec(lines[at]?.trim() ?? "")?.[1];
+  const answers = all.filter((at) => idAt(at) !== undefined);
+  if (!printed && answers.length !== turns.length) return [];
+  return turns.flatMap(({ item, commands }, turn): PrintedMyid[] => {
+    const at = printed ? printed[turn]?.below.find((place) => idAt(place) !== undefined) : answers[turn];
+    if (at === undefined) return [];
+    return [{ line: at + 1, text: idAt(at) as string, host: commandTarget(commands)?.host || item }];
+  });
+}
+
+/** Reads ids whose host is named on the same line or on the line above. */
+function readIdsOfSeveralHosts(lines: readonly string[], below: readonly number[]): PrintedMyid[] {
+  const shown: PrintedMyid[] = [];
+  for (let at = 0; at < below.length; at++) {
+    const line = below[at] as number;
+    const content = lines[line]?.trim() ?? "";
+    const [, host, id] = idWithHost.exec(content) ?? [];
+    const next = parseId(lines[below[at + 1] ?? -1]);
+    const above = /^==> (?:.*\/)?([^/]+)\/myid <==$/.exec(content)?.[1] ?? commandTarget(content)?.host;
+    if (host !== undefined && id !== undefined) shown.push({ line: line + 1, text: id, host });
+    else if (above && next !== undefined) shown.push({ line: (below[++at] ?? 0) + 1, text: next, host: above });
+    else if (content !== "") break;
+  }
+  return shown;
+}
+
+/** Returns whether the output of a command says that the myid file does not exist. */
+export function showsMissingMyid(shown: string): boolean {
+  return /\bmyid['"’”]?: No such file or directory$/.test(shown);
+}

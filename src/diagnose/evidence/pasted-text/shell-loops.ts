@@ -1,0 +1,91 @@
+/** Parses a shell loop and its output, such as `for h in zk1 zk2 zk3; do ssh $h zkServer.sh status | tail -1; done`. */
+
+import { expandLoopItems } from "../../../parsers/shell.ts";
+import { parsePromptCommand } from "../../../text/shell-prompt.ts";
+import { commandTarget } from "./host-from-shell-command.ts";
+
+const loop = /\bfor (\w+) in ([^;]+?) *; *do\b(.*)$/;
+
+export interface ShellLoop {
+  /** The commands of each iteration, with the item substituted for the variable. */
+  readonly turns: readonly { readonly item: string; readonly commands: string }[];
+  /** The line indexes of each iteration's heading and output. Undefined if the loop echoes no headings. */
+  readonly printed: readonly { readonly heading: number; readonly below: readonly number[] }[] | undefined;
+  /** The indexes of all lines of output. */
+  readonly all: readonly number[];
+}
+
+/**
+ * Parses the shell `for` loop on line `at`. Returns undefined if there is no loop, or if its items cannot be determined
+ * without running a shell.
+ */
+export function parseShellLoop(lines: readonly string[], at: number): ShellLoop | undefined {
+  const line = lines[at] ?? "";
+  const [, name = "", list = "", body = ""] = (line.includes("for ") && loop.exec(line)) || [];
+  const items = name === "" ? [] : expandLoopItems(list.trim());
+  if (items.length === 0) return undefined;
+  const variable = new RegExp(`\\$(?:\\{${name}\\}|${name}\\b)`, "g");
+  const turns = items.map((item) => ({ item, commands: body.replace(variable, () => item) }));
+  // The next prompt ends the output.
+  const end = lines.findIndex((one, next) => next > at && parsePromptCommand(one) !== undefined);
+  const all = [...lines.keys()].slice(at + 1, end < 0 ? undefined : end);
+  return { turns, printed: splitOutput(lines, all, turns), all };
+}
+
+const echo = /\becho +(?!-)(?:"([^"]*)"|'([^']*)'|([^;|&"']*))(?! *[|>])/;
+
+/** Splits the output of a loop into iterations, using the heading that each iteration prints with `echo`. */
+function splitOutput(
+  lines: readonly string[],
+  all: readonly number[],
+  turns: ShellLoop["turns"],
+): ShellLoop["printed"] {
+  const starts: number[] = [];
+  for (const { commands } of turns) {
+    const [, ...texts] = echo.exec(commands) ?? [];
+    const heading = texts.find((text) => text !== undefined)?.trim();
+    // A number may be a heading or a printed id, so expect at least one line between two numeric headings.
+    const minDistance = /^\d+$/.test(heading ?? "") ? 2 : 1;
+    const from = starts.length === 0 ? 0 : (starts.at(-1) as number) + minDistance;
+    const start = heading ? all.findIndex((at, place) => place >= from && lines[at]?.trim() === heading) : -1;
+    if (start < 0) return undefined;
+    starts.push(start);
+  }
+  return starts.map((start, turn) => ({
+    heading: all[start] as number,
+    below: all.slice(start + 1, starts[turn + 1]),
+  }));
+}
+
+/**
+ * Determines which host sent each response in a shell loop that does not print host names. Returns a map from line
+ * index to host. A loop is skipped unless it has exactly one response per iteration.
+ *
+ * @param isAnswer returns whether a line is a response
+ */
+export function assignLoopHosts(
+  lines: readonly string[],
+  isAnswer: (line: string) => boolean,
+): ReadonlyMap<number, string> {
+  const hosts = new Map<number, string>();
+  for (const at of lines.keys()) {
+    const parsed = parseShellLoop(lines, at);
+    const answers = parsed?.all.filter((place) => isAnswer(lines[place] as string)) ?? [];
+    const isNamed = parsed?.printed?.every(({ heading }) => commandTarget(lines[heading] ?? "")?.host) ?? false;
+    if (!parsed || isNamed || answers.length !== parsed.turns.length) continue;
+    for (const [turn, place] of answers.entries()) {
+      const host = hostOfIteration(parsed.turns[turn] as ShellLoop["turns"][number]);
+      if (host !== undefined) hosts.set(place, host);
+    }
+  }
+  return hosts;
+}
+
+/**
+ * Returns the host that one loop iteration contacts: the first word of its commands that contains the loop item,
+ * outside any `echo`.
+ */
+function hostOfIteration({ item, commands }: ShellLoop["turns"][number]): string | undefined {
+  const withoutEchoes = commands.replace(/\b(?:echo|printf) (?:"[^"]*"|'[^']*'|[^;|&]*)(?! *\|)/g, "");
+  return withoutEchoes.split(/[^\w.-]+/).find((word) => word.includes(item));
+}

@@ -1,0 +1,62 @@
+import { sidsOf } from "../../../trace/cluster/sids.ts";
+import { counterOf, epochOf } from "../../../zxid.ts";
+import { maxLagMs } from "../../analysis/clients-unable-to-connect.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromLogs } from "../../ensemble-state/ensemble-state.ts";
+import { isFragment } from "../../evidence/server-log/detect-log-excerpt.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
+
+export const clientAheadRule: Rule<"client-ahead"> = {
+  kind: "client-ahead",
+  summary: "Clients are rejected because they have seen newer data than the server has.",
+  severities: ["error"],
+  needs: ["server logs"],
+  basis: "observed",
+  check: findClientsAhead,
+};
+
+const zxidPair = /zxid (0x[0-9a-f]+) .* (0x[0-9a-f]+)/;
+
+function isOtherEpoch(text: string): boolean {
+  const [seen, own] = (zxidPair.exec(text) ?? []).slice(1).map((zxid) => epochOf(BigInt(zxid)));
+  return seen !== own;
+}
+
+/** Returns whether a rejection message shows that the server has no data at all, which normal lag cannot explain. */
+function hasNoData(text: string): boolean {
+  return /last zxid is 0x0\b/.test(text);
+}
+
+/** Returns whether both zxids in a rejection message are in epoch 0, which only standalone servers use. */
+function areWithoutEpoch(text: string): boolean {
+  const both = (zxidPair.exec(text) ?? []).slice(1);
+  return !hasNoData(text) && both.length > 0 && both.every((zxid) => epochOf(BigInt(zxid)) === 0);
+}
+
+function findClientsAhead({ tallies, logs }: Facts): FindingOf<"client-ahead">[] {
+  const all = tallies.of("client-ahead");
+  const reported = all.filter(({ sid, first, last }) => {
+    // In a fragment, one rejection is enough if the epochs differ, because a follower never lags by a whole epoch.
+    const isCut = logs.some((log) => log.sid === sid && isFragment(log)) && isOtherEpoch(first.text);
+    return (
+      isCut || hasNoData(first.text) || areWithoutEpoch(first.text) || (last.ms ?? 0) - (first.ms ?? 0) >= maxLagMs
+    );
+  });
+  const [, seen, own] = zxidPair.exec(reported[0]?.first.text ?? "") ?? [];
+  if (seen === undefined || own === undefined) return [];
+  const [seenEpoch, ownEpoch] = [seen, own].map((zxid) => epochOf(BigInt(zxid))) as [number, number];
+  const isBegun = counterOf(BigInt(seen)) === 0 && seenEpoch > ownEpoch && !hasNoData(reported[0]?.first.text ?? "");
+  const isAlone = reported.every(({ first }) => areWithoutEpoch(first.text));
+  // Treat the server as freshly initialized only if it wrote an empty snapshot and is still in epoch 0 or 1. A server
+  // that joined an existing ensemble would have a higher epoch.
+  const isFresh =
+    ownEpoch <= 1 &&
+    tallies
+      .of("snapshot")
+      .some(({ stream, args }) => args["zxid"] === "0x0" && reported.some((one) => one.stream === stream));
+  const why = {
+    ...(isBegun && { begun: true as const }),
+    ...(isFresh ? { fresh: true as const } : isAlone && { alone: true as const }),
+  };
+  return [findingFromLogs("error", sidsOf(reported), reported, { kind: "client-ahead", seen, own, ...why })];
+}

@@ -1,0 +1,26 @@
+import {
+  findUnusedPorts,
+  isCutOffFromHealthyServers,
+  loggedClientPorts,
+} from "../../analysis/clients-unable-to-connect.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
+import { ofKind } from "../../model/finding-helpers.ts";
+
+export const clientCutOffRule: Rule<"client-cut-off"> = {
+  kind: "client-cut-off",
+  summary:
+    "A client cannot connect although the servers are healthy. It uses another port, or something blocks the way.",
+  severities: ["error"],
+  needs: ["client logs"],
+  basis: "inferred",
+  stage: "late",
+  check: (facts, { reported }) =>
+    ofKind("client-log", reported)
+      .filter((client) => isCutOffFromHealthyServers(client, facts, reported))
+      .map((client) => {
+        const { trouble, servers, evidence } = client;
+        const listens = findUnusedPorts(client, loggedClientPorts(facts));
+        return findingFromFiles("error", [], evidence, { kind: "client-cut-off", trouble, servers, listens });
+      }),
+};

@@ -1,0 +1,92 @@
+import { groupBy } from "../../../trace/view/group-by.ts";
+import { isCutOffFromHealthyServers } from "../../analysis/clients-unable-to-connect.ts";
+import type { CauseContext, Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
+import type { ClientLog } from "../../evidence/clients/client-log.ts";
+import { matchExpiredSession } from "../../evidence/clients/expired-sessions.ts";
+import type { Finding } from "../../model/finding.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
+import { isClientFault } from "../../model/findings/clients.ts";
+import { isOwnHost } from "../../parse/local-addresses.ts";
+
+export const clientLogRule: Rule<"client-log"> = {
+  kind: "client-log",
+  summary:
+    "The log of a client, such as Kafka or Curator. It is an error if it shows the fault: a host name that does " +
+    "not resolve, another program's port, too small a `jute.maxbuffer`, no right to log in or to a znode, a " +
+    "release that needs newer servers, or a pause longer than the session timeout. It is a warning if a server " +
+    "expired the session. If it only shows that no server answers, it is a note, and the exit code is 4 without " +
+    "the servers' logs.",
+  severities: ["error", "warning", "note"],
+  needs: ["client logs"],
+  basis: "observed",
+  check: findClientErrors,
+  isRedundant: (finding, facts, reported) =>
+    finding.severity === "note" &&
+    (isCutOffFromHealthyServers(finding, facts, reported) ||
+      facts.logs.some(({ first }) => finding.evidence.some(({ file }) => file === first.file))),
+  causedBy: [
+    {
+      anyOf: "all",
+      because: "The servers report the fault that the client sees from outside.",
+      when: (effect, cause, context) => isReportedByServer(effect, cause, context),
+    },
+  ],
+};
+
+function isReportedByServer(
+  { trouble, severity }: FindingOf<"client-log">,
+  cause: Finding,
+  { hasTag }: CauseContext,
+): boolean {
+  if (cause.kind === "client-log") return false;
+  if (trouble === "unknown-user")
+    return cause.kind === "client-refused" || (cause.kind === "mishap" && isLoginError(cause));
+  // A stopped container's name does not resolve, so a stopped server can explain a client's failed name lookup.
+  if (trouble === "unresolved")
+    return cause.severity === "error" && (hasTag(cause, "process-down") || cause.kind === "not-running");
+  const affectsClients = cause.severity === "error" || cause.first !== null || cause.kind === "killed-by-hand";
+  return severity === "note" && !isClientFault(trouble) && affectsClients;
+}
+
+/** Returns one finding for each kind of problem in the client logs. */
+function findClientErrors({ clients, expired }: Facts): FindingOf<"client-log">[] {
+  return groupBy(withoutProxied(clients), ({ trouble, hadSession }) => `${trouble} ${hadSession}`).map((group) => {
+    const servers = [...new Set(group.flatMap((one) => one.servers))];
+    const gone = group.map((one) => matchExpiredSession(one, expired)).find(Boolean);
+    const evidence = [...group.map((one) => one.evidence), ...(gone ? [gone.evidence] : [])];
+    const [{ trouble, speaks, hadSession }] = group;
+    // Report an error only if the client's log shows the cause. If a server just does not answer, the cause is in the
+    // server's log.
+    const isKnown = isClientFault(trouble);
+    const severity = isKnown ? "error" : gone ? "warning" : "note";
+    const lasting = {
+      ...(gone && !isKnown && { expiredMs: gone.timeoutMs }),
+      ...(trouble === "paused" && { pausedMs: Math.max(...group.map(({ pausedMs }) => pausedMs ?? 0)) }),
+    };
+    return findingFromFiles(severity, [], evidence, {
+      kind: "client-log",
+      trouble,
+      servers,
+      speaks,
+      hadSession,
+      ...lasting,
+    });
+  });
+}
+
+/**
+ * Drops client logs whose errors are caused by a local proxy, as in Strimzi's pods. Such a client gets no reply from
+ * localhost, while the proxy's log shows that the servers are unreachable.
+ */
+function withoutProxied(clients: readonly ClientLog[]): readonly ClientLog[] {
+  const isBehind = ({ trouble, servers }: ClientLog) =>
+    /^(?:silent|closed)$/.test(trouble) && servers.length > 0 && servers.every(isOwnHost);
+  const isProxy = ({ trouble, servers }: ClientLog) =>
+    /^(?:refused|unreached|unresolved)$/.test(trouble) && servers.some((one) => !isOwnHost(one));
+  return clients.some(isProxy) ? clients.filter((one) => !isBehind(one)) : clients;
+}
+
+function isLoginError({ what }: FindingOf<"mishap">): boolean {
+  return what === "user-unknown" || what === "no-login";
+}

@@ -1,0 +1,86 @@
+import { sidsOf } from "../../../trace/cluster/sids.ts";
+import { groupBy } from "../../../trace/view/group-by.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromLogs } from "../../ensemble-state/ensemble-state.ts";
+import { isFragment } from "../../evidence/server-log/detect-log-excerpt.ts";
+import type { Handshake } from "../../evidence/server-log/tls-tracker.ts";
+import type { Evidence } from "../../model/finding.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
+import type { ClientTls } from "../../model/findings/connections.ts";
+import { classifyTlsError, isKeyStoreError, parseValidityDate } from "../../parse/tls-errors.ts";
+
+export const clientRefusedRule: Rule<"client-refused"> = {
+  kind: "client-refused",
+  summary:
+    "Clients are rejected because they do not authenticate or do not use TLS. Or TLS with them fails, because a " +
+    "certificate has expired, is missing or is not trusted.",
+  severities: ["warning"],
+  needs: ["server logs"],
+  basis: "observed",
+  check: (facts) => [...findRefusedClients(facts), ...findFailedHandshakes(facts)],
+};
+
+/**
+ * The minimum number of failed TLS handshakes that is reported. Fewer failures may come from a port scanner. In a short
+ * log excerpt, even a single failure is reported.
+ */
+const minFailures = 3;
+
+/** Matches handshake errors that are not about certificates: the client disconnected, or does not use TLS. */
+const unrelatedErrors = /NotSslRecord|ClosedChannel|Connection (?:closed|reset)|handshake timed out/;
+
+/** Reports failed TLS handshakes with clients, with one finding per reason. */
+function findFailedHandshakes(facts: Facts): FindingOf<"client-refused">[] {
+  const { logs, tallies } = facts;
+  const all = logs.flatMap((log) => log.tls.clients.map((one) => ({ log, ...one, tls: describeHandshake(one) })));
+  const failed = all.filter(
+    ({ said, seen }) => !unrelatedErrors.test(said + seen.first.text) && !isKeyStoreError(said),
+  );
+  const groups = groupBy(failed, ({ tls: { problem, by } }) => `${problem} ${by}`);
+  const reported = groups.filter((group) => {
+    const count = group.reduce((sum, { seen }) => sum + seen.count, 0);
+    return count >= minFailures || group.some(({ log }) => isFragment(log));
+  });
+  if (reported.length > 0)
+    return reported.map((group) => {
+      const [{ tls, reason }] = group;
+      const seen = group.map((one) => one.seen);
+      const sids = sidsOf(group.map(({ log }) => log));
+      const finding = findingFromLogs("warning", sids, seen, { kind: "client-refused", plain: false, tls });
+      // Quote the "Caused by" line too. It is added here so that it does not count as another failure.
+      return { ...finding, evidence: [...finding.evidence.slice(0, 3), ...(reason ? [reason] : [])] };
+    });
+  // Also report handshake errors without an exception, as in a log at level ERROR.
+  const mute = tallies.of("client-handshake").filter(({ stream }) => {
+    const log = logs.find((one) => one.stream === stream);
+    return log?.tls.clients.length === 0 && tallies.of("netty-exception").every((one) => one.stream !== stream);
+  });
+  if (mute.reduce((sum, { count }) => sum + count, 0) < minFailures) return [];
+  const tls: ClientTls = { problem: "other", by: "server", ends: null, begins: null, reason: null };
+  return [findingFromLogs("warning", sidsOf(mute), mute, { kind: "client-refused", plain: false, tls })];
+}
+
+function describeHandshake({ said, seen, reason }: Handshake): ClientTls {
+  // A TLS "fatal alert" is sent by the client, so the client is the side that rejects the certificate.
+  const by = /fatal alert/i.test(said) ? "client" : "server";
+  return { problem: classifyTlsError(said), by, ...parseValidityDate(said), reason: messageIn(reason ?? seen.first) };
+}
+
+/** Returns the message of the last exception in a line. */
+function messageIn({ text }: Evidence): string {
+  return text.replace(/^.*(?:Exception|Error): (?=.)/, "");
+}
+
+/**
+ * Rejected clients are reported if there are at least this many rejections. Fewer may just be a user trying a command.
+ */
+const minRefusals = 3;
+
+function findRefusedClients({ tallies }: Facts): FindingOf<"client-refused">[] {
+  const plain = tallies.of("netty-exception").filter(({ cause }) => /NotSslRecordException/.test(cause));
+  return [tallies.of("client-refused"), plain].flatMap((refused) => {
+    const isMany = refused.reduce((sum, { count }) => sum + count, 0) >= minRefusals;
+    const detail = { kind: "client-refused", plain: refused === plain } as const;
+    return isMany ? [findingFromLogs("warning", sidsOf(refused), refused, detail)] : [];
+  });
+}

@@ -1,0 +1,64 @@
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
+import { determineLeadership } from "../../ensemble-state/final-leader-and-followers.ts";
+import { bypassesSidecar, readSidecars } from "../../evidence/kubernetes/sidecars.ts";
+import { Document } from "../../evidence/pasted-text/split-into-lines.ts";
+import type { FindingOf, Kind } from "../../model/finding-helpers.ts";
+
+const symptoms: readonly Kind[] = [
+  "not-serving",
+  "not-ready",
+  "no-answer",
+  "no-quorum",
+  "left-out",
+  "unreachable",
+  "one-way",
+  "ends-at-once",
+  "cannot-follow",
+  "never-synchronised",
+  "repeated-elections",
+];
+
+export const sidecarRule: Rule<"sidecar"> = {
+  kind: "sidecar",
+  summary:
+    "Pods have an Istio sidecar, and `quorumListenOnAllIPs` is not set. It is reported only if no leader is shown.",
+  severities: ["error"],
+  needs: ["containers"],
+  basis: "inferred",
+  check: findSidecars,
+  causedBy: [
+    {
+      anyOf: "all",
+      errorsOnly: true,
+      because: "There is an error that a proxy cannot cause.",
+      when: (_effect, cause) => !symptoms.includes(cause.kind),
+    },
+  ],
+  explains: [
+    {
+      kinds: symptoms,
+      because: "The proxy does not forward connections between servers.",
+      when: (_effect, _cause, context) =>
+        context.others.every(
+          ({ kind, severity }) => severity !== "error" || kind === "sidecar" || symptoms.includes(kind),
+        ),
+    },
+  ],
+};
+
+/** Reports an Istio sidecar as the likely cause if the servers have no leader and do not listen on all addresses. */
+function findSidecars(facts: Facts): FindingOf<"sidecar">[] {
+  const { answers, configs, logs, objects } = facts;
+  const texts = objects.map(({ file, lines }) => ({ file, text: lines.join("\n") }));
+  const isOpen = texts.some(({ text }) => bypassesSidecar(text));
+  const seen = [...texts.flatMap(({ file, text }) => readSidecars(new Document(file, text))), ...facts.sidecars];
+  const lists = configs.filter(({ servers }) => servers.size > 1);
+  const isSet = lists.some(({ settings }) => settings.get("quorumListenOnAllIPs")?.value === "true");
+  const isIdle =
+    answers.some(({ mode }) => mode === "not-serving" || mode === "unready") || logs.some(({ looking }) => looking);
+  if (seen.length === 0 || lists.length === 0 || isOpen || isSet || !isIdle || determineLeadership(facts).isSeen)
+    return [];
+  const distinct = [...new Map(seen.map((one) => [`${one.file}:${one.line}`, one])).values()];
+  return [findingFromFiles("error", [], distinct, { kind: "sidecar" })];
+}

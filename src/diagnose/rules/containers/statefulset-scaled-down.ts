@@ -1,0 +1,83 @@
+import { sortUnique } from "../../../trace/cluster/sids.ts";
+import { connectionFindings, findLastingFailures, findUnresolvedHosts } from "../../analysis/failed-connections.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { cached } from "../../ensemble-state/analysis-cache.ts";
+import { type Facts, findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
+import type { Finding } from "../../model/finding.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
+
+export const scaledDownRule: Rule<"scaled-down"> = {
+  kind: "scaled-down",
+  summary: "A StatefulSet has fewer pods than the configuration has servers.",
+  severities: ["error", "warning"],
+  needs: ["containers"],
+  basis: "observed",
+  check: (facts) =>
+    findMissingPods(facts, [
+      ...cached(connectionFindings, facts),
+      ...findUnresolvedHosts(facts, findLastingFailures(facts)),
+    ]),
+  servers: { absent: ({ missing }) => missing },
+  explains: [
+    {
+      kinds: [
+        "not-serving",
+        "not-ready",
+        "no-answer",
+        "no-quorum",
+        "left-out",
+        "unreachable",
+        "unresolved",
+        "server-down",
+        "repeated-elections",
+        "stopped-outside",
+      ],
+      because: "The missing servers have no pods.",
+      when: (effect, cause) => isCausedByScaleDown(effect, cause),
+    },
+  ],
+};
+
+/**
+ * Reports StatefulSets that have fewer pods than the server list needs.
+ *
+ * @param found findings about failed connections; their unresolved host names are used in addition to the server list
+ */
+function findMissingPods(facts: Facts, found: readonly Finding[]): FindingOf<"scaled-down">[] {
+  const listed = facts.configs.flatMap(({ servers }) =>
+    [...servers.values()].flatMap(({ id, endpoints }) => endpoints.map(({ host }) => ({ id, host }))),
+  );
+  const nameless = found.flatMap((one) =>
+    one.kind === "unresolved" && one.peers.length === one.hosts.length
+      ? one.peers.map((id, at) => ({ id, host: one.hosts[at] ?? "" }))
+      : [],
+  );
+  const hosts = [...listed, ...nameless];
+  // If a StatefulSet is listed several times, use its last replica count.
+  const sets = [...new Map(facts.replicas.map((one) => [`${one.namespace}/${one.set}`, one])).values()];
+  return sets.flatMap(({ set, namespace, count, evidence }): FindingOf<"scaled-down">[] => {
+    // If several namespaces have a StatefulSet with this name, check only the one that the host names refer to.
+    const isOther = sets.some((other) => other.set === set && other.namespace !== namespace);
+    if (isOther && !hosts.some(({ host }) => host.split(".").slice(1).includes(namespace))) return [];
+    const pods = hosts.flatMap(({ id, host }) => {
+      const [, name, ordinal] = /^(.+)-(\d{1,4})(?:\.|$)/.exec(host) ?? [];
+      return name === set ? [{ id, ordinal: Number(ordinal) }] : [];
+    });
+    const start = facts.objects.flatMap((one) => one.sets).find(({ name }) => name === set)?.pods.start ?? 0;
+    const missing = sortUnique(new Set(pods.flatMap(({ id, ordinal }) => (ordinal >= start + count ? [id] : []))));
+    if (missing.length === 0) return [];
+    const wanted = Math.max(...pods.map(({ ordinal }) => ordinal)) + 1 - start;
+    const standing = facts.members.standing(missing);
+    const severity = standing.support.have < standing.support.need ? "error" : "warning";
+    const detail = { kind: "scaled-down", set, namespace, count, wanted, missing, standing } as const;
+    return [findingFromFiles(severity, [], [evidence], detail)];
+  });
+}
+
+function isCausedByScaleDown(one: Finding, other: FindingOf<"scaled-down">): boolean {
+  const isMissing = (sid: number) => other.missing.includes(sid);
+  if ("peers" in one) return one.peers.every(isMissing);
+  if (one.kind === "no-quorum") return one.missing.every(({ sid }) => isMissing(sid));
+  const { have, need } = other.standing.support;
+  return have < need || (one.sids.length > 0 && one.sids.every(isMissing));
+}

@@ -1,0 +1,73 @@
+import { sortUnique } from "../../../trace/cluster/sids.ts";
+import { groupBy } from "../../../trace/view/group-by.ts";
+import { findHostAddressBindings } from "../../analysis/container-addresses.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
+import { peerPorts, serversOnHost, unidentifiedHosts } from "../../ensemble-state/servers-and-ports-by-host.ts";
+import { findConfigOwner } from "../../evidence/config/zoo-cfg.ts";
+import { type FindingOf, peersOf } from "../../model/finding-helpers.ts";
+import { isRemoteHost } from "../../parse/local-addresses.ts";
+import { ipOf } from "../../parse/socket-address.ts";
+
+export const unpublishedRule: Rule<"unpublished"> = {
+  kind: "unpublished",
+  summary: "Containers on several hosts do not publish their quorum or election ports.",
+  severities: ["error"],
+  needs: ["containers", "host output"],
+  basis: "observed",
+  check: (facts) => [...findInContainerLists(facts), ...findInDeploymentFiles(facts)],
+  servers: { absent: peersOf },
+};
+
+/** Finds containers with unpublished ports, if servers cannot connect to peers on other hosts. */
+function findInContainerLists(facts: Facts): FindingOf<"unpublished">[] {
+  const closed = facts.machines.processes.flatMap((one) => {
+    const ports = peerPorts(serversOnHost(one.host, facts), facts).filter((port) => one.closed?.includes(port));
+    return ports.length === 0 ? [] : [{ ...one, ports, sids: serversOnHost(one.host, facts) }];
+  });
+  const failed = facts.logs.flatMap(({ unreachable }) =>
+    [...unreachable].filter(([, { address }]) => isRemoteHost(ipOf(address))),
+  );
+  const [first] = closed;
+  if (!first || failed.length === 0) return [];
+  const sids = sortUnique(new Set(closed.flatMap((one) => one.sids)));
+  const peers = sortUnique(new Set(failed.map(([peer]) => peer)));
+  const evidence = [...closed.map((one) => one.evidence), ...failed.map(([, { seen }]) => seen.first)];
+  return [
+    findingFromFiles("error", sids, evidence, {
+      kind: "unpublished",
+      hosts: unidentifiedHosts(closed),
+      ports: first.ports,
+      peers,
+    }),
+  ];
+}
+
+/**
+ * Finds containers that do not publish their quorum or election port, although the other servers run on other hosts.
+ */
+function findInDeploymentFiles({ configs, myids }: Facts): FindingOf<"unpublished">[] {
+  const bound = findHostAddressBindings({ configs, myids });
+  const isBound = (id: number) => bound.some(({ sid }) => sid === id);
+  const closed = configs.flatMap((config) => {
+    const { published } = config;
+    const owner = findConfigOwner(config, myids, configs);
+    const own = owner === undefined ? undefined : config.servers.get(owner);
+    const others = [...config.servers.values()].filter(({ id }) => id !== owner);
+    const isApart =
+      others.length > 0 && others.every(({ endpoints }) => endpoints.every(({ host }) => isRemoteHost(host)));
+    if (!published || !own || !isApart) return [];
+    const ports = own.endpoints.flatMap(({ quorumPort, electionPort }) => [quorumPort, electionPort]);
+    // Treat a forwarded port as open if the server line contains the host's address. The `cannot-bind` rule reports
+    // that mistake instead.
+    const isOpen = (port: number) => published.includes(port) || (isBound(own.id) && config.forwarded?.has(port));
+    const missing = sortUnique(new Set(ports.filter((port) => !isOpen(port))));
+    return missing.length === 0 ? [] : [{ sid: own.id, missing, evidence: own.evidence }];
+  });
+  return groupBy(closed, ({ missing }) => String(missing)).map((group) => {
+    const [{ missing: ports }] = group;
+    const evidence = group.map((one) => one.evidence);
+    const sids = sortUnique(new Set(group.map(({ sid }) => sid)));
+    return findingFromFiles("error", sids, evidence, { kind: "unpublished", hosts: [], ports, peers: [] });
+  });
+}

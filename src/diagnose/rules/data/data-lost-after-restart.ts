@@ -1,0 +1,65 @@
+import { sidsOf } from "../../../trace/cluster/sids.ts";
+import { hexZxid } from "../../../zxid.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findDuplicateServerLogs } from "../../ensemble-state/duplicate-logs.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../ensemble-state/ensemble-state.ts";
+import { ensembleKeyOf } from "../../ensemble-state/group-logs-by-ensemble.ts";
+import type { DataLoss, LoggedZxid } from "../../evidence/server-log/zxid-tracker.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
+import { differInEnsemble } from "../../parse/group-files-by-name.ts";
+
+export const dataLostRule: Rule<"data-lost"> = {
+  kind: "data-lost",
+  summary: "A server came back with a lower zxid than it had before. It is an error if the data may be gone for good.",
+  severities: ["error", "warning"],
+  needs: ["server logs"],
+  basis: "observed",
+  rank: "urgent",
+  check: findLostData,
+};
+
+/**
+ * Reports all servers that lost data in a single finding. Together, these servers may elect a leader that lacks the
+ * data.
+ */
+function findLostData(facts: Facts): FindingOf<"data-lost">[] {
+  const { data, members } = facts;
+  // If two servers share an id, it is unknown which of them had the data.
+  const twice = new Set(findDuplicateServerLogs(facts.logs).map(([{ sid }]) => sid));
+  // Compare zxids only between logs with similar names and folders, because other logs may be from another ensemble.
+  const originals = new Map(facts.copies.map(({ copy, of }) => [copy.first.file, of.first.file]));
+  const fileOf = ({ evidence: { file } }: LoggedZxid) => originals.get(file) ?? file;
+  const isOne = (sid: number, { had, now }: DataLoss) => {
+    const [before, after] = [fileOf(had), fileOf(now)];
+    return ensembleKeyOf(before) === ensembleKeyOf(after) && !differInEnsemble(before, after, sid);
+  };
+  const losses = [...data].flatMap(([sid, { loss }]) =>
+    loss && isOne(sid, loss) && !twice.has(sid) ? [{ sid, ...loss }] : [],
+  );
+  if (losses.length === 0) return [];
+  const sids = sidsOf(losses);
+  const { support } = members.standing(sids);
+  // The data is safe if a quorum kept it, because the affected servers then copy it from the leader.
+  const isLost = support.have < support.need || losses.some(({ isProven }) => isProven);
+  const lost = losses.map(({ sid, had, now }) => ({ sid, had: hexZxid(had.zxid), now: hexZxid(now.zxid) }));
+  const seen = losses.flatMap(({ had, now }) => [singleOccurrence(had.evidence), singleOccurrence(now.evidence)]);
+  const detail = { kind: "data-lost", lost, holder: findNewestCopy(facts, sids, losses) } as const;
+  return [findingFromLogs(isLost ? "error" : "warning", sids, seen, detail)];
+}
+
+/**
+ * Returns the server that has the best surviving copy of the data: the highest zxid among the servers that lost
+ * nothing. Returns null unless that zxid is higher than the zxid of every server that lost data.
+ */
+function findNewestCopy(
+  { data }: Facts,
+  lost: readonly number[],
+  losses: readonly DataLoss[],
+): { readonly sid: number; readonly zxid: string } | null {
+  let best: { sid: number; zxid: bigint } | undefined;
+  for (const [sid, { held }] of data) {
+    if (held && !lost.includes(sid) && held.zxid > (best?.zxid ?? -1n)) best = { sid, zxid: held.zxid };
+  }
+  if (!best || losses.some(({ now }) => now.zxid >= (best?.zxid ?? 0n))) return null;
+  return { sid: best.sid, zxid: hexZxid(best.zxid) };
+}

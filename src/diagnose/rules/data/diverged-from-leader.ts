@@ -1,0 +1,36 @@
+import { hexZxid } from "../../../zxid.ts";
+import { sharesServer } from "../../analysis/common-causes-of-findings.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../ensemble-state/ensemble-state.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
+
+export const divergedRule: Rule<"diverged"> = {
+  kind: "diverged",
+  summary: "A server still holds transactions that its leader told it to truncate.",
+  severities: ["error"],
+  needs: ["server logs"],
+  basis: "observed",
+  check: findUntruncatedData,
+  causedBy: [
+    {
+      kind: "overwritten",
+      because: "The remaining transactions may be all that is left of the overwritten data.",
+      when: sharesServer,
+    },
+  ],
+};
+
+/**
+ * Reports servers whose snapshot still has transactions that the leader told them to truncate. Their clients see
+ * different data.
+ */
+function findUntruncatedData({ data }: Facts): FindingOf<"diverged">[] {
+  return [...data].flatMap(([sid, { remnant }]): FindingOf<"diverged">[] => {
+    if (!remnant) return [];
+    const { snapshot, cut } = remnant;
+    const detail = { kind: "diverged", snapshot: hexZxid(snapshot.zxid), truncated: hexZxid(cut.zxid) } as const;
+    return [
+      findingFromLogs("error", [sid], [singleOccurrence(snapshot.evidence), singleOccurrence(cut.evidence)], detail),
+    ];
+  });
+}

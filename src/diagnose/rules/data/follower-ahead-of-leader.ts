@@ -1,0 +1,30 @@
+import { sidsOf } from "../../../trace/cluster/sids.ts";
+import { groupBy } from "../../../trace/view/group-by.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromLogs } from "../../ensemble-state/ensemble-state.ts";
+import { isServerGone } from "../../ensemble-state/final-leader-and-followers.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
+import { exceptionMessageOf } from "../../parse/java-errors.ts";
+
+export const aheadOfLeaderRule: Rule<"ahead-of-leader"> = {
+  kind: "ahead-of-leader",
+  summary: "A follower has a newer epoch than its leader.",
+  severities: ["error"],
+  needs: ["server logs"],
+  basis: "observed",
+  recovery: ["serving-at-end"],
+  check: findFollowersAhead,
+  // The leader does not log which follower was ahead. So the fault counts as over only if all running servers have
+  // recovered.
+  servers: { recovered: (_, facts) => sidsOf(facts.logs).filter((sid) => !isServerGone(sid, facts)) },
+};
+
+function findFollowersAhead({ tallies }: Facts): FindingOf<"ahead-of-leader">[] {
+  const ahead = tallies.of("learner-broken", "peer-exception").filter(({ cause }) => /ahead of the leader/.test(cause));
+  return groupBy(ahead, ({ sid }) => String(sid)).map((group) =>
+    findingFromLogs("error", [group[0].sid], group, {
+      kind: "ahead-of-leader",
+      reason: exceptionMessageOf(group[0].cause),
+    }),
+  );
+}

@@ -1,0 +1,47 @@
+import { epochOf, hexZxid } from "../../../zxid.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../ensemble-state/ensemble-state.ts";
+import type { ServerLog } from "../../evidence/server-log/server-log.ts";
+import type { OverwrittenData } from "../../evidence/server-log/zxid-tracker.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
+
+export const overwrittenRule: Rule<"overwritten"> = {
+  kind: "overwritten",
+  summary:
+    "A server replaced its data with that of a leader that was elected without any, as when one server is grown " +
+    "to three.",
+  severities: ["error"],
+  needs: ["server logs"],
+  basis: "observed",
+  rank: "urgent",
+  check: findOverwrittenData,
+};
+
+/**
+ * Reports servers whose data was replaced by a leader with no data or older data. That happens when a standalone server
+ * becomes an ensemble, or when a majority is emptied or restored from an old copy.
+ */
+function findOverwrittenData({ data, logs }: Facts): FindingOf<"overwritten">[] {
+  return [...data].flatMap(([sid, { overwritten, replaced }]): FindingOf<"overwritten">[] => {
+    const one = overwritten ?? (replaced && reusesEpoch(replaced, logs) ? replaced : undefined);
+    if (!one) return [];
+    const { had, leader, taken, isCut } = one;
+    const detail = { had: hexZxid(had.zxid), leader, taken: hexZxid(taken.zxid), isCut };
+    return [
+      findingFromLogs("error", [sid], [singleOccurrence(had.evidence), singleOccurrence(taken.evidence)], {
+        kind: "overwritten",
+        ...detail,
+      }),
+    ];
+  });
+}
+
+/**
+ * Returns whether the leader started an epoch that is no newer than the overwritten data. If so, the servers that
+ * elected the leader had lost that data.
+ */
+function reusesEpoch({ had, leader, taken }: OverwrittenData, logs: readonly ServerLog[]): boolean {
+  const terms = logs.flatMap(({ sid, service }) => (sid === leader ? service.terms : []));
+  const term = terms.filter(({ from }) => (from.ms ?? 0) <= (taken.evidence.ms ?? 0)).at(-1);
+  return term?.epoch !== undefined && term.epoch <= epochOf(had.zxid);
+}

@@ -1,0 +1,51 @@
+import { sidsOf } from "../../../trace/cluster/sids.ts";
+import { groupBy } from "../../../trace/view/group-by.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
+import type { StatusMode, StatusResponse } from "../../evidence/status/status-response.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
+
+export const znodesDifferRule: Rule<"znodes-differ"> = {
+  kind: "znodes-differ",
+  summary: "A server has a different number of znodes than its leader at the same zxid.",
+  severities: ["error"],
+  needs: ["status output"],
+  basis: "observed",
+  check: compareZnodeCounts,
+};
+
+/** A server's znode count, and the zxid at which it was taken. */
+interface Count extends Pick<StatusResponse, "sid" | "host" | "mode"> {
+  readonly zxid: string;
+  readonly nodes: NonNullable<StatusResponse["nodes"]>;
+}
+
+const memberModes: ReadonlySet<StatusMode> = new Set<StatusMode>(["leader", "follower", "observer"]);
+
+function compareZnodeCounts({ answers }: Facts): FindingOf<"znodes-differ">[] {
+  const counts = answers.flatMap(({ sid, host, mode, zxid, nodes }): Count[] =>
+    nodes && zxid !== null && memberModes.has(mode) ? [{ sid, host, mode, zxid, nodes }] : [],
+  );
+  return groupBy(counts, ({ zxid }) => zxid).flatMap((group) => {
+    const usual = referenceCount(group);
+    const odd = group.filter(({ nodes }) => nodes.count !== usual.nodes.count);
+    return groupBy(odd, countOf).map((alike) => {
+      const [{ nodes, zxid }] = alike;
+      const sids = sidsOf(alike.flatMap(({ sid }) => (sid === undefined ? [] : [{ sid }])));
+      const hosts = alike.flatMap(({ sid, host }) => (sid === undefined && host !== "" ? [host] : []));
+      const evidence = [...alike, usual].map((one) => one.nodes.evidence);
+      const detail = { kind: "znodes-differ", hosts, nodes: nodes.count, usual: usual.nodes.count, zxid } as const;
+      return findingFromFiles("error", sids, evidence, detail);
+    });
+  });
+}
+
+/** Returns the znode count to compare the others with: the leader's, or else the most common one. */
+function referenceCount(group: readonly [Count, ...Count[]]): Count {
+  const alike = groupBy(group, countOf).toSorted((a, b) => b.length - a.length);
+  return group.find(({ mode }) => mode === "leader") ?? alike[0]?.[0] ?? group[0];
+}
+
+function countOf({ nodes }: Count): string {
+  return String(nodes.count);
+}

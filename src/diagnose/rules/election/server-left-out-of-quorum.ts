@@ -1,0 +1,37 @@
+import { isLeftOut } from "../../analysis/cause-effect-predicates.ts";
+import { findStalledElections } from "../../analysis/stalled-election.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingsOf } from "../../ensemble-state/analysis-cache.ts";
+
+export const leftOutRule: Rule<"left-out"> = {
+  kind: "left-out",
+  summary:
+    "A server keeps looking although there is a leader, lists only removed members, or considers itself the " +
+    "leader while another has the quorum. The votes may show why: too few servers follow, or they answer with " +
+    "different rounds.",
+  severities: ["error"],
+  needs: ["server logs"],
+  basis: "observed",
+  needsWholeLog: true,
+  rank: "symptom",
+  tags: ["symptom-only"],
+  recovery: ["closing-status"],
+  check: (facts) => findingsOf("left-out", findStalledElections, facts),
+  causedBy: [
+    {
+      kind: "disk-failed",
+      because: "A leader that cannot write its epoch cannot accept followers.",
+      when: (effect, cause) => cause.sids.includes(effect.leader ?? -1),
+    },
+    {
+      kind: "partition",
+      because: "The server is on one side of the partition.",
+      when: (effect, cause) => cause.groups.flat().includes(effect.sids[0] ?? -1),
+    },
+    {
+      anyOf: ["process-down", "link-broken", "cannot-bind"],
+      because: "The server or its connections have a known fault.",
+      when: (effect, cause, context) => !isLeftOut(cause, effect) && context.involves(cause, effect.sids),
+    },
+  ],
+};

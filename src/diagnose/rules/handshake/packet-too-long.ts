@@ -1,0 +1,20 @@
+import { classifyPacketLengths } from "../../analysis/handshakes.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingsOf } from "../../ensemble-state/analysis-cache.ts";
+
+export const tooLongRule: Rule<"too-long"> = {
+  kind: "too-long",
+  summary: "A packet is longer than `jute.maxbuffer`.",
+  severities: ["error"],
+  needs: ["server logs"],
+  basis: "observed",
+  tags: ["blocks-leading"],
+  check: (facts) => findingsOf("too-long", classifyPacketLengths, facts),
+  causedBy: [
+    {
+      kind: "database",
+      because: "The server read the packet from its own disk.",
+      when: (_effect, cause) => cause.problem === "too-long",
+    },
+  ],
+};

@@ -1,0 +1,182 @@
+import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
+import { groupBy } from "../../../trace/view/group-by.ts";
+import { findCertificateRefusals, isCertificateProblem, type Refusal } from "../../analysis/certificates.ts";
+import { sharesServer } from "../../analysis/common-causes-of-findings.ts";
+import { connectionFindings } from "../../analysis/failed-connections.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingsOf } from "../../ensemble-state/analysis-cache.ts";
+import { type Facts, findingFromLogs } from "../../ensemble-state/ensemble-state.ts";
+import type { ServerLog } from "../../evidence/server-log/server-log.ts";
+import type { Finding } from "../../model/finding.ts";
+import { type FindingOf, sidsAndPeers } from "../../model/finding-helpers.ts";
+import type { Certificate } from "../../model/findings/connections.ts";
+import { isKnownSid } from "../../model/server-id.ts";
+import { classifyTlsError, parseValidityDate } from "../../parse/tls-errors.ts";
+
+export const tlsRule: Rule<"tls"> = {
+  kind: "tls",
+  summary:
+    "TLS between servers fails. A certificate has expired, is for another host name or is not trusted, or one " +
+    "side does not use TLS.",
+  severities: ["error"],
+  needs: ["server logs"],
+  basis: "observed",
+  rank: "link",
+  tags: ["link-broken", "names-first-server"],
+  check: (facts) => {
+    const outgoing = [...findingsOf("tls", connectionFindings, facts), ...findRejectedCertificates(facts)];
+    return outgoing.length > 0 ? outgoing : findFailedIncomingHandshakes(facts);
+  },
+  servers: {
+    involved: ({ sids, peers, certificate }) => [...sids, ...peers, ...(certificate?.of ?? [])],
+    absent: ({ certificate, peers }) => (certificate ? serversExcludedByCertificate(certificate) : peers),
+  },
+  causedBy: [
+    { kind: "tls-differs", because: "Only some servers use TLS.", when: sharesServer },
+    {
+      kind: "key-store",
+      because: "A server without a usable key aborts every handshake.",
+      when: (effect, cause, context) =>
+        /^(?:other|version)$/.test(effect.problem) && context.involves(cause, sidsAndPeers(effect)),
+    },
+  ],
+  explains: [
+    {
+      kinds: [
+        "unreachable",
+        "tls",
+        "cannot-follow",
+        "no-quorum",
+        "left-out",
+        "one-way",
+        "wildcard-address",
+        "ends-at-once",
+        "bad-greeting",
+      ],
+      because: "A server whose certificate is rejected cannot talk to the others.",
+      when: (effect, cause) => isCausedByCertificate(effect, cause),
+    },
+  ],
+};
+
+function findRejectedCertificates(facts: Facts): FindingOf<"tls">[] {
+  const all = facts.logs.flatMap((log) => findCertificateRefusals(log).filter((one) => isOngoing(one, log, facts)));
+  const named = all.filter(({ problem }) => problem === "name");
+  // Add failed host name verifications. Their message names the host, but not the id of its server.
+  const unverified = facts.tallies.of("host-unverified").flatMap((tally): Refusal[] => {
+    if (named.some(({ teller }) => teller === tally.sid)) return [];
+    // Skip the message if it is about a client. Since 3.9.4, a server can verify the host names of clients too.
+    const clients = facts.logs.flatMap(({ stream, tls }) => (stream === tally.stream ? tls.clients : []));
+    if (clients.some(({ said }) => classifyTlsError(said) === "name")) return [];
+    const { sid, args, cause } = tally;
+    const address = args["host"] ?? "";
+    return [
+      { problem: "name", of: null, by: sid, teller: sid, to: null, address, said: cause, seen: tally, reasons: [] },
+    ];
+  });
+  const known = addReasons([...all, ...unverified]);
+  return groupBy(known, ({ problem }) => problem).map((group) => toTlsFinding(group, facts));
+}
+
+/**
+ * Returns whether a certificate rejection is still a problem. If the peer is unknown, the problem counts as over once
+ * every peer has sent a vote after the rejection.
+ */
+function isOngoing({ by, of, seen }: Refusal, { sid, heard }: ServerLog, { members }: Facts): boolean {
+  if (by !== null && of !== null) return true;
+  const others = members.participants.filter((one) => one !== sid);
+  return others.length === 0 || others.some((one) => (heard.get(one)?.last ?? 0) <= (seen.last.ms ?? 0));
+}
+
+/**
+ * Merges what two servers logged about the same rejected certificate. One log identifies the certificate's owner, and
+ * the rejecting server's log gives the reason.
+ */
+function addReasons(all: readonly Refusal[]): Refusal[] {
+  const isReasonOf = (why: Refusal, one: Refusal) =>
+    why.problem !== "refused" &&
+    (why.of === null || why.of === one.of) &&
+    (why.by === null || one.by === null || why.by === one.by || why.of !== null);
+  const reasonOf = (one: Refusal) => (one.problem === "refused" ? all.find((why) => isReasonOf(why, one)) : undefined);
+  return all.map((one) => {
+    const why = reasonOf(one);
+    if (why) return { ...one, problem: why.problem, said: why.said };
+    const refused = one.of === null ? all.find((other) => reasonOf(other) === one) : undefined;
+    return refused ? { ...one, of: refused.of } : one;
+  });
+}
+
+function toTlsFinding(group: readonly [Refusal, ...Refusal[]], facts: Facts): FindingOf<"tls"> {
+  const calls = group.filter(({ to }) => to !== null);
+  const ordered = [...calls, ...group.filter(({ to }) => to === null)];
+  const sids = sortUnique(new Set((calls.length > 0 ? calls : group).map(({ teller }) => teller)));
+  const peers = sortUnique(new Set(calls.flatMap(({ to }) => to ?? [])));
+  const [{ problem, address }] = group;
+  const certificate = summarizeCertificate(group);
+  const standing = facts.members.standing(serversExcludedByCertificate(certificate));
+  const detail = { kind: "tls", peer: peers[0] ?? null, peers, address, problem, certificate, standing } as const;
+  const seen = ordered.map((one) => one.seen);
+  const lines = ordered.flatMap((one) => [one.seen.first, ...one.reasons.map(({ first }) => first)]);
+  return { ...findingFromLogs("error", sids, seen, detail), evidence: lines.slice(0, 3) };
+}
+
+function summarizeCertificate(group: readonly Refusal[]): Certificate {
+  const isKnown = (sid: number | null): sid is number => sid !== null && isKnownSid(sid);
+  const pairs = group.map(({ of, by }) => ({ of, by }));
+  // If one server is involved in every rejection, on either side, blame that server.
+  const inAll = sortUnique(new Set(pairs.flatMap(({ of, by }) => [of, by]).filter(isKnown))).filter((sid) =>
+    pairs.every(({ of, by }) => of === sid || by === sid),
+  );
+  const [odd] = inAll.length === 1 && group[0]?.problem === "untrusted" ? inAll : [];
+  const reported =
+    odd !== undefined && pairs.some(({ of }) => of === odd) ? pairs.filter(({ of }) => of === odd) : pairs;
+  const times = group.map(({ said }) => parseValidityDate(said));
+  return {
+    of: sortUnique(new Set(reported.flatMap(({ of }) => of ?? []).filter(isKnown))),
+    by: sortUnique(new Set(reported.flatMap(({ by }) => by ?? []).filter(isKnown))),
+    ends: times.find(({ ends }) => ends !== null)?.ends ?? null,
+    begins: times.find(({ begins }) => begins !== null)?.begins ?? null,
+  };
+}
+
+/** Returns the servers that the certificate problem isolates. */
+function serversExcludedByCertificate({ of, by, ends }: Certificate): readonly number[] {
+  // A server that rejects several others is at fault itself, unless the certificates have expired.
+  return by.length === 1 && of.length > 1 && ends === null ? by : of;
+}
+
+/** Returns whether a finding is only about servers whose certificates are rejected. */
+function isCausedByCertificate(one: Finding, other: FindingOf<"tls">): boolean {
+  if (!other.certificate) return false;
+  const out = serversExcludedByCertificate(other.certificate);
+  const areOut = (sids: readonly number[]) => sids.length > 0 && sids.every((sid) => out.includes(sid));
+  if (one.kind === "unreachable") {
+    // If a server with a rejected certificate also refused connections, it had not started yet. Omit those failed
+    // connections from the report too.
+    if (one.cause === "refused") return areOut(one.peers);
+    return one.cause === "other" && (areOut(one.sids) || areOut(one.peers));
+  }
+  if (one.kind === "tls") return !one.certificate && one.problem === "other" && (areOut(one.sids) || areOut(one.peers));
+  if (one.kind === "cannot-follow") return one.cause === "tls" || (one.cause === "closed" && areOut(one.sids));
+  // If the certificate's owner is unknown, treat any finding about the rejecting servers as a symptom of the rejection.
+  const { of, by } = other.certificate;
+  if (of.length === 0 && one.sids.length > 0 && one.sids.every((sid) => by.includes(sid))) return true;
+  return areOut(one.sids) || ("peers" in one && areOut(one.peers));
+}
+
+/** Reports failed TLS handshakes on incoming election connections. The log does not show which peer opened them. */
+function findFailedIncomingHandshakes({ tallies, members }: Facts): FindingOf<"tls">[] {
+  const refused = tallies
+    .of("challenge")
+    .filter(({ cause }) => /SSL|[Cc]ertificate/.test(cause) && !isCertificateProblem(classifyTlsError(cause)));
+  return groupBy(refused, ({ cause }) => classifyTlsError(cause)).map((group) => {
+    const detail = {
+      peer: null,
+      peers: [],
+      address: "",
+      problem: classifyTlsError(group[0].cause),
+      certificate: null,
+    } as const;
+    return findingFromLogs("error", sidsOf(group), group, { kind: "tls", ...detail, standing: members.standing([]) });
+  });
+}

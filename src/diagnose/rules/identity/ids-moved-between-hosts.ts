@@ -1,0 +1,131 @@
+import { sortUnique } from "../../../trace/cluster/sids.ts";
+import { groupBy } from "../../../trace/view/group-by.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../ensemble-state/ensemble-state.ts";
+import { determineLeadership } from "../../ensemble-state/final-leader-and-followers.ts";
+import type { MyidFile } from "../../evidence/config/myid.ts";
+import type { FailureCount } from "../../evidence/server-log/failure-counts.ts";
+import type { Evidence } from "../../model/finding.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
+import { isKnownSid } from "../../model/server-id.ts";
+import { classifyBindError } from "../../parse/bind-errors.ts";
+import { stripPort } from "../../parse/socket-address.ts";
+
+export const idsMovedRule: Rule<"ids-moved"> = {
+  kind: "ids-moved",
+  summary: "A server has the id of another host.",
+  severities: ["error"],
+  needs: ["server logs", "myid"],
+  basis: "observed",
+  tags: ["process-down"],
+  check: findMovedIds,
+};
+
+interface Place {
+  readonly host: string;
+  readonly id: number;
+  readonly evidence: Evidence;
+}
+
+function findMovedIds(facts: Facts): FindingOf<"ids-moved">[] {
+  const { myids, tallies } = facts;
+  const logged = findInLogs(facts);
+  if (logged.length > 0) return logged;
+  if (determineLeadership(facts).isSeen) return [];
+  const foreign = tallies.of("cannot-listen").filter(({ cause }) => classifyBindError(cause) === "foreign");
+  const places = [
+    ...new Map(myids.flatMap((one) => placesOf(one, facts).map((place) => [place.host, place]))).values(),
+  ];
+  const moved = places.flatMap((place) => {
+    const wanted = idAt(place.host, facts) ?? (foreign.length > 0 ? idOfPod(place.host, places) : undefined);
+    return wanted === undefined || wanted === place.id ? [] : [{ ...place, wanted }];
+  });
+  // Other rules report an id that is duplicated or not in any server line.
+  const isOwn = ({ id }: Place) => isListed(id, facts) && places.filter((one) => one.id === id).length === 1;
+  if (moved.length === 0 || !moved.every(isOwn)) return [];
+  const sids = sortUnique(new Set(moved.flatMap(({ id, wanted }) => [id, wanted])));
+  const seen = [...foreign, ...moved.map(({ evidence }) => singleOccurrence(evidence))];
+  const hosts = moved.map(({ host, id, wanted }) => ({ host, id, wanted }));
+  return [findingFromLogs("error", sids, seen, { kind: "ids-moved", hosts })];
+}
+
+function isListed(id: number, { configs }: Facts): boolean {
+  return configs.every(({ servers }) => servers.size === 0 || servers.has(id));
+}
+
+/** Finds servers whose logs name a different host than their server line does, as on a cloned machine. */
+function findInLogs(facts: Facts): FindingOf<"ids-moved">[] {
+  const { tallies, logs, misnamed } = facts;
+  const ms = ({ last }: FailureCount) => last.ms ?? 0;
+  const known = tallies
+    .of("host-name")
+    .filter(({ sid }) => isKnownSid(sid) && !misnamed.has(sid) && isListed(sid, facts));
+  const latest = groupBy(known, ({ args, stream }) => `${args["host"]} ${stream}`).map((group) =>
+    group.reduce((one, other) => (ms(other) >= ms(one) ? other : one)),
+  );
+  const moved = latest.flatMap((tally) => {
+    const { sid: id, stream, args, first } = tally;
+    const host = args["host"] ?? "";
+    const wanted = idAt(host, facts) ?? idCalledAt(host, facts);
+    // Skip a host name that several servers log, because they may all run on one machine.
+    const isShared = latest.some((one) => one !== tally && one.args["host"] === host && one.sid !== id);
+    const serves = logs.some((log) => log.stream === stream && log.service.isDone);
+    const isTwice = latest.some((one) => one !== tally && one.sid === id);
+    if (wanted === undefined || wanted === id || isShared || (serves && !isTwice)) return [];
+    return [{ host, id, wanted, seen: singleOccurrence(first) }];
+  });
+  if (moved.length === 0) return [];
+  const hosts = moved.map(({ host, id, wanted }) => ({ host, id, wanted }));
+  const sids = sortUnique(new Set(hosts.flatMap(({ id, wanted }) => [id, wanted])));
+  const foreign = tallies.of("cannot-listen").filter(({ cause }) => classifyBindError(cause) === "foreign");
+  return [findingFromLogs("error", sids, [...moved.map(({ seen }) => seen), ...foreign], { kind: "ids-moved", hosts })];
+}
+
+/** Returns the host of a myid file, from the shell prompt or from its folder names. */
+function placesOf({ file, host = "", id, evidence }: MyidFile, facts: Facts): Place[] {
+  if (id === undefined) return [];
+  const hosts = host === "" ? file.split(/[/\\]/).slice(0, -1) : [host];
+  const known = hosts.filter((one) => host !== "" || idAt(one, facts) !== undefined).slice(-1);
+  return known.map((one) => ({ host: one, id, evidence }));
+}
+
+/**
+ * Returns the server id that the configurations assign to a host. Returns undefined unless there is exactly one such
+ * id. A short host name matches its full DNS name.
+ */
+function idAt(host: string, { configs }: Facts): number | undefined {
+  const lines = configs.flatMap(({ servers }) => [...servers.values()]);
+  return idAmong(
+    lines.flatMap(({ id, endpoints }) => endpoints.map((one) => ({ id, host: one.host }))),
+    host,
+  );
+}
+
+/** Returns a host's id according to the addresses at which the servers contact each other. */
+function idCalledAt(host: string, { logs }: Facts): number | undefined {
+  return idAmong(
+    logs.flatMap((log) => [...log.hosts].map(([id, place]) => ({ id, host: stripPort(place) }))),
+    host,
+  );
+}
+
+function idAmong(all: readonly { readonly id: number; readonly host: string }[], host: string): number | undefined {
+  const isHost = (name: string) => name === host || (!/^[\d.]+$/.test(host) && name.startsWith(`${host}.`));
+  const ids = new Set(all.flatMap((one) => (isHost(one.host) ? [one.id] : [])));
+  return ids.size === 1 ? [...ids][0] : undefined;
+}
+
+/**
+ * Returns the conventional server id of a pod: the number in its name plus one. Returns undefined unless all pods in
+ * `places` together use exactly those conventional ids.
+ */
+function idOfPod(host: string, places: readonly Place[]): number | undefined {
+  const numbers = places.map((place) => numberOf(place.host));
+  const ids = new Set(places.map(({ id }) => id));
+  const isAll = places.length > 1 && numbers.includes(0) && numbers.every((number) => ids.has(number + 1));
+  return isAll ? numberOf(host) + 1 : undefined;
+}
+
+function numberOf(pod: string): number {
+  return Number(/-(\d{1,3})$/.exec(pod)?.[1] ?? Number.NaN);
+}

@@ -1,0 +1,102 @@
+import { sortUnique } from "../../../trace/cluster/sids.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../ensemble-state/ensemble-state.ts";
+import { isWildcard } from "../../evidence/config/zoo-cfg.ts";
+import type { FailureCount } from "../../evidence/server-log/failure-counts.ts";
+import { type FindingOf, includesAll } from "../../model/finding-helpers.ts";
+import { isKnownSid } from "../../model/server-id.ts";
+import { ipSocketAddress } from "../../parse/socket-address.ts";
+
+export const addressesExchangedRule: Rule<"addresses-exchanged"> = {
+  kind: "addresses-exchanged",
+  summary:
+    "A server has the addresses of two others swapped, according to the logs in which those say where they listen.",
+  severities: ["error"],
+  needs: ["server logs"],
+  basis: "observed",
+  check: findSwappedAddresses,
+  explains: [
+    {
+      kinds: [
+        "unreachable",
+        "one-way",
+        "left-out",
+        "no-quorum",
+        "never-synchronised",
+        "cannot-follow",
+        "leader-silent",
+        "follower-silent",
+        "quorum-lost",
+        "leader-lost",
+        "follower-returns",
+        "repeated-elections",
+        "not-serving",
+        "server-down",
+        "partition",
+        "ends-at-once",
+      ],
+      because: "Votes and connections go to the wrong server.",
+      when: (effect, cause) => includesAll([...cause.sids, ...cause.peers], effect.sids),
+    },
+  ],
+};
+
+interface Place {
+  readonly name: string;
+  readonly number: string;
+  readonly port: string;
+}
+
+interface Listener extends Place {
+  readonly sid: number;
+  readonly seen: FailureCount;
+}
+
+/**
+ * Parses a logged address into its host name, IP address and port. If it lists several addresses, the first is used.
+ */
+function parsePlace(address: string): Place | undefined {
+  const [, name = "", number = "", port = ""] = ipSocketAddress.exec(address.split("|")[0] ?? "") ?? [];
+  return number === "" || isWildcard(number) ? undefined : { name, number, port };
+}
+
+/**
+ * Returns whether two addresses have the same IP address and port. Returns false if their host names differ, because an
+ * IP address can be reassigned to another host.
+ */
+function isSame(one: Place, other: Place): boolean {
+  if (one.name !== "" && other.name !== "" && one.name !== other.name) return false;
+  return one.number === other.number && one.port === other.port;
+}
+
+/** Returns one finding for each server that contacts peers at addresses where other servers listen. */
+function findSwappedAddresses({ logs, tallies }: Facts): FindingOf<"addresses-exchanged">[] {
+  const listeners = new Map<number, Listener>();
+  for (const seen of tallies.of("listens")) {
+    const place = parsePlace(seen.args["address"] ?? "");
+    if (place && isKnownSid(seen.sid)) listeners.set(seen.sid, { ...place, sid: seen.sid, seen });
+  }
+  return logs.flatMap(({ sid, called }): FindingOf<"addresses-exchanged">[] => {
+    const wrong = [...called].flatMap(([peer, { address, evidence }]) => {
+      const place = parsePlace(address);
+      const own = listeners.get(peer);
+      if (!place || (own && isSame(place, own))) return [];
+      const at = [...listeners.values()].find((one) => one.sid !== peer && one.sid !== sid && isSame(place, one));
+      return at ? [{ peer, at, own, evidence }] : [];
+    });
+    // Look for two peers whose addresses are swapped. A single wrong address may just be a reassigned IP address.
+    const pairs = wrong.filter(({ peer, at }) => wrong.some((other) => other.peer === at.sid && other.at.sid === peer));
+    // If one of the two peers has no log, require that the second peer is also contacted at a wrong address. Otherwise
+    // the addresses are not swapped; one of them is just listed twice.
+    const isElsewhere = (at: Listener) => {
+      const place = parsePlace(called.get(at.sid)?.address ?? "");
+      return place !== undefined && !isSame(place, at);
+    };
+    const halves = pairs.length > 0 ? pairs : wrong.filter(({ at, own }) => !own && isElsewhere(at));
+    const [first] = halves;
+    if (!first) return [];
+    const peers = sortUnique(new Set(halves.flatMap(({ peer, at }) => [peer, at.sid])));
+    const lines = halves.flatMap(({ evidence, at }) => [singleOccurrence(evidence), singleOccurrence(at.seen.first)]);
+    return [findingFromLogs("error", [sid], lines, { kind: "addresses-exchanged", peers })];
+  });
+}

@@ -1,0 +1,51 @@
+import { groupBy } from "../../../trace/view/group-by.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromLogs } from "../../ensemble-state/ensemble-state.ts";
+import type { FailureCount } from "../../evidence/server-log/failure-counts.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
+
+export const membersDisagreeRule: Rule<"members-disagree"> = {
+  kind: "members-disagree",
+  summary: "The logs show that servers disagree about who is a member.",
+  severities: ["error"],
+  needs: ["server logs"],
+  basis: "observed",
+  rank: "link",
+  tags: ["link-broken"],
+  check: findUnknownMembers,
+  servers: { involved: ({ sids, stranger }) => [...sids, stranger] },
+  causedBy: [
+    {
+      kind: "members-differ",
+      because: "The configurations show the difference.",
+      when: (effect, cause) => cause.ids.includes(effect.stranger),
+    },
+  ],
+};
+
+/** Returns one finding for each server that others do not know. */
+function findUnknownMembers({ tallies, lists }: Facts): FindingOf<"members-disagree">[] {
+  // Ignore negative ids, since an observer votes for Long.MIN_VALUE. Also ignore messages from before the last
+  // membership change.
+  const all = tallies
+    .of(...Object.keys(unknownMemberMessages))
+    .filter((tally) => unknownSidOf(tally) >= 0 && (tally.last.ms ?? 0) >= lists.changedMs);
+  return groupBy(all, (tally) => String(unknownSidOf(tally))).map((group) => {
+    const sids = group.map(({ sid }) => sid);
+    const how = unknownMemberMessages[group[0].signature]?.how ?? "sender";
+    return findingFromLogs("error", sids, group, { kind: "members-disagree", stranger: unknownSidOf(group[0]), how });
+  });
+}
+
+type DisagreementKind = FindingOf<"members-disagree">["how"];
+
+const unknownMemberMessages: Record<string, { how: DisagreementKind; arg: string }> = {
+  "vote-of-stranger": { how: "sender", arg: "from" },
+  "vote-for-stranger": { how: "vote", arg: "leader" },
+  "unknown-sid": { how: "target", arg: "to" },
+  "unknown-leader": { how: "leader", arg: "leader" },
+};
+
+function unknownSidOf({ signature, args }: FailureCount): number {
+  return Number(args[unknownMemberMessages[signature]?.arg ?? ""] ?? -1);
+}

@@ -1,0 +1,28 @@
+import { sharesServer } from "../../analysis/common-causes-of-findings.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../ensemble-state/ensemble-state.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
+import { evidenceOf } from "../../model/repeated-log-message.ts";
+
+export const observerCountedRule: Rule<"observer-counted"> = {
+  kind: "observer-counted",
+  summary: "A leader counts an observer as a voting member.",
+  severities: ["error"],
+  needs: ["server logs"],
+  basis: "observed",
+  check: findCountedObservers,
+  causedBy: [
+    { kind: "members-differ", because: "The configurations give the server different roles.", when: sharesServer },
+  ],
+};
+
+/** Finds servers that run as observers, although their leader lists them as voters. */
+function findCountedObservers({ lists, logs }: Facts): FindingOf<"observer-counted">[] {
+  return lists.voters.flatMap(({ sid, leader, record }): FindingOf<"observer-counted">[] => {
+    const isLed = logs.some((log) => log.sid === leader && log.state === "LEADING" && log.service.present.has(sid));
+    const observes = logs.some((log) => log.sid === sid && log.state === "OBSERVING");
+    return isLed && observes
+      ? [findingFromLogs("error", [sid], [singleOccurrence(evidenceOf(record))], { kind: "observer-counted", leader })]
+      : [];
+  });
+}

@@ -1,0 +1,107 @@
+import { sortUnique } from "../../../trace/cluster/sids.ts";
+import { groupBy } from "../../../trace/view/group-by.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
+import { closingResponses } from "../../ensemble-state/final-leader-and-followers.ts";
+import {
+  isHostServing,
+  isOneHost,
+  peerPorts,
+  serversOnHost,
+  unidentifiedHosts,
+} from "../../ensemble-state/servers-and-ports-by-host.ts";
+import type { Firewall } from "../../evidence/hosts/firewalls.ts";
+import type { Unreachable } from "../../evidence/server-log/server-log.ts";
+import type { Evidence } from "../../model/finding.ts";
+import { type FindingOf, peersOf } from "../../model/finding-helpers.ts";
+
+export const firewalledRule: Rule<"firewalled"> = {
+  kind: "firewalled",
+  summary: "A firewall is on, and does not open the quorum or election port. It is a warning if no log shows any harm.",
+  severities: ["error", "warning"],
+  needs: ["host output"],
+  // If the input does not show the firewall's rules, the firewall is only the likeliest cause of the failed
+  // connections.
+  basis: ({ ports }) => (ports.length > 0 ? "observed" : "inferred"),
+  rank: "link",
+  tags: ["seen-from-outside"],
+  recovery: ["closing-status"],
+  check: findBlockingFirewalls,
+  servers: { absent: peersOf },
+};
+
+interface Blocked {
+  readonly wall: Firewall;
+  readonly sids: readonly number[];
+  readonly ports: readonly number[];
+  /** The servers whose connections to this host fail. */
+  readonly callers: readonly number[];
+  /** All peers that the `callers` cannot reach because of a timeout or a missing route. */
+  readonly peers: readonly number[];
+  readonly evidence: readonly Evidence[];
+}
+
+function findBlockingFirewalls(facts: Facts): FindingOf<"firewalled">[] {
+  if (isOneHost(facts)) return [];
+  const blocked = facts.machines.firewalls.flatMap((wall) => checkFirewall(wall, facts) ?? []);
+  return groupBy(blocked, ({ wall, ports, callers }) => `${wall.by} ${ports} ${callers.length > 0}`).map((group) => {
+    const [{ wall, ports }] = group;
+    const sids = sortUnique(new Set(group.flatMap((one) => one.sids)));
+    const callers = sortUnique(new Set(group.flatMap((one) => one.callers)));
+    const peers = sortUnique(new Set(group.flatMap((one) => one.peers)));
+    const evidence = [...group.map((one) => one.wall.evidence), ...group.flatMap((one) => one.evidence)];
+    // The firewall is an error if connections to the host fail, or if a server responds that it is not serving.
+    const isHarmful = callers.length > 0 || facts.answers.some(({ mode }) => mode === "not-serving");
+    return findingFromFiles(isHarmful ? "error" : "warning", sids, evidence, {
+      kind: "firewalled",
+      by: wall.by,
+      hosts: unidentifiedHosts(group.map((one) => ({ host: one.wall.host, sids: one.sids }))),
+      ports,
+      open: peerPorts(sids, facts),
+      callers,
+      peers,
+      standing: facts.members.standing(peers),
+    });
+  });
+}
+
+/** Returns the ports and servers that a firewall blocks, or undefined if the input does not show that it blocks any. */
+function checkFirewall(wall: Firewall, facts: Facts): Blocked | undefined {
+  const sids = serversOnHost(wall.host, facts);
+  // If the servers work after the firewall was stopped, the firewall was the cause.
+  const isMended = wall.isStopped && closingResponses(facts).length > 0;
+  if (!wall.isOn || (!isMended && (wall.isGuessed || isHostServing(wall.host, sids, facts)))) return undefined;
+  const all = peerPorts(sids, facts);
+  const ports = all.filter((port) => wall.admits(port) === false);
+  const isUnknown = all.every((port) => wall.admits(port) === undefined);
+  const failing = facts.logs.flatMap((log) =>
+    [...log.unreachable].map(([peer, one]) => ({ caller: log.sid, peer, ...one })),
+  );
+  const unled = facts.logs.flatMap(({ sid, service }) => {
+    const failed = service.failedFollows.get("unreachable");
+    const isThere =
+      sids.includes(failed?.leader ?? -1) || (wall.host !== "" && failed?.reason.includes(` ${wall.host}/`));
+    return failed && isThere ? [{ caller: sid, seen: failed.seen }] : [];
+  });
+  // If elections work but followers cannot reach the leader on this host, only the quorum port is blocked.
+  if (unled.length > 0 && ports.length > 0 && !failing.some(({ peer }) => sids.includes(peer))) {
+    const callers = sortUnique(new Set(unled.map(({ caller }) => caller)));
+    return { wall, sids, ports, callers, peers: [], evidence: unled.map(({ seen }) => seen.first) };
+  }
+  // If the firewall's host is not named, it may explain failed connections to any peer.
+  const failed = failing.filter(({ peer }) => (wall.host === "" ? true : sids.includes(peer)));
+  // A firewall causes timeouts and "no route to host". "Connection refused" usually means that the firewall let the
+  // connection through.
+  const isShut = ({ cause }: Pick<Unreachable, "cause">) => cause === "timeout" || cause === "no-route";
+  if (failed.some(isShut) && (ports.length > 0 || isUnknown)) {
+    const callers = new Set(failed.filter(isShut).map(({ caller }) => caller));
+    const off = facts.machines.firewalls.filter(({ isOn }) => !isOn).flatMap(({ host }) => serversOnHost(host, facts));
+    const alike = failing.filter((one) => isShut(one) && callers.has(one.caller) && !off.includes(one.peer));
+    const evidence = failed.filter(isShut).map(({ seen }) => seen.first);
+    return { wall, sids, ports, callers: [...callers], peers: alike.map(({ peer }) => peer), evidence };
+  }
+  const isHeard = facts.logs.some(({ heard }) => sids.some((sid) => heard.has(sid)));
+  if (ports.length === 0 || wall.isStopped || isHeard || (failed.length > 0 && wall.by !== "iptables"))
+    return undefined;
+  return { wall, sids, ports, callers: [], peers: [], evidence: [] };
+}

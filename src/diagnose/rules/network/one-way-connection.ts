@@ -1,0 +1,97 @@
+import {
+  isLeftOut,
+  isReportedWithElection,
+  isSilentAcrossPartition,
+  listenAtOtherAddress,
+} from "../../analysis/cause-effect-predicates.ts";
+import { hasLostVoteThread, sharesServer } from "../../analysis/common-causes-of-findings.ts";
+import { findSilentPeers } from "../../analysis/silent-peers.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingsOf } from "../../ensemble-state/analysis-cache.ts";
+import type { Facts } from "../../ensemble-state/ensemble-state.ts";
+import type { Finding } from "../../model/finding.ts";
+import { durationMs, type FindingOf, includesAll, peersOf, sidsAndPeers } from "../../model/finding-helpers.ts";
+
+export const oneWayRule: Rule<"one-way"> = {
+  kind: "one-way",
+  summary: "A server does not hear another one that is running.",
+  severities: ["error"],
+  needs: ["server logs"],
+  basis: "inferred",
+  needsWholeLog: true,
+  rank: "link",
+  tags: ["link-broken"],
+  recovery: ["serving-at-end", "closing-status"],
+  check: (facts) => findingsOf("one-way", findSilentPeers, facts),
+  servers: { involved: sidsAndPeers, cutOff: peersOf, recovered: sidsAndPeers },
+  isNormalOnceOver: isSlowFirstElection,
+  causedBy: [
+    {
+      kind: "no-quorum",
+      because: "The failed election already names the server that is not heard.",
+      when: (effect, cause) => isReportedWithElection(effect, cause),
+    },
+    {
+      kind: "members-differ",
+      because: "One side listens at a different address than the other one uses.",
+      when: (effect, cause) => listenAtOtherAddress(effect.sids, cause) || listenAtOtherAddress(effect.peers, cause),
+    },
+    {
+      kind: "ended",
+      because: "The peers lost a thread that handles votes.",
+      when: (_effect, cause) => hasLostVoteThread(cause),
+      forAll: (effect) => effect.peers,
+    },
+    {
+      kind: "ended",
+      because: "The server lost a thread that handles votes, and hears no peer.",
+      when: (effect, cause) => hasLostVoteThread(cause) && cause.sids.includes(effect.sids[0] ?? -1),
+    },
+    {
+      kind: "standstill",
+      because: "The peers were busy the whole time.",
+      when: (effect, cause) => includesAll(cause.sids, effect.peers),
+    },
+    {
+      kind: "never-synchronised",
+      because: "A server that leads or follows sends no votes unless it is asked.",
+      when: (effect, cause) => isDesertedLeader(effect, cause),
+    },
+    {
+      kind: "partition",
+      because: "The peers are on the other side of the partition.",
+      when: (effect, cause) => isSilentAcrossPartition(effect, cause),
+    },
+    {
+      kind: "left-out",
+      because: "The silent peer is the leader that the server cannot join.",
+      when: (effect, cause) => isLeftOut(effect, cause),
+    },
+    {
+      anyOf: ["wildcard-address", "sasl-refused", "loopback", "ends-at-once", "duplicate-sid", "tls-differs"],
+      because: "The server's election connections fail for a known reason.",
+      when: sharesServer,
+    },
+  ],
+};
+
+/** Maximum duration of an ensemble's first election that counts as normal, in ms. */
+const firstElectionMs = 60_000;
+
+/**
+ * Returns whether two servers missed each other's votes only briefly, and only before the first leader was elected.
+ * That is normal while hosts boot.
+ */
+function isSlowFirstElection(finding: FindingOf<"one-way">, { logs }: Facts): boolean {
+  const firstLeaderMs = Math.min(...logs.flatMap(({ service: { terms } }) => terms[0]?.from.ms ?? []));
+  return finding.mutual && (finding.last?.ms ?? 0) < firstLeaderMs && durationMs(finding) < firstElectionMs;
+}
+
+/**
+ * Returns whether an abandoned leader explains the missing votes. `other` must report a leader whose voters switched to
+ * another candidate. The silent peers must be that leader or its followers.
+ */
+function isDesertedLeader({ peers }: FindingOf<"one-way">, other: Finding): boolean {
+  if (other.kind !== "never-synchronised" || !other.deserted) return false;
+  return peers.every((peer) => other.sids.includes(peer) || other.late.includes(peer));
+}

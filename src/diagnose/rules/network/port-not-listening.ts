@@ -1,0 +1,22 @@
+import { checkListeningPorts } from "../../analysis/closed-ports-on-hosts.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingsOf } from "../../ensemble-state/analysis-cache.ts";
+
+export const notListeningRule: Rule<"not-listening"> = {
+  kind: "not-listening",
+  summary: "Nothing listens on a host's client port or election port.",
+  severities: ["error"],
+  needs: ["host output"],
+  basis: "observed",
+  rank: "symptom",
+  tags: ["seen-from-outside"],
+  check: (facts) => findingsOf("not-listening", checkListeningPorts, facts),
+  causedBy: [
+    {
+      anyOf: "all",
+      errorsOnly: true,
+      because: "Another error says why.",
+      when: (_effect, cause, context) => !context.hasTag(cause, "seen-from-outside"),
+    },
+  ],
+};

@@ -1,0 +1,137 @@
+import { sortUnique } from "../../../trace/cluster/sids.ts";
+import { hasOtherAddress, isNotCalledBack, listenAtOtherAddress } from "../../analysis/cause-effect-predicates.ts";
+import { connectionFindings, firewallHints } from "../../analysis/failed-connections.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingsOf } from "../../ensemble-state/analysis-cache.ts";
+import { graceMs } from "../../ensemble-state/ensemble-state.ts";
+import type { Finding } from "../../model/finding.ts";
+import { durationMs, type FindingOf, ofKind, peersOf, sidsAndPeers } from "../../model/finding-helpers.ts";
+import { mayBeRefused } from "../../parse/java-errors.ts";
+
+export const unreachableRule: Rule<"unreachable"> = {
+  kind: "unreachable",
+  summary: "Connections to a peer's election port keep failing: the peer is down, or the port is blocked.",
+  severities: ["error", "warning"],
+  needs: ["server logs"],
+  rank: "link",
+  tags: ["link-broken", "symptom-only", "names-first-server"],
+  recovery: ["closing-status"],
+  check: (facts) => findingsOf("unreachable", connectionFindings, facts),
+  basis: "observed",
+  // A brief failure is reported only if no later line shows a recovery. That conclusion requires a log without gaps.
+  needsWholeLog: (finding) => durationMs(finding) < graceMs,
+  servers: { involved: sidsAndPeers, absent: peersOf },
+  enrich: (finding, facts, all) => ({
+    ...finding,
+    ...firewallHints(finding.peers, facts),
+    ...missedCallbacks(finding, all),
+  }),
+  causedBy: [
+    {
+      kind: "loopback",
+      because: "Unidentified hosts listen only on loopback, and may be these peers.",
+      when: (effect, cause) => mayBeRefused(effect.cause) && cause.sids.length === 0,
+    },
+    {
+      anyOf: ["config-error"],
+      errorsOnly: true,
+      because: "The peers' own configurations prevent them from starting.",
+      when: (effect) => mayBeRefused(effect.cause) && !effect.peerRuns,
+      forAll: (effect) => effect.peers,
+    },
+    {
+      kind: "duplicate-sid",
+      because: "No server has these ids.",
+      forAll: (effect) => effect.peers,
+      covers: (_effect, cause) => cause.free,
+    },
+    {
+      kind: "members-differ",
+      because: "The peers exist only in an outdated server list.",
+      when: (effect) => !effect.peerRuns,
+      forAll: (effect) => effect.peers,
+      covers: (_effect, cause) => cause.ids.filter((sid) => isMissingFromMostConfigs(sid, cause)),
+    },
+    {
+      kind: "members-differ",
+      because: "The peers listen at a different address than the one that is tried.",
+      when: (effect, cause) =>
+        effect.peerRuns
+          ? hasOtherAddress(effect.sids, effect.peers, cause)
+          : mayBeRefused(effect.cause) && listenAtOtherAddress(effect.peers, cause),
+    },
+    {
+      kind: "unreachable",
+      because: "The link is broken in both directions, and the other direction is reported.",
+      when: (effect, cause) => coversSameConnections(effect, cause),
+    },
+    {
+      anyOf: ["firewalled", "unpublished", "other-address"],
+      because: "The peers' hosts show why connections do not arrive.",
+      forAll: (effect) => effect.peers,
+      covers: (_effect, cause, context) => context.absent(cause),
+    },
+    {
+      kind: "partition",
+      because: "The peers are on the other side of the partition.",
+      when: (effect, cause) => isUnreachableAcrossPartition(effect, cause),
+    },
+    {
+      anyOf: ["process-down"],
+      errorsOnly: true,
+      because: "The peers are not running.",
+      forAll: (effect) => effect.peers,
+    },
+    {
+      anyOf: ["loopback", "cannot-bind", "duplicate-sid"],
+      because: "One side does not listen at its configured address.",
+      when: (effect, cause, context) => context.involves(cause, sidsAndPeers(effect)),
+    },
+  ],
+};
+
+/**
+ * Adds the peers that never connect back to a finding about an outdated IP address, because those peers probably use an
+ * outdated address too. Returns the extra fields, for the first such finding only.
+ */
+function missedCallbacks(
+  finding: FindingOf<"unreachable">,
+  all: readonly Finding[],
+): Partial<Pick<FindingOf<"unreachable">, "evidence" | "uncalled">> {
+  const missed = all.filter(isNotCalledBack);
+  if (missed.length === 0 || finding !== ofKind("unreachable", all).find(({ movedTo }) => movedTo !== null)) return {};
+  const sids = sortUnique(missed.flatMap((one) => one.sids));
+  const by = sortUnique(missed.flatMap(({ peers }) => peers));
+  const lines = missed.flatMap(({ evidence }) => evidence.slice(0, 1));
+  return { evidence: [...finding.evidence, ...lines].slice(0, 4), uncalled: { sids, by } };
+}
+
+/** Returns whether every unreachable peer is on the other side of the partition. */
+function isUnreachableAcrossPartition(
+  { sids, peers, first }: FindingOf<"unreachable">,
+  parted: FindingOf<"partition">,
+): boolean {
+  const own = parted.groups.find((group) => group.includes(sids[0] ?? -1));
+  const isAfter = (first?.ms ?? 0) >= (parted.first?.ms ?? 0);
+  return (
+    isAfter && own !== undefined && peers.every((peer) => !own.includes(peer) && parted.groups.flat().includes(peer))
+  );
+}
+
+/**
+ * Returns true if `one` can be omitted from the report because `other` reports the same broken link in the opposite
+ * direction. The finding with more servers is kept. On a tie, the earlier finding is kept.
+ */
+function coversSameConnections(one: FindingOf<"unreachable">, other: FindingOf<"unreachable">): boolean {
+  const isBack =
+    one.sids.every((sid) => other.peers.includes(sid)) && one.peers.every((peer) => other.sids.includes(peer));
+  const isSmaller = one.sids.length < other.sids.length || (one.first?.ms ?? 0) > (other.first?.ms ?? 0);
+  const isLarger = one.sids.length > other.sids.length;
+  return isBack && one.cause === other.cause && isSmaller && !isLarger;
+}
+
+/** Returns whether a finding shows that most configurations do not list the server. */
+function isMissingFromMostConfigs(sid: number, other: Finding): boolean {
+  if (other.kind !== "members-differ" || other.how !== "missing" || !other.ids.includes(sid)) return false;
+  return other.files.length > other.evidence.length;
+}

@@ -1,0 +1,71 @@
+import { isSameServer } from "../../analysis/cause-effect-predicates.ts";
+import { sharesServer } from "../../analysis/common-causes-of-findings.ts";
+import { connectionFindings, findLastingFailures, findUnresolvedHosts } from "../../analysis/failed-connections.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingsOf } from "../../ensemble-state/analysis-cache.ts";
+import type { Finding } from "../../model/finding.ts";
+import { includesAll, peersOf, sidsAndPeers } from "../../model/finding-helpers.ts";
+
+export const unresolvedRule: Rule<"unresolved"> = {
+  kind: "unresolved",
+  summary: "The host name of a peer does not resolve.",
+  severities: ["error"],
+  needs: ["server logs"],
+  basis: "observed",
+  rank: "link",
+  tags: ["link-broken", "symptom-only", "names-first-server"],
+  recovery: ["closing-status"],
+  check: (facts) => [
+    ...findingsOf("unresolved", connectionFindings, facts),
+    ...findUnresolvedHosts(facts, findLastingFailures(facts)),
+  ],
+  servers: { involved: sidsAndPeers, absent: peersOf },
+  causedBy: [
+    {
+      kind: "killed",
+      because: "A container that is not running has no name.",
+      when: (_effect, cause) => cause.by !== "probe",
+      forAll: (effect) => effect.peers,
+    },
+    {
+      kind: "killed",
+      because: "A StatefulSet does not create a pod until the previous ones are ready.",
+      when: (effect, _cause, context) =>
+        effect.hosts.length > 0 && effect.hosts.every((host) => waitsForPod(host, context.others)),
+    },
+    {
+      kind: "cannot-bind",
+      because: "The name is the server's own.",
+      when: (effect, cause) =>
+        effect.peers.length === 0 &&
+        effect.hosts.length === 1 &&
+        cause.why === "unresolved" &&
+        isSameServer(effect, cause),
+    },
+    {
+      anyOf: ["no-such-host", "pods-unnamed"],
+      because: "The deployment files show why the names do not exist.",
+      when: (effect, _cause, context) =>
+        effect.hosts.length > 0 && includesAll(undefinedHosts(context.others), effect.hosts),
+    },
+    { kind: "duplicate-sid", because: "The server runs under another server's id.", when: sharesServer },
+  ],
+};
+
+function undefinedHosts(findings: readonly Finding[]): string[] {
+  return findings.flatMap((one) => (one.kind === "no-such-host" || one.kind === "pods-unnamed" ? one.hosts : []));
+}
+
+/** Returns whether a host is a pod that was never created, because an earlier pod of its StatefulSet is not ready. */
+function waitsForPod(host: string, findings: readonly Finding[]): boolean {
+  const placed = (name: string) => /^(.+)-(\d{1,4})(?=[. ]|$)/.exec(name.split(".")[0] ?? "") ?? [];
+  const [, set, ordinal] = placed(host);
+  if (set === undefined) return false;
+  return findings.some((one) => {
+    if (one.kind !== "killed" || one.by === "probe") return false;
+    const [, other, before] = placed(one.pod ?? "");
+    // Without a pod name, assume that ids count from 1 and pods from 0.
+    if (other === undefined) return one.sids.some((sid) => sid - 1 <= Number(ordinal));
+    return other === set && Number(before) <= Number(ordinal);
+  });
+}

@@ -1,0 +1,22 @@
+import { groupBy } from "../../../trace/view/group-by.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
+import { exceptionMessageOf } from "../../parse/java-errors.ts";
+
+export const neighbourRule: Rule<"neighbour"> = {
+  kind: "neighbour",
+  summary: "In the output of several containers, a program other than ZooKeeper ended for a reason of its own.",
+  severities: ["warning"],
+  needs: ["host output"],
+  basis: "observed",
+  check: findEndedPrograms,
+};
+
+/** Reports programs other than ZooKeeper that exited, quoting the first error line of each. */
+function findEndedPrograms(facts: Facts): FindingOf<"neighbour">[] {
+  const ends = facts.neighbours.filter(({ isEnd }) => isEnd);
+  return groupBy(ends, ({ name }) => name).map(([{ name, evidence }]) =>
+    findingFromFiles("warning", [], [evidence], { kind: "neighbour", name, reason: exceptionMessageOf(evidence.text) }),
+  );
+}

@@ -1,0 +1,52 @@
+import { sortUnique } from "../../../trace/cluster/sids.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
+import {
+  isHostServing,
+  isOneHost,
+  serversOnHost,
+  unidentifiedHosts,
+} from "../../ensemble-state/servers-and-ports-by-host.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
+
+export const notRunningRule: Rule<"not-running"> = {
+  kind: "not-running",
+  summary: "A host's process list has no ZooKeeper server.",
+  severities: ["error"],
+  needs: ["host output"],
+  basis: "observed",
+  rank: "symptom",
+  tags: ["seen-from-outside"],
+  check: findHostsWithoutServer,
+  causedBy: [
+    {
+      anyOf: "all",
+      errorsOnly: true,
+      because: "Another error says why.",
+      when: (_effect, cause, context) => !context.hasTag(cause, "seen-from-outside"),
+    },
+  ],
+};
+
+/**
+ * Returns whether this many running servers could be a complete ensemble. If so, the other hosts may not be meant to
+ * run ZooKeeper.
+ */
+const isEnsemble = (running: number) => running >= 3 && running % 2 === 1;
+
+function findHostsWithoutServer(facts: Facts): FindingOf<"not-running">[] {
+  const { processes } = facts.machines;
+  const absent = processes
+    .filter(({ isRunning }) => !isRunning)
+    .map((one) => ({ ...one, sids: serversOnHost(one.host, facts) }));
+  const running = processes.length - absent.length;
+  const isListed = facts.configs.some(({ servers }) => servers.size > 0) && !isOneHost(facts);
+  const reported = absent.filter(({ host, sids }) => {
+    if (isHostServing(host, sids, facts)) return false;
+    return isListed && host !== "" ? sids.length > 0 : !isEnsemble(running);
+  });
+  if (reported.length === 0) return [];
+  const sids = sortUnique(new Set(reported.flatMap((one) => one.sids)));
+  const evidence = reported.map((one) => one.evidence);
+  return [findingFromFiles("error", sids, evidence, { kind: "not-running", hosts: unidentifiedHosts(reported) })];
+}

@@ -1,0 +1,50 @@
+import { sidsOf } from "../../../trace/cluster/sids.ts";
+import { isRepeatedlyStopped, minExits } from "../../analysis/process-exits.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../ensemble-state/ensemble-state.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
+
+export const stoppedOutsideRule: Rule<"stopped-outside"> = {
+  kind: "stopped-outside",
+  summary:
+    "A server restarts repeatedly without logging an error first, as with a liveness probe, the OOM killer or a " +
+    "supervisor.",
+  severities: ["error", "note"],
+  needs: ["server logs"],
+  basis: "inferred",
+  tags: ["blocks-leading", "symptom-only"],
+  check: findSilentRestarts,
+  causedBy: [
+    { kind: "killed", because: "The input shows what killed the process." },
+    {
+      kind: "command-blocked",
+      because: "The liveness probe uses a command that the server refuses.",
+      when: (_effect, cause) => cause.probed,
+    },
+  ],
+};
+
+/** Up to this many quick restarts are assumed to be a user's experiments. More restarts are reported as a note. */
+const maxManualRestarts = 6;
+
+function findSilentRestarts({ lives, configs }: Facts): FindingOf<"stopped-outside">[] {
+  const isProbed = lives.some(isRepeatedlyStopped);
+  const isNoted = lives.some(({ restarts }) => restarts.length > maxManualRestarts);
+  if (!isProbed && !isNoted) return [];
+  const again = lives.filter(({ restarts }) => restarts.length >= minExits);
+  const starts = again.flatMap(({ restarts }) => restarts);
+  const times = starts.map(({ evidence }) => evidence.ms ?? 0);
+  const mute = configs
+    .flatMap(({ settings }) => settings.get("leaderServes") ?? [])
+    .find(({ value }) => value === "no");
+  const seen = starts.map(({ evidence }) => singleOccurrence(evidence));
+  const finding = findingFromLogs(isProbed ? "error" : "note", sidsOf(again), seen, {
+    kind: "stopped-outside",
+    starts: starts.length,
+    withinMs: Math.max(...times) - Math.min(...times),
+    // True if the server was the leader before most restarts. The first start of each server is not a restart.
+    led: starts.filter(({ led }) => led).length * 2 > starts.length - again.length,
+    mute: mute !== undefined,
+  });
+  return [{ ...finding, evidence: [...(mute ? [mute.evidence] : []), ...finding.evidence].slice(0, 4) }];
+}

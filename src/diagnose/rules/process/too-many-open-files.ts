@@ -1,0 +1,23 @@
+import { sidsOf } from "../../../trace/cluster/sids.ts";
+import { groupBy } from "../../../trace/view/group-by.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromLogs } from "../../ensemble-state/ensemble-state.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
+
+export const openFilesRule: Rule<"open-files"> = {
+  kind: "open-files",
+  summary: "A server cannot open any more files or connections.",
+  severities: ["error"],
+  needs: ["server logs"],
+  basis: "observed",
+  check: findOpenFileErrors,
+};
+
+function findOpenFileErrors({ tallies, machines }: Facts): FindingOf<"open-files">[] {
+  // Also quote LimitNOFILE from the systemd unit. Under systemd, that limit applies instead of the shell's ulimit.
+  const limits = machines.units.flatMap(({ limit }) => limit ?? []);
+  return groupBy(tallies.of("open-files"), ({ sid }) => String(sid)).map((group) => {
+    const one = findingFromLogs("error", sidsOf(group), group, { kind: "open-files" });
+    return { ...one, evidence: [...one.evidence.slice(0, 3), ...limits.slice(0, 1)] };
+  });
+}

@@ -1,0 +1,317 @@
+import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
+import { groupBy } from "../../../trace/view/group-by.ts";
+import { hasOtherAddress, isSilentAcrossPartition, leaderGaveUp } from "../../analysis/cause-effect-predicates.ts";
+import { commonLeaderOf } from "../../analysis/leader-losses.ts";
+import type { Rule } from "../../engine/rule.ts";
+import {
+  type Facts,
+  findingFromLogs,
+  partitionWindowMs,
+  singleOccurrence,
+} from "../../ensemble-state/ensemble-state.ts";
+import { determineLeadership } from "../../ensemble-state/final-leader-and-followers.ts";
+import { serversListedOnHost, serversOnHost } from "../../ensemble-state/servers-and-ports-by-host.ts";
+import { findOwnServerLine, isOwnWildcard } from "../../evidence/config/zoo-cfg.ts";
+import { isFragment } from "../../evidence/server-log/detect-log-excerpt.ts";
+import type { FailureCount } from "../../evidence/server-log/failure-counts.ts";
+import type { ServerLog } from "../../evidence/server-log/server-log.ts";
+import type { ZxidTracker } from "../../evidence/server-log/zxid-tracker.ts";
+import type { Evidence } from "../../model/finding.ts";
+import { type FindingOf, includesAll, sidsAndLeader } from "../../model/finding-helpers.ts";
+import type { FollowCause } from "../../model/findings/replication.ts";
+import type { Occurrence } from "../../model/repeated-log-message.ts";
+import { isKnownSid } from "../../model/server-id.ts";
+import { classifyDiskError, classifyFollowError, exceptionMessageOf, leaderHostOf } from "../../parse/java-errors.ts";
+import { portOf, resolvedIpv4Address } from "../../parse/socket-address.ts";
+
+export const cannotFollowRule: Rule<"cannot-follow"> = {
+  kind: "cannot-follow",
+  summary:
+    "A server cannot follow the elected leader: a blocked port, a host name that resolves differently elsewhere, " +
+    "a large snapshot, a lower epoch, or transactions missing from what the leader sends.",
+  severities: ["error"],
+  needs: ["server logs"],
+  rank: "symptom",
+  tags: ["blocks-leading"],
+  recovery: ["serving-at-end", "closing-status"],
+  check: (facts) => [...findFailedFollows(facts), ...findOlderLeaderEpochs(facts)],
+  basis: "observed",
+  needsWholeLog: ({ cause, reason, count, sids }) => {
+    // A read timeout, a closed connection or a single unexplained failure also occurs when a healthy leader stops. Only
+    // a log without gaps proves that the follower never synchronized.
+    const isSingle = reason === "" && count <= sids.length;
+    return cause === "read-timeout" || cause === "closed" || isSingle;
+  },
+  servers: { involved: sidsAndLeader },
+  causedBy: [
+    {
+      kind: "no-quorum",
+      because: "The supposed leader is still LOOKING, and does not hear this server.",
+      when: (effect, cause) =>
+        cause.looking.includes(effect.leader ?? -1) &&
+        cause.missing.some(({ sid, why }) => why === "unheard" && effect.sids.includes(sid)),
+    },
+    {
+      kind: "partition",
+      because: "The leader is on the other side of the partition.",
+      when: (effect, cause) =>
+        leaderGaveUp.has(effect.cause) &&
+        isSilentAcrossPartition({ sids: effect.sids, peers: [effect.leader ?? -1] }, cause),
+    },
+    {
+      kind: "members-differ",
+      because: "The server has the wrong address for the leader.",
+      when: (effect, cause) =>
+        effect.cause === "unreachable" &&
+        effect.leader !== null &&
+        hasOtherAddress(effect.sids, [effect.leader], cause),
+    },
+    {
+      kind: "never-synchronised",
+      because: "The leader gave up because it had no quorum.",
+      when: (effect, cause) => leaderGaveUp.has(effect.cause) && effect.leader === cause.sids[0],
+    },
+    {
+      kind: "cannot-bind",
+      because: "The leader cannot listen on its quorum port.",
+      when: (effect, cause) =>
+        cause.port === "quorum" && (effect.leader === null || cause.sids.includes(effect.leader)),
+    },
+    {
+      kind: "firewalled",
+      because: "The leader is behind a firewall.",
+      when: (effect, cause) => effect.cause === "unreachable" && isLeaderBehindFirewall(effect.leader, cause),
+    },
+    {
+      kind: "follower-silent",
+      because: "The leader logs why it closed the connection.",
+      when: (effect, cause) => leaderGaveUp.has(effect.cause) && wasDroppedByLeader(effect, cause),
+    },
+    {
+      kind: "too-long",
+      because: "The leader sends a packet that is too long.",
+      when: (effect) => effect.cause === "too-long",
+    },
+    {
+      kind: "unresolved",
+      because: "The leader's name does not resolve for elections either.",
+      when: (effect, cause) =>
+        effect.cause === "unresolved" &&
+        cause.peers.includes(effect.leader ?? -1) &&
+        includesAll(cause.sids, effect.sids),
+    },
+    {
+      anyOf: ["process-down"],
+      errorsOnly: true,
+      because: "The leader exits each time it is elected.",
+      when: (effect, cause, context) =>
+        effect.cause === "closed" && cause.sids.some((sid) => sid === (effect.leader ?? context.leader)),
+    },
+    {
+      kind: "open-files",
+      because: "The leader cannot accept more connections.",
+      when: (effect, cause, context) => cause.sids.includes(effect.leader ?? context.leader ?? -1),
+    },
+  ],
+};
+
+/** Finds servers that refuse a leader whose epoch is lower than their own. */
+function findOlderLeaderEpochs({ tallies }: Facts): FindingOf<"cannot-follow">[] {
+  return groupBy(tallies.of("old-epoch"), ({ sid }) => String(sid)).map((group) =>
+    findingFromLogs("error", [group[0].sid], group, {
+      kind: "cannot-follow",
+      leader: null,
+      address: "",
+      cause: "leader-older",
+      newer: false,
+      wildcard: false,
+      observes: false,
+      reason: group[0].first.text,
+    }),
+  );
+}
+
+/** Returns whether a server has a higher zxid than the leader that it cannot follow. */
+function hasNewerDataThanLeader(sid: number, leader: number | null, data: ReadonlyMap<number, ZxidTracker>): boolean {
+  if (leader === null) return false;
+  const own = data.get(sid);
+  const others = data.get(leader)?.held?.zxid ?? own?.voted.get(leader);
+  return own?.held !== undefined && others !== undefined && own.held.zxid > others;
+}
+
+/** A follower that is loading a snapshot may take this many ms to notice that its leader is gone. */
+const busyMs = 600_000;
+
+/**
+ * Returns whether `other` shows the leader dropping the same followers during synchronization, at about the same time
+ * as their last failure.
+ */
+function wasDroppedByLeader(one: FindingOf<"cannot-follow">, other: FindingOf<"follower-silent">): boolean {
+  const isOfLeader = one.leader === null || other.sids.includes(one.leader);
+  const lasts = (one.last?.ms ?? 0) - (other.last?.ms ?? 0) < busyMs;
+  return other.loading === true && isOfLeader && lasts && one.sids.every((sid) => other.followers.includes(sid));
+}
+
+/**
+ * Looks for a different IP address for the host name in `called`. Checks the address that the server listens on, other
+ * hosts' /etc/hosts files, and other servers' logs.
+ */
+function findAlternativeAddress(
+  called: string,
+  sids: readonly number[],
+  facts: Facts,
+): { readonly name: string; readonly address: string; readonly evidence: Evidence } | undefined {
+  const [, name, own] = resolvedIpv4Address.exec(called) ?? [];
+  if (name === undefined) return undefined;
+  const reported = facts.tallies
+    .of("listens")
+    .map(({ sid, args, last }) => ({ sid, at: args["address"] ?? "", evidence: last }));
+  const calls = facts.logs.flatMap(({ sid, unreachable }) =>
+    Array.from(unreachable.values(), ({ address, seen }) => ({ sid, at: address, evidence: seen.last })),
+  );
+  const logged = [...reported, ...calls].flatMap(({ sid, at, evidence }) => {
+    const [, other, address = ""] = resolvedIpv4Address.exec(at) ?? [];
+    return other === name && !sids.includes(sid) ? [{ address, evidence }] : [];
+  });
+  const listed = facts.hostEntries.filter(
+    ({ host, names }) =>
+      names.includes(name) && host !== "" && !serversOnHost(host, facts).some((sid) => sids.includes(sid)),
+  );
+  const other = [...logged, ...listed].find(({ address }) => address !== own && !/^(?:127|0)\./.test(address));
+  return other && { name, address: other.address, evidence: other.evidence };
+}
+
+/**
+ * Reports servers that fail to follow their leader. Most errors must occur twice, because a single one may only mean
+ * that the leader had stopped.
+ */
+function findFailedFollows(facts: Facts): FindingOf<"cannot-follow">[] {
+  const { logs, data, configs, myids, tallies } = facts;
+  const failed = logs.flatMap((log) => [
+    ...[...log.service.failedFollows].map(([cause, one]) => ({
+      ...{ sid: log.sid, cause, ...one },
+      // In a short log excerpt, even a single failure is reported. This does not apply to a closed connection, which
+      // happens whenever a leader exits.
+      isSure: (isFragment(log) && cause !== "closed") || one.isBlocked,
+    })),
+    ...findOngoingAttempts(log, logs),
+  ]);
+  const reported = failed.filter(
+    ({ cause, reason, seen, isSure }) =>
+      classifyDiskError(reason) === undefined &&
+      (isSure || seen.count >= 2 || cause === "read-timeout" || cause === "leader-older"),
+  );
+  return groupBy(reported, ({ cause }) => cause).map((group) => {
+    const [{ cause, reason, address: sought }] = group;
+    const failure = cause === "unreachable" ? findUnreachableLeaders(failed, facts) : undefined;
+    if (failure) return failure;
+    const sids = group.map(({ sid }) => sid);
+    const [called, ...others] = serversListedOnHost(leaderHostOf(reason), facts);
+    // Prefer to identify the leader by the address that the follower contacted, which is the most reliable source.
+    const leader =
+      called !== undefined && others.length === 0 ? called : (commonLeaderOf(group) ?? onlyLeader(logs, sids));
+    const seen = group.map((one) => one.seen);
+    const wildcards = configs.filter((config) => isOwnWildcard(config, myids, configs));
+    const tried = tallies.of("leader-refused").filter(({ sid }) => sids.includes(sid));
+    const address = leaderAddress(cause, reason, sought ?? findLeaderAddress(leader, tried, logs));
+    const other = cause === "unreachable" ? findAlternativeAddress(address, sids, facts) : undefined;
+    const finding = findingFromLogs("error", sids, other ? [...seen, singleOccurrence(other.evidence)] : seen, {
+      kind: "cannot-follow",
+      ...{ leader, address },
+      ...(other && { elsewhere: { name: other.name, address: other.address } }),
+      cause,
+      newer: sids.some((sid) => hasNewerDataThanLeader(sid, leader, data)),
+      wildcard: wildcards.length > 0,
+      observes: logs.every(({ sid, observes }) => observes || !sids.includes(sid)),
+      // Leave the reason empty if the log has only the line "Exception when following the leader", without the Java
+      // exception itself.
+      reason: /^Exception when /.test(reason) ? "" : exceptionMessageOf(reason),
+    });
+    // Quote the line with the wildcard address, which a follower cannot use.
+    const lines =
+      cause === "no-address" ? wildcards.flatMap((config) => findOwnServerLine(config, myids, configs) ?? []) : [];
+    return { ...finding, evidence: [...finding.evidence, ...lines].slice(0, 4) };
+  });
+}
+
+interface FailedFollow {
+  readonly sid: number;
+  readonly cause: FollowCause;
+  readonly seen: Occurrence;
+  readonly reason: string;
+  readonly leaders: ReadonlySet<number>;
+}
+
+/**
+ * Returns one finding if several servers were elected in turn and none could be reached. The network is then at fault,
+ * not one leader.
+ */
+function findUnreachableLeaders(failed: readonly FailedFollow[], facts: Facts): FindingOf<"cannot-follow"> | undefined {
+  const all = failed.filter(({ cause }) => cause === "unreachable");
+  const deserted = sidsOf(facts.logs.filter(({ service }) => service.neverSynchronised !== undefined));
+  const elected = sortUnique(new Set([...all.flatMap(({ leaders }) => [...leaders]), ...deserted])).filter(isKnownSid);
+  if (elected.length < 2 || determineLeadership(facts).isSeen) return undefined;
+  const sids = all.map(({ sid }) => sid);
+  const tried = facts.tallies.of("leader-refused").filter(({ sid }) => sids.includes(sid));
+  const ports = new Set(tried.flatMap(({ args }) => portOf(args["address"] ?? "") ?? []));
+  const detail = {
+    ...({ leader: null, address: "", cause: "unreachable", newer: false, wildcard: false, observes: false } as const),
+    reason: exceptionMessageOf(all[0]?.reason ?? ""),
+    elected,
+    ports: [...ports].map(Number),
+  };
+  const seen = all.map((one) => one.seen);
+  return findingFromLogs("error", sids, seen, { kind: "cannot-follow", ...detail });
+}
+
+/** Returns the leader's quorum address among the addresses that followers tried, or else the last address tried. */
+function findLeaderAddress(leader: number | null, tried: readonly FailureCount[], logs: readonly ServerLog[]): string {
+  const all = tried.map(({ args }) => args["address"] ?? "");
+  const hostIn = (address: string) => address.replace(/[/:].*$/, "");
+  const hosts = logs.flatMap(({ hosts: known }) => (leader === null ? [] : (known.get(leader) ?? []))).map(hostIn);
+  return all.findLast((address) => hosts.includes(hostIn(address))) ?? all.at(-1) ?? "";
+}
+
+/**
+ * Returns the leader's address to show in the finding. The address comes from the exception text in `reason`, or else
+ * from the last connection attempt. If the host name does not resolve, returns only the name.
+ */
+function leaderAddress(cause: FollowCause, reason: string, tried: string): string {
+  const named = /Failed connect to (\S+:\d+)/.exec(reason)?.[1] ?? tried;
+  if (cause === "unresolved") return named.replace(/[/:].*$/, "");
+  return cause === "unreachable" ? named.replace(/^\//, "") : "";
+}
+
+/** A leader opens its quorum port within this time, in ms. */
+const openingMs = 2000;
+
+/** Returns the failed connections of a follower that is still trying to reach its leader when its log ends. */
+function findOngoingAttempts(log: ServerLog, logs: readonly ServerLog[]) {
+  const { refused, leader, isDone } = log.service;
+  if (!refused || refused.count < 2) return [];
+  const triedMs = (refused.last.ms ?? 0) - (refused.first.ms ?? 0);
+  const isTrying = (log.state === "FOLLOWING" || log.state === "OBSERVING") && !isDone && triedMs >= openingMs;
+  // A new leader needs a moment to open its port, so brief failures are normal. Report them only if all logs are short
+  // excerpts and none is from the leader.
+  const isChosen =
+    isFragment(log) && (triedMs >= openingMs || logs.every((one) => isFragment(one) && one.state !== "LEADING"));
+  if (!isChosen && !(isTrying && log.until - (refused.last.ms ?? 0) < partitionWindowMs)) return [];
+  const { reason, address } = refused;
+  const cause = classifyFollowError(reason || "refused");
+  const leaders = new Set<number>();
+  return [{ sid: log.sid, cause, seen: refused, reason, leader, leaders, address, isSure: true }];
+}
+
+/**
+ * Returns the server whose own log ends in LEADING, if there is exactly one. Used when the followers' logs do not name
+ * their leader.
+ */
+function onlyLeader(logs: readonly ServerLog[], followers: readonly number[]): number | null {
+  const [leader, ...others] = sidsOf(logs.filter(({ sid, state }) => state === "LEADING" && !followers.includes(sid)));
+  return leader !== undefined && isKnownSid(leader) && others.length === 0 ? leader : null;
+}
+
+/** Returns whether the leader is behind a firewall that blocks other servers. */
+function isLeaderBehindFirewall(leader: number | null, { sids, callers }: FindingOf<"firewalled">): boolean {
+  return callers.length > 0 && (leader === null || sids.includes(leader));
+}

@@ -1,0 +1,66 @@
+import { sortUnique } from "../../../trace/cluster/sids.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingFromLogs, partitionWindowMs } from "../../ensemble-state/ensemble-state.ts";
+import { isFragment } from "../../evidence/server-log/detect-log-excerpt.ts";
+import type { ServerLog } from "../../evidence/server-log/server-log.ts";
+import { type FindingOf, includesAny } from "../../model/finding-helpers.ts";
+import type { Occurrence } from "../../model/repeated-log-message.ts";
+
+export const followerSilentRule: Rule<"follower-silent"> = {
+  kind: "follower-silent",
+  summary: "A follower paused, was cut off, or did not acknowledge writes, while its leader kept its quorum.",
+  severities: ["error", "warning"],
+  needs: ["server logs"],
+  basis: "observed",
+  rank: "symptom",
+  check: ({ logs }) => logs.flatMap((log) => findSilentFollowers(log, logs)),
+  causedBy: [
+    {
+      anyOf: ["paused", "slow-disk"],
+      because: "The follower was paused, or waited for its disk.",
+      when: (effect, cause) => effect.followers.length === 0 || includesAny(cause.sids, effect.followers),
+    },
+  ],
+};
+
+/**
+ * Reports the followers that timed out in a leader's log. Skips a leader that lost its quorum or never had one, which
+ * other rules report.
+ */
+function findSilentFollowers(log: ServerLog, logs: readonly ServerLog[]): FindingOf<"follower-silent">[] {
+  const { sid, service } = log;
+  const { followerSilent, quorumLost, neverSynchronised, lost } = service;
+  // Count closed connections only if the input is a single short log excerpt. With more logs, there is better evidence
+  // of what happened to the followers.
+  const ended = isFragment(log) && logs.length === 1 ? lost.together : new Map<string, Occurrence>();
+  const [closed] = ended.values();
+  const nobody = new Set<number>();
+  const silent = followerSilent ?? (closed && { ...closed, followers: nobody, loading: nobody, late: false });
+  if (!silent || quorumLost || neverSynchronised) return [];
+  const hosts = [...new Set([...lost.silent, ...ended.keys()])];
+  const known = hosts.flatMap((host) => service.learnerAt(host) ?? []);
+  const followers = sortUnique(new Set([...silent.followers, ...known]));
+  const isDeaf = (follower: number) =>
+    logs.some(({ sid: other, service: { leaderSilent } }) => {
+      const isSame = other === follower && leaderSilent?.leader === sid;
+      return isSame && Math.abs((leaderSilent.last.ms ?? 0) - (silent.last.ms ?? 0)) < partitionWindowMs;
+    });
+  // Returns whether a follower's own log shows that it finished synchronizing.
+  const isWell = (follower: number) => logs.some(({ sid: other, service: own }) => other === follower && own.isDone);
+  const strange = hosts.filter((host) => service.learnerAt(host) === undefined);
+  const isLoading = strange.length === 0 && followers.every((one) => silent.loading.has(one) && !isWell(one));
+  const others = [...ended.values()].filter(({ first }) => first.line !== silent.first.line);
+  // Report an error instead of a warning if a follower's own log shows that it still fails to follow.
+  const isOut = isLoading && logs.some((other) => followers.includes(other.sid) && other.service.failures > 0);
+  return [
+    findingFromLogs(isOut ? "error" : "warning", [sid], [silent, ...others], {
+      kind: "follower-silent",
+      followers,
+      hosts: strange,
+      ended: closed !== undefined,
+      late: silent.late,
+      ...(isLoading && followers.length > 0 && { loading: true as const }),
+      mutual: followers.length > 0 && followers.every(isDeaf),
+    }),
+  ];
+}

@@ -1,0 +1,16 @@
+import { sidsOf } from "../../../trace/cluster/sids.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingFromLogs } from "../../ensemble-state/ensemble-state.ts";
+
+export const cannotCommitRule: Rule<"cannot-commit"> = {
+  kind: "cannot-commit",
+  summary: "A leader may not commit, after a reconfiguration or because its own name did not resolve.",
+  severities: ["error"],
+  needs: ["server logs"],
+  basis: "observed",
+  tags: ["blocks-leading"],
+  check: ({ tallies }) => {
+    const seen = tallies.of("not-designated");
+    return seen.length === 0 ? [] : [findingFromLogs("error", sidsOf(seen), seen, { kind: "cannot-commit" })];
+  },
+};

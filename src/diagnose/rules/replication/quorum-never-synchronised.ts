@@ -1,0 +1,73 @@
+import { sortUnique } from "../../../trace/cluster/sids.ts";
+import { leaderGaveUp } from "../../analysis/cause-effect-predicates.ts";
+import { quorumSize } from "../../analysis/leader-losses.ts";
+import { findSilentPeers } from "../../analysis/silent-peers.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { cached } from "../../ensemble-state/analysis-cache.ts";
+import { findingFromLogs } from "../../ensemble-state/ensemble-state.ts";
+import type { ServerLog } from "../../evidence/server-log/server-log.ts";
+import type { Finding } from "../../model/finding.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
+import { parseSyncedSids } from "../../parse/java-errors.ts";
+
+export const neverSynchronisedRule: Rule<"never-synchronised"> = {
+  kind: "never-synchronised",
+  summary: "A leader is elected, perhaps repeatedly, but no quorum synchronizes with it.",
+  severities: ["error"],
+  needs: ["server logs"],
+  basis: "observed",
+  rank: "symptom",
+  tags: ["blocks-leading"],
+  recovery: ["serving-at-end", "closing-status"],
+  check: (facts) => facts.logs.flatMap((log) => checkLeader(log, quorumSize(facts), cached(findSilentPeers, facts))),
+  causedBy: [
+    {
+      kind: "cannot-follow",
+      because: "The followers log why they cannot follow this leader.",
+      when: (effect, cause) => !cause.observes && !leaderGaveUp.has(cause.cause) && cause.leader === effect.sids[0],
+    },
+    {
+      kind: "cannot-follow",
+      because: "The followers cannot reach their leader, although the timestamps may not show which one it is.",
+      when: (_effect, cause) => !cause.observes && (cause.cause === "unreachable" || cause.cause === "no-address"),
+    },
+    {
+      anyOf: ["process-down"],
+      errorsOnly: true,
+      because: "The followers that connected failed before they were synchronized.",
+      forAll: (effect) => effect.late,
+    },
+    {
+      anyOf: ["cannot-bind", "one-way", "disk-failed", "duplicate-sid"],
+      because: "The leader has a fault of its own.",
+      when: (effect, cause) => cause.sids.includes(effect.sids[0] ?? -1),
+    },
+  ],
+};
+
+function checkLeader(
+  { sid, service }: ServerLog,
+  need: number,
+  silent: readonly Finding[],
+): FindingOf<"never-synchronised">[] {
+  const { neverSynchronised: failure } = service;
+  if (!failure) return [];
+  const deaf = silent.flatMap((one) => (one.kind === "one-way" ? unheardPeers(sid, one.sids, one.peer) : []));
+  const synced = parseSyncedSids(failure.reason);
+  // The late followers are those that connected, but that the leader's shutdown message does not list as synchronized.
+  const late = failure.came.filter((one) => one !== sid && !synced?.includes(one));
+  const [to] = failure.deserters.values();
+  const deserted = to === undefined ? {} : { deserted: { by: sortUnique(failure.deserters.keys()), to } };
+  return [
+    findingFromLogs("error", [sid], [failure], { kind: "never-synchronised", synced, need, deaf, late, ...deserted }),
+  ];
+}
+
+/**
+ * Returns the peer whose votes do not reach the server `sid`, according to a `one-way` finding. `sids` and `peer` are
+ * that finding's fields. Returns an empty list if the finding is about other servers.
+ */
+function unheardPeers(sid: number, sids: readonly number[], peer: number): number[] {
+  if (sids[0] === sid) return [peer];
+  return sids.slice(0, 1).filter(() => sids.includes(sid));
+}

@@ -1,0 +1,43 @@
+import { checkEachConfig, isEnsembleConfig } from "../../analysis/config-checks.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
+import type { ConfigFile } from "../../evidence/config/zoo-cfg.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
+
+export const settingMissingRule: Rule<"setting-missing"> = {
+  kind: "setting-missing",
+  summary: "`initLimit` or `syncLimit` is not set.",
+  severities: ["error"],
+  needs: ["zoo.cfg"],
+  basis: "observed",
+  tags: ["config-error", "config-line"],
+  recovery: ["later-status"],
+  fileGroup: "ensemble",
+  check: (facts) => checkEachConfig(facts, (config, sids) => findMissingLimits(config, sids, facts)),
+  perFileFields: ["key", "keys"],
+};
+
+/**
+ * Reports a missing initLimit or syncLimit, which a member of an ensemble requires (QuorumPeerConfig.checkValidity).
+ */
+function findMissingLimits(
+  config: ConfigFile,
+  sids: readonly number[],
+  { tallies }: Facts,
+): FindingOf<"setting-missing">[] {
+  const { file, settings, lines, isPartial } = config;
+  // Skip files without `dataDir`, such as dynamic configuration files, which never contain the limits.
+  const dataDir = settings.get("dataDir");
+  if (!dataDir || isPartial || !isEnsembleConfig(config)) return [];
+  // A misspelled key counts as present, because `misread-key` reports it.
+  const hasKey = (key: string) => lines.some((line) => line.key.toLowerCase().endsWith(key.toLowerCase()));
+  // Users often omit standard settings when they paste a configuration. For pasted text, report the missing limits only
+  // if tickTime is present or a server logs the error.
+  const isConfirmed = tallies.of("caused-by").some(({ args }) => /Limit is not set/.test(args["cause"] ?? ""));
+  if (!isConfirmed && !hasKey("tickTime") && !/\.(?:cfg|conf|properties)$/.test(file)) return [];
+  const keys = ["initLimit", "syncLimit"].filter((key) => !hasKey(key));
+  const [key] = keys;
+  return key === undefined
+    ? []
+    : [findingFromFiles("error", sids, [dataDir.evidence], { kind: "setting-missing", key, keys })];
+}

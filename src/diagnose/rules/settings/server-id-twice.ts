@@ -1,0 +1,34 @@
+import { checkEachConfig } from "../../analysis/config-checks.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
+import type { ConfigFile } from "../../evidence/config/zoo-cfg.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
+
+export const idTwiceRule: Rule<"id-twice"> = {
+  kind: "id-twice",
+  summary: "Several server lines have the same id.",
+  severities: ["error"],
+  needs: ["zoo.cfg"],
+  basis: "observed",
+  tags: ["config-line"],
+  fileGroup: "ensemble",
+  check: (facts) => checkEachConfig(facts, findRepeatedIds),
+};
+
+function findRepeatedIds({ twice, servers }: ConfigFile, sids: readonly number[]): FindingOf<"id-twice">[] {
+  return twice.map(({ id, evidence }) => {
+    const detail = { kind: "id-twice", id, times: evidence.length, alone: servers.size === 1 } as const;
+    const free = twice.length === 1 && evidence.length === 2 ? findFreeId([...servers.keys()]) : undefined;
+    return findingFromFiles("error", sids, evidence, { ...detail, ...(free !== undefined && { free }) });
+  });
+}
+
+/**
+ * Returns the id that a duplicated server line probably should have: the only gap in a sequence from 0 or 1, or the
+ * next id. Returns undefined if there are several candidates.
+ */
+function findFreeId(ids: readonly number[]): number | undefined {
+  const from = ids.includes(0) ? 0 : 1;
+  const missing = Array.from({ length: ids.length + 1 }, (_, at) => from + at).filter((id) => !ids.includes(id));
+  return missing.length === 1 ? missing[0] : undefined;
+}

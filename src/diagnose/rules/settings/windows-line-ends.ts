@@ -1,0 +1,24 @@
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
+import { determineLeadership } from "../../ensemble-state/final-leader-and-followers.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
+
+export const lineEndsRule: Rule<"line-ends"> = {
+  kind: "line-ends",
+  summary: "A configuration has Windows line endings, which `zkServer.sh` treats as part of each value.",
+  severities: ["warning", "note"],
+  needs: ["zoo.cfg", "host output"],
+  basis: "observed",
+  check: findWindowsLineEndings,
+};
+
+function findWindowsLineEndings(facts: Facts): FindingOf<"line-ends">[] {
+  const { configs, strayFolders, isFromWindows } = facts;
+  // If the logs have Windows line ends too, all files were probably converted when they were copied, so ignore them.
+  const lines = isFromWindows ? [] : configs.flatMap(({ windowsLine }) => windowsLine ?? []);
+  const evidence = [...strayFolders, ...lines];
+  if (evidence.length === 0) return [];
+  // It is only a note if the ensemble works and zkServer.sh has created no wrongly named folder.
+  const severity = strayFolders.length === 0 && determineLeadership(facts).isSeen ? "note" : "warning";
+  return [findingFromFiles(severity, [], evidence, { kind: "line-ends" })];
+}

@@ -1,0 +1,215 @@
+import { areNamesZeroBased, sidFromName } from "../../../logs/identity/id-from-name.ts";
+import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
+import { groupBy } from "../../../trace/view/group-by.ts";
+import type { Collision } from "../../analysis/cause-effect-predicates.ts";
+import { sharesServer } from "../../analysis/common-causes-of-findings.ts";
+import { findHostAddressBindings, type HostAddressBinding } from "../../analysis/container-addresses.ts";
+import { classifyExits } from "../../analysis/process-exits.ts";
+import { containerSetup, findTwinsInOneLog } from "../../analysis/startup-failures.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingsOf } from "../../ensemble-state/analysis-cache.ts";
+import { findDuplicateServerLogs } from "../../ensemble-state/duplicate-logs.ts";
+import { type Facts, findingFromFiles, findingFromLogs } from "../../ensemble-state/ensemble-state.ts";
+import { findCommonSetup } from "../../evidence/config/container-setup.ts";
+import type { FailureCount } from "../../evidence/server-log/failure-counts.ts";
+import type { ServerLog } from "../../evidence/server-log/server-log.ts";
+import type { Finding } from "../../model/finding.ts";
+import { type FindingOf, includesAll } from "../../model/finding-helpers.ts";
+import { classifyBindError } from "../../parse/bind-errors.ts";
+import { portOf } from "../../parse/socket-address.ts";
+
+export const cannotBindRule: Rule<"cannot-bind"> = {
+  kind: "cannot-bind",
+  summary:
+    "A server cannot listen on its election, quorum, client or AdminServer port. The port is in use or forbidden " +
+    "to its user, the address is not its own, or its own name does not resolve.",
+  severities: ["error", "warning"],
+  needs: ["server logs", "zoo.cfg"],
+  basis: "observed",
+  tags: ["blocks-leading"],
+  recovery: ["restarted", "later-status", "closing-status"],
+  check: (facts) => [
+    ...addHostAddressBindings(findListenerErrors(facts), facts),
+    ...findingsOf("cannot-bind", classifyExits, facts),
+  ],
+  servers: { absent: ({ port, sids }) => (port === "quorum" ? [] : sids) },
+  enrich: addPortOwner,
+  causedBy: [
+    {
+      anyOf: ["ids-moved", "id-not-read"],
+      because: "The server has the id of another host, and so tries that host's address.",
+      when: (effect, cause) => effect.why === "foreign" && showsSwappedIds(cause),
+    },
+    {
+      kind: "tls-differs",
+      because: "The listener fails because only some servers use TLS.",
+      when: (effect, cause, context) => effect.why === "other" && context.involves(cause, effect.sids),
+    },
+    { kind: "open-files", because: "The server cannot open another socket.", when: sharesServer },
+    {
+      kind: "port-collision",
+      because: "The configuration assigns the port twice.",
+      when: (effect, cause) => isPortAssignedTwice(effect, cause),
+    },
+    {
+      kind: "cannot-bind",
+      because: "The election port fails for the same reason as the quorum port.",
+      when: (effect, cause) =>
+        cause.port === "election" &&
+        effect.port === "quorum" &&
+        cause.why === effect.why &&
+        includesAll(cause.sids, effect.sids),
+    },
+  ],
+};
+
+/** Adds the process that holds a port which is in use, if a port listing shows it. */
+function addPortOwner(
+  finding: FindingOf<"cannot-bind">,
+  { machines }: Facts,
+  all: readonly Finding[],
+): FindingOf<"cannot-bind"> {
+  if (finding.why !== "in-use") return finding;
+  const port = Number(portOf(finding.address) ?? defaultPorts[finding.port]);
+  const owner = machines.listings
+    .flatMap(({ listeners }) => listeners)
+    .find((listener) => listener.port === port && listener.pid !== "");
+  if (!owner) return addStandaloneOwner(finding, all);
+  const holder = owner.program === "" ? `PID ${owner.pid}` : `${owner.program} (PID ${owner.pid})`;
+  return { ...finding, evidence: [...finding.evidence.slice(0, 3), owner.evidence], holder };
+}
+
+/**
+ * Finds addresses on which a server could not listen. Skips errors caused by two servers with the same id, which the
+ * `duplicate-sid` rule reports.
+ */
+function findListenerErrors(facts: Facts): FindingOf<"cannot-bind">[] {
+  const { tallies, logs } = facts;
+  const double = new Set(
+    [...findDuplicateServerLogs(logs).flat(), ...findTwinsInOneLog(facts)].map(({ stream }) => stream),
+  );
+  const all = tallies.of("cannot-listen", "listener-left", "cannot-bind").filter(({ stream }) => !double.has(stream));
+  const portOf = ({ signature }: FailureCount) => (signature === "cannot-bind" ? "quorum" : "election");
+  const placeOf = (tally: FailureCount) => `${tally.sid} ${portOf(tally)}`;
+  const nameless = new Set(all.filter(isUnresolved).map(placeOf));
+  // Group all servers that try to listen on another host's address into one finding. Servers with an unresolved name
+  // are grouped likewise.
+  const foreign = new Set(all.filter(({ cause }) => classifyBindError(cause) === "foreign").map(placeOf));
+  // Group all servers whose listener stopped without a logged reason into one finding.
+  const reported = new Set(all.filter(({ signature }) => signature !== "listener-left").map(placeOf));
+  const groups = groupBy(all, (tally) => {
+    const place = placeOf(tally);
+    if (nameless.has(place)) return portOf(tally);
+    return foreign.has(place) ? `foreign ${portOf(tally)}` : reported.has(place) ? place : "left";
+  });
+  return groups.map((group) => {
+    const address = group.map(({ args }) => args["address"] ?? "").find((one) => one !== "") ?? "";
+    const causes = group.map(({ cause }) => classifyBindError(cause));
+    const why = group.some(isUnresolved) ? "unresolved" : (causes.find((one) => one !== "other") ?? "other");
+    const detail = { kind: "cannot-bind", port: portOf(group[0]), address, inUse: why === "in-use", why } as const;
+    const swapped = why === "foreign" && isSwapped(group, logs);
+    const { setup } = containerSetup(facts, []);
+    if (why === "foreign" && setup && !setup.isIdSet)
+      return findingFromLogs("error", sidsOf(group), group, { ...detail, unset: setup.id });
+    const remedy = why === "foreign" ? findBindRemedy(facts) : undefined;
+    if (remedy) return findingFromLogs("error", sidsOf(group), group, { ...detail, ...remedy });
+    return findingFromLogs("error", sidsOf(group), group, swapped ? { ...detail, swapped } : detail);
+  });
+}
+
+/**
+ * Returns whether each log file is named after a different server than the one that wrote it, which suggests swapped
+ * myid files.
+ */
+function isSwapped(group: readonly FailureCount[], logs: readonly ServerLog[]): boolean {
+  const isFromZero = areNamesZeroBased(logs.map(({ first }) => first.file));
+  const named = group.map(({ sid, first }) => ({ sid, name: sidFromName(first.file, isFromZero) }));
+  return named.every(({ sid, name }) => name !== sid && name !== undefined);
+}
+
+function isUnresolved({ cause, args }: FailureCount): boolean {
+  return /Unresolved address|UnknownHost/.test(cause) || (args["address"] ?? "").includes("<unresolved>");
+}
+
+/**
+ * Adds findings for containers that are configured to listen on their host's address. Such a container cannot bind the
+ * address, so it is reported even without a log.
+ */
+function addHostAddressBindings(
+  findings: readonly FindingOf<"cannot-bind">[],
+  facts: Facts,
+): FindingOf<"cannot-bind">[] {
+  const remedy = findBindRemedy(facts);
+  const bound = findHostAddressBindings(facts);
+  const isSilent = ({ sid }: HostAddressBinding) =>
+    facts.logs.every((log) => log.sid !== sid) && !facts.quiet.includes(sid);
+  const silent = bound.filter(isSilent);
+  if (!remedy || bound.length === 0) return [...findings];
+  const lines = bound.map(({ evidence }) => evidence);
+  const said = findings.find((one) => one.port === "election" && one.why === "foreign");
+  if (said) {
+    const sids = sortUnique(new Set([...said.sids, ...silent.map(({ sid }) => sid)]));
+    const evidence = [...lines.slice(0, 2), ...said.evidence].slice(0, 4);
+    return findings.map((one) => (one === said ? { ...one, sids, evidence } : one));
+  }
+  const [first] = silent;
+  const serves = facts.answers.some(({ mode }) => mode === "leader" || mode === "follower");
+  if (!first || silent.length < bound.length || serves) return [...findings];
+  const sids = sortUnique(new Set(silent.map(({ sid }) => sid)));
+  const detail = {
+    kind: "cannot-bind",
+    port: "election",
+    address: first.address,
+    inUse: false,
+    why: "foreign",
+  } as const;
+  return [...findings, findingFromFiles("error", sids, lines, { ...detail, ...remedy })];
+}
+
+type Remedy = Pick<FindingOf<"cannot-bind">, "services" | "apart">;
+
+/**
+ * Chooses the fix for containers that cannot bind their address. If all containers are in one file, the server lines
+ * should use service names. Otherwise each server's own line should use 0.0.0.0.
+ */
+function findBindRemedy(facts: Facts): Remedy | undefined {
+  const setup = findCommonSetup(facts, []);
+  const own = facts.containers.filter(({ network }) => network !== undefined);
+  if (!setup || own.length === 0) return undefined;
+  const { list, id } = setup;
+  const wanted = Math.max(2, ...facts.configs.map(({ servers }) => servers.size));
+  const together = groupBy(
+    own.filter(({ network }) => network === "named"),
+    ({ origin }) => origin,
+  ).find((group) => group.length >= wanted);
+  return together ? { services: { names: together.map(({ name }) => name), list, id } } : { apart: { list } };
+}
+
+/** Returns whether the port that a server cannot bind is assigned twice in the configuration. */
+function isPortAssignedTwice({ port, sids }: FindingOf<"cannot-bind">, { uses }: Collision): boolean {
+  return uses.some(({ what, id }) => what === port && id !== null && sids.includes(id));
+}
+
+/** Returns whether a finding shows that servers run with the ids of other hosts. */
+function showsSwappedIds(other: Finding): boolean {
+  return other.kind === "ids-moved" || (other.kind === "id-not-read" && other.severity === "error");
+}
+
+/** The default number of each port, for errors that do not say which port is in use. */
+const defaultPorts = { client: 2181, admin: 8080, quorum: 2888, election: 3888, metrics: 7000 } as const;
+
+/**
+ * Explains a client port that is in use, if another log shows that the same server started earlier in standalone mode.
+ * Adds that log to the finding.
+ */
+function addStandaloneOwner(one: FindingOf<"cannot-bind">, findings: readonly Finding[]): FindingOf<"cannot-bind"> {
+  const loner = findings.find(
+    ({ kind, sids, first }) =>
+      kind === "stand-alone" &&
+      sids.some((sid) => one.sids.includes(sid)) &&
+      first?.file !== one.first?.file &&
+      (first?.ms ?? 0) <= (one.first?.ms ?? 0),
+  );
+  if (one.port !== "client" || !loner?.first) return one;
+  return { ...one, evidence: [...one.evidence.slice(0, 3), loner.first], loner: loner.first.file };
+}

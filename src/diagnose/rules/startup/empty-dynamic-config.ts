@@ -1,0 +1,31 @@
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../ensemble-state/ensemble-state.ts";
+import { findConfigOwner, isDynamic } from "../../evidence/config/zoo-cfg.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
+
+export const emptyDynamicRule: Rule<"empty-dynamic"> = {
+  kind: "empty-dynamic",
+  summary: "The dynamic configuration file has no server lines.",
+  severities: ["error"],
+  needs: ["zoo.cfg"],
+  basis: "observed",
+  check: findEmptyDynamicFiles,
+};
+
+/**
+ * Reports dynamic configuration files without server lines. A server that is killed while it rewrites the file leaves
+ * it empty.
+ */
+function findEmptyDynamicFiles({ configs, myids, lives }: Facts): FindingOf<"empty-dynamic">[] {
+  const empty = configs.filter((config) => isDynamic(config) && config.servers.size === 0);
+  const ends = lives.flatMap((one) => [...one.ends.values()]);
+  const refused = ends.filter(({ reason }) => /number of participants|w\/o participants/.test(reason ?? ""));
+  return empty.map((config) => {
+    const owner = findConfigOwner(config, myids, configs);
+    const seen = [singleOccurrence(config.top), ...refused.map((end) => end.seen)];
+    return findingFromLogs("error", owner === undefined ? [] : [owner], seen, {
+      kind: "empty-dynamic",
+      file: config.file,
+    });
+  });
+}

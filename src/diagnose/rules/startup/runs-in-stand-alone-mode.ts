@@ -1,0 +1,138 @@
+import { looksLikeEnsemble } from "../../../deployment/compose-network.ts";
+import { sidsOf } from "../../../trace/cluster/sids.ts";
+import { isSameServer } from "../../analysis/cause-effect-predicates.ts";
+import { findingFromResponses, responsesInMode, unidentifiedResponders } from "../../analysis/status-responses.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../ensemble-state/ensemble-state.ts";
+import type { ConnectString } from "../../evidence/clients/connect-strings.ts";
+import type { LoadedConfigPath } from "../../evidence/config/loaded-config-paths.ts";
+import type { ConfigFile } from "../../evidence/config/zoo-cfg.ts";
+import { isZooKeeperWorkload } from "../../evidence/pasted-text/container-and-pod-names.ts";
+import type { FailureCount } from "../../evidence/server-log/failure-counts.ts";
+import type { ServerLog } from "../../evidence/server-log/server-log.ts";
+import type { Evidence } from "../../model/finding.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
+import { isKnownSid } from "../../model/server-id.ts";
+import { mayBeRefused } from "../../parse/java-errors.ts";
+
+export const standAloneRule: Rule<"stand-alone"> = {
+  kind: "stand-alone",
+  summary:
+    "A server reads no server lines, although it is meant to be part of an ensemble. It is a note if there is " +
+    "only one server.",
+  severities: ["error", "note"],
+  needs: ["server logs", "status output"],
+  basis: "observed",
+  tags: ["process-down", "server-trait"],
+  recovery: ["restarted", "later-status", "closing-status"],
+  check: (facts) => [...findStandaloneByLogs(facts), ...findStandaloneByStatus(facts)],
+  causedBy: [
+    { kind: "no-server-list", because: "The containers have no server list." },
+    {
+      kind: "ignored-variable",
+      because: "The image ignores the variable with the server list.",
+      when: (_effect, cause) => !cause.wanted.endsWith("_ID"),
+    },
+    {
+      kind: "id-twice",
+      because: "All server lines have the same id, so only one counts.",
+      when: (_effect, cause) => cause.alone,
+    },
+    {
+      kind: "cannot-bind",
+      because: "A standalone process holds the port of the real server.",
+      when: (effect, cause) => cause.loner !== undefined && isSameServer(effect, cause),
+    },
+  ],
+};
+
+function findStandaloneByStatus(facts: Facts): FindingOf<"stand-alone">[] {
+  const { answers } = facts;
+  const alone = responsesInMode("standalone", facts);
+  if (alone.length === 0) return [];
+  // If the user queried several servers, assume that the standalone server is meant to be in an ensemble with them.
+  const meant =
+    alone.length > 1 ||
+    answers.some(({ mode }) => mode === "leader" || mode === "follower") ||
+    new Set(answers.map(({ host, sid }) => sid ?? host)).size > 1;
+  const hosts = unidentifiedResponders(alone.filter(({ host }) => host !== ""));
+  return [findingFromResponses(meant ? "error" : "note", alone, { kind: "stand-alone", meant, hosts })];
+}
+
+type StandAlone = FindingOf<"stand-alone">;
+
+/**
+ * Reports servers that log that they run standalone. It is an error if a myid file, other servers or a client's connect
+ * string show that an ensemble was intended.
+ */
+function findStandaloneByLogs(facts: Facts): FindingOf<"stand-alone">[] {
+  const { tallies, myids, members, configs, logs, readConfigs } = facts;
+  const alone = tallies.of("stand-alone");
+  if (alone.length === 0) return [];
+  const streams = new Set(alone.map(({ stream }) => stream));
+  // A container's id 1 does not suggest an ensemble, because images set an id even for a standalone server.
+  const hasId = myids.length > 1 || myids.some(({ id, setup }) => !setup || id !== 1);
+  const isKnown = streams.size > 1 || hasId || members.sids.length > 1;
+  const list = longestConnectString(facts);
+  const others = [...(list ? [list.evidence] : []), ...findReplicaEvidence(facts)];
+  const meant = isKnown || others.length > 0;
+  const read = readConfigs.find(({ evidence }) => alone.some(({ first }) => first.file === evidence.file));
+  const given = configs.find(({ servers }) => servers.size > 1);
+  // If there are other logs, the configuration may belong to one of those servers.
+  const isOwn = logs.every(({ stream }) => streams.has(stream));
+  const unread = read && given && isOwn ? { unread: explainUnreadConfig(given, read) } : {};
+  const bare = configs.filter(({ servers, settings }) => servers.size === 0 && settings.has("dataDir"));
+  const unseen = [read?.evidence ?? [], [...(given?.servers.values() ?? [])][0]?.evidence ?? []].flat();
+  const lines = "unread" in unread ? unseen : bare.map(({ top }) => top);
+  const seen = [...alone, ...[...lines, ...(isKnown ? [] : others)].map(singleOccurrence)];
+  // A standalone server logs no id. If the log has an id anyway, it may come from another process's election messages,
+  // so ignore it.
+  const isOther = ({ sid, last }: FailureCount) =>
+    logs.some((log) => log.sid === sid && log.logsState && (log.start?.ms ?? 0) <= (last.ms ?? 0));
+  const named = sidsOf(alone.filter((one) => !isOther(one))).filter(isKnownSid);
+  const sids = named.length === 0 && streams.size === 1 ? findRefusingServer(logs) : named;
+  const detail = {
+    kind: "stand-alone",
+    ...{ meant, hosts: [], ...unread },
+    ...(!isKnown && list && { listed: list.servers }),
+    ...(meant && read?.image && { image: { id: read.image.id, list: read.image.list } }),
+  } as const;
+  return [findingFromLogs(meant ? "error" : "note", sids, seen, detail)];
+}
+
+/**
+ * Guesses the id of a standalone server, which logs no id and opens no election port. Returns the peer that refuses
+ * connections and has no log, if there is exactly one.
+ */
+function findRefusingServer(logs: readonly ServerLog[]): number[] {
+  const refused = logs.flatMap(({ unreachable }) =>
+    [...unreachable].flatMap(([peer, { cause }]) => (mayBeRefused(cause) ? [peer] : [])),
+  );
+  const silent = [...new Set(refused)].filter((peer) => !logs.some(({ sid }) => sid === peer));
+  return silent.length === 1 ? silent : [];
+}
+
+function longestConnectString({ connectStrings }: Facts): ConnectString | undefined {
+  return connectStrings.toSorted((a, b) => b.servers.length - a.servers.length)[0];
+}
+
+/** Returns lines that show several numbered pods or containers, or a StatefulSet with several replicas. */
+function findReplicaEvidence({ answers, replicas }: Facts): Evidence[] {
+  const running = answers.filter(({ mode, sid }) => (mode === "running" || mode === "unready") && sid !== undefined);
+  const isSeveral = looksLikeEnsemble([...new Set(running.map(({ host }) => host))], []);
+  const sets = replicas.filter(({ set, count }) => count > 1 && (isZooKeeperWorkload(set) || /zoo|zk/i.test(set)));
+  return [...(isSeveral ? running : []), ...sets].map(({ evidence }) => evidence);
+}
+
+/** Returns why a standalone server did not use the server lines in the given configuration. */
+function explainUnreadConfig(
+  { file, shown, origin }: ConfigFile,
+  { path }: LoadedConfigPath,
+): NonNullable<StandAlone["unread"]> {
+  if (origin !== undefined) return { read: path, file, why: "kept" };
+  const given = shown?.path || file;
+  const nameOf = (one: string) => one.replace(/^.*[/\\]/, "");
+  if (given.startsWith("/") ? given === path : nameOf(given) === nameOf(path))
+    return { read: path, file: given, why: "later" };
+  return { read: path, file: given, why: "elsewhere" };
+}

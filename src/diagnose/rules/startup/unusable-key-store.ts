@@ -1,0 +1,39 @@
+import { sidsOf } from "../../../trace/cluster/sids.ts";
+import { groupBy } from "../../../trace/view/group-by.ts";
+import { describeKeyStoreError } from "../../analysis/certificates.ts";
+import { connectionFindings } from "../../analysis/failed-connections.ts";
+import { classifyExits } from "../../analysis/process-exits.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingsOf } from "../../ensemble-state/analysis-cache.ts";
+import { type Facts, findingFromLogs } from "../../ensemble-state/ensemble-state.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
+
+export const keyStoreRule: Rule<"key-store"> = {
+  kind: "key-store",
+  summary: "A server cannot use its keys for TLS.",
+  severities: ["error", "warning"],
+  needs: ["server logs"],
+  basis: "observed",
+  tags: ["process-down", "ensemble-wide"],
+  check: (facts) => [
+    ...findingsOf("key-store", classifyExits, facts),
+    ...findingsOf("key-store", connectionFindings, facts),
+    ...findClientStoreErrors(facts),
+    ...findMissingKeyStores(facts),
+  ],
+};
+
+/** Reports unusable key stores for client TLS. A server reads them when the first client connects, not at startup. */
+function findClientStoreErrors(facts: Facts): FindingOf<"key-store">[] {
+  return groupBy(facts.tallies.of("client-store"), ({ stream }) => String(stream)).flatMap((group) => {
+    const reason = describeKeyStoreError(group[0].cause, group[0].stream, facts);
+    return reason === null ? [] : [findingFromLogs("error", sidsOf(group), group, { kind: "key-store", reason })];
+  });
+}
+
+/** Finds servers that must use TLS with their peers, but have no key for it. */
+function findMissingKeyStores({ tallies }: Facts): FindingOf<"key-store">[] {
+  const all = tallies.of("no-key-store");
+  const [one] = all;
+  return one ? [findingFromLogs("error", sidsOf(all), all, { kind: "key-store", reason: one.first.text })] : [];
+}

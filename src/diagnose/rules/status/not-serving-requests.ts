@@ -1,0 +1,156 @@
+import { sidsOf } from "../../../trace/cluster/sids.ts";
+import { groupBy } from "../../../trace/view/group-by.ts";
+import { maxLagMs } from "../../analysis/clients-unable-to-connect.ts";
+import { findingFromResponses, responsesInMode, unidentifiedResponders } from "../../analysis/status-responses.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromLogs, graceMs } from "../../ensemble-state/ensemble-state.ts";
+import { electionPorts, serversOnHost } from "../../ensemble-state/servers-and-ports-by-host.ts";
+import { isFragment } from "../../evidence/server-log/detect-log-excerpt.ts";
+import type { StatusResponse } from "../../evidence/status/status-response.ts";
+import type { Evidence } from "../../model/finding.ts";
+import { type FindingOf, includesAll } from "../../model/finding-helpers.ts";
+
+export const notServingRule: Rule<"not-serving"> = {
+  kind: "not-serving",
+  summary: "A server rejects clients because it has no leader.",
+  severities: ["error", "note"],
+  needs: ["server logs", "status output"],
+  basis: "observed",
+  rank: "symptom",
+  tags: ["symptom-only", "seen-from-outside"],
+  check: (facts) => [...findNonServingByLogs(facts), ...findNonServingByStatus(facts)],
+  causedBy: [
+    {
+      kind: "killed-by-hand",
+      because: "The server was killed.",
+      when: (effect, cause) => includesAll(cause.sids, effect.sids),
+    },
+    {
+      anyOf: ["not-running", "disk-full"],
+      because: "The host has no server process, or no disk space.",
+      when: (effect, cause) =>
+        (cause.kind === "not-running" || cause.kind === "disk-full") && coversAllNonServing(effect, cause),
+    },
+    {
+      kind: "stopped-outside",
+      because: "With `leaderServes=no` the leader gives this answer, and is restarted for it.",
+      when: (_effect, cause) => cause.mute,
+    },
+    {
+      anyOf: ["link-broken", "blocks-leading", "process-down", "left-out", "no-quorum"],
+      errorsOnly: true,
+      because: "The server's log shows why it does not serve.",
+      forAll: (effect) => effect.sids,
+    },
+    {
+      kind: "line-ends",
+      because: "`zkServer.sh` asked at a port that ends with a carriage return.",
+      when: (effect) => effect.evidence.some(({ text }) => /Error contacting service/.test(text)),
+    },
+    {
+      anyOf: "all",
+      errorsOnly: true,
+      because: "The ensemble has no leader because of another error.",
+      when: (_effect, cause, context) =>
+        context.leader === null && cause.kind !== "not-serving" && cause.kind !== "stand-alone",
+    },
+    {
+      anyOf: ["link-broken"],
+      because: "The server cannot talk to the others.",
+      when: (effect, cause, context) => context.leader === null || context.involves(cause, effect.sids),
+    },
+    {
+      kind: "stopped-outside",
+      because: "The server keeps being restarted.",
+      when: (effect, cause, context) => context.leader !== null && context.involves(cause, effect.sids),
+    },
+    {
+      anyOf: ["process-down"],
+      errorsOnly: true,
+      because: "One unidentified server did not start.",
+      when: (effect, cause, context) =>
+        context.leader !== null &&
+        effect.sids.length + effect.hosts.length < 2 &&
+        cause.kind !== "stand-alone" &&
+        cause.sids.length === 0,
+    },
+  ],
+};
+
+function findNonServingByStatus(facts: Facts): FindingOf<"not-serving">[] {
+  return groupBy(responsesInMode("not-serving", facts), (response) => String(isRunning(response, facts))).map((group) =>
+    findingFromResponses(mayLead(group, facts) ? "note" : "error", group, {
+      kind: "not-serving",
+      isUp: isRunning(group[0], facts),
+      hosts: unidentifiedResponders(group.filter(({ host }) => host !== "")),
+    }),
+  );
+}
+
+/**
+ * Returns whether the server is known to be running. The error from `zkServer.sh status` is no proof, because it looks
+ * the same for a stopped server and for a server without a leader.
+ */
+function isRunning({ evidence, host }: StatusResponse, facts: Facts): boolean {
+  return !evidence.text.startsWith("Error contacting service") || (host !== "" && isRunningOnHost(host, facts));
+}
+
+/**
+ * Returns whether "not serving" may come from a healthy leader. That is possible if `leaderServes=no` is set and only
+ * one server was queried.
+ */
+function mayLead(silent: readonly StatusResponse[], { answers, configs }: Facts): boolean {
+  const isMute = configs.some(({ settings }) => settings.get("leaderServes")?.value === "no");
+  const isOne = new Set(answers.map(({ host, sid }) => sid ?? host)).size === 1;
+  return isMute && isOne && silent.every(({ evidence: { text } }) => /not currently serving/.test(text));
+}
+
+/** Returns whether a process list or a port listing shows a server on the host. */
+function isRunningOnHost(host: string, facts: Facts): boolean {
+  const { processes, listings } = facts.machines;
+  const ports = electionPorts(serversOnHost(host, facts), facts);
+  return (
+    processes.some((one) => one.host === host && one.isRunning) ||
+    listings.some((one) => one.host === host && one.listeners.some(({ port }) => ports.includes(port)))
+  );
+}
+
+/** Finds servers that reject all clients until the end, although their logs do not say why. */
+function findNonServingByLogs(facts: Facts): FindingOf<"not-serving">[] {
+  const { tallies, logs } = facts;
+  const idle = tallies.of("not-running").filter(({ sid, first, last, count }) => {
+    const log = logs.find((one) => one.sid === sid);
+    // If a short log excerpt contains nothing but rejected clients, report it regardless of how long the problem
+    // lasted.
+    if (log && isFragment(log) && log.records === count) return true;
+    const isServing = log?.service.isDone === true && (log.state === "LEADING" || log.state === "FOLLOWING");
+    const isNow = (log?.until ?? 0) - (last.ms ?? 0) < maxLagMs;
+    return !isServing && isNow && (last.ms ?? 0) - (first.ms ?? 0) >= graceMs;
+  });
+  const [first, ...others] = idle;
+  if (!first) return [];
+  const finding = findingFromLogs("error", sidsOf(idle), idle, { kind: "not-serving", isUp: true, hosts: [] });
+  const restart = others.length === 0 ? findSilentRestart(first.stream, facts) : undefined;
+  return [restart?.at ? { ...finding, evidence: [restart, ...finding.evidence], restartedAt: restart.at } : finding];
+}
+
+/**
+ * Detects a restart without a logged fatal error. Returns the line of the last start if the server served clients
+ * before that start but not after it.
+ */
+function findSilentRestart(stream: number, { logs, lives }: Facts): Evidence | undefined {
+  const { start, servedMs = Number.NaN } = logs.find((log) => log.stream === stream) ?? {};
+  const hasFailed = lives.some((one) => one.stream === stream && one.ends.size > 0);
+  return !hasFailed && Number.isFinite(servedMs) && servedMs < (start?.ms ?? servedMs) ? start : undefined;
+}
+
+/**
+ * Returns whether every server that is not serving also appears in `gone`, a finding about missing processes or full
+ * disks.
+ */
+function coversAllNonServing(
+  { sids, hosts }: FindingOf<"not-serving">,
+  gone: FindingOf<"not-running" | "disk-full">,
+): boolean {
+  return sids.every((sid) => gone.sids.includes(sid)) && hosts.every((host) => gone.hosts.includes(host));
+}

@@ -1,0 +1,49 @@
+import { sidsOf } from "../../../trace/cluster/sids.ts";
+import { groupBy } from "../../../trace/view/group-by.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromLogs } from "../../ensemble-state/ensemble-state.ts";
+import { areAllNotes, type FindingOf } from "../../model/finding-helpers.ts";
+import type { ProbedPort } from "../../model/findings/clients.ts";
+import type { Occurrence } from "../../model/repeated-log-message.ts";
+
+export const probedRule: Rule<"probed"> = {
+  kind: "probed",
+  summary: "Health checks connect to the quorum or election port and hang up. It is reported only if nothing is wrong.",
+  severities: ["note"],
+  needs: ["server logs"],
+  basis: "inferred",
+  stage: "late",
+  // Report health checks only if there is no real problem, from which this note would distract.
+  check: (facts, { all }) => (areAllNotes(all) ? findProbes(facts) : []),
+};
+
+/** At least this many empty connections indicate a health check. Fewer may come from a user or a starting server. */
+const minProbes = 3;
+
+interface Probed extends Occurrence {
+  readonly sid: number;
+  readonly port: ProbedPort;
+}
+
+function findProbes({ tallies, logs }: Facts): FindingOf<"probed">[] {
+  const hangsUp = ({ cause }: { readonly cause: string }) => /EOFException|Connection reset/.test(cause);
+  const elections = tallies.of("challenge").filter(hangsUp);
+  const clients = tallies.of("netty-exception").filter(({ cause }) => /NullPointerException/.test(cause));
+  // A log at level WARN does not list the followers. There, count a connection to the quorum port only if its stack
+  // trace shows that no follower opened it.
+  const quorums = logs.flatMap(({ sid, service: { strangers }, logsState }) =>
+    strangers && (logsState || strangers.areSure) ? [{ ...strangers, sid }] : [],
+  );
+  const at = (port: ProbedPort, seen: readonly (Occurrence & { sid: number })[]): Probed[] =>
+    seen.map((one) => ({ ...one, port }));
+  const all = [...at("election", elections), ...at("quorum", quorums), ...at("client", clients)];
+  const many = groupBy(all, ({ port, sid }) => `${port} ${sid}`).filter(
+    // On the client port, report even a single probe, because it causes a NullPointerException that worries users.
+    (group) => group[0].port === "client" || group.reduce((sum, { count }) => sum + count, 0) >= minProbes,
+  );
+  const isOfClients = ({ port }: Probed) => port === "client";
+  return groupBy(many.flat(), (one) => String(isOfClients(one))).map((group) => {
+    const ports = [...new Set(group.map(({ port }) => port))];
+    return findingFromLogs("note", sidsOf(group), group, { kind: "probed", ports });
+  });
+}

@@ -1,0 +1,126 @@
+import { groupBy } from "../../../trace/view/group-by.ts";
+import { epochOf, hexZxid } from "../../../zxid.ts";
+import { classifyExits } from "../../analysis/process-exits.ts";
+import { findLoadFailures } from "../../analysis/startup-failures.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingsOf } from "../../ensemble-state/analysis-cache.ts";
+import { type Facts, findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
+import type { DataFile } from "../../evidence/data-dir/data-files.ts";
+import type { EpochFile } from "../../evidence/data-dir/epoch-files.ts";
+import type { Evidence } from "../../model/finding.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
+import type { DatabaseProblem } from "../../model/findings/startup.ts";
+
+export const databaseRule: Rule<"database"> = {
+  kind: "database",
+  summary: "A server cannot load its data, or its epoch files disagree.",
+  severities: ["error", "warning"],
+  needs: ["server logs", "data files"],
+  basis: "observed",
+  tags: ["process-down", "ensemble-wide"],
+  recovery: ["restarted", "later-status", "closing-status"],
+  check: (facts) => [
+    ...findingsOf("database", findLoadFailures, facts),
+    ...findingsOf("database", classifyExits, facts),
+    ...checkDataDirectories(facts),
+  ],
+  isSameFault: (logged, inFile) =>
+    logged.problem === inFile.problem || !(epochProblems.has(logged.problem) || epochProblems.has(inFile.problem)),
+  merge: mergeEmptyLogs,
+};
+
+/**
+ * Merges the logged error about an empty transaction log with the finding from a directory listing, which names the
+ * file.
+ */
+function mergeEmptyLogs(
+  finding: FindingOf<"database">,
+  all: readonly FindingOf<"database">[],
+  { dataFiles }: Facts,
+): FindingOf<"database"> | undefined {
+  const logged = all.filter(({ problem, first }) => problem === "cut-short" && first !== null);
+  const listed = all.filter(({ empty, first }) => empty !== undefined && first === null);
+  if (logged.length !== 1 || listed.length === 0 || dataFiles.length === 0) return finding;
+  if (listed.includes(finding)) return undefined;
+  if (!logged.includes(finding)) return finding;
+  const evidence = [finding, ...listed].flatMap((one) => one.evidence).slice(0, 4);
+  return { ...finding, evidence, empty: listed.flatMap((one) => one.empty ?? []) };
+}
+
+/**
+ * Database problems that have the same name whether they are found in a log or in data files. Any other problems may be
+ * different descriptions of one damaged file.
+ */
+const epochProblems: ReadonlySet<DatabaseProblem> = new Set([
+  "current-epoch",
+  "accepted-epoch",
+  "no-snapshot",
+] as const);
+
+/** A problem in the data files that prevents a server from loading them. */
+interface DataProblem {
+  readonly problem: DatabaseProblem;
+  readonly reason: string;
+  readonly evidence: readonly Evidence[];
+  readonly empty?: readonly string[];
+}
+
+/** The epoch from which a new election overflows the signed 64-bit zxid. */
+const maxEpoch = 2 ** 31 - 1;
+
+/**
+ * Checks the epoch files, snapshots and logs of each data folder, as QuorumPeer.loadDataBase and FileTxnSnapLog.restore
+ * do.
+ */
+function checkDataDirectories({ epochs, dataFiles, myids }: Facts): FindingOf<"database">[] {
+  return groupBy([...epochs, ...dataFiles], ({ evidence }) => folderOf(evidence.file)).flatMap(
+    (group): FindingOf<"database">[] => {
+      const ofEpochs = group.filter((one): one is EpochFile => "epoch" in one);
+      const files = group.filter((one): one is DataFile => "zxid" in one);
+      const misfit = findDataProblem(ofEpochs, files);
+      if (!misfit) return [];
+      const data = folderOf(folderOf(group[0].evidence.file));
+      const owner = myids.find((myid) => folderOf(myid.file) === data)?.id;
+      const { evidence, ...detail } = misfit;
+      return [findingFromFiles("error", owner === undefined ? [] : [owner], evidence, { kind: "database", ...detail })];
+    },
+  );
+}
+
+function findDataProblem(epochs: readonly EpochFile[], files: readonly DataFile[]): DataProblem | undefined {
+  const of = (which: EpochFile["which"]) => epochs.find((one) => one.which === which);
+  const [current, accepted] = [of("currentEpoch"), of("acceptedEpoch")];
+  // QuorumPeer.readLongFromFile rejects an epoch file that does not contain a number.
+  const unread = epochs.find(({ evidence }) => !/^[+-]?\d+$/.test(evidence.text));
+  if (unread) return { problem: "epoch-file", reason: unread.evidence.text, evidence: [unread.evidence] };
+  const large = epochs.filter(({ epoch }) => epoch >= maxEpoch);
+  if (large[0]) {
+    const reason = `${large[0].which} ${large[0].epoch}`;
+    return { problem: "epoch-large", reason, evidence: large.map(({ evidence }) => evidence) };
+  }
+  // currentEpoch must not be above acceptedEpoch, or below the epoch of the newest data file.
+  if (current && accepted && current.epoch > accepted.epoch) {
+    const reason = `currentEpoch ${current.epoch} > acceptedEpoch ${accepted.epoch}`;
+    return { problem: "accepted-epoch", reason, evidence: [current.evidence, accepted.evidence] };
+  }
+  const [newest] = [...files].sort((a, b) => (a.zxid < b.zxid ? 1 : -1));
+  if (!newest) return undefined;
+  if (current && epochOf(newest.zxid) > current.epoch) {
+    const reason = `currentEpoch ${current.epoch} < zxid ${hexZxid(newest.zxid)}`;
+    return { problem: "current-epoch", reason, evidence: [current.evidence, newest.evidence] };
+  }
+  const empty = newest.isEmpty ? newest : undefined;
+  if (empty)
+    return {
+      ...{ problem: "cut-short", reason: empty.evidence.file, evidence: [empty.evidence] },
+      ...(empty.which === "log" && { empty: [empty.name] }),
+    };
+  // Report a missing snapshot only if the epoch files were given too, which suggests that the input is the whole
+  // folder.
+  const isWhole = epochs.length > 0 && files.every(({ which }) => which === "log");
+  return isWhole ? { problem: "no-snapshot", reason: newest.evidence.file, evidence: [newest.evidence] } : undefined;
+}
+
+function folderOf(file: string): string {
+  return file.replace(/(?:^|[/\\])[^/\\]*$/, "");
+}

@@ -1,0 +1,48 @@
+import { sortUnique } from "../../../trace/cluster/sids.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../ensemble-state/ensemble-state.ts";
+import { determineLeadership } from "../../ensemble-state/final-leader-and-followers.ts";
+import type { Evidence } from "../../model/finding.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
+import { isKnownSid } from "../../model/server-id.ts";
+
+export const noDatabaseRule: Rule<"no-database"> = {
+  kind: "no-database",
+  summary: "A server may not vote, because its database is empty and `db.autocreate=false`.",
+  severities: ["error"],
+  needs: ["server logs"],
+  basis: "observed",
+  check: findEmptyDatabases,
+  explains: [
+    { kinds: ["no-quorum", "left-out", "not-serving", "not-ready"], because: "Too few servers are allowed to vote." },
+  ],
+};
+
+/**
+ * The zxid of a server without a database: -1 as an unsigned number (FileTxnSnapLog.restore). Such a server does not
+ * count votes, and its own vote is ignored (FastLeaderElection.lookForLeader).
+ */
+const noZxid = 0xffff_ffff_ffff_ffffn;
+
+/** Reports servers that may not vote because they have no database, but only if the other servers are not a quorum. */
+function findEmptyDatabases(facts: Facts): FindingOf<"no-database">[] {
+  const { data, tallies, members, configs, logs } = facts;
+  const said = tallies.of("no-database");
+  const own = [...data].filter(([, { held }]) => held?.zxid === noZxid);
+  const heard = logs.flatMap(({ sid, looking }) =>
+    looking ? [...(data.get(sid)?.voted ?? [])].flatMap(([peer, zxid]) => (zxid === noZxid ? [peer] : [])) : [],
+  );
+  const lines: Evidence[] = said.map(({ first }) => first);
+  const shown = own.flatMap(([sid, { held }]) => (held && !said.some((one) => one.sid === sid) ? [held.evidence] : []));
+  const sids = sortUnique(new Set([...own.map(([sid]) => sid), ...said.map(({ sid }) => sid), ...heard])).filter(
+    isKnownSid,
+  );
+  const isSearching = logs.some(({ looking }) => looking !== undefined);
+  if (lines.length + shown.length === 0 || !isSearching || determineLeadership(facts).isSeen) return [];
+  const { have, need } = members.standing(sids).support;
+  if (have >= need) return [];
+  const setting = configs.flatMap(({ settings }) => settings.get("db.autocreate")?.evidence ?? []).slice(0, 1);
+  return [
+    findingFromLogs("error", sids, [...lines, ...shown, ...setting].map(singleOccurrence), { kind: "no-database" }),
+  ];
+}

@@ -1,0 +1,14 @@
+import { findPeerTypeMismatches } from "../../analysis/config-checks.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingsOf } from "../../ensemble-state/analysis-cache.ts";
+
+export const observerVotesRule: Rule<"observer-votes"> = {
+  kind: "observer-votes",
+  summary: "A server has `peerType=observer`, but its server line lacks `:observer`, so it votes.",
+  severities: ["error"],
+  needs: ["server logs", "zoo.cfg"],
+  basis: "observed",
+  tags: ["server-trait"],
+  fileGroup: "ensemble",
+  check: (facts) => findingsOf("observer-votes", findPeerTypeMismatches, facts),
+};

@@ -1,0 +1,203 @@
+/** English phrases that the messages of several topics share. */
+
+import { formatSupport, list, plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
+import type { ForeignProtocol } from "../../model/findings/connections.ts";
+import type { FirewallTool } from "../../model/findings/hosts.ts";
+import type { Supervisor } from "../../model/findings/processes.ts";
+import type { QuorumState } from "../../model/findings/quorum-state.ts";
+import type { AbortProblem } from "../../model/findings/startup.ts";
+import { numberSteps } from "../shared/data-recovery-steps.ts";
+import { replaceContainer, restart } from "./procedures.ts";
+
+export const protocolNames: Readonly<Record<ForeignProtocol, string>> = {
+  http: "HTTP",
+  tls: "TLS",
+  ssh: "SSH",
+  text: "another protocol",
+};
+
+/** The sentence that describes the impact of a startup failure, if a restart has resolved the failure. */
+export const servedAfterRestart = "The server was unavailable until it restarted, and served after that.";
+
+/** Returns the fix for votes that only travel in one direction. */
+export function reconnectFix(from: readonly number[], to: readonly number[]): string {
+  return numberSteps([
+    `Check that ${servers(from)} can connect to ${servers(to)} on the election port (3888 by default), and the other way round.`,
+    "If a firewall drops idle connections, raise its idle timeout, or set the system property zookeeper.tcpKeepAlive=true.",
+    `To replace the old connection, ${restart(from)}. You do not need to delete any data.`,
+  ]);
+}
+
+export const portPurposes = {
+  admin: "AdminServer port",
+  metrics: "metrics port",
+  client: "client port",
+  quorum: "quorum port",
+  election: "election port",
+};
+
+export const isMutual = (sids: readonly number[], peers: readonly number[]) =>
+  peers.length > 1 && peers.every((peer) => sids.includes(peer));
+
+export const hearsOnlyItself = "Each server receives only its own vote, so no leader can be elected.";
+
+export const Servers = (sids: readonly number[]) =>
+  sids.length === 0 ? "A server" : `${pluralForm(sids, "Server", "Servers")} ${servers(sids)}`;
+
+/** Chooses singular or plural. An empty list stands for one unidentified server. */
+export const verb = (sids: readonly number[], one: string, many: string) =>
+  pluralForm(Math.max(1, sids.length), one, many);
+
+/**
+ * Returns the subject of a sentence about these servers, such as "S1 and S2". Returns "The server" if `sids` is empty.
+ */
+export const subject = (sids: readonly number[]) => (sids.length === 0 ? "The server" : servers(sids));
+
+export const first = (sids: readonly number[]) => (sids[0] === undefined ? "A server" : `S${sids[0]}`);
+
+export const leaderName = (leader: number | null) => (leader === null ? "the leader" : `leader S${leader}`);
+
+/** Formats a duration, as in "800 ms", "3.9 s", "1 min 20 s" and "6 h 30 min". */
+export function duration(ms: number): string {
+  const seconds = Math.round(ms / 1000);
+  if (ms < 1000) return `${ms} ms`;
+  if (ms < 9950) return `${Number((ms / 1000).toFixed(1))} s`;
+  if (seconds < 60) return `${seconds} s`;
+  const minutes = Math.floor(seconds / 60);
+  if (minutes < 60) return `${minutes} min${seconds % 60 === 0 ? "" : ` ${seconds % 60} s`}`;
+  return `${Math.floor(minutes / 60)} h${minutes % 60 === 0 ? "" : ` ${minutes % 60} min`}`;
+}
+
+/** Returns the time of day in a timestamp. */
+export const timeOf = (at: string) => /\d\d:\d\d:\d\d/.exec(at)?.[0] ?? at;
+
+/** Returns a sentence about the quorum without the absent servers, or "" if the quorum is unknown. */
+function quorumStateText({ without, left, support, elsewhere, leader }: QuorumState): string {
+  if (without.length === 0 || support.guessed) return "";
+  if (elsewhere.length > 0 && support.have < support.need) {
+    const minority = `${left.length === 0 ? "The other servers are" : `${servers(left)} ${pluralForm(left, "is", "are")}`} not a quorum.`;
+    return leader === null
+      ? `${minority} Only the logs of ${servers(elsewhere)} can show whether there is a leader.`
+      : `${minority} ${servers(elsewhere)} ${pluralForm(elsewhere, "keeps", "keep")} serving.`;
+  }
+  const { have, need, of, unit } = support;
+  const spare = have - need;
+  const bareQuorum = `${servers(left)} ${pluralForm(left, "is", "are")} a bare quorum`;
+  const stillQuorum = `${servers(left)} still ${pluralForm(left, "has", "have")} a quorum`;
+  if (unit === "groups") {
+    if (spare < 0)
+      return `Without ${servers(without)}, only ${formatSupport(support)} are available and ${need} are needed, so the ensemble cannot serve clients.`;
+    return spare === 0 ? `${bareQuorum}.` : `${stillQuorum} of the ${of} groups.`;
+  }
+  if (spare < 0)
+    return `${have === 0 ? "No voting server is" : `Only ${servers(left)} ${pluralForm(left, "is", "are")}`} left, and a quorum needs ${need} of ${of}, so the ensemble cannot serve clients.`;
+  if (spare === 0) return `${bareQuorum}, so the next failure stops the ensemble.`;
+  return `${stillQuorum}, and can tolerate ${plural(spare, "more failure")}.`;
+}
+
+/** Ends the sentence `text`, and adds one about the remaining quorum. */
+export const withQuorumState = (text: string, standing: QuorumState) =>
+  `${text}. ${quorumStateText(standing)}`.trimEnd();
+
+/** The command that opens ports, for each firewall. */
+export const openPortCommands: Readonly<Record<FirewallTool, (ports: readonly number[]) => string>> = {
+  firewalld: (ports) =>
+    `firewall-cmd --permanent ${ports.map((port) => `--add-port=${port}/tcp`).join(" ")}, then firewall-cmd --reload`,
+  ufw: (ports) => `ufw allow ${ports.join(",")}/tcp`,
+  iptables: (ports) =>
+    `iptables -I INPUT -p tcp -m multiport --dports ${ports.join(",")} -j ACCEPT, and save the rules`,
+};
+
+/** The default quorum and election ports. */
+export const usualPorts = [2888, 3888];
+
+/**
+ * Returns the firewall command that opens the ports in `closed`. If `closed` is empty, the command opens the required
+ * ports in `open`. Adds a reminder about the quorum port if only the election port is known.
+ */
+export const openPortsFix = (
+  open: readonly number[] = usualPorts,
+  by: FirewallTool = "firewalld",
+  closed: readonly number[] = [],
+) =>
+  closed.length > 0 || open.length > 1
+    ? openPortCommands[by](closed.length > 0 ? closed : open)
+    : `${openPortCommands[by](open)}; do the same for the quorum port, which is the first port in the server lines`;
+
+/** Returns the fix for unreachable servers, depending on whether their hosts answer a ping. */
+export const pingHint = (sids: readonly number[], pinged: "all" | "none", open?: readonly number[]) =>
+  pinged === "none"
+    ? `${servers(sids)} ${pluralForm(sids, "does", "do")} not answer a ping. Check whether the ${pluralForm(sids, "host is off or has", "hosts are off or have")} a new address (ip addr), and correct /etc/hosts if needed.`
+    : `${servers(sids)} ${pluralForm(sids, "answers", "answer")} a ping, so a firewall or security group probably blocks the connection. Open the election and quorum ports on ${servers(sids)} (${openPortsFix(open)}).`;
+
+/** Returns the fix for unreachable servers whose firewalls are known to be off. */
+export const noFirewallHint = (sids: readonly number[]) =>
+  `The firewall of ${servers(sids)} is off, so the cause is elsewhere. Check that the ${pluralForm(sids, "host answers", "hosts answer")} a ping, and that the address in the quoted line is correct (/etc/hosts). Then check the network in between (security groups, virtual machine networks).`;
+
+/** Returns the fix for "no route to host", an error that firewalld also causes when it rejects a connection. */
+export const noRouteHint = (sids: readonly number[], unwalled?: true, open?: readonly number[]) =>
+  unwalled
+    ? noFirewallHint(sids)
+    : `Check that ${servers(sids)} ${pluralForm(sids, "is", "are")} up. If ping gets an answer, a firewall probably blocks the connection: open the election and quorum ports (${openPortsFix(open)}).`;
+
+/** Lists servers and hosts, as in "S1, S2 and zk3". Returns "a machine" if there are none. */
+export function serversAndHosts(sids: readonly number[], hosts: readonly string[]): string {
+  const all = [...(sids.length > 0 ? [servers(sids)] : []), ...hosts];
+  return all.length === 0 ? "a machine" : list(all);
+}
+
+/** The fix for each reason why a server aborts its startup. */
+export const abortFixes: Readonly<Record<AbortProblem, string>> = {
+  sources:
+    "Install the binary package, not the source package. Its name ends in -bin.tar.gz (for Kafka, it starts with kafka_2).",
+  "old-java": "Start the server with a newer Java: set JAVA_HOME, and check with java -version.",
+  "no-java": "Install Java, or set JAVA_HOME to the folder of the installed Java.",
+  jars: "The class path probably lacks some jars, or has jars of another version. Unpack the whole release (apache-zookeeper-VERSION-bin.tar.gz) into an empty folder, or use the official image.",
+  kdc: "The Kerberos server does not respond. Check that it is running, that its port 88 is open for UDP and TCP, and that its address (kdc) in krb5.conf is correct.",
+  jaas: "Check the module and the credentials (user and password, or keytab and principal) in the JAAS file (java.security.auth.login.config). The section Server is for clients; QuorumServer and QuorumLearner are for connections between servers.",
+  cgroups:
+    "This Java is too old for the cgroups of the host. Use an image with a newer Java. As a workaround, set JAVA_TOOL_OPTIONS=-XX:-UseContainerSupport.",
+  option:
+    "This version of Java rejects that option. Correct or remove the option (in SERVER_JVMFLAGS, JVMFLAGS, conf/java.env or KAFKA_OPTS).",
+  agent: "Correct the path of the agent (-javaagent) in the JVM options, or remove that option.",
+  "agent-port":
+    "The port of JMX or of the agent (-javaagent) is in use. Check whether a server is already running. If not, choose another port, or remove the port setting.",
+  cpu: "Use an image that is built for the CPU of the host (arm64 or amd64). Choose a newer tag, or use docker pull --platform.",
+  shell: "The script needs bash. Run the script directly or with bash, not with sh.",
+  script:
+    "Save the script with Unix line endings (LF, not CRLF) and rebuild the image, or correct the path of the command.",
+  ordinal: "Run the servers as a StatefulSet. The server id comes from the number at the end of the pod name.",
+  arguments:
+    "Pass only the path of zoo.cfg. With several arguments, ZooKeeper reads the first as a port. On Windows, run zkServer.cmd without arguments: only zkServer.sh accepts start.",
+  running:
+    "Check whether that process is a ZooKeeper server (ps -p PID). If not, remove zookeeper_server.pid from dataDir, and start the server again.",
+  variable:
+    "Set the named variable for the container: under environment in a compose file, under env in a pod, or with docker run -e NAME=VALUE.",
+  netty:
+    "Set serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory in zoo.cfg, or remove secureClientPort from zoo.cfg.",
+  program:
+    "The start script probably does not match the image: that folder is missing or holds another version. Use a fixed image tag instead of latest, and pull the image again. If you start the server by hand, correct the path.",
+  missing: "Create the named folder (mkdir -p), and make the user that runs ZooKeeper its owner.",
+  quotes:
+    "Set JAVA_HOME without quotes, to a path without parentheses. For example, write C:\\PROGRA~2\\Java\\jre8 for a Java in C:\\Program Files (x86).",
+  output:
+    "Look for the reason at the end of the console output (logs/zookeeper-*.out or zookeeper.out), or pass that file to diagnose too.",
+  daemon:
+    "Correct the mount path, command, network or port that Docker names in the error, then start the container again.",
+  "name-taken": `Start the existing container (docker start). If you want a new container instead:${replaceContainer()}`,
+  supervisor:
+    "Correct the systemd unit. Use Type=forking with PIDFile= set to the file that zkServer.sh start writes (zookeeper_server.pid in dataDir), or use Type=simple with zkServer.sh start-foreground.",
+  "own-name": "Add the host's own name and address to /etc/hosts.",
+  "large-id":
+    "Give the server a smaller id, in its myid file and in the server.N lines on all servers. If you do not need TTL nodes, you can remove zookeeper.extendedTypesEnabled instead.",
+  authority:
+    "The server's certificate is not signed by any CA certificate in its pod. Check in the operator's log whether the certificates are being renewed. With Strimzi, the secrets CLUSTER-cluster-ca-cert and CLUSTER-zookeeper-nodes must match.",
+  other: "Correct the problem that the quoted line names, then start the server again.",
+};
+
+/** Where to find the log of a server that each supervisor starts. */
+export const serverLogLocations: Readonly<Record<Supervisor, string>> = {
+  Exhibitor: "zookeeper.out, in the ZooKeeper folder or in the folder where Exhibitor was started",
+  Supervisor: "supervisorctl tail -100000 zookeeper",
+  Monit: "zookeeper*.out or *.log in the log folder of ZooKeeper",
+};

@@ -1,0 +1,37 @@
+/**
+ * Defines the pattern for logged errors whose effect lasts until the server restarts. Such an error is reported even if
+ * it is far back in the log. No specific fix is known for these errors.
+ */
+
+import type { Pattern } from "../model/record.ts";
+import { defineFailure } from "./define-log-pattern.ts";
+
+// The first words of the error messages whose effect lasts until the server restarts.
+//
+// The ZooKeeper classes that log them, in the order of this list: SecretUtils, X509Util, ZKConfig;
+// MetricsProviderBootstrap; NIOServerCnxnFactory, NettyServerCnxnFactory; ZooKeeperServer; FileTxnSnapLog;
+// CommitProcessor; SaslServerCallbackHandler, SecurityUtils; ServiceUtils.
+const texts = [
+  ...[
+    "Exception occurred when reading secret from file",
+    "Error parsing config property",
+    "Error while configuration from",
+  ],
+  "Cannot boot MetricsProvider",
+  ...[
+    "Selector failed to open",
+    "Error reconfiguring client port",
+    "X509 Auth provider not found",
+    "Auth provider not found",
+  ],
+  ...["Error updating DB", "Unable to truncate Txn log"],
+  ...["Unexpected exception causing CommitProcessor to exit", "Exception thrown by downstream processor"],
+  ...["Failed to set name based on Kerberos", "server principal name/hostname determination error"],
+  "Fatal error, JVM should exit with code",
+];
+
+export const persistentErrorPattern: Pattern = defineFailure(
+  "lasting-error",
+  texts,
+  new RegExp(`^(?:${texts.join("|")})`),
+);

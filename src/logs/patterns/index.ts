@@ -1,0 +1,22 @@
+import type { Pattern } from "../model/record.ts";
+import { connectionErrorPatterns } from "./connection-errors.ts";
+import { persistentErrorPattern } from "./errors-lasting-until-restart.ts";
+import { exitErrorPatterns } from "./exit-errors.ts";
+import { recoverableErrorPatterns } from "./recoverable-errors.ts";
+import { replicationErrorPatterns } from "./replication-errors.ts";
+import { startupErrorPatterns } from "./startup-errors.ts";
+import { truncatedPatterns } from "./truncated-messages.ts";
+
+/**
+ * The patterns for all failure messages in the logs of ZooKeeper 3.4 to 3.9. Normal election messages are in
+ * `election.ts`.
+ */
+export const failurePatterns: readonly Pattern[] = [
+  ...startupErrorPatterns,
+  ...connectionErrorPatterns,
+  ...replicationErrorPatterns,
+  ...exitErrorPatterns,
+  ...recoverableErrorPatterns,
+  persistentErrorPattern,
+  ...truncatedPatterns,
+];

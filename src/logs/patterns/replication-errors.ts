@@ -1,0 +1,218 @@
+import type { Pattern } from "../model/record.ts";
+import { defineFailure } from "./define-log-pattern.ts";
+
+/** Messages in which a leader loses a learner or hands over the leadership. */
+export const departurePatterns: readonly Pattern[] = [
+  // The leader closes its connection to a learner, and names the learner's sid (LearnerHandler.closeSocket, since 3.6).
+  defineFailure(
+    "learner-closed",
+    ["closing socket to learner "],
+    /^(?:Synchronously|Asynchronously) closing socket to learner (?<id>\d{1,15})\.?$/,
+  ),
+  // Leader.tryToCommit: a reconfiguration makes another server the leader.
+  defineFailure(
+    "handed-over",
+    ["designated leader anymore"],
+    /^Committing a reconfiguration .*; this leader is not the designated leader anymore/,
+  ),
+];
+
+/** Messages about problems after a leader has been elected. */
+export const replicationErrorPatterns: readonly Pattern[] = [
+  // The server stopped leading or following because of an exception (QuorumPeer.run). On a leader, the exception shows
+  // which wait failed: Leader.getEpochToPropose or waitForEpochAck.
+  defineFailure("peer-exception", ["Unexpected exception"], /^Unexpected exception$/),
+  // Learner.connectToLeader (LeaderConnector since 3.6): the connection to the leader's quorum port failed.
+  defineFailure(
+    "leader-refused",
+    [", connecting to "],
+    /^Unexpected exception, ?(?:[\w ]+\. ?)?tries=\d+, (?:remaining init limit=-?\d+, )?connecting to (?<address>\S+)$/,
+  ),
+  // LearnerHandler.run: the leader's connection to a learner failed.
+  defineFailure(
+    "learner-broken",
+    ["Unexpected exception causing shutdown while sock", "Unexpected exception in LearnerHandler"],
+    /^Unexpected exception (?:causing shutdown while sock still open|in LearnerHandler)/,
+  ),
+  // LearnerHandler.run, up to 3.5: a follower has finished synchronizing.
+  defineFailure(
+    "synchronised",
+    ["Received NEWLEADER-ACK message from "],
+    /^Received NEWLEADER-ACK message from (?<id>\d{1,15})$/,
+  ),
+  // Learner.syncWithLeader, since 3.6: the learner has finished synchronizing and starts serving.
+  defineFailure("up-to-date", ["Learner received UPTODATE message"], /^Learner received UPTODATE message$/),
+  ...departurePatterns,
+  // The leader is done with a learner's connection and logs "GOODBYE" (LearnerHandler.run). Every release logs this.
+  defineFailure("goodbye", ["******* GOODBYE "], /^\*+ GOODBYE (?<address>\S+) /),
+  // NIOServerCnxn, NettyServerCnxn: a client is rejected because the server has no leader or has not started.
+  defineFailure("not-running", ["ZooKeeperServer not running", ": ZK down"], /ZooKeeperServer not running|: ZK down$/),
+  // The thread that prepares requests ended (PrepRequestProcessor.run). This is normal at shutdown. Up to 3.4.6, an
+  // exception can also end the thread while the server remains the leader.
+  defineFailure("requests-end", ["PrepRequestProcessor exited loop!"], /^PrepRequestProcessor exited loop!$/),
+  // An exception occurred on a client connection (NettyServerCnxnFactory.CnxnChannelHandler). Releases 3.6.0 to 3.6.3
+  // and 3.7.0 log this if clients connect while there is no leader.
+  defineFailure(
+    "netty-exception",
+    ["Exception caught", "Unexpected exception in receive"],
+    /^(?:Exception caught|Unexpected exception in receive)$/,
+  ),
+  // A client's TLS handshake failed (NettyServerCnxnFactory.CertificateVerifier, since 3.5). The exception is in the
+  // preceding log message.
+  defineFailure(
+    "client-handshake",
+    ["Unsuccessful handshake with session"],
+    /^Unsuccessful handshake with session 0x[0-9a-f]+$/,
+  ),
+  // A client's certificate is missing or not trusted, although the TLS handshake succeeded (CertificateVerifier,
+  // X509AuthenticationProvider).
+  defineFailure(
+    "client-certificate",
+    ["Error getting peer certificates", "Failed to trust certificate", "No certificate chain available"],
+    /^(?:Error getting peer certificates|No certificate chain available to authenticate\b.*|Failed to trust certificate(?: for session 0x[0-9a-f]+)?)$/,
+  ),
+  // The server refuses a client that has already seen newer data than this server has
+  // (ZooKeeperServer.processConnectRequest).
+  defineFailure(
+    "client-ahead",
+    [" as it has seen zxid 0x"],
+    /^(?:[\w.$]+: )?Refusing session.* as it has seen zxid 0x[0-9a-f]+ our last zxid is 0x[0-9a-f]+/,
+  ),
+  // LearnerMaster, LearnerHandler.ping: a proposal was not acknowledged within syncLimit ticks.
+  defineFailure(
+    "transaction-timeout",
+    ["due to transaction timeout"],
+    /^Closing connection to peer due to transaction timeout/,
+  ),
+  // This leader may not commit transactions, because a reconfiguration has chosen another server as the next leader
+  // (Leader.startZkServer, Leader.tryToCommit). Happens only with reconfigEnabled.
+  defineFailure(
+    "not-designated",
+    ["is not the designated leader"],
+    /^This leader is not the designated leader, it will be initialized with allowedToCommit = false/,
+  ),
+  // QuorumPeer.updateVote: a reconfiguration names the new leader without an election.
+  defineFailure("suggested-leader", ["Suggested leader: "], /^Suggested leader: (?<leader>\d{1,15})$/),
+  // The server runs 3.9.0 to 3.9.2, according to the version in its log (Environment.logEnv). These releases send an
+  // extra byte that clients older than 3.4 do not expect (ZOOKEEPER-4814).
+  defineFailure(
+    "odd-answers",
+    ["zookeeper.version=3.9."],
+    /^Server environment:zookeeper\.version=(?<release>3\.9\.[0-2])\b/,
+  ),
+  // A client older than 3.4 connects (ZooKeeperServer.processConnectRequest).
+  defineFailure(
+    "old-client",
+    ["Connection request from old client"],
+    /^Connection request from old client \/?(?<client>\S+):\d+; will be dropped/,
+  ),
+  // A reconfiguration was refused (PrepRequestProcessor, since 3.5). The pattern also matches the errors that the
+  // client receives, because Kubernetes operators log those.
+  defineFailure(
+    "reconfig-refused",
+    [
+      "Reconfig operation requested",
+      "Reconfig failed - ",
+      "Incremental reconfiguration requested but",
+      "NewConfigNoQuorum",
+      "No quorum of new config is",
+      "NoAuth for /zookeeper/config",
+    ],
+    /^(?:Reconfig operation requested but reconfig feature is (?<off>disabled)|Reconfig failed - .*must include (?<few>at least).*|Reconfig failed - .*|Incremental reconfiguration requested but .* has a (?<groups>non-majority) quorum system|No quorum of new config is connected.*|(?:org\.apache\.zookeeper\.)?KeeperException.* = (?:NewConfigNoQuorum|(?<auth>NoAuth) for \/zookeeper\/config))/,
+  ),
+  // A learner acknowledged NEWLEADER for a different epoch than the leader's (Leader.waitForNewLeaderAck).
+  defineFailure(
+    "other-epoch",
+    [" is from a different epoch"],
+    /^NEWLEADER ACK from sid: (?<from>\d+) is from a different epoch - current (?<current>\S+) rece?ie?ved (?<received>\S+)/,
+  ),
+  // The server writes a snapshot (FileTxnSnapLog.save).
+  defineFailure("snapshot", ["Snapshotting: 0x"], /^Snapshotting: (?<zxid>0x[0-9a-f]{1,16}) to /),
+  // The JVM or the machine paused, for example for garbage collection (JvmPauseMonitor, since 3.6).
+  defineFailure(
+    "pause",
+    ["Detected pause in JVM or host machine"],
+    /^Detected pause in JVM or host machine \(eg GC\): pause of approximately (?<ms>\d+) ?ms/,
+  ),
+  // BinaryInputArchive.checkLength: a packet exceeds jute.maxbuffer.
+  defineFailure("too-long", ["Unreasonable length"], /Unreasonable length ?= ?(?<length>-?\d+)/),
+  // A message on the client port has an invalid length (NIOServerCnxn.readLength, NettyServerCnxn.receiveMessage). The
+  // log line names the client since 3.8.
+  defineFailure(
+    "len-error",
+    ["Len error"],
+    /Len error\.? +(?:A message from \/?(?<client>\S+?):\d+ with advertised length of )?(?<length>-?\d+)/,
+  ),
+  // A new leader timed out waiting for a quorum to agree on its epoch (Leader.getEpochToPropose, waitForEpochAck). This
+  // pattern is for logs that print the exception on the same line as the message.
+  defineFailure(
+    "epoch-timeout",
+    ["Timeout while waiting for epoch"],
+    /Timeout while waiting for epoch (?:from quorum|to be acked by quorum)/,
+  ),
+  // A learner rejects a leader whose epoch is lower than the learner's acceptedEpoch (Follower.followLeader,
+  // Observer.observeLeader).
+  defineFailure(
+    "old-epoch",
+    ["is less than our accepted epoch"],
+    /^Proposed leader epoch (?<leader>\S+) is less than our accepted epoch (?<accepted>\S+)/,
+  ),
+  // No key store is configured for TLS between servers (X509Util.createSSLContextAndOptionsFromConfig). Other missing
+  // stores are harmless: Java has a default trust store, and clients need no keys.
+  defineFailure(
+    "no-key-store",
+    ["ssl.quorum.keyStore.location not specified"],
+    /^(?:zookeeper\.)?ssl\.quorum\.keyStore\.location not specified$/,
+  ),
+  // A client's TLS connection failed because the server cannot read its key or trust store
+  // (NettyServerCnxnFactory.initSSL). Netty logs this for each client.
+  defineFailure("client-store", ["Failed to initialize a channel"], /^Failed to initialize a channel\b/),
+  // A DIFF synchronization skipped a proposal (Learner.enforceContinuousProposal, since 3.9.4). The server then logs
+  // "Exception when following the leader".
+  defineFailure("sync-gap", ["DIFF sync got proposal 0x"], /^DIFF sync got proposal (?<got>0x[0-9a-f]+), last queued /),
+  // The server's data differs from the leader's after the same transactions (DataTree.compareDigest, since 3.6).
+  // DataTree.compareSnapshotDigests logs only the second text, "Digests are not matching", through RateLogger.
+  defineFailure(
+    "digest",
+    ["First digest mismatch on txn", "Digests are not matching"],
+    /^(?:First digest mismatch on txn: |(?:\[\d+ times\] )?Message: ?Digests are not matching)/,
+  ),
+  // Loading transactions or taking a snapshot took 10 s or longer (FileTxnSnapLog.fastForwardFromEdits,
+  // ZKDatabase.fastForwardDataBase, ZooKeeperServer.takeSnapshot).
+  defineFailure(
+    "slow-data",
+    [" txns loaded in ", "fastForwardFromEdits elapsed", "Snapshot taken in "],
+    /^(?:\d+ txns loaded|fastForwardFromEdits elapsed|Snapshot taken)(?: in)? (?<ms>\d{5,15}) ?ms$/,
+  ),
+  // Syncing the transaction log to disk was slow (FileTxnLog.commit).
+  defineFailure(
+    "slow-fsync",
+    ["fsync-ing the write ahead log in "],
+    /^fsync-ing the write ahead log in .* took (?<ms>\d+)ms/,
+  ),
+  // The 32-bit counter of the zxid overflowed, which forces a new election (Leader.propose, XidRolloverException).
+  defineFailure("zxid-rollover", ["zxid lower 32 bits have rolled over"], /zxid lower 32 bits have rolled over/),
+  // A new leader gives up because a voter is LOOKING again (Leader.reportLookingSid, since 3.6).
+  defineFailure("voter-left", ["Quit leading due to voter changed mind"], /^Quit leading due to voter changed mind/),
+  // A four-letter command was refused because it is not in the whitelist (NIOServerCnxn, NettyServerCnxn and
+  // AbstractFourLetterCommand, since 3.4.10).
+  defineFailure(
+    "command-blocked",
+    ["is not executed because it is not in the whitelist"],
+    /^Command (?<command>\w+) is not executed because it is not in the whitelist/,
+  ),
+  // A client is disconnected because it did not authenticate (ZooKeeperServer.processSasl since 3.6,
+  // AuthenticationHelper.enforceAuthentication since 3.7).
+  defineFailure(
+    "client-refused",
+    ["Closing client connection due to ", "does not match with any of the expected"],
+    /^(?:Closing client connection due to .*SASL authentication|Client authentication scheme\(s\) .* does not match with any)/,
+  ),
+  // A client host exceeded maxClientCnxns (NIOServerCnxnFactory.run; AcceptThread.doAccept since 3.5; also
+  // NettyServerCnxnFactory since 3.6). Since 3.5, an error label and a repeat count may precede the text.
+  defineFailure(
+    "too-many-connections",
+    ["Too many connections from "],
+    /Too many connections from [^\s/]*\/(?<client>\S+) - max is (?<limit>\d+)/,
+  ),
+];

@@ -1,0 +1,110 @@
+import type { Entry, Pattern } from "../model/record.ts";
+import { defineFailure } from "./define-log-pattern.ts";
+
+/** Messages that show which ensemble a server belongs to, or that it runs standalone. */
+export const ensembleIdentityPatterns: readonly Pattern[] = [
+  // The server runs standalone, because its configuration has at most one `server.N` line
+  // (QuorumPeerMain.initializeAndRun).
+  defineFailure(
+    "stand-alone",
+    ["in standalone mode"],
+    /^Either no config or no quorum defined in config, running +in standalone mode/,
+  ),
+  // The server listens on its election port (QuorumCnxManager.Listener.run). Since 3.5 the text is "2 is accepting
+  // connections now, my election bind port: ".
+  defineFailure(
+    "listens",
+    ["election bind port: "],
+    /^(?:My|-?\d+ is accepting connections now, my) election bind port: (?<address>\S+)/,
+  ),
+];
+
+/** Matches the machine's canonical host name, logged at startup (ZooKeeperServer, Environment.logEnv). */
+const hostPattern = defineFailure(
+  "host-name",
+  ["Server environment:host.name="],
+  /^Server environment:host\.name=(?<host>[a-zA-Z][\w.-]*)$/,
+);
+
+/**
+ * Matches the log messages of a server that fails to start. The cause can be the member list ("My id 2 not in the peer
+ * list"), a data folder or the AdminServer.
+ *
+ * Logged by QuorumPeerMain.main, ZooKeeperServerMain.main and DataTree.createWatchManager, and for embedded servers by
+ * Solr and Curator's TestingServer.
+ */
+export const abortedPattern: Pattern = defineFailure(
+  "aborted",
+  ["exiting abnormally", "Fatal error starting quorum peer", "ZooKeeper Server ERROR", "From testing server ("],
+  /^(?!Invalid config,)(?:Un|Invalid ).*, exiting abnormally|^Fatal error starting quorum peer|^ZooKeeper Server ERROR|^From testing server \(/,
+);
+
+const configurationSignatures: ReadonlySet<string> = new Set([
+  "no-plain-port",
+  "no-secure-port",
+  "hierarchical",
+  "peer-type",
+]);
+
+/** Checks whether a log message is a configuration message that a server logs just before "Starting quorum peer". */
+export function isBeforeStart(entry: Entry): boolean {
+  return entry.kind === "member" || (entry.kind === "failure" && configurationSignatures.has(entry.signature));
+}
+
+/** Messages about errors that prevent a server from starting or from taking part in elections. */
+export const startupErrorPatterns: readonly Pattern[] = [
+  // The server uses hierarchical quorums (QuorumHierarchical.parse). The message is just three numbers, so the search
+  // keyword is the class name. The numbers count the weights, the grouped servers and the groups.
+  defineFailure("hierarchical", ["QuorumHierarchical"], /^\d+, \d+, \d+$/),
+  ...ensembleIdentityPatterns,
+  hostPattern,
+  // The server is starting (ServerCnxnFactory.initMaxCnxns, since 3.6). At log level WARN, no other line shows a start.
+  defineFailure("begins", ["maxCnxns is not configured"], /^maxCnxns is not configured/),
+  // QuorumPeerMain.main: the exception below says what is wrong with zoo.cfg or myid (QuorumPeerConfig.parse).
+  defineFailure("invalid-config", ["Invalid config, exiting abnormally"], /^Invalid config, exiting abnormally/),
+  abortedPattern,
+  // The server's myid is in no `server.N` line (QuorumPeer.start). Some layouts print this exception on the same line
+  // as the log message.
+  defineFailure("not-in-list", ["not in the peer list"], /My id (?<id>-?\d+) not in the peer list/),
+  // The myid file is missing (QuorumPeerConfig.checkValidity since 3.5, parseProperties before that).
+  defineFailure("myid-missing", ["myid file is missing"], /(?<!\S)(?<path>\S*)\bmyid file is missing/),
+  // The myid file does not contain a number (QuorumPeerConfig.setupMyId, parseProperties before 3.5).
+  defineFailure("myid-not-number", [" is not a number"], /\bserverid (?<id>.*) is not a number/),
+  // The peerType setting contradicts the role in the server's own `server.N` line (QuorumPeerConfig.setupPeerType).
+  defineFailure(
+    "peer-type",
+    ["Peer type from servers list"],
+    /^Peer type from servers list \((?<listed>\w+)\) doesn't match peerType \((?<type>\w+)\)/,
+  ),
+  // The data folder is empty, with db.autocreate=false and no "initialize" file (FileTxnSnapLog.restore, since 3.6).
+  defineFailure("no-database", ["Unexpected empty data tree"], /^Unexpected empty data tree, setting zxid to -1/),
+  // The committed transactions have a gap (ZKDatabase.addCommittedProposal, since 3.9.4). An exception with the same
+  // text follows.
+  defineFailure("log-gap", ["Committed proposal cached out of order"], /^Committed proposal cached out of order: /),
+  // The server cannot load its data (QuorumPeer.loadDataBase). The exception below this log line gives the reason.
+  defineFailure("database", ["Unable to load database on disk"], /^Unable to load database on disk/),
+  // The server cannot listen on its election port (QuorumCnxManager.Listener.run; since 3.8
+  // ListenerHandler.acceptConnections, which names the address).
+  defineFailure(
+    "cannot-listen",
+    ["Exception while listening"],
+    /^Exception while listening(?: to address (?<address>\S+))?\s*$/,
+  ),
+  // The server gives up listening on its election port (QuorumCnxManager.Listener.run). In 3.5, the message also says
+  // "after 3 errors." Since 3.6, ListenerHandler.run logs it once per address.
+  defineFailure(
+    "listener-left",
+    ["As I'm leaving the listener thread", "Leaving listener thread for address"],
+    /^(?:As I'm leaving the listener thread.* any longer:?|Leaving listener thread for address) ?(?<address>\S*?)\.?(?: after \d+ errors\.)?(?: Use .*)?$/,
+  ),
+  // The clientPort setting is absent (QuorumPeerConfig.parseProperties). This is also logged if the port is in the
+  // `server.N` line, so by itself it does not show a problem.
+  defineFailure("no-plain-port", ["clientPort is not set"], /^clientPort is not set/),
+  defineFailure("no-secure-port", ["secureClientPort is not set"], /^secureClientPort is not set/),
+  // The server binds its client port (NIOServerCnxnFactory.configure, NettyServerCnxnFactory.start).
+  defineFailure("client-port", ["binding to port "], /^binding to port (?<address>\S+)$/),
+  // The process has run out of file descriptors. Opening any socket or file can fail with this error.
+  defineFailure("open-files", ["Too many open files"], /\bToo many open files\b/),
+  // A new leader cannot bind its quorum port (Leader's constructor; Leader.createServerSocket since 3.6).
+  defineFailure("cannot-bind", ["Couldn't bind to "], /^Couldn't bind to (?:port )?(?<address>\S+)/),
+];

@@ -1,0 +1,44 @@
+/** Patterns for messages that a log viewer or a table has truncated. */
+
+import type { Entry, Pattern } from "../model/record.ts";
+import { defineFailure } from "./define-log-pattern.ts";
+
+/** Matches a truncated notification. The vote is lost, but the sender's sid is captured if it is still there. */
+const notification = defineFailure(
+  "half-notification",
+  ["Notification: "],
+  new RegExp(
+    "^Notification: (?!.*(?:n\\.config version:0x|\\(my state\\)))" +
+      "(?:my state:[A-Z]+(?:; n\\.sid:(?<named>\\d{1,15}),)?|" +
+      "(?:[0-9a-f]+ \\(message format version\\), )?-?\\d+ \\(n\\.leader\\),(?:.* (?<listed>\\d{1,15}) \\(n\\.sid\\))?)",
+  ),
+);
+
+/** Matches a truncated "Have quorum of supporters", which still has the sids but not the zxid. */
+const quorum = defineFailure(
+  "half-quorum",
+  ["Have quorum of supporters"],
+  /^Have quorum of supporters, sids: \[ ?\[(?<sids>[\d, ]+)\](?!.*processed zxid: 0x)/,
+);
+
+/**
+ * Matches "LEADING - LEADER ELECTION TOOK" and its variants (Follower.followLeader, Leader.lead). This line shows the
+ * server's state in a log that was filtered for "leader", where the usual state line is missing.
+ */
+const elected = defineFailure(
+  "in-office",
+  ["ING - LEADER ELECTION TOOK - "],
+  /^(?<state>FOLLOWING|LEADING|OBSERVING) - LEADER ELECTION TOOK - \d+/,
+);
+
+/** The patterns for truncated log messages. They must be tried after the patterns for the complete messages. */
+export const truncatedPatterns: readonly Pattern[] = [notification, quorum, elected];
+
+export function isTruncatedEntry(entry: Entry | undefined): boolean {
+  return entry?.kind === "failure" && entry.signature.startsWith("half-");
+}
+
+/** Checks whether an unrecognized log message is the truncated beginning of a known one. */
+export function isMessagePrefix(message: string): boolean {
+  return truncatedPatterns.some(({ parse }) => parse(message, "") !== undefined);
+}

@@ -1,0 +1,128 @@
+/**
+ * Handles text into which the logs of several servers were pasted, as in a bug report. A heading line such as "zk1:"
+ * above each log names its server.
+ */
+
+import { mapLines } from "./transform-each-line.ts";
+
+/** Matches a server name, such as "zk1" or "Server 2", in a heading line above a pasted log. */
+const name =
+  /(?<![a-z\d])(?:[\w.-]*-)?(?:zookeeper|zoo|zk|server|node|host|myid)[-_. #]{0,2}(\d{1,3})(?![\d]|\.\d)[\w.-]*|(?:节点|服务器|機器|机器) ?(\d{1,3})/gi;
+/**
+ * Matches the words that may surround the server name in a heading such as "Here are the logs of zk1:". A line with any
+ * other word is treated as an ordinary sentence and not as a heading.
+ */
+const fillerWords =
+  /^(?:\b(?:the|an?|my|our|here|is|are|logs?|configs?|configuration|contents?|of|from|for|on|in|at|output|files?|full|container|pod|leader|follower|txt|out)\b|zookeeper|zk|的|日志|日誌|配置|文件|内容|如下|第|台|[^\p{L}\d=;{}"'|])*$/iu;
+/**
+ * Matches a server name that is safe to use as a file name. The match leaves out a file extension and trailing
+ * punctuation.
+ */
+const fileSafeName = /^[a-z][\w.-]*?(?=(?:\.(?:log|out|txt))?[._-]*$)/i;
+/** Matches a command that prints a log, such as `$ kubectl logs zk-0` or `[root@zk1 ~]# tail -f zookeeper.out`. */
+const logCommand = /\b(?:kubectl|oc|docker|podman)\b.*? logs\b.*|^\[?[\w.-]+@[\w.-]+(?=[\s:~\]].*[#$] )/;
+/** Matches the options of kubectl and docker that take a value. */
+const optionWithValue =
+  /^(?:-[ncl]|--(?:namespace|container|selector|context|kubeconfig|tail|since|since-time|until))$/;
+/** The maximum length of a heading line, such as "zk1 log:", above a pasted log. */
+const maxHeadingLength = 120;
+/**
+ * A heading such as "zk1:" names the server of the pasted log below it. At most this many empty lines and Markdown code
+ * fences may separate the two.
+ */
+const maxBetween = 20;
+
+/** Matches a log line, or the output of zkServer.sh that precedes a log. */
+const logLine = /\d:\d\d:\d\d|\b(?:INFO|WARN|ERROR|DEBUG)\b|^(?:ZooKeeper JMX enabled|JMX enabled|Using config: )/;
+const blankOrFence = /^\s*(?:```.*|~~~.*|\{(?:code|noformat).*\}|<\/?(?:pre|code|details|summary).*>)?\s*$/;
+
+/** Checks whether the text around a server name has only filler words and punctuation, as in "Logs of zk1:". */
+export function isHeadingDecoration(text: string): boolean {
+  return fillerWords.test(text);
+}
+
+/**
+ * Returns the server name if the line is a heading such as "zk1:" above a pasted log.
+ *
+ * @param bytes the line's raw UTF-8 bytes, as a Latin-1 string
+ */
+function parseUndecodedHeading(bytes: string): string | undefined {
+  return bytes.length > maxHeadingLength
+    ? undefined
+    : parseServerHeading(Buffer.from(bytes, "latin1").toString("utf8"));
+}
+
+/**
+ * Returns the server name if the line is a heading above a pasted log, such as "zk1:" or `$ kubectl logs zk-0`. A pod's
+ * name gets the prefix `pod/`. Returns undefined for other lines.
+ */
+export function parseServerHeading(line: string): string | undefined {
+  if (line.length > maxHeadingLength || logLine.test(line) || line.startsWith("[pod/")) return undefined;
+  const command = logCommand.exec(line)?.[0];
+  // Remove shell variables such as `$NAMESPACE` from the command, because they are not part of the server's name.
+  const text = command?.replace(/\$(?:\w+|\{\w+\})-?/g, "") ?? line;
+  const found = [...text.matchAll(name)];
+  const [first] = found;
+  if (!first && command !== undefined) return containerOf(command);
+  if (!first || found.length > 1) return undefined;
+  if (command === undefined && !isHeadingDecoration(text.replace(first[0], ""))) return undefined;
+  const called = fileSafeName.exec(first[0])?.[0];
+  // If the heading has a number but no usable name, as in "Server 2", generate the name "myid-2".
+  return called === undefined
+    ? `myid-${first[1] ?? first[2]}`
+    : `${/^(?:kubectl|oc)\b/.test(text) ? "pod/" : ""}${called}`;
+}
+
+/** Returns the pod or container named in a `logs` command, even if the name has no server number. */
+function containerOf(command: string): string | undefined {
+  const [tool = "", ...words] = command.split(/\s+/);
+  const args = words.slice(words.indexOf("logs") + 1);
+  const called = args.find((arg, at) => !arg.startsWith("-") && !optionWithValue.test(args[at - 1] ?? ""));
+  const [, pod] = /^(?:pods?\/)?([a-z\d][\w.-]*)$/i.exec(called ?? "") ?? [];
+  return pod === undefined || !words.includes("logs")
+    ? undefined
+    : `${/^(?:kubectl|oc)$/.test(tool) ? "pod/" : ""}${pod}`;
+}
+
+/**
+ * Checks whether the text has a heading that names a server, such as "zk1:", followed by a log line. `lines` holds raw
+ * bytes as Latin-1 strings.
+ */
+export function hasServerHeadings(lines: readonly string[]): boolean {
+  return lines.some((line, at) => {
+    if (parseUndecodedHeading(line) === undefined) return false;
+    const next = lines.slice(at + 1).find((one) => !blankOrFence.test(one));
+    return next !== undefined && logLine.test(next);
+  });
+}
+
+/**
+ * Checks whether a log name was generated by this program and is not a real file name. A log pasted under the heading
+ * "Server 2" gets the generated name "myid-2.log".
+ */
+export function isGeneratedHeadingName(name: string): boolean {
+  return /^myid-\d{1,3}\.log$/.test(name);
+}
+
+/**
+ * Rewrites each heading above a pasted log: "zk1:" becomes `==> zk1.log <==`. This is the heading format of `tail`,
+ * which the log reader understands.
+ *
+ * @param chunks the input; each is consumed before the next is requested
+ */
+export function normalizeServerHeadings(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  let title: string | undefined;
+  let held: string[] = [];
+  const take = (line: string): string => {
+    if (title !== undefined && held.length <= maxBetween && blankOrFence.test(line)) {
+      held.push(line);
+      return "";
+    }
+    const [first, ...others] = held;
+    const done = first === undefined ? [] : [logLine.test(line) ? `==> ${title}.log <==` : first, ...others];
+    title = parseUndecodedHeading(line);
+    held = title === undefined ? [] : [line];
+    return [...done, ...(title === undefined ? [line] : [])].map((one) => `${one}\n`).join("");
+  };
+  return mapLines(chunks, take, () => held.join("\n"));
+}

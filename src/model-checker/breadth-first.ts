@@ -1,0 +1,92 @@
+import { type Exploration, IdOverflowError, type Model, splitBits } from "./model-interface.ts";
+import { hashOf, StateStore, slotsPerState } from "./visited-states.ts";
+
+export interface SearchProgress {
+  readonly states: number;
+  readonly depth: number;
+  /** The memory used by the stored states, in bytes. */
+  readonly bytes: number;
+}
+
+export interface SearchOptions {
+  readonly maxStates: number;
+  /**
+   * A bit mask of conditions, as returned by `Model.labelsOf`. The search stops at the first state that meets one of
+   * them.
+   */
+  readonly stopAt?: number;
+  readonly onProgress?: ((progress: SearchProgress) => void) | undefined;
+}
+
+/**
+ * Returns the number of bytes needed to store one state of a model. This includes the index of its parent state and its
+ * share of the hash table.
+ */
+export function bytesPerState({ initial }: Model): number {
+  return initial.byteLength + 4 + 4 * slotsPerState;
+}
+
+/**
+ * Visits every reachable state of a model breadth-first, so the paths in the result are shortest paths. States are
+ * compared in full, not only by hash. The search stops early after `maxStates` states, or if the model runs out of
+ * 16-bit ids.
+ */
+export function searchBreadthFirst(model: Model, { maxStates, stopAt = 0, onProgress }: SearchOptions): Exploration {
+  const createState = () => {
+    const ids = model.initial.slice();
+    return { ids, words: new Uint32Array(ids.buffer), hash: 0 };
+  };
+  const [state, next] = [createState(), createState()];
+  const successors = Array.from({ length: model.actionCount }, createState);
+  const store = new StateStore(state.words.length, maxStates);
+  const firstWithLabel = new Map<number, number>();
+  let [labelsSeen, edges, depth] = [0, 0, 0];
+
+  // `visit` and `expandAll` return false if the search must stop.
+  const visit = ({ ids, words, hash }: typeof state, parent: number): boolean => {
+    const outcome = store.add(words, hash, parent);
+    if (outcome !== "added") return outcome === "known";
+    const labels = model.labelsOf(ids) & ~labelsSeen;
+    if (labels !== 0) for (const bit of splitBits(labels)) firstWithLabel.set(bit, store.size - 1);
+    labelsSeen |= labels;
+    return (labels & stopAt) === 0;
+  };
+
+  const expandAll = (): boolean => {
+    for (let index = 0, levelEnd = 1; index < store.size; index++) {
+      if (index === levelEnd) [levelEnd, depth] = [store.size, depth + 1];
+      if (index % 0x4000 === 0) onProgress?.({ states: store.size, depth, bytes: store.size * bytesPerState(model) });
+      store.read(index, state.words);
+      let count = 0;
+      for (let action = 0; action < model.actionCount; action++) {
+        const successor = successors[count] as typeof state;
+        if (!model.apply(state.ids, action, successor.ids)) continue;
+        successor.hash = hashOf(successor.words);
+        count++;
+      }
+      for (let at = 0; at < count; at++) store.prefetch((successors[at] as typeof state).hash);
+      for (let at = 0; at < count; at++, edges++) if (!visit(successors[at] as typeof state, index)) return false;
+    }
+    return true;
+  };
+
+  // Rebuild the list of actions that leads to a state. Only parent states are stored, so try each action on the parent.
+  // The first action that produces the state is the one that the search took.
+  const pathTo = (index: number): number[] => {
+    if (index === 0) return [];
+    const path = pathTo(store.parentOf(index));
+    store.read(store.parentOf(index), state.words);
+    let action = 0;
+    while (!(model.apply(state.ids, action, next.ids) && store.equals(index, next.words))) action++;
+    return [...path, action];
+  };
+
+  let complete = false;
+  try {
+    complete = visit({ ...state, hash: hashOf(state.words) }, 0) && expandAll();
+  } catch (error) {
+    if (!(error instanceof IdOverflowError)) throw error;
+  }
+  const paths = new Map([...firstWithLabel].map(([bit, index]) => [bit, pathTo(index)]));
+  return { states: store.size, edges, depth: pathTo(store.size - 1).length, complete, paths };
+}

@@ -1,0 +1,58 @@
+import { type Exploration, IdOverflowError, type Model, splitBits } from "./model-interface.ts";
+
+/**
+ * Explores a model with `walks` random walks. A walk starts at the initial state and ends when no action is possible.
+ * All possible actions are equally likely. The model must have no cycles.
+ *
+ * @param createModel called again whenever the model runs out of ids, which keeps the memory bounded
+ * @param random returns numbers in [0, 1)
+ */
+export function walkRandomly(
+  createModel: () => Model,
+  walks: number,
+  random: () => number,
+  onProgress?: (walksDone: number) => void,
+): Exploration {
+  const paths = new Map<number, readonly number[]>();
+  let model = createModel();
+  let [edges, depth] = [0, 0];
+  for (let done = 0; done < walks; ) {
+    try {
+      const steps = walkOnce(model, random, paths);
+      edges += steps;
+      depth = Math.max(depth, steps);
+      if (++done % 64 === 0) onProgress?.(done);
+    } catch (error) {
+      if (!(error instanceof IdOverflowError)) throw error;
+      model = createModel();
+    }
+  }
+  return { edges, depth, complete: false, paths };
+}
+
+/**
+ * Performs one random walk and returns its number of actions. `paths` holds the shortest known path to each condition
+ * of `Model.labelsOf`, and is updated if this walk finds a shorter path.
+ */
+function walkOnce(model: Model, random: () => number, paths: Map<number, readonly number[]>): number {
+  let [state, next] = [model.initial.slice(), model.initial.slice()];
+  const actions = Array.from({ length: model.actionCount }, (_, action) => action);
+  const path: number[] = [];
+  let labelsSeen = 0;
+  // Try the actions in random order. The first `untried` entries of `actions` have not been tried in this state yet.
+  for (let untried = actions.length; untried > 0; ) {
+    const at = Math.floor(random() * untried--);
+    const action = actions[at] as number;
+    actions[at] = actions[untried] as number;
+    actions[untried] = action;
+    if (!model.apply(state, action, next)) continue;
+    [state, next, untried] = [next, state, actions.length];
+    path.push(action);
+    const labels = model.labelsOf(state) & ~labelsSeen;
+    labelsSeen |= labels;
+    for (const bit of splitBits(labels)) {
+      if (path.length < (paths.get(bit)?.length ?? Number.POSITIVE_INFINITY)) paths.set(bit, [...path]);
+    }
+  }
+  return path.length;
+}

@@ -1,0 +1,216 @@
+/**
+ * Shows one scene of the animation: its caption, the cluster, the election table, and the controls that play and change
+ * the run.
+ */
+import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import type { Animation, Scene } from "../render/animation/animation.ts";
+import type { PageMessages } from "../render/animation/page-data.ts";
+import { ActionBar, canPick, type Picking, sidOf, toInsertedStep } from "./action-bar.tsx";
+import { createSceneQuestion } from "./animation-quiz-question.ts";
+import { ClusterView } from "./cluster/cluster-view.tsx";
+import { VoteMeter } from "./cluster/vote-progress-bars.tsx";
+import { BoardView } from "./election-table-view.tsx";
+import { prefersReducedMotion, useKeys } from "./hooks.ts";
+import type { Change } from "./scenario-edits/edit-types.ts";
+import { ServerDetails } from "./server-details.tsx";
+
+interface Props {
+  readonly animation: Animation;
+  /** The index of the current scene. */
+  readonly index: number;
+  readonly messages: PageMessages;
+  readonly isPlaying: boolean;
+  /** The selected server, in the form that the URL uses: a sid or a column heading. */
+  readonly server: string | undefined;
+  /** A warning to show if some of the changes in the URL could not be applied. */
+  readonly notice: string | undefined;
+  readonly onScene: (index: number) => void;
+  readonly onServer: (server: string | undefined) => void;
+  readonly onPlaying: (isPlaying: boolean) => void;
+  /**
+   * Applies a user's change to the scenario, and returns false if the change is impossible. Undefined if the page
+   * cannot simulate the scenario.
+   */
+  readonly onChange: ((change: Change) => boolean) | undefined;
+  readonly onUndo: (() => void) | undefined;
+  /**
+   * Called when the user steps back from the first scene, to open the lesson's text. `onAfterLast` opens the lesson's
+   * questions after the last scene.
+   */
+  readonly onBeforeFirst: (() => void) | undefined;
+  readonly onAfterLast: (() => void) | undefined;
+}
+
+export function Stage({ animation, index, messages, isPlaying, server, notice, ...on }: Props) {
+  const { scenes, columns } = animation;
+  const [isQuiz, setQuiz] = useState(false);
+  /** The scene for which a quiz question is currently shown, if any. */
+  const [askedAt, setAskedAt] = useState<Scene | undefined>(undefined);
+  /** Whether the last answer was right, and the scene that reveals the answer. */
+  const [verdict, setVerdict] = useState<{ readonly at: Scene | undefined; readonly isRight: boolean }>();
+  const [picking, setPicking] = useState<Picking | undefined>(undefined);
+  const playButton = useRef<HTMLButtonElement>(null);
+  const scene = scenes[index] as Scene;
+  const shown = useArrivalDelay(scene, scenes[index - 1]);
+  const last = scenes.length - 1;
+  const nameInAddress = (column: number) => columns[column]?.replace(/^S(?=\d+$)/, "");
+  const column = columns.findIndex((_, at) => nameInAddress(at) === server);
+  const selected = column < 0 ? undefined : column;
+  const upcoming = isQuiz ? createSceneQuestion(animation, scene, scenes[index + 1], messages) : undefined;
+  const question = askedAt === scene ? upcoming : undefined;
+
+  const goTo = (to: number) => {
+    on.onPlaying(false);
+    on.onScene(Math.max(0, Math.min(last, to)));
+  };
+  const back = () => (index === 0 ? on.onBeforeFirst?.() : goTo(index - 1));
+  const ask = () => {
+    on.onPlaying(false);
+    setAskedAt(scene);
+  };
+  const forward = () => (upcoming && !question ? ask() : index === last ? on.onAfterLast?.() : goTo(index + 1));
+  const togglePlaying = () => {
+    if (!isPlaying && index === last) on.onScene(0);
+    on.onPlaying(!isPlaying);
+  };
+  const change = (made: Change | undefined) => {
+    const isMade = made !== undefined && on.onChange?.(made) === true;
+    // Move the focus to the play button, because the clicked button disappears. The space bar then pauses the
+    // animation.
+    if (isMade) playButton.current?.focus({ preventScroll: true });
+    return isMade;
+  };
+  const pick = (picked: number) => {
+    on.onPlaying(false);
+    if (!picking) return on.onServer(picked === selected ? undefined : nameInAddress(picked));
+    const others = picking.columns.filter((one) => one !== picked);
+    const next = { ...picking, columns: others.length < picking.columns.length ? others : [...others, picked] };
+    if (picking.kind === "cut") change(toInsertedStep(next, columns, scene));
+    else setPicking(next);
+  };
+
+  useLayoutEffect(() => setPicking(undefined), [scene]);
+  useEffect(() => {
+    if (!isPlaying) return;
+    if (index === last) return on.onPlaying(false);
+    const timer = setTimeout(() => (upcoming ? ask() : on.onScene(index + 1)), readingMs(scene));
+    return () => clearTimeout(timer);
+  }, [isPlaying, scene, isQuiz]);
+  useKeys({
+    ...{ ArrowRight: forward, PageDown: forward, ArrowLeft: back, PageUp: back },
+    Home: () => goTo(0),
+    End: () => goTo(last),
+    " ": togglePlaying,
+    p: () => setQuiz(!isQuiz),
+    Escape: () => (picking ? setPicking(undefined) : on.onServer(undefined)),
+  });
+
+  return (
+    <>
+      <main class="stage">
+        <div class="narration">
+          <p class="caption" aria-live="polite">
+            {verdict?.at === scene && !question && (
+              <b class="verdict">{verdict.isRight ? messages.right : messages.wrong} </b>
+            )}
+            {question ? question.text : scene.caption}
+          </p>
+          {question && (
+            <p class="choices">
+              {question.choices.map((choice) => (
+                <button
+                  key={choice}
+                  type="button"
+                  onClick={() => {
+                    setVerdict({ at: scenes[index + 1], isRight: choice === question.answer });
+                    goTo(index + 1);
+                  }}
+                >
+                  {choice}
+                </button>
+              ))}
+            </p>
+          )}
+        </div>
+        <section class="panel cluster-panel" aria-label={messages.cluster}>
+          {scenes[0]?.tallies && <VoteMeter tallies={question ? [] : (shown.tallies ?? [])} {...{ scene, messages }} />}
+          <ClusterView
+            {...{ animation, scene, shown, messages }}
+            marked={picking?.columns ?? (selected === undefined ? [] : [selected])}
+            canPick={(other) => canPick(picking, other, scene)}
+            onPick={pick}
+          />
+          {on.onChange && (
+            <ActionBar
+              {...{ columns, scene, selected, picking, messages, notice }}
+              onPicking={(next) => {
+                on.onPlaying(false);
+                setPicking(next);
+              }}
+              onChange={change}
+              onUndo={on.onUndo}
+            />
+          )}
+        </section>
+        <section class="panel board-panel" aria-label={messages.board}>
+          <BoardView animation={animation} rowCount={shown.rowCount} messages={messages} />
+          <ServerDetails
+            {...{ animation, scene, selected, messages }}
+            onZxid={on.onChange && ((name, zxid) => change({ kind: "zxid", sid: sidOf(name), zxid }))}
+          />
+        </section>
+      </main>
+      <footer>
+        <button type="button" class="back" onClick={back} disabled={index === 0 && !on.onBeforeFirst}>
+          ‹ {messages.back}
+        </button>
+        <button type="button" class="play" ref={playButton} title={messages.keys} onClick={togglePlaying}>
+          {isPlaying ? messages.stop : messages.play}
+        </button>
+        <input
+          type="range"
+          aria-label={messages.scene}
+          min={1}
+          max={last + 1}
+          value={index + 1}
+          onInput={({ currentTarget }) => goTo(currentTarget.valueAsNumber - 1)}
+        />
+        <span class="quiet count">
+          {index + 1} / {last + 1}
+        </span>
+        <button type="button" aria-pressed={isQuiz} onClick={() => setQuiz(!isQuiz)}>
+          {messages.ask}
+        </button>
+        <button type="button" class="next" onClick={forward} disabled={index === last && !on.onAfterLast}>
+          {index === last && on.onAfterLast ? messages.questions : messages.next} ›
+        </button>
+      </footer>
+    </>
+  );
+}
+
+/** Returns how long autoplay shows a scene, in ms. A Chinese character takes as long to read as three letters. */
+function readingMs({ caption }: Scene): number {
+  return 1800 + 40 * caption.replace(/\p{Script=Han}/gu, "...").length;
+}
+
+/** How long a vote takes to move to its receiver, in ms. This must match the CSS animation `fly` in page.css. */
+const flightMs = 900;
+
+/**
+ * Returns the scene from which to draw the servers' states. After the user steps forward, the previous scene is
+ * returned until the animated votes have arrived.
+ */
+function useArrivalDelay(scene: Scene, previous: Scene | undefined): Scene {
+  const visited = useRef({ before: scene, now: scene });
+  const [arrived, setArrived] = useState<object | undefined>(undefined);
+  if (visited.current.now !== scene) visited.current = { before: visited.current.now, now: scene };
+  const visit = visited.current;
+  const isDelayed =
+    visit.before === previous && scene.flights?.some(({ fate }) => fate === "adopted") && !prefersReducedMotion();
+  useEffect(() => {
+    const timer = isDelayed ? setTimeout(() => setArrived(visit), flightMs) : undefined;
+    return () => clearTimeout(timer);
+  }, [visit]);
+  return isDelayed && arrived !== visit ? visit.before : scene;
+}

@@ -1,0 +1,92 @@
+/**
+ * The election table next to the cluster drawing. The table grows row by row. Screen readers get an HTML table instead
+ * of the picture.
+ */
+import { useLayoutEffect, useMemo } from "preact/hooks";
+import type { Animation } from "../render/animation/animation.ts";
+import { drawBoard } from "../render/animation/draw-election-table.ts";
+import type { PageMessages } from "../render/animation/page-data.ts";
+import { labelWithCount } from "../render/election-table/table-types.ts";
+import { useSize } from "./cluster/use-size.ts";
+
+/**
+ * The maximum number of table cells that are drawn. Older rows are omitted, so that a long run stays fast to step
+ * through.
+ */
+const maxCells = 200;
+/** At least this many rows are drawn, even if they exceed `maxCells`. */
+const minRows = 5;
+
+interface Props {
+  readonly animation: Animation;
+  readonly rowCount: number;
+  readonly messages: PageMessages;
+}
+
+export function BoardView({ animation, rowCount, messages }: Props) {
+  const [scroller, size] = useSize();
+  const { columns } = animation;
+  const first = Math.max(0, rowCount - Math.max(minRows, Math.floor(maxCells / columns.length)));
+  const rows = animation.rows.slice(first, rowCount);
+  const drawing = useMemo(() => size && drawBoard(animation, rows, size.width), [animation, rowCount, size?.width]);
+  useLayoutEffect(() => scroller.current?.scrollTo({ top: scroller.current.scrollHeight }), [drawing, size]);
+  return (
+    <>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users need the focus to scroll the board */}
+      <div class="board-scroller" ref={scroller} tabIndex={0} role="img" aria-label={messages.board}>
+        {drawing &&
+          (["headings", "rows"] as const).map((part) => (
+            <svg
+              key={part}
+              class={`picture board-${part}`}
+              aria-hidden="true"
+              viewBox={`0 0 ${drawing.width} ${drawing[part].height}`}
+              style={{ width: `${drawing.width / 16}rem` }}
+              dangerouslySetInnerHTML={{ __html: drawing[part].markup }}
+            />
+          ))}
+      </div>
+      <div class="screen-reader-only">
+        <BoardTable
+          caption={messages.board}
+          columns={columns}
+          rows={rows.map((row) => ({ label: labelWithCount(row), cells: row.cells.map(({ text }) => text) }))}
+        />
+      </div>
+    </>
+  );
+}
+
+interface Table {
+  readonly caption?: string;
+  readonly columns: readonly string[];
+  readonly rows: readonly { readonly label: string; readonly cells: readonly string[] }[];
+}
+
+export function BoardTable({ caption, columns, rows }: Table) {
+  return (
+    <table>
+      {caption !== undefined && <caption>{caption}</caption>}
+      <thead>
+        <tr>
+          <td />
+          {columns.map((column) => (
+            <th key={column} scope="col">
+              {column}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map(({ label, cells }, at) => (
+          <tr key={at}>
+            <th scope="row">{label}</th>
+            {columns.map((column, number) => (
+              <td key={column}>{cells[number]}</td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}

@@ -1,0 +1,107 @@
+/** Applies a user's change to a scenario. The simulation up to the time of the change stays the same. */
+import { pathToLocation } from "../../errors/field-path.ts";
+import { InputError } from "../../errors/input-error.ts";
+import type { Action, Cluster, Step } from "../../scenario/model/cluster.ts";
+import { initialConditions } from "../../scenario/normalize/initial-leader.ts";
+import { normalize } from "../../scenario/normalize/normalize.ts";
+import { serializeCluster } from "../../scenario/normalize/serialize.ts";
+import { checkStepPreconditions } from "../../scenario/normalize/step-preconditions.ts";
+import { epochOf, makeZxid, parseZxid } from "../../zxid.ts";
+import type { Change, ChangedZxid, InsertedStep } from "./edit-types.ts";
+
+/** Validates a ZooKeeper scenario. Returns undefined if it is invalid. */
+export function toCluster(description: unknown): Cluster | undefined {
+  try {
+    return normalize({ data: description, faults: [], place: pathToLocation }, {});
+  } catch (error) {
+    if (error instanceof InputError) return undefined;
+    throw error;
+  }
+}
+
+/**
+ * Returns the cluster with a user's change applied, or undefined if the change is impossible. The scenario's `title`,
+ * `source` and `expect` are dropped, because the change may make them wrong.
+ */
+export function applyChange(original: Cluster, change: Change): Cluster | undefined {
+  const { title: _title, source: _source, expect: _expect, ...cluster } = original;
+  const changed = change.kind === "zxid" ? withZxid(cluster, change) : withStep(cluster, change);
+  return changed && toCluster(serializeCluster(changed));
+}
+
+/**
+ * Returns the cluster with a new zxid for one server. A plain number such as `9` replaces only the counter and keeps
+ * the epoch, because the page usually shows only the counter.
+ */
+function withZxid(cluster: Cluster, { sid, zxid: text }: ChangedZxid): Cluster | undefined {
+  const server = cluster.servers.find((one) => one.sid === sid);
+  const isNumber = /^\d+$/.test(text);
+  const typed = parseZxid(isNumber ? Number(text) : text);
+  if (!server || typeof typed !== "bigint" || !/^[\w:]+$/.test(text)) return undefined;
+  const zxid = isNumber && epochOf(typed) === 0 ? makeZxid(epochOf(server.zxid), Number(typed)) : typed;
+  const epoch = Math.max(server.epoch, epochOf(zxid));
+  const { log: _log, snapshot: _snapshot, ...others } = server;
+  const changed = { ...others, zxid, epoch, acceptedEpoch: Math.max(server.acceptedEpoch, epoch) };
+  return { ...cluster, servers: cluster.servers.map((one) => (one === server ? changed : one)) };
+}
+
+/**
+ * Inserts a user's step into the scenario. The step that is running at that time is cut short. Later steps are kept if
+ * they are still possible.
+ */
+function withStep(cluster: Cluster, change: InsertedStep): Cluster | undefined {
+  const { steps: count, ms } = change.at;
+  const action = actionOf(change);
+  if (!action || count > cluster.steps.length) return undefined;
+  const earlier = cluster.steps
+    .slice(0, count)
+    .map((step, index) => (index === count - 1 && ms !== undefined ? endAfter(step, ms) : step));
+  const steps = [...earlier, { action }];
+  let isPossible = true;
+  let conditions = checkStepPreconditions(initialConditions({ ...cluster, down: [] }), steps, {}, () => {
+    isPossible = false;
+  });
+  if (!isPossible) return undefined;
+  for (const step of cluster.steps.slice(count)) {
+    const skipped = new Set<unknown>();
+    // Find the servers to which this step no longer applies. Each error's path ends with the server's index in the
+    // step.
+    checkStepPreconditions(conditions, [step], {}, ({ path }) => skipped.add(path.at(-1)));
+    const later =
+      "sids" in step.action
+        ? { ...step.action, sids: step.action.sids.filter((_, at) => !skipped.has(at)) }
+        : step.action;
+    if ("sids" in later ? later.sids.length === 0 : later.kind === "heal" && !isNetworkBroken(steps)) continue;
+    steps.push({ ...step, action: later });
+    conditions = checkStepPreconditions(conditions, steps.slice(-1), {}, () => {});
+  }
+  return { ...cluster, steps };
+}
+
+function actionOf({ kind, sids }: InsertedStep): Action | undefined {
+  if (kind === "heal") return { kind };
+  if (kind === "split") return { kind: "partition", groups: [[...sids]] };
+  if (kind !== "cut") return { kind, sids: [...sids] };
+  const [a, b] = sids;
+  if (a === undefined || b === undefined) return undefined;
+  return {
+    kind,
+    links: [
+      { from: a, to: b },
+      { from: b, to: a },
+    ],
+  };
+}
+
+/**
+ * Returns a step that ends after `ms`. A `wait` step also gets a shorter wait, because it would otherwise run past that
+ * limit.
+ */
+function endAfter({ action }: Step, ms: number): Step {
+  return { action: action.kind === "wait" ? { ...action, ms: Math.min(action.ms, ms) } : action, forMs: ms };
+}
+
+function isNetworkBroken(steps: readonly Step[]): boolean {
+  const last = steps.findLast(({ action }) => ["partition", "cut", "heal"].includes(action.kind));
+  return last !== undefined && last.action.kind !== "heal";
+}

@@ -1,0 +1,39 @@
+/**
+ * Writes a cluster as a YAML scenario file. It uses no YAML library, to keep the page small, and writes nested values
+ * in flow style (`{ sid: 1 }`).
+ */
+import type { Cluster } from "../../scenario/model/cluster.ts";
+import { serializeCluster } from "../../scenario/normalize/serialize.ts";
+import { readZxid, shortZxid } from "../../zxid.ts";
+import { toCluster } from "./apply-edit.ts";
+
+/** Returns YAML that `simulate` reads as the same cluster. The most common defaults are omitted. */
+export function clusterToYaml(cluster: Cluster): string {
+  const { servers, leader, until, steps, ...others } = serializeCluster(cluster);
+  const withElectionEpochs = servers.map(({ role, ...server }) => {
+    const zxid = shortZxid(readZxid(server.zxid));
+    return { ...server, zxid: zxid.includes(":") ? zxid : Number(zxid), ...(role !== "participant" && { role }) };
+  });
+  const scenario = {
+    servers: withElectionEpochs.map(({ electionEpoch: _, ...server }) => server),
+    ...(leader !== null && { leader }),
+    ...(until !== "established" && { until }),
+    ...others,
+    ...(steps.length > 0 && { steps }),
+  };
+  const hasDefaults = toCluster(scenario)?.servers.every((one, at) => one.electionEpoch === servers[at]?.electionEpoch);
+  return Object.entries(hasDefaults ? scenario : { ...scenario, servers: withElectionEpochs })
+    .map(([key, value]) =>
+      Array.isArray(value)
+        ? `${key}:\n${value.map((item) => `  - ${toFlowStyle(item)}\n`).join("")}`
+        : `${key}: ${toFlowStyle(value)}\n`,
+    )
+    .join("");
+}
+
+function toFlowStyle(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(toFlowStyle).join(", ")}]`;
+  if (typeof value !== "object" || value === null) return JSON.stringify(value);
+  const fields = Object.entries(value).map(([key, field]) => `${key}: ${toFlowStyle(field)}`);
+  return `{ ${fields.join(", ")} }`;
+}

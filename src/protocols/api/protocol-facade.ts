@@ -1,0 +1,142 @@
+/** The interface that the application uses for every protocol, including ZooKeeper's own. */
+import type { Run } from "../../compare/protocol-results.ts";
+import type { Language } from "../../locales/languages.ts";
+import type { PictureFormat } from "../../render/picture/picture-formats.ts";
+import type { Style } from "../../render/style.ts";
+import type { Cluster } from "../../scenario/model/cluster.ts";
+import type { Description } from "../../scenario/model/unvalidated-scenario.ts";
+import type { Change } from "../../scenario/model/what-if-change.ts";
+import type { AnyEvent, AnyLine, AnyResult } from "../../trace/format/protocol-events.ts";
+import type { NumberedTraceLine } from "../../trace/read/read-trace.ts";
+
+/** Command-line options (without the dashes) that only some protocols support. */
+export type ProtocolQueryOption = "rounds" | "phases" | "server" | "round" | "why-not" | "what-if";
+
+/** The input to explain: either a cluster, which is simulated first, or an existing trace. */
+export type Source =
+  | { readonly kind: "cluster"; readonly cluster: Cluster }
+  | {
+      readonly kind: "trace";
+      /** Name of the file or stream that the trace is read from, for error messages. */
+      readonly name: string;
+      readonly protocol: string;
+      /** Batches of trace lines, header first. A truncated trace yields its usable lines and then throws. */
+      readonly lines: AsyncIterable<readonly NumberedTraceLine<AnyLine>[]>;
+    };
+
+/** Options for printing a trace. The `animation` format is JSON for the web page, with one animation per language. */
+export interface TableOptions {
+  readonly format: "table" | "markdown" | "csv" | "animation" | PictureFormat;
+  readonly rounds?: { readonly from: number; readonly to: number } | undefined;
+  readonly server?: readonly number[] | undefined;
+  readonly phases?: true | undefined;
+  /** Print tables that list every message, instead of the one-screen election table. */
+  readonly messages?: true | undefined;
+  /** Show every scenario step in full, instead of shortening a long run to fit the screen. */
+  readonly full?: true | undefined;
+  /** Show only this scenario step (numbered from 1). */
+  readonly step?: number | undefined;
+  /** The command line that produced the output. Picture formats print it at the bottom of the image. */
+  readonly command?: string | undefined;
+}
+
+/** Options of the `explain` command. */
+export interface ExplainOptions {
+  /**
+   * The output format of `explain`. There are two JSON formats: `document` has the same shape for all protocols, and
+   * `json` is the older shape from zk-elect 0.1.
+   */
+  readonly format: "text" | "markdown" | "json" | "document";
+  readonly whyNot?: number | undefined;
+  readonly whatIf?: string | undefined;
+  readonly server?: readonly number[] | undefined;
+  readonly round?: { readonly from: number; readonly to: number } | undefined;
+  /** Print only the main answer (who leads and why), on one line. */
+  readonly brief?: true | undefined;
+  /** Print the full explanation, including every vote comparison. */
+  readonly full?: true | undefined;
+  readonly step?: number | undefined;
+  /**
+   * After each sentence of the explanation, list the trace lines that it is based on and the matching methods in the
+   * real software's source code.
+   */
+  readonly source?: true | undefined;
+}
+
+/** Callbacks that `explain` needs from the application, for handling scenarios and reporting to the user. */
+export interface ExplainTools {
+  /** Returns the output style. It is a function so that messages are loaded only for text output. */
+  readonly style: () => Style;
+  readonly normalize: (description: Description) => Cluster;
+  readonly applyChanges: (cluster: Cluster, changes: readonly Change[]) => Cluster;
+  /**
+   * Returns command-line arguments that reproduce the cluster. If arguments cannot describe it, returns the text of a
+   * scenario file instead.
+   */
+  readonly argumentsFor: (cluster: Cluster) => readonly string[] | string;
+  /**
+   * Tells the user that the trace is truncated after `line`, and that the scenario in the trace's header is therefore
+   * simulated again.
+   */
+  readonly runsAgain: (line: number) => void;
+}
+
+export interface ExplainResult {
+  readonly text: string;
+  /** False if the scenario has an expectation that was not met. */
+  readonly met: boolean;
+  /**
+   * The leader and the servers' states at the end of the simulation. Present only if a cluster (not a trace) was given
+   * and the short explanation was printed.
+   */
+  readonly outcome?: Pick<AnyResult, "leader" | "servers">;
+}
+
+/** Collects a trace line by line and renders it once it is complete. */
+export interface TracePrinter {
+  /**
+   * Adds one line of the trace to the printer. Returns the rendered output after the trace's last line, and undefined
+   * before that.
+   */
+  add(line: AnyLine): string | undefined;
+}
+
+/** Simulates one cluster repeatedly with different seeds, for `compare`. */
+export interface MeasuredRuns {
+  /**
+   * Simulates the cluster once and measures the run.
+   *
+   * @param seed the random seed for the network and the timers
+   * @param again true for every run after the first; such runs only contribute to the statistics
+   * @returns the measurements; `drawn` is true if randomness was used, so another seed may give another result
+   */
+  run(seed: number, again?: true): { readonly run: Run; readonly drawn: boolean };
+}
+
+export interface ProtocolService {
+  readonly name: string;
+  readonly questions: readonly ProtocolQueryOption[];
+  /**
+   * Simulates the steps of the cluster's scenario. The same cluster always gives the same events and result.
+   *
+   * @param emit called with each event as it happens
+   * @param options `keepsEvents`: the caller keeps the events in memory, which limits how many a `wait` step may add
+   * @throws InputError if the run exceeds the event limit, or a `wait` step would exceed it
+   */
+  simulate(cluster: Cluster, emit?: (event: AnyEvent) => void, options?: { readonly keepsEvents: boolean }): AnyResult;
+  /**
+   * Creates a printer for this protocol's traces.
+   *
+   * @throws InputError if the options name a step or server that is not in the trace
+   */
+  tables(options: TableOptions, style: () => Style): Promise<TracePrinter>;
+  /**
+   * Explains a cluster or a trace.
+   *
+   * @throws InputError if the options name something that is not in the trace
+   */
+  explain(source: Source, options: ExplainOptions, tools: ExplainTools): Promise<ExplainResult>;
+  /** Describes the protocol's election rule in a few words, for `compare`. */
+  decides(language: Language): string;
+  measured(cluster: Cluster): MeasuredRuns;
+}

@@ -1,0 +1,153 @@
+import type {
+  Address,
+  ClusterView,
+  Ensemble,
+  Input,
+  Outcome,
+  Protocol,
+} from "../../../simulation/protocol-runner/protocol-interface.ts";
+import { areSessionsStable } from "../../zookeeper-based/algorithm/are-sessions-stable.ts";
+import { newClient } from "../../zookeeper-based/algorithm/client-session.ts";
+import { pingIntervalMs } from "../../zookeeper-based/algorithm/sessions.ts";
+import type { Store } from "../../zookeeper-based/algorithm/znode-store-state.ts";
+import { emptyStore, storeStep, storeWithLeader } from "../../zookeeper-based/algorithm/zookeeper-store.ts";
+import { contenderStep, initialPath, initialQueue } from "./contender.ts";
+import {
+  type Contender,
+  type CuratorEvent,
+  type CuratorMessage,
+  type CuratorOptions,
+  type CuratorState,
+  type CuratorStep,
+  parentOf,
+  prefixOf,
+  type QueueEvent,
+  type Service,
+} from "./types.ts";
+
+/**
+ * Curator's LeaderLatch and LeaderSelector: servers queue with ephemeral sequential znodes, and the first one leads.
+ */
+export const curator: Protocol<CuratorState, CuratorMessage, CuratorEvent, CuratorOptions> = {
+  name: "curator",
+  begin({ servers, options }) {
+    const states = new Map<Address, CuratorState>(servers.map(({ sid }) => [sid, contender(sid, options)]));
+    return states.set("zookeeper", { kind: "service", store: emptyStore([parentOf(options)]), options });
+  },
+  step(state, input) {
+    if (state.kind === "service") return serviceStep(state, input);
+    const { contender, effects } = contenderStep(state, input);
+    return { state: contender, effects };
+  },
+  crash(state) {
+    return state.kind === "service" ? state : contender(state.sid, state.options);
+  },
+  status(state) {
+    if (state.kind === "service") return { state: "OBSERVING", leader: null };
+    const { role, sid, before } = state;
+    return { state: role, leader: role === "LEADING" ? sid : null, behind: before?.owner ?? null };
+  },
+  quietMs({ options: { sessionTimeout, turnMs } }: Ensemble<CuratorOptions>) {
+    // Wait for one session timeout, so that an idle session can expire. Add two ping intervals, so that a reconnecting
+    // client can learn of the expiry.
+    return Math.max(sessionTimeout, turnMs) + 2 * pingIntervalMs(sessionTimeout);
+  },
+  outcome,
+  // Tests whether the cluster is idle for good. A LeaderLatch is idle once the sessions are stable, because it only
+  // waits for replies and watches. A LeaderSelector never counts as idle, because a timer ends each turn as leader.
+  atRest(view, { options }, latencyMs) {
+    const { states } = view;
+    const service = states.get("zookeeper");
+    if (service?.kind !== "service" || options.recipe !== "LeaderLatch") return false;
+    const contenders = [...states.values()].filter((state) => state.kind === "contender");
+    return areSessionsStable(service.store, contenders, view, latencyMs);
+  },
+};
+
+function contender(sid: number, options: CuratorOptions): Contender {
+  const client = newClient(options.sessionTimeout);
+  return {
+    kind: "contender",
+    sid,
+    options,
+    client,
+    role: "DOWN",
+    node: null,
+    creating: false,
+    before: null,
+    turns: 0,
+  };
+}
+
+function serviceStep(state: Service, input: Input<CuratorMessage>): CuratorStep {
+  const { store, options } = state;
+  if (input.kind === "release") return { state, effects: [{ kind: "event", event: queueEvent(store, options) }] };
+  if (input.kind === "initial-leader") {
+    const step = withLeader(state, input);
+    return { state: { ...state, store: step.state }, effects: step.effects };
+  }
+  const step = storeStep(store, input);
+  if (step.state === store) return { state, effects: step.effects };
+  const changed = step.state.znodes !== store.znodes;
+  const queue = changed ? [{ kind: "event" as const, event: queueEvent(step.state, options) }] : [];
+  return { state: { ...state, store: step.state }, effects: [...step.effects, ...queue] };
+}
+
+function withLeader(
+  { store, options }: Service,
+  { leader, up }: Extract<Input<CuratorMessage>, { kind: "initial-leader" }>,
+) {
+  const queue = initialQueue(leader, up);
+  return storeWithLeader(store, {
+    up,
+    timeoutMs: options.sessionTimeout,
+    znodes: queue.map((owner, place) => ({ path: initialPath(options, place), data: String(owner), owner })),
+    watches: queue.slice(1).map((sid, place) => ({ sid, path: initialPath(options, place), on: "data" })),
+  });
+}
+
+function queueEvent(store: Store, options: CuratorOptions): QueueEvent {
+  const queued = queueIn(store, options);
+  return { type: "queue", places: queued.map(({ sid, path }) => ({ sid, znode: nameOf(path) })), held: store.held };
+}
+
+function queueIn({ znodes }: Store, options: CuratorOptions): { sid: number; path: string }[] {
+  const found = [...znodes.values()].filter(({ path }) => path.startsWith(prefixOf(options)));
+  return found
+    .sort((a, b) => (a.path < b.path ? -1 : 1))
+    .flatMap(({ owner, path }) => (owner === null ? [] : [{ sid: owner, path }]));
+}
+
+function nameOf(path: string): string {
+  return path.slice(path.lastIndexOf("/") + 1);
+}
+
+/**
+ * Determines the result of a Curator election. The leader is the running server that owns the first znode and considers
+ * itself leader.
+ *
+ * `eligible` lists the servers that could be leader. Only running servers that can reach ZooKeeper qualify. The list
+ * holds the first such server in the queue, or all such servers if none is queued yet.
+ */
+function outcome(
+  { states, running, reachable }: ClusterView<CuratorState>,
+  { options }: Ensemble<CuratorOptions>,
+): Outcome {
+  const service = states.get("zookeeper");
+  if (service?.kind !== "service") return { leader: null, eligible: [] };
+  const there = [...states.values()].filter(
+    (state): state is Contender =>
+      state.kind === "contender" &&
+      state.role !== "OBSERVING" &&
+      running(state.sid) &&
+      reachable(state.sid, "zookeeper"),
+  );
+  const queue = queueIn(service.store, options);
+  const next = queue.find(({ path }) => there.some(({ node }) => node === path));
+  const eligible = next ? [next.sid] : there.map(({ sid }) => sid);
+  const [first] = queue;
+  const state = first && states.get(first.sid);
+  const leads =
+    state?.kind === "contender" && running(state.sid) && state.role === "LEADING" && state.node === first?.path;
+  return { leader: leads ? state.sid : null, eligible, watches: service.store.held };
+}

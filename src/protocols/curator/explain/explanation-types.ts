@@ -1,0 +1,92 @@
+import type { ProtocolTrace } from "../../../trace/format/protocol-events.ts";
+import type { SessionFact } from "../../zookeeper-based/explain/explanation-types.ts";
+import { type CuratorEvent, type CuratorOptions, defaultSessionTimeoutMs } from "../algorithm/types.ts";
+
+export type TracedCuratorEvent = CuratorEvent & { readonly t: number };
+export type CuratorTrace = ProtocolTrace<TracedCuratorEvent>;
+
+export type CuratorFact =
+  | SessionFact
+  /**
+   * Server `leader` leads because it owns the first znode in the queue. `inTurns` says whether a LeaderSelector rejoins
+   * the queue after leading; it is null for a LeaderLatch.
+   */
+  | { readonly kind: "leads"; readonly leader: number; readonly znode: string; readonly inTurns: RequeueMode | null }
+  /** There is no leader. `down`: all servers are down. `empty`: the queue is empty. */
+  | { readonly kind: "nobody"; readonly down: boolean; readonly empty: boolean }
+  /** The servers in Curator's queue when the scenario step begins, in order. */
+  | { readonly kind: "line"; readonly sids: readonly number[] }
+  /**
+   * The znode of server `gone` was deleted. `woken` lists the servers that were watching it. `asleep` is the number of
+   * other servers in the queue.
+   */
+  | { readonly kind: "woken"; readonly gone: number; readonly woken: readonly number[]; readonly asleep: number }
+  | { readonly kind: "first"; readonly sid: number; readonly since: number; readonly znode: string }
+  /** Server `sid` is waiting in the queue directly behind server `behind`. */
+  | { readonly kind: "behind"; readonly sid: number; readonly behind: number }
+  /**
+   * Leader `sid` gave up leadership `since` ms into the scenario step, after `silence` ms without hearing from
+   * ZooKeeper.
+   */
+  | { readonly kind: "stopped"; readonly sid: number; readonly since: number; readonly silence: number }
+  /** A paused leader resumed and kept leading for `ms`, until its connection was reported as SUSPENDED. */
+  | { readonly kind: "led-on"; readonly sid: number; readonly ms: number }
+  | { readonly kind: "closed"; readonly sid: number; readonly led: boolean }
+  | {
+      readonly kind: "turns";
+      readonly order: readonly number[];
+      readonly ms: number;
+      readonly holds: number | null;
+      readonly inTurns: RequeueMode;
+    }
+  | { readonly kind: "keeps" }
+  /** A closing note of the explanation, which says when a LeaderLatch gives up leadership by itself. */
+  | { readonly kind: "policy" }
+  /**
+   * A closing note of the explanation, which says when a LeaderSelector gives up leadership. `interrupted` is true if a
+   * leader was interrupted in this run.
+   */
+  | { readonly kind: "listener"; readonly interrupted: boolean }
+  | { readonly kind: "names"; readonly znode: string }
+  | { readonly kind: "timeout"; readonly ms: number }
+  | { readonly kind: "container" }
+  | { readonly kind: "rounds"; readonly inTurns: RequeueMode };
+
+/** Whether a LeaderSelector rejoins the queue after its turn as leader (autoRequeue), or leads only once. */
+export type RequeueMode = "again" | "once";
+
+export function optionsOf({ header }: CuratorTrace): CuratorOptions {
+  const given = header.cluster["curator"];
+  const { recipe, sessionTimeout, turnMs, autoRequeue } = (
+    typeof given === "object" && given !== null ? given : {}
+  ) as Partial<Record<keyof CuratorOptions, unknown>>;
+  return {
+    recipe: recipe === "LeaderSelector" ? "LeaderSelector" : "LeaderLatch",
+    sessionTimeout: typeof sessionTimeout === "number" ? sessionTimeout : defaultSessionTimeoutMs,
+    turnMs: typeof turnMs === "number" ? turnMs : 1000,
+    autoRequeue: autoRequeue !== false,
+  };
+}
+
+export interface QueuePlace {
+  readonly sid: number;
+  readonly znode: string;
+}
+
+/**
+ * Returns Curator's queue of znodes before and after the given events. It is read from the first and the last `queue`
+ * event.
+ */
+export function findQueues(events: CuratorTrace["events"]): {
+  readonly before: readonly QueuePlace[];
+  readonly after: readonly QueuePlace[];
+} {
+  const queues = (events as readonly TracedCuratorEvent[]).flatMap((event) =>
+    event.type === "queue" ? [event.places] : [],
+  );
+  return { before: queues[0] ?? [], after: queues.at(-1) ?? [] };
+}
+
+export function nameOf(path: string): string {
+  return path.slice(path.lastIndexOf("/") + 1);
+}

@@ -1,0 +1,88 @@
+/** Renders Curator's election table, which shows the queue of znodes in ZooKeeper and which server watches which. */
+import type { BoardCell } from "../../../render/election-table/table-types.ts";
+import type { ServerState } from "../../../trace/format/events.ts";
+import { type Range, type TraceView, viewOf } from "../../../trace/view/indexed-trace.ts";
+import { defaultLeaderTitle, type Presenter } from "../../api/presenter-interface.ts";
+import { renderProtocolBoard } from "../../election-table/build-table.ts";
+import type { ProtocolRow } from "../../election-table/protocol-specific-content.ts";
+import { runningCell } from "../../zookeeper-based/presenter/election-table/cells.ts";
+import { renderFooterSentences } from "../../zookeeper-based/presenter/election-table/footer.ts";
+import {
+  buildDeletionRow,
+  serviceEventsOfType,
+} from "../../zookeeper-based/presenter/election-table/leader-znode-rows.ts";
+import type { ZnodeBoardMessages } from "../../zookeeper-based/presenter/en/board.ts";
+import { znodeMessagesOf } from "../../zookeeper-based/presenter/messages.ts";
+import { explain } from "../explain/explain.ts";
+import {
+  type CuratorFact,
+  type CuratorTrace,
+  optionsOf,
+  type TracedCuratorEvent,
+} from "../explain/explanation-types.ts";
+import { messagesOf } from "./messages.ts";
+import { shortExplanation } from "./short-explanation.ts";
+
+type View = TraceView<CuratorTrace["events"][number]>;
+
+/** Maximum number of queued servers that one cell of the election table lists. */
+const maxQueueLength = 6;
+
+export const renderCuratorBoard: NonNullable<Presenter<TracedCuratorEvent, CuratorFact>["board"]> = (
+  trace,
+  options,
+) => {
+  const { language } = options;
+  const words = znodeMessagesOf(language).board;
+  const view = viewOf(trace);
+  const inTurns = optionsOf(trace).recipe === "LeaderSelector";
+  return renderProtocolBoard(trace, options, {
+    leaderTitle: defaultLeaderTitle(language),
+    above: messagesOf(language).words.above(inTurns),
+    extraColumn: { head: words.lineOf, cell: (index) => ({ text: words.line(queueAt(view, index), maxQueueLength) }) },
+    cell: (sid, { state }, index) => cellOf(view, { sid, state, index }, words),
+    step: ({ command }) => messagesOf(language).short.command(command),
+    elected: words.leadsNow,
+    rows: (segment) => rowsOf(view, segment, words),
+    below: (segments) =>
+      renderFooterSentences(
+        explain(trace),
+        shortExplanation.words(language),
+        ({ kind }) => ["expired", "stopped", "led-on", "closed", "woken", "fence"].includes(kind),
+        segments.map(({ number }) => number),
+      ),
+  });
+};
+
+/** Returns the sids of the servers in Curator's queue, in order, just before the trace event at `index`. */
+function queueAt(view: View, index: number): readonly number[] {
+  const queues = view.ofType("queue");
+  const last = queues.findLast((queue) => queue.index < index) ?? queues[0];
+  return last?.event.places.map(({ sid }) => sid) ?? [];
+}
+
+function cellOf(
+  view: View,
+  server: { readonly sid: number; readonly state: ServerState; readonly index: number },
+  words: ZnodeBoardMessages,
+): BoardCell | undefined {
+  const line = queueAt(view, server.index);
+  const place = line.indexOf(server.sid);
+  const ahead = line[place - 1];
+  const follows =
+    ahead === undefined
+      ? { text: place === 0 ? words.first : words.waits }
+      : { text: words.watchesWhom(ahead), short: words.waits };
+  return runningCell(view, server, { leads: words.leads, follows }, words);
+}
+
+/**
+ * Returns a row of the election table for each znode that was deleted from the queue because its session expired. A
+ * server that closes its latch gets no row, because the next server takes over immediately.
+ */
+function rowsOf(view: View, range: Range, words: ZnodeBoardMessages): ProtocolRow[] {
+  const gone = serviceEventsOfType(view, "znode", range).filter(
+    ({ event }) => event.change === "deleted" && event.owner !== null && event.why === "session-expired",
+  );
+  return gone.map((znode) => buildDeletionRow(view, znode, words));
+}

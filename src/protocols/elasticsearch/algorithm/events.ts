@@ -1,0 +1,132 @@
+/** The trace events of Elasticsearch nodes. */
+import type { ActorState } from "../../../simulation/protocol-runner/protocol-interface.ts";
+
+/** The reason for a node's state change. */
+export type Reason =
+  | "start"
+  | "restart"
+  | "elected"
+  | "joined"
+  /**
+   * The node's connection to its master broke. Elasticsearch's MasterFaultDetection detects this case. It also detects
+   * `master-silent`, `no-longer-master` and `not-in-cluster`.
+   */
+  | "master-crashed"
+  | "master-silent"
+  | "no-longer-master"
+  | "not-in-cluster"
+  /** The master stepped down. A separate `stepped-down` event gives the details. */
+  | "stepped-down";
+
+export interface StateEvent {
+  readonly type: "state";
+  readonly sid: number;
+  readonly from: ActorState;
+  readonly to: ActorState;
+  readonly reason: Reason;
+  /** The master that the node joined or lost. */
+  readonly master?: number;
+}
+
+/** The result of a ping round (ZenDiscovery.findMaster). */
+export interface PingRoundEvent {
+  readonly type: "pinged";
+  readonly sid: number;
+  /** The master-eligible nodes that answered, plus this node if it is eligible. The best candidate is first. */
+  readonly sees: readonly number[];
+  /** The cluster state version of each node in `sees`. */
+  readonly versions: readonly number[];
+  /** The masters that the answering nodes reported. */
+  readonly masters: readonly number[];
+  /** The minimumMasterNodes setting: how many master-eligible nodes must be seen to elect a master. */
+  readonly need: number;
+  readonly chosen: number | null;
+  /**
+   * The reason for the node's choice of master (`chosen`).
+   *
+   * - `named`: other nodes reported `chosen` as their master.
+   * - `unreachable`: other nodes reported `chosen` as their master, but it did not answer the ping.
+   * - `first`: `chosen` is the best candidate.
+   * - `too-few`: there are too few candidates, so no master was chosen.
+   */
+  readonly why: "named" | "unreachable" | "first" | "too-few";
+}
+
+/** A node that elected itself counts the joins that it has received (NodeJoinController). */
+export interface JoinsEvent {
+  readonly type: "joins";
+  readonly sid: number;
+  readonly from: readonly number[];
+  /** Number of master-eligible nodes that have joined so far, including this node. */
+  readonly have: number;
+  readonly need: number;
+}
+
+/** An attempt to join or become master failed, so the node starts pinging again. */
+export interface RetryEvent {
+  readonly type: "again";
+  readonly sid: number;
+  /** The master that the node had chosen, which may be the node itself. */
+  readonly chosen: number;
+  readonly why: "refused" | "no-answer" | "crashed" | "too-few-joins" | "failed-to-publish";
+}
+
+/** A master committed a cluster state that contains `nodes`. */
+export interface NodesEvent {
+  readonly type: "nodes";
+  readonly sid: number;
+  readonly version: number;
+  readonly nodes: readonly number[];
+}
+
+/** A fault detection ping to node `from` timed out. */
+export interface UnansweredPingEvent {
+  readonly type: "unanswered";
+  readonly sid: number;
+  readonly from: number;
+  readonly attempt: number;
+  readonly of: number;
+}
+
+/** A master removed a node from its cluster. */
+export interface NodeRemovedEvent {
+  readonly type: "removed";
+  readonly sid: number;
+  readonly node: number;
+  readonly why: "crashed" | "silent";
+}
+
+/** A master discovered another master (ZenDiscovery.handleAnotherMaster). */
+export interface AnotherMasterEvent {
+  readonly type: "another-master";
+  readonly sid: number;
+  readonly other: number;
+  readonly version: number;
+  readonly otherVersion: number;
+  /** The master that must step down: the one with the older cluster state, or `other` on a tie. */
+  readonly yields: number;
+}
+
+/** A master stepped down. */
+export interface SteppedDownEvent {
+  readonly type: "stepped-down";
+  readonly sid: number;
+  readonly why: "not-enough-nodes" | "failed-to-publish" | "older-state" | "told-to";
+  /**
+   * Number of master-eligible nodes that still supported the master when it stepped down, including the master. A
+   * supporting node is one that is still in the cluster, or that acknowledged the published cluster state.
+   */
+  readonly have: number;
+  readonly need: number;
+}
+
+export type ZenEvent =
+  | StateEvent
+  | PingRoundEvent
+  | JoinsEvent
+  | RetryEvent
+  | NodesEvent
+  | UnansweredPingEvent
+  | NodeRemovedEvent
+  | AnotherMasterEvent
+  | SteppedDownEvent;

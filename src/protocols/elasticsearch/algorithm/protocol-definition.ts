@@ -1,0 +1,23 @@
+import type { Protocol } from "../../../simulation/protocol-runner/protocol-interface.ts";
+import type { ZenEvent } from "./events.ts";
+import { outcome, quietMs, status } from "./final-election-result.ts";
+import { step } from "./handle-input.ts";
+import type { ZenMessage } from "./messages.ts";
+import type { ZenOptions } from "./options.ts";
+import { crash, createInitialNodes, type Node } from "./state.ts";
+
+/**
+ * Zen discovery, the master election of Elasticsearch 5.0 to 6.8 (org.elasticsearch.discovery.zen). Comments use the
+ * class and method names of 6.8. The cluster state is modelled only as a list of nodes, without shards.
+ */
+export const zen: Protocol<Node, ZenMessage, ZenEvent, ZenOptions> = {
+  name: "elasticsearch",
+  begin: createInitialNodes,
+  step,
+  crash,
+  status,
+  quietMs,
+  // The minimum number of messages in one election: every node pings every other node and gets an answer.
+  minElectionInputs: (nodes) => 2 * nodes * (nodes - 1),
+  outcome,
+};

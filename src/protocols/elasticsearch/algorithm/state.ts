@@ -1,0 +1,174 @@
+import type {
+  ActorState,
+  Address,
+  Effect,
+  Ensemble,
+  Step,
+} from "../../../simulation/protocol-runner/protocol-interface.ts";
+import { counterOf } from "../../../zxid.ts";
+import type { Reason, ZenEvent } from "./events.ts";
+import type { ZenMessage } from "./messages.ts";
+import type { ZenOptions } from "./options.ts";
+import type { Answers } from "./ping-responses.ts";
+
+/** A node's current role, with the data that belongs to that role. */
+export type Role =
+  | { readonly kind: "down" }
+  /** The node has no master and is collecting ping replies. */
+  | { readonly kind: "pinging"; readonly answers: Answers }
+  /** The node has asked to join `master` and has been refused `refusals` times. */
+  | { readonly kind: "joining"; readonly master: number; readonly refusals: number }
+  /** The node has chosen itself and is waiting for joins. */
+  | { readonly kind: "elected" }
+  | { readonly kind: "following"; readonly master: number; readonly unanswered: number }
+  /** The node is master. `pings` counts the pings received from another master. */
+  | { readonly kind: "master"; readonly unanswered: MissedPings; readonly pings: number };
+
+/** Number of consecutive unanswered pings, by sid. Responsive nodes have no entry. */
+export type MissedPings = Readonly<Record<number, number>>;
+
+/** The state of one node. It knows which nodes are configured and master-eligible, but not which are running. */
+export interface Node {
+  readonly sid: number;
+  readonly options: ZenOptions;
+  /** The sids of all other nodes. */
+  readonly peers: readonly number[];
+  /** The sids of all master-eligible nodes. */
+  readonly eligible: ReadonlySet<number>;
+  readonly role: Role;
+  /** Number of ping rounds that this node has started so far. */
+  readonly round: number;
+  /** Version of the last applied cluster state. It is 0 after the process starts. */
+  readonly version: number;
+  /** The nodes in the last applied cluster state. */
+  readonly nodes: readonly number[];
+  /** The nodes that asked to join while this node had no master (NodeJoinController's election context). */
+  readonly joins: readonly number[];
+  /** The cluster state being published, or null if everything is committed. */
+  readonly publication: Publication | null;
+  /** A cluster state that this node has acknowledged but that is not yet committed. */
+  readonly pending: (ClusterState & { readonly from: number }) | null;
+  /** The result of the last ping round, and the number of consecutive rounds with that result. */
+  readonly last: { readonly result: string; readonly times: number };
+}
+
+interface ClusterState {
+  readonly version: number;
+  readonly nodes: readonly number[];
+}
+
+export interface Publication extends ClusterState {
+  /** The nodes that have acknowledged the published cluster state, including the node that published it. */
+  readonly acked: readonly number[];
+  readonly refused: readonly number[];
+}
+
+export type ZenEffect = Effect<ZenMessage, ZenEvent>;
+export type ZenStep = Step<Node, ZenMessage, ZenEvent>;
+
+/** Creates the initial state of every node. All nodes are down. */
+export function createInitialNodes({ servers, leader, options }: Ensemble<ZenOptions>): ReadonlyMap<Address, Node> {
+  const newest = servers.find(({ sid }) => sid === leader)?.zxid;
+  const sids = servers.map(({ sid }) => sid);
+  const eligible = new Set(servers.filter(({ role }) => role === "participant").map(({ sid }) => sid));
+  return new Map(
+    servers.map(({ sid, zxid }) => {
+      const peers = sids.filter((other) => other !== sid);
+      // A node that is running when the scenario begins takes its cluster state version from its zxid's counter. The
+      // version is at least 1, because 0 means that a node has no cluster state.
+      const version = Math.max(1, counterOf(newest !== undefined && newest < zxid ? newest : zxid));
+      return [sid, { ...blank, sid, options, peers, eligible, version }];
+    }),
+  );
+}
+
+const blank = {
+  role: { kind: "down" },
+  round: 0,
+  nodes: [],
+  joins: [],
+  publication: null,
+  pending: null,
+  last: { result: "", times: 0 },
+} as const;
+
+/**
+ * Returns a node's state after a crash. The version becomes 0: a node counts as having no cluster state until it
+ * recovers one.
+ */
+export function crash({ sid, options, peers, eligible, round }: Node): Node {
+  const { role, nodes, joins, publication, pending, last } = blank;
+  return { sid, options, peers, eligible, role, round, version: 0, nodes, joins, publication, pending, last };
+}
+
+/** Returns the node with another role. This runs once per ping, and listing the fields is much faster than a spread. */
+export function withRole(node: Node, role: Role): Node {
+  const { sid, options, peers, eligible, round, version, nodes, joins, publication, pending, last } = node;
+  return { sid, options, peers, eligible, role, round, version, nodes, joins, publication, pending, last };
+}
+
+export function isEligible(node: Node, sid = node.sid): boolean {
+  return node.eligible.has(sid);
+}
+
+/** Returns the nodes in a master's newest cluster state, whether or not it is committed. */
+export function members(node: Node): readonly number[] {
+  return (node.publication ?? node).nodes;
+}
+
+/** Counts the master-eligible nodes among `sids`. */
+export function countEligible(node: Node, sids: readonly number[]): number {
+  return sids.filter((sid) => node.eligible.has(sid)).length;
+}
+
+/** Returns the sid of the node's master (its own sid if it is master), or null if it has none. */
+export function masterOf({ sid, role }: Node): number | null {
+  if (role.kind === "master") return sid;
+  return role.kind === "following" ? role.master : null;
+}
+
+/** Maps the node's role to a trace state. A data-only node that has a master is OBSERVING. */
+export function stateOf(node: Node): ActorState {
+  switch (node.role.kind) {
+    case "down":
+      return "DOWN";
+    case "master":
+      return "LEADING";
+    case "following":
+      return isEligible(node) ? "FOLLOWING" : "OBSERVING";
+    default:
+      return "LOOKING";
+  }
+}
+
+/** Changes the node's role, and emits a `state` event if its trace state changes too. */
+export function changeRole(node: Node, role: Role, reason: Reason, master?: number): ZenStep {
+  const next = { ...node, role };
+  const [from, to] = [stateOf(node), stateOf(next)];
+  if (from === to) return { state: next, effects: [] };
+  const whose = master !== undefined && { master };
+  const event = { type: "state", sid: node.sid, from, to, reason, ...whose } as const;
+  return { state: next, effects: [{ kind: "event", event }] };
+}
+
+/**
+ * Runs two handlers in sequence. `step` is the result of the first handler, and `next` is called with its node state.
+ * Returns the final state and the effects of both handlers.
+ */
+export function chainSteps(step: ZenStep, next: (node: Node) => ZenStep): ZenStep {
+  const { state, effects } = next(step.state);
+  return { state, effects: [...step.effects, ...effects] };
+}
+
+/** Returns the result of a handler that has no effects: just the given node state. */
+export function idle(state: Node): ZenStep {
+  return { state, effects: [] };
+}
+
+/**
+ * Whether more than two consecutive ping rounds had the same result. The simulation does not wait for further such
+ * rounds.
+ */
+export function isRedundant({ last }: Node): boolean {
+  return last.times > 2;
+}

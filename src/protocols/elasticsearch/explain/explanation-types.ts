@@ -1,0 +1,123 @@
+/** The data from which the sentences of an Elasticsearch explanation are formatted, independent of language. */
+import type { NodeRemovedEvent, PingRoundEvent, RetryEvent, SteppedDownEvent } from "../algorithm/events.ts";
+
+/** A master and the nodes that accept it, including the master itself. */
+export interface Side {
+  readonly master: number;
+  readonly nodes: readonly number[];
+}
+
+/** The data of a sentence about a ping round that ended with the same result for all nodes in `sids`. */
+export interface RoundFact extends Pick<PingRoundEvent, "sees" | "versions" | "masters" | "need" | "chosen" | "why"> {
+  readonly kind: "round";
+  readonly sids: readonly number[];
+  /** Number of ping rounds that ended with this same result. */
+  readonly times: number;
+}
+
+/** The reason why a node did not become master. */
+export type NotMaster =
+  | "down"
+  | "paused"
+  | "data-only"
+  | "higher-id"
+  | "older-state"
+  /** The node is not master because it joined the cluster when there already was one. */
+  | "late"
+  /** The master did not see the node during the election, and the node has not joined it. */
+  | "unseen";
+
+export type ZenFact =
+  /** Node `sid` was elected master. */
+  | {
+      readonly kind: "master";
+      readonly sid: number;
+      readonly sees: readonly number[];
+      /** The cluster state version with which the master won. Undefined if only its id decided the election. */
+      readonly newest: number | undefined;
+      /** True if candidates are ranked by cluster state version, but all of them had the same version. */
+      readonly alike: boolean;
+      readonly have: number;
+      readonly need: number;
+      readonly eligible: number;
+    }
+  | { readonly kind: "stays"; readonly sid: number; readonly nodes: readonly number[] }
+  | { readonly kind: "two"; readonly sides: readonly Side[]; readonly need: number; readonly majority: number }
+  | { readonly kind: "nobody"; readonly most: number; readonly need: number; readonly eligible: number }
+  /** The heading of the explanation's section about one scenario step. */
+  | {
+      readonly kind: "step";
+      readonly number: number;
+      readonly of: number;
+      readonly action: Readonly<Record<string, unknown>>;
+    }
+  | { readonly kind: "started"; readonly sids: readonly number[] }
+  | {
+      readonly kind: "lost";
+      readonly sids: readonly number[];
+      readonly master: number;
+      readonly why: "master-crashed" | "master-silent" | "no-longer-master" | "not-in-cluster";
+      readonly afterMs: number;
+      readonly tries: number;
+    }
+  | {
+      readonly kind: "removed";
+      readonly master: number;
+      readonly nodes: readonly number[];
+      readonly why: NodeRemovedEvent["why"];
+      readonly afterMs: number;
+      readonly tries: number;
+    }
+  | {
+      readonly kind: "stepped-down";
+      readonly sid: number;
+      readonly why: SteppedDownEvent["why"];
+      readonly have: number;
+      readonly need: number;
+    }
+  | RoundFact
+  | {
+      readonly kind: "again";
+      readonly sids: readonly number[];
+      readonly chosen: number;
+      readonly why: RetryEvent["why"];
+    }
+  | {
+      readonly kind: "elected";
+      readonly sid: number;
+      readonly have: number;
+      readonly need: number;
+      readonly afterMs: number;
+    }
+  | { readonly kind: "joined"; readonly sids: readonly number[]; readonly master: number }
+  | {
+      readonly kind: "another-master";
+      readonly sid: number;
+      readonly other: number;
+      readonly version: number;
+      readonly otherVersion: number;
+      readonly yields: number;
+    }
+  | { readonly kind: "sides"; readonly sides: readonly Side[] }
+  /**
+   * Several nodes were master at once between `from` and `to` (in ms). `to` is null if this lasted to the end of the
+   * trace. `need` is minimumMasterNodes.
+   */
+  | {
+      readonly kind: "overlap";
+      readonly masters: readonly number[];
+      readonly from: number;
+      readonly to: number | null;
+      readonly cut: boolean;
+      readonly need: number;
+      readonly majority: number;
+      readonly eligible: number;
+    }
+  /** The network has healed, but no node has noticed that there are several masters. */
+  | { readonly kind: "unaware"; readonly masters: readonly number[] }
+  | { readonly kind: "overlaps" }
+  /** The heading of the list of reasons why the other nodes are not master. */
+  | { readonly kind: "others" }
+  | { readonly kind: "not"; readonly why: NotMaster; readonly sid: number; readonly than: number }
+  /** The explanation's closing notes: how current Elasticsearch releases differ, and what the simulation omits. */
+  | { readonly kind: "today" | "default" | "left-out" };

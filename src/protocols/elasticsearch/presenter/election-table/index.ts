@@ -1,0 +1,58 @@
+import type { Block } from "../../../../render/output-block-types.ts";
+import { viewOf } from "../../../../trace/view/indexed-trace.ts";
+import type { BoardOptions } from "../../../api/presenter-interface.ts";
+import { renderProtocolBoard } from "../../../election-table/build-table.ts";
+import { ordersByStateVersion } from "../../explain/candidate-ranking.ts";
+import type { ZenTrace } from "../../explain/collect-facts.ts";
+import { countEligibleNodes, explain, minimumMasterNodesOf } from "../../explain/explain.ts";
+import { sidesAt } from "../../explain/overlapping-masters.ts";
+import type { ZenBoardMessages } from "../en/board.ts";
+import { messagesOf } from "../messages.ts";
+import { buildAttemptRows, describeChoice } from "./rows.ts";
+
+/**
+ * Renders the election table for Elasticsearch, with one row per attempt to elect a master, followed by the reasons for
+ * the result.
+ */
+export function renderZenBoard(trace: ZenTrace, options: BoardOptions): Block[] {
+  const words = messagesOf(options.language).board;
+  const eligible = countEligibleNodes(trace);
+  const view = viewOf(trace);
+  const atFirst = trace.header.cluster.servers.map(({ sid }): [number, { looks: string }] => [
+    sid,
+    { looks: words.pings },
+  ]);
+  const looking = view.follow(new Map(atFirst), (event) => {
+    if (event.type === "state") return { looks: words.pings };
+    return event.type === "pinged" ? { looks: describeChoice(event, words) } : undefined;
+  });
+  const sidesByIndex = new Map<number, ReturnType<typeof sidesAt>>();
+  return renderProtocolBoard(trace, options, {
+    leaderTitle: "master",
+    above: [words.needed(eligible, minimumMasterNodesOf(trace), ordersByStateVersion(trace))],
+    counts: words.seen,
+    cell(sid, { state }, index) {
+      if (state === "LEADING") return { text: words.master, tone: "leads" };
+      if (state === "LOOKING") return { text: looking.of(sid, index)?.looks ?? words.pings };
+      const sides = sidesByIndex.get(index) ?? sidesAt(trace, index);
+      sidesByIndex.set(index, sides);
+      const own = sides.find(({ nodes }) => nodes.includes(sid));
+      return own && sides.length > 1 ? { text: words.followsWhom(own.master) } : { text: words.follows };
+    },
+    rows: (segment) => buildAttemptRows(trace, segment, eligible, words, options.signs.check),
+    below: (segments) => renderReasons(trace, new Set(segments.map(({ number }) => number)), words),
+  });
+}
+
+/**
+ * Returns the sentences below the election table: why masters were chosen, stepped down or overlapped. Each election
+ * rule is stated only once.
+ */
+function renderReasons(trace: ZenTrace, shown: ReadonlySet<number>, { reasons: say }: ZenBoardMessages): Block[] {
+  const told = new Set<string>();
+  const isNew = (rule: string) => !told.has(rule) && told.add(rule).has(rule);
+  const { steps } = viewOf(trace);
+  const parts = explain(trace).parts.filter((_, at) => at >= steps.length || shown.has(at + 1));
+  const texts = parts.flatMap((part) => part.told.flatMap(({ fact }) => say[fact.kind]?.(fact as never, isNew) ?? []));
+  return texts.map((text): Block => ({ kind: "line", text }));
+}

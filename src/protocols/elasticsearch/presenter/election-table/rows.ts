@@ -1,0 +1,73 @@
+import type { BoardCell } from "../../../../render/election-table/table-types.ts";
+import type { Occurrence } from "../../../../trace/view/event-position.ts";
+import type { Range } from "../../../../trace/view/indexed-trace.ts";
+import type { ProtocolRow } from "../../../election-table/protocol-specific-content.ts";
+import type { PingRoundEvent } from "../../algorithm/events.ts";
+import { listZenEvents, type ZenTrace } from "../../explain/collect-facts.ts";
+import type { ZenBoardMessages } from "../en/board.ts";
+
+/**
+ * Ping rounds of different nodes that end within this many ms count as one election attempt, and share a row of the
+ * election table.
+ */
+const sameAttemptMs = 1_000;
+
+type Ping = Occurrence<PingRoundEvent & { readonly t: number }>;
+
+/**
+ * Builds one row of the election table for each attempt to elect a master, showing which master each node chose.
+ * Consecutive identical attempts share a row.
+ */
+export function buildAttemptRows(
+  trace: ZenTrace,
+  range: Range,
+  eligible: number,
+  words: ZenBoardMessages,
+  check: string,
+): ProtocolRow[] {
+  const attempts: Ping[][] = [];
+  for (const one of listZenEvents(trace, range)) {
+    // A node that hears of an existing master just joins it, which is not an election attempt.
+    if (one.event.type !== "pinged" || one.event.why === "named") continue;
+    const ping = one as Ping;
+    const last = attempts.at(-1);
+    const isSame =
+      last &&
+      ping.event.t - (last[0]?.event.t ?? 0) < sameAttemptMs &&
+      last.every(({ event }) => event.sid !== ping.event.sid);
+    if (isSame) last.push(ping);
+    else attempts.push([ping]);
+  }
+  const rows: (ProtocolRow & { readonly looks: string; readonly first: number })[] = [];
+  attempts.forEach((pings, at) => {
+    const row = rowOf(pings, at + 1, eligible, words, check);
+    const before = rows.at(-1);
+    if (before?.looks !== row.looks) rows.push(row);
+    else rows[rows.length - 1] = { ...before, label: words.attempts(before.first, at + 1) };
+  });
+  return rows;
+}
+
+/** Describes which master a node chose after its ping round. */
+export function describeChoice({ chosen }: Pick<PingRoundEvent, "chosen">, words: ZenBoardMessages): string {
+  return chosen === null ? words.nobody : words.chooses(chosen);
+}
+
+function rowOf(pings: readonly Ping[], number: number, eligible: number, words: ZenBoardMessages, check: string) {
+  const cells = new Map(
+    pings.map(({ event }): [number, BoardCell] => {
+      return [event.sid, { text: describeChoice(event, words) }];
+    }),
+  );
+  const most = Math.max(...pings.map(({ event }) => event.sees.length));
+  const decides = pings.some(({ event }) => event.sees.length >= event.need);
+  return {
+    index: pings[0]?.index ?? 0,
+    label: words.attempts(number, number),
+    cells,
+    count: words.count(most, eligible, decides ? check : undefined),
+    decides,
+    first: number,
+    looks: JSON.stringify([[...cells].sort(([a], [b]) => a - b), most]),
+  };
+}

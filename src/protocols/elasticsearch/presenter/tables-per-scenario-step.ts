@@ -1,0 +1,80 @@
+import type { Language } from "../../../locales/languages.ts";
+import { serverCell } from "../../../locales/shared/lists.ts";
+import type { Block, Cell, CellLine } from "../../../render/output-block-types.ts";
+import type { Symbols } from "../../../render/style.ts";
+import { groupBy } from "../../../trace/view/group-by.ts";
+import type { Range } from "../../../trace/view/indexed-trace.ts";
+import type { Section } from "../../api/presenter-interface.ts";
+import type { ZenEvent } from "../algorithm/events.ts";
+import { isDecidedByStateVersion } from "../explain/candidate-ranking.ts";
+import { collectFacts, listZenEvents, type ZenStatement, type ZenTrace } from "../explain/collect-facts.ts";
+import type { RoundFact, ZenFact } from "../explain/explanation-types.ts";
+import { sidesAt } from "../explain/overlapping-masters.ts";
+import { fullMessagesOf, type ZenFactFormatter } from "./messages.ts";
+
+/**
+ * Renders one scenario step: the events that caused the election, a table of ping rounds, and the resulting masters.
+ */
+export function renderSection(
+  part: Section<ZenEvent & { readonly t: number }>,
+  trace: ZenTrace,
+  language: Language,
+  signs: Symbols,
+): Block[] {
+  const words = fullMessagesOf(language);
+  const told = collectFacts(trace, part);
+  const before = told.filter(({ fact }) => introductoryKinds.has(fact.kind)).map(({ fact }) => words.say(fact));
+  const rounds = told.flatMap(({ fact, lines }) => (fact.kind === "round" ? [{ fact, lines }] : []));
+  const head = words.columns;
+  const rows = rounds.map(({ fact, lines }): Cell[] => [
+    [{ text: serverCell(fact.sids) }],
+    [{ text: formatCandidates(fact, trace) }],
+    [{ text: words.enough(fact.sees.length, fact.need), ...(fact.sees.length < fact.need && { tone: "lost" }) }],
+    [{ text: words.chooses(fact) }],
+    outcomeCell(trace, fact, lines, part, words, signs),
+  ]);
+  const sides = sidesAt(trace, part.to);
+  const tone = sides.length === 1 ? "strong" : "bad";
+  return [
+    ...before.map((text): Block => ({ kind: "line", text })),
+    ...(rows.length > 0 ? [{ kind: "table", table: { head, rows, flexible: 4 } } as const] : []),
+    { kind: "line", text: words.say({ kind: "sides", sides }), tone },
+  ];
+}
+
+const introductoryKinds: ReadonlySet<ZenFact["kind"]> = new Set(["lost", "removed", "stepped-down", "another-master"]);
+
+/**
+ * Formats the master-eligible nodes that were seen in a ping round. If their cluster state versions decided the
+ * ranking, lists each node with its version, best candidate first.
+ */
+function formatCandidates({ sees, versions }: RoundFact, trace: ZenTrace): string {
+  if (!isDecidedByStateVersion(trace, versions)) return serverCell(sees);
+  return sees.map((sid, at) => `S${sid} (v${versions[at]})`).join(",");
+}
+
+/** Builds the table cell that shows what happened next to each node after the ping round. */
+function outcomeCell(
+  trace: ZenTrace,
+  { sids, times }: RoundFact,
+  lines: ZenStatement["lines"],
+  part: Range,
+  words: ZenFactFormatter,
+  signs: Symbols,
+): Cell {
+  const own = listZenEvents(trace, part).flatMap(({ event, line }) => ("sid" in event ? [{ event, line }] : []));
+  const next = (sid: number) => {
+    const last = own.findLast(({ event, line }) => event.sid === sid && lines.includes(line))?.line ?? 0;
+    return own.find(({ event, line }) => line > last && event.sid === sid && roundOutcomeTypes.has(event.type))?.event;
+  };
+  const groups = groupBy(sids, (sid) => words.came(next(sid), 1));
+  const often = times > 1 ? `${words.times(times)} ${signs.dot} ` : "";
+  return groups.map(([first, ...rest]): CellLine => {
+    const text = words.came(next(first), rest.length + 1);
+    return {
+      text: often + (groups.length === 1 ? text : words.each(serverCell([first, ...rest]), text)),
+    };
+  });
+}
+
+const roundOutcomeTypes: ReadonlySet<string> = new Set(["state", "again", "pinged"]);

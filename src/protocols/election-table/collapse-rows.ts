@@ -1,0 +1,59 @@
+import type { BoardMessages } from "../../locales/en/board.ts";
+import { foldChapters } from "../../render/election-table/collapse-rows.ts";
+import type { BoardRow } from "../../render/election-table/table-types.ts";
+import type { OwnEvent } from "../../trace/format/protocol-events.ts";
+import { lineOf } from "../../trace/view/indexed-trace.ts";
+import type { Chapter } from "./scenario-step-rows.ts";
+
+/** Maximum number of rows of the election table that fit on a screen together with the text above and below it. */
+export const maxScreenRows = 20;
+/**
+ * Number of scenario steps at the start of a long run that stay in the election table when the middle steps are
+ * omitted.
+ */
+const leadingStepCount = 3;
+
+/**
+ * Shortens the election table to fit the row limit `most`. The last election keeps all its rows, and every other
+ * scenario step is reduced to one row.
+ */
+export function collapseChapters<E extends OwnEvent>(
+  chapters: readonly Chapter<E>[],
+  words: BoardMessages,
+  most: number,
+): readonly Chapter<E>[] {
+  return foldChapters(chapters, most, {
+    countRows: ({ rows }) => rows.length,
+    electsLeader: ({ elected }) => elected.length > 0,
+    toOneRow: (chapter) => collapseToOneRow(chapter, words),
+    leaveOut: (folded) => omitMiddleSteps(folded, words, most),
+  });
+}
+
+function countRows<E extends OwnEvent>(chapters: readonly Chapter<E>[]): number {
+  return chapters.reduce((sum, { rows }) => sum + rows.length, 0);
+}
+
+function collapseToOneRow<E extends OwnEvent>(chapter: Chapter<E>, words: BoardMessages): Chapter<E> {
+  const { rows, elected, label, segment } = chapter;
+  const end = rows.at(-1);
+  if (!end || !segment.step || rows.length < 2) return chapter;
+  const [leader] = elected;
+  const row = { label: leader === undefined ? label : words.wins(label, leader), cells: end.cells };
+  return { ...chapter, rows: [{ ...row, line: lineOf(segment.to - 1) }] };
+}
+
+function omitMiddleSteps<E extends OwnEvent>(
+  chapters: readonly Chapter<E>[],
+  words: BoardMessages,
+  most: number,
+): Chapter<E>[] {
+  const head = chapters.slice(0, leadingStepCount);
+  let from = chapters.length - 1;
+  while (from > leadingStepCount + 1 && countRows([...head, ...chapters.slice(from - 1)]) < most) from--;
+  const [next, end] = [chapters[leadingStepCount], chapters[from - 1]];
+  if (!next || !end) return [...chapters];
+  const label = words.moreSteps(next.segment.number, end.segment.number);
+  const leftOut: BoardRow = { label, cells: [], line: lineOf(end.segment.to - 1) };
+  return [...head, { ...next, rows: [leftOut], elected: [] }, ...chapters.slice(from)];
+}

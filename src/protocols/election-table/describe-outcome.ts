@@ -1,0 +1,88 @@
+/** Builds the sentences above and below the election table that describe how the run ends. */
+
+import type { OwnEvent } from "../../trace/format/protocol-events.ts";
+import { parseSidList } from "../../trace/trackers/leadership-tracker.ts";
+import type { Span } from "../../trace/view/leadership-periods.ts";
+import type { BoardContext, Chapter } from "./scenario-step-rows.ts";
+
+/** Describes who leads at the end, as a clause without a capital letter or full stop. */
+export function describeOutcome<E extends OwnEvent>(
+  chapters: readonly Chapter<E>[],
+  { view, part, own }: BoardContext<E>,
+): string {
+  const end = chapters.at(-1)?.segment.to ?? view.trace.events.length;
+  const leaders = view.leadersAt(end).map(({ sid }) => sid);
+  const [leader] = leaders;
+  if (leader === undefined) return own.nobody(part.leaderTitle);
+  if (leaders.length > 1) return own.several(part.leaderTitle, leaders);
+  const elected = chapters.flatMap((chapter) => [...chapter.elected].reverse());
+  if (elected.length === 0) return own.stays(part.leaderTitle, leader);
+  return elected.length === 1 ? own.becomes(part.leaderTitle, leader) : own.isInTheEnd(part.leaderTitle, leader);
+}
+
+/**
+ * Describes the scenario's only step, such as the leader's crash. The headline starts with this text if the scenario
+ * has no title. Returns undefined unless exactly one step is shown.
+ */
+export function describeSubject<E extends OwnEvent>(
+  chapters: readonly Chapter<E>[],
+  { view, part, words, own }: BoardContext<E>,
+): string | undefined {
+  const steps = chapters.filter(({ segment }) => segment.step);
+  const [only] = steps;
+  if (!only || steps.length > 1) return undefined;
+  const failed = parseSidList(only.segment.step?.action["fail"]);
+  const leaders = view.leadersAt(only.segment.from).map(({ sid }) => sid);
+  const leader = failed.find((sid) => leaders.includes(sid));
+  if (leader === undefined) return words.subject(only.label);
+  return own.failsInOffice(
+    part.leaderTitle,
+    leader,
+    failed.filter((sid) => sid !== leader),
+  );
+}
+
+/** Describes how long several servers were leader at the same time. Returns at most two sentences. */
+export function describeLeaderOverlaps<E extends OwnEvent>(
+  chapters: readonly Chapter<E>[],
+  context: BoardContext<E>,
+): string[] {
+  const { view, part, own } = context;
+  const together = new Map<string, { readonly sids: readonly number[]; ms: number | undefined }>();
+  for (const overlap of view.overlaps.filter(endsIn(chapters, context))) {
+    const sids = overlap.leaderships.map(({ sid }) => sid);
+    const ms = lengthOf(overlap);
+    const known = together.get(sids.join());
+    if (!known) together.set(sids.join(), { sids, ms });
+    else known.ms = known.ms === undefined || ms === undefined ? undefined : known.ms + ms;
+  }
+  return [...together.values()].slice(0, 2).map(({ sids, ms }) => own.overlap(part.leaderTitle, sids, ms));
+}
+
+/** Describes how long there was no leader. Returns undefined if there always was one. */
+export function describeLeaderlessTime<E extends OwnEvent>(
+  chapters: readonly Chapter<E>[],
+  context: BoardContext<E>,
+): string | undefined {
+  const { view, part, own } = context;
+  const times = view.vacancies.filter(endsIn(chapters, context)).map(lengthOf);
+  if (times.includes(undefined)) return own.vacantFromThen(part.leaderTitle);
+  return times.length === 0 ? undefined : own.vacancy(part.leaderTitle, times as number[]);
+}
+
+/**
+ * Returns a predicate that tests whether a period (such as a time without a leader) ends during the given scenario
+ * steps. A period that never ends belongs to the last step of the trace.
+ */
+function endsIn<E extends OwnEvent>(
+  chapters: readonly Chapter<E>[],
+  { view }: BoardContext<E>,
+): (span: Span) => boolean {
+  const [from, to] = [chapters[0]?.segment.from ?? 0, chapters.at(-1)?.segment.to ?? 0];
+  return ({ ended }) => (ended ? ended.index >= from && ended.index < to : to === view.trace.events.length);
+}
+
+/** Returns the duration of a period of the trace in ms, or undefined if the period lasts to the end of the trace. */
+function lengthOf({ began, ended }: Span): number | undefined {
+  return ended && ended.event.t - (began?.event.t ?? 0);
+}

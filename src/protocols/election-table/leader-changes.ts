@@ -1,0 +1,67 @@
+import type { AnyEvent } from "../../trace/format/protocol-events.ts";
+import type { Segment, TraceView } from "../../trace/view/indexed-trace.ts";
+
+/** A moment at which the set of leaders changes. */
+export interface LeaderChange {
+  /** Index of the trace event with which this leader change begins. */
+  readonly index: number;
+  /**
+   * Index of the trace event at which the new leaders take over. It is later than `index` if the change begins with the
+   * old leader stepping down.
+   */
+  readonly electedAt: number;
+  readonly elected: readonly number[];
+  /** The sids of the servers that stopped leading in this leader change. */
+  readonly left: readonly number[];
+}
+
+/**
+ * If a new leader is elected within this many ms after the old one steps down, the election table shows both in one
+ * row.
+ */
+const takeoverWindowMs = 100;
+
+/**
+ * Finds the leader changes during one scenario step. Ignores a server that leads for less than 1 ms. Also ignores the
+ * direct effect of the step itself, such as stopping a leader or resuming a paused leader.
+ */
+export function findLeaderChanges<E extends AnyEvent>(view: TraceView<E>, segment: Segment<E>): LeaderChange[] {
+  const changes: (LeaderChange & { readonly t: number })[] = [];
+  for (const { t, first, last } of findLeadershipBoundaries(view, segment)) {
+    const before = leadersAt(view, first);
+    const after = leadersAt(view, last + 1);
+    const elected = after.filter((sid) => !before.includes(sid));
+    const left = before.filter((sid) => !after.includes(sid));
+    const isStopped = left.every((sid) => view.servers.of(sid, last + 1)?.presence !== "up");
+    const isOfStep = segment.step !== undefined && t === segment.start && isStopped;
+    if (elected.length === 0 && (isOfStep || left.length === 0)) continue;
+    const previous = changes.at(-1);
+    const takesOver = previous?.elected.length === 0 && elected.length > 0 && t - previous.t <= takeoverWindowMs;
+    if (takesOver) changes.pop();
+    changes.push({ t, index: takesOver ? previous.index : first, electedAt: first, elected, left });
+  }
+  return changes;
+}
+
+/**
+ * Finds the times at which a server starts or stops leading. Returns one entry per millisecond, with the indexes of the
+ * first and last such trace event.
+ */
+function findLeadershipBoundaries<E extends AnyEvent>(view: TraceView<E>, { from, to }: Segment<E>) {
+  const moments = new Map<number, { readonly t: number; readonly first: number; last: number }>();
+  const ends = view.leaderships.flatMap(({ began, ended }) => [began, ended].filter((at) => at !== undefined));
+  const within = ends.filter(({ index, event }) => index >= from && index < to && event.type !== "step");
+  for (const { event, index } of within.sort((a, b) => a.index - b.index)) {
+    const known = moments.get(event.t);
+    if (known) known.last = index;
+    else moments.set(event.t, { t: event.t, first: index, last: index });
+  }
+  return moments.values();
+}
+
+function leadersAt<E extends AnyEvent>(view: TraceView<E>, index: number): number[] {
+  return view
+    .leadersAt(index)
+    .map(({ sid }) => sid)
+    .sort((a, b) => a - b);
+}

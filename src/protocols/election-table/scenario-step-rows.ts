@@ -1,0 +1,142 @@
+import type { BoardMessages } from "../../locales/en/board.ts";
+import type { ProtocolBoardMessages } from "../../locales/en/other-protocols.ts";
+import type { BoardCell, BoardRow, CellShape } from "../../render/election-table/table-types.ts";
+import { sidsOf } from "../../trace/cluster/sids.ts";
+import type { OwnEvent, ProtocolEvent } from "../../trace/format/protocol-events.ts";
+import { parseSidList } from "../../trace/trackers/leadership-tracker.ts";
+import type { ServerStatus } from "../../trace/trackers/server-status.ts";
+import type { Segment, TraceView } from "../../trace/view/indexed-trace.ts";
+import { findLeaderChanges } from "./leader-changes.ts";
+import type { BoardExtension, ProtocolRow } from "./protocol-specific-content.ts";
+
+/** A scenario step with its rows in the election table. The first row names the step itself. */
+export interface Chapter<E extends OwnEvent> {
+  readonly segment: Segment<ProtocolEvent<E>>;
+  readonly label: string;
+  readonly rows: readonly BoardRow[];
+  /** The sids of the servers that were elected during this scenario step, most recent first. */
+  readonly elected: readonly number[];
+}
+
+export interface BoardContext<E extends OwnEvent> {
+  readonly view: TraceView<ProtocolEvent<E>>;
+  readonly part: BoardExtension<E>;
+  readonly words: BoardMessages;
+  readonly own: ProtocolBoardMessages;
+}
+
+/**
+ * A row of the election table that may not have its cells yet. Missing cells are filled in later, with the servers'
+ * states just before the next row begins.
+ */
+type PlannedRow = { readonly index: number; readonly label: string } | ProtocolRow;
+
+export function buildChapter<E extends OwnEvent>(
+  segment: Segment<ProtocolEvent<E>>,
+  context: BoardContext<E>,
+): Chapter<E> {
+  const { view, part, own } = context;
+  const changes = findLeaderChanges(view, segment);
+  const label = stepLabel(segment, context);
+  const ownRows = part.rows?.(segment) ?? [];
+  const drafts: PlannedRow[] = [
+    ...ownRows,
+    ...changes.map(({ index: began, electedAt, elected, left }) => {
+      // Decide where to put the row for this leader change. The protocol may add rows (such as Raft terms) between the
+      // old leader stepping down and the new election. In that case, put the leader change after those rows.
+      const isBetween = ownRows.some((row) => row.index >= began && row.index < electedAt);
+      const index = isBetween ? electedAt : began;
+      return { index, label: elected.length > 0 ? (part.elected ?? own.elected)(elected) : own.stepsDown(left) };
+    }),
+  ].sort((a, b) => a.index - b.index);
+  const last = drafts.at(-1);
+  if (last && "cells" in last) drafts.push({ index: segment.to, label: endLabel(segment.to, context) });
+  const all: PlannedRow[] = segment.step ? [{ index: segment.from, label }, ...drafts] : drafts;
+  const rows = all.map((draft, at): BoardRow => {
+    const within = segment.step !== undefined && at > 0;
+    const until = all[at + 1]?.index ?? segment.to;
+    return { ...rowOf(draft, until, context), ...(within && { within }), line: view.lineBefore(until) };
+  });
+  // Drop the last row of the scenario step, which says who still leads, if its cells are the same as in the row above.
+  if (last && "cells" in last && view.leadersAt(segment.to).length > 0 && isRepeated(rows)) rows.pop();
+  return { segment, label, rows, elected: changes.flatMap(({ elected }) => elected).reverse() };
+}
+
+function isRepeated(rows: readonly BoardRow[]): boolean {
+  const [before, end] = rows.slice(-2).map(({ cells }) => cells.map(({ text }) => text).join("\n"));
+  return before === end;
+}
+
+function rowOf<E extends OwnEvent>(draft: PlannedRow, until: number, context: BoardContext<E>): BoardRow {
+  if (!("cells" in draft)) return { label: draft.label, cells: cellsAt(until, context) };
+  const { label, cells, index, at = index, count, decides } = draft;
+  return {
+    label,
+    cells: cellsAt(at, context, cells),
+    ...(count !== undefined && { count }),
+    ...(decides !== undefined && { decides }),
+  };
+}
+
+function endLabel<E extends OwnEvent>(index: number, { view, words, own }: BoardContext<E>): string {
+  const leaders = view.leadersAt(index).map(({ sid }) => sid);
+  return leaders.length === 0 ? words.nobody : own.stillLeads(leaders);
+}
+
+function stepLabel<E extends OwnEvent>(
+  { step, from }: Segment<ProtocolEvent<E>>,
+  { view, part, words, own }: BoardContext<E>,
+): string {
+  if (!step) return words.first;
+  const text = part.step?.(step.action);
+  if (text !== undefined) return text;
+  const { partition } = step.action;
+  return Array.isArray(partition)
+    ? own.split(partition.map(parseSidList))
+    : words.step(step.action, view.leadersAt(from)[0]?.sid);
+}
+
+/**
+ * Returns the cells of one row of the election table: the state of each column just before the trace event at `index`.
+ * Cells in `instead` replace those of the servers with the same sid.
+ */
+export function cellsAt<E extends OwnEvent>(
+  index: number,
+  context: BoardContext<E>,
+  instead?: ReadonlyMap<number, BoardCell>,
+): BoardCell[] {
+  const { view, part } = context;
+  const sids = sidsOf(view.trace.header.cluster.servers);
+  const cells = sids.map((sid) => instead?.get(sid) ?? cellOf(sid, index, context));
+  return part.extraColumn ? [...cells, part.extraColumn.cell(index)] : cells;
+}
+
+function cellOf<E extends OwnEvent>(sid: number, index: number, context: BoardContext<E>): BoardCell {
+  const status = context.view.servers.of(sid, index);
+  if (!status || status.presence === "off") return { text: context.words.holding.off, shape: "off" };
+  const line = context.view.lineBefore(index);
+  return { shape: shapeOf(status), line, ...describeCell(sid, index, status, context) };
+}
+
+function shapeOf({ presence, state }: ServerStatus): CellShape {
+  if (presence !== "up") return "down";
+  if (state === "LEADING") return "leads";
+  return state === "FOLLOWING" || state === "OBSERVING" ? "follows" : "vote";
+}
+
+function describeCell<E extends OwnEvent>(
+  sid: number,
+  index: number,
+  status: ServerStatus,
+  { part, words, own }: BoardContext<E>,
+): BoardCell {
+  const { presence, state, isCutOff } = status;
+  if (presence === "stopped" || presence === "paused") return { text: words.holding[presence], tone: "gone" };
+  if (presence === "failed") return { text: words.holding.down, tone: "gone" };
+  const told = part.cell?.(sid, status, index);
+  if (told) return told;
+  if (state === "LEADING") return { text: words.holding.leads, tone: "leads" };
+  if (isCutOff) return { text: own.cutOff, tone: "gone" };
+  if (state === "FOLLOWING") return { text: words.holding.follows };
+  return { text: state === "OBSERVING" ? words.holding.observes : own.waits };
+}

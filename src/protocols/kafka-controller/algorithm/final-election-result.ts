@@ -1,0 +1,29 @@
+import type { ClusterView, Ensemble, Outcome } from "../../../simulation/protocol-runner/protocol-interface.ts";
+import type { Options } from "./model/options.ts";
+import type { Broker } from "./model/state.ts";
+import { controllerPath, decodePartitionState, statePath } from "./model/znodes.ts";
+import type { Service } from "./simulated-zookeeper.ts";
+
+/**
+ * Determines the result of a Kafka run. `eligible` lists every running broker that can reach ZooKeeper, even without a
+ * session. The controller is the eligible broker that owns /controller and considers itself the controller. Partition
+ * states are read from ZooKeeper.
+ */
+export function outcome(
+  { states, running, reachable }: ClusterView<Broker | Service>,
+  ensemble: Ensemble<Options>,
+): Outcome {
+  const service = states.get("zookeeper") as Service;
+  const { znodes } = service.store;
+  const brokers = [...states.values()].filter((state): state is Broker => state.kind === "broker");
+  const able = brokers.filter(({ sid, role }) => role !== "DOWN" && running(sid) && reachable(sid, "zookeeper"));
+  const owner = znodes.get(controllerPath)?.session ?? -1;
+  const leader = able.find(
+    ({ controller, registered, client }) => controller !== null && registered && client.session === owner,
+  );
+  const partitions = ensemble.options.partitions.map(({ name }) => {
+    const { replicas, isr, leader: led, leaderEpoch } = decodePartitionState(znodes.get(statePath(name))?.data ?? "");
+    return { partition: name, replicas, isr, leader: led, epoch: leaderEpoch };
+  });
+  return { leader: leader?.sid ?? null, eligible: able.map(({ sid }) => sid), partitions };
+}

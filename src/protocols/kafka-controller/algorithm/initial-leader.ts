@@ -1,0 +1,139 @@
+/** The initial state of brokers and partitions, including scenarios that start with a controller. */
+
+import type { Ensemble } from "../../../simulation/protocol-runner/protocol-interface.ts";
+import { counterOf } from "../../../zxid.ts";
+import { clientWithLeader } from "../../zookeeper-based/algorithm/client-session.ts";
+import { ShardedMap } from "../../zookeeper-based/algorithm/immutable-sharded-map.ts";
+import { initialSession } from "../../zookeeper-based/algorithm/zookeeper-store.ts";
+import { fetchIntervalMs } from "./follower.ts";
+import type { Options, Partition } from "./model/options.ts";
+import { selectOffline, withoutReplicas } from "./model/partition-leader-selectors.ts";
+import { logOf } from "./model/replica-log.ts";
+import type { Broker, Controller, KafkaEffect, Replica } from "./model/state.ts";
+import { controllerEpochPath, type StoredPartition, statePath } from "./model/znodes.ts";
+
+/** The epoch of the initial controller. Epoch 0 means that there has been no controller. */
+export const initialEpoch = 1;
+
+/** Returns the paths of the persistent znodes, in order of creation. */
+export function persistentPaths({ partitions }: Options): string[] {
+  return [
+    "/brokers",
+    "/brokers/ids",
+    "/brokers/topics",
+    controllerEpochPath,
+    ...partitions.map(({ name }) => statePath(name)),
+  ];
+}
+
+/**
+ * Returns a partition's initial state in ZooKeeper.
+ *
+ * @param up the running brokers. If null, the whole cluster is down, and ZooKeeper still holds the partition's state
+ * from before the shutdown.
+ */
+export function initialStoredPartition(
+  { replicas, isr, leader }: Partition,
+  up: readonly number[] | null,
+): StoredPartition {
+  const whole = { replicas, isr, leader, leaderEpoch: 0, controllerEpoch: up === null ? 0 : initialEpoch };
+  if (up === null) return whole;
+  const live = new Set(up);
+  const choice = live.has(leader) ? null : selectOffline(whole, live, false);
+  if (choice !== null && !("none" in choice)) return { ...whole, leader: choice.leader, isr: choice.isr };
+  const gone = replicas.filter((sid) => !live.has(sid));
+  return { ...whole, ...withoutReplicas(whole, gone) };
+}
+
+/**
+ * Returns the number of records that each broker starts with, by sid. The number comes from the broker's zxid in the
+ * scenario: it is the zxid's counter.
+ */
+export function initialRecordCounts(servers: Ensemble<Options>["servers"]): Map<number, number> {
+  return new Map(servers.map(({ sid, zxid }) => [sid, counterOf(zxid)]));
+}
+
+/** Returns a replica's initial log end offset, capped at that of the partition's leader. */
+function initialLogEnd({ leader }: Partition, counts: ReadonlyMap<number, number>, sid: number): number {
+  return Math.min(counts.get(sid) ?? 0, counts.get(leader) ?? 0);
+}
+
+/** Returns the replicas on a broker's disk before the first scenario step, by partition name. */
+export function initialReplicas(
+  { partitions }: Options,
+  counts: ReadonlyMap<number, number>,
+  sid: number,
+): Map<string, Replica> {
+  const nobody = { leader: null, epoch: -1, waiting: false, led: null };
+  return new Map(
+    partitions
+      .filter(({ replicas }) => replicas.includes(sid))
+      .map((partition) => {
+        const end = initialLogEnd(partition, counts, sid);
+        const committed = Math.min(...partition.isr.map((other) => initialLogEnd(partition, counts, other)));
+        return [partition.name, { log: logOf(end), highWatermark: Math.min(end, committed), ...nobody }];
+      }),
+  );
+}
+
+interface InitialBroker {
+  readonly broker: Broker;
+  readonly effects: readonly KafkaEffect[];
+}
+
+/** Returns the initial state and timers of a running broker when `leader` is the initial controller. */
+export function brokerWithLeader(broker: Broker, leader: number, up: readonly number[]): InitialBroker {
+  const { sid, options } = broker;
+  const { client, effects: session } = clientWithLeader(options.sessionTimeout, initialSession(up, sid));
+  const replicas = new Map(broker.replicas);
+  const heard = new Set<number>();
+  for (const partition of options.partitions) {
+    const replica = replicas.get(partition.name);
+    if (!replica) continue;
+    const stored = initialStoredPartition(partition, up);
+    if (stored.leader === sid) for (const other of stored.replicas) heard.add(other);
+    replicas.set(partition.name, replicaWithLeader(replica, partition, broker, up));
+  }
+  heard.delete(sid);
+  const follows = [...replicas.values()].some((replica) => replica.leader !== null && replica.led === null);
+  const effects: KafkaEffect[] = [
+    ...session,
+    ...[...heard].map((other): KafkaEffect => ({ kind: "timer", name: `lag-${other}`, ms: options.replicaLagMs })),
+    ...(follows ? [{ kind: "timer", name: "fetch", ms: [1, fetchIntervalMs] } as const] : []),
+  ];
+  const controller = sid === leader ? controllerWithLeader(options, up) : null;
+  const role = sid === leader ? "LEADING" : "FOLLOWING";
+  return {
+    broker: { ...broker, client, registered: true, role, active: leader, epoch: initialEpoch, replicas, controller },
+    effects,
+  };
+}
+
+/**
+ * Returns a replica's initial state in a scenario that starts with a controller. A partition leader knows the offsets
+ * of its in-sync followers, and a follower that lags behind is about to fetch.
+ */
+function replicaWithLeader(replica: Replica, partition: Partition, broker: Broker, up: readonly number[]): Replica {
+  const { leader, leaderEpoch: epoch, isr, replicas, controllerEpoch } = initialStoredPartition(partition, up);
+  const { log } = replica;
+  const endOf = (sid: number) => initialLogEnd(partition, broker.counts, sid);
+  if (leader === null) return { ...replica, leader, epoch };
+  if (leader !== broker.sid) {
+    return { ...replica, leader, epoch, waiting: !isr.includes(broker.sid) || log.end < endOf(leader) };
+  }
+  const followers = new Map(
+    isr.filter((sid) => sid !== leader).map((sid) => [sid, { end: endOf(sid), sent: endOf(sid) }]),
+  );
+  const state = { replicas, isr, asked: null, version: 0, controllerEpoch, target: null };
+  return { ...replica, leader, epoch, led: { ...state, began: log.end, followers } };
+}
+
+function controllerWithLeader(options: Options, up: readonly number[]): Controller {
+  const paths = persistentPaths(options).length;
+  const live = new Map(up.map((sid, at) => [sid, paths + at + 1]));
+  const partitions = options.partitions.reduce(
+    (all, partition) => all.with(partition.name, { ...initialStoredPartition(partition, up), version: 0 }),
+    ShardedMap.empty as Controller["partitions"],
+  );
+  return { epoch: initialEpoch, live, leaving: new Set(), partitions, tasks: [], work: null };
+}

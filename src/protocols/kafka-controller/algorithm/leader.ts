@@ -1,0 +1,200 @@
+/**
+ * A partition leader: it appends records, answers fetches and maintains the in-sync replicas (kafka.cluster.Partition).
+ */
+import type { Znode } from "../../zookeeper-based/algorithm/messages.ts";
+import type { AnnouncedPartition, PartitionFetchRequest, PartitionFetchResponse } from "./model/messages.ts";
+import { appendRecords, findDivergence, recordsFrom } from "./model/replica-log.ts";
+import {
+  type Broker,
+  type Draft,
+  emitEvent,
+  type KafkaEffect,
+  type LeaderPartitionState,
+  type Replica,
+  requestStateWrite,
+} from "./model/state.ts";
+import { encodePartitionState, partitionOf, statePath } from "./model/znodes.ts";
+
+/** Makes the replica the partition's leader (Partition.makeLeader). */
+export function makeLeader(draft: Draft, replica: Replica, told: AnnouncedPartition): Replica {
+  const { partition, leaderEpoch: epoch, isr, replicas, version, controllerEpoch, target } = told;
+  const { log, highWatermark } = replica;
+  emitEvent(draft, { type: "leads", sid: draft.sid, partition, epoch, end: log.end, highWatermark });
+  const state = { replicas, isr, asked: null, version, controllerEpoch, target };
+  const led: LeaderPartitionState = { ...state, began: log.end, followers: new Map() };
+  for (const sid of replicas) if (sid !== draft.sid) draft.effects.push(lagTimer(draft, sid));
+  draft.lagging = new Set([...draft.lagging].filter((sid) => !replicas.includes(sid)));
+  return advanceHighWatermark(draft, partition, { ...replica, leader: draft.sid, epoch, waiting: false, led });
+}
+
+/** Returns the timer that marks follower `sid` as out of sync unless it fetches within replicaLagMs. */
+export function lagTimer({ options }: Pick<Broker, "options">, sid: number): KafkaEffect {
+  return { kind: "timer", name: `lag-${sid}`, ms: options.replicaLagMs };
+}
+
+/**
+ * Advances a partition's high watermark to the offset that all in-sync replicas have reached. While the list of in-sync
+ * replicas is being changed, every replica on either the old or the new list must have reached the offset.
+ */
+function advanceHighWatermark(draft: Draft, partition: string, replica: Replica): Replica {
+  const { led, log, epoch } = replica;
+  if (!led) return replica;
+  const counted = [...led.isr, ...(led.asked ?? [])];
+  const ends = counted.map((sid) => (sid === draft.sid ? log.end : (led.followers.get(sid)?.end ?? 0)));
+  const to = Math.min(...ends);
+  if (to <= replica.highWatermark) return replica;
+  const from = replica.highWatermark;
+  emitEvent(draft, { type: "records", sid: draft.sid, change: "committed", partition, from, to, epoch });
+  return { ...replica, highWatermark: to };
+}
+
+/** Appends `count` client records to every partition that this broker leads. */
+export function appendClientRecords(draft: Draft, count: number, reach: readonly number[] | undefined): void {
+  const replicas = new Map(draft.replicas);
+  if (reach) draft.reach = reach;
+  for (const [partition, replica] of replicas) {
+    const { led, log, epoch } = replica;
+    if (!led) continue;
+    const records = { from: log.end, to: log.end + count, epoch };
+    emitEvent(draft, { type: "records", sid: draft.sid, change: "appended", partition, ...records });
+    replicas.set(
+      partition,
+      advanceHighWatermark(draft, partition, { ...replica, log: appendRecords(log, epoch, count) }),
+    );
+  }
+  draft.replicas = replicas;
+  answerPendingFetches(draft, replicas.keys());
+}
+
+/** Sends new records of the given partitions to the followers that are waiting for them. */
+export function answerPendingFetches(draft: Draft, partitions: Iterable<string>): void {
+  const answers = new Map<number, PartitionFetchResponse[]>();
+  const replicas = new Map<string, Replica>();
+  for (const partition of partitions) {
+    const replica = draft.replicas.get(partition);
+    if (!replica?.led) continue;
+    const { led, log, epoch, highWatermark } = replica;
+    const waiting = [...led.followers].filter(
+      ([sid, { end, sent }]) => sent === end && end < log.end && draft.reach?.includes(sid) !== false,
+    );
+    if (waiting.length === 0) continue;
+    const followers = new Map(led.followers);
+    for (const [sid, { end }] of waiting) {
+      followers.set(sid, { end, sent: log.end });
+      const part = { partition, epoch, highWatermark, records: recordsFrom(log, end) };
+      const parts = answers.get(sid);
+      if (parts) parts.push(part);
+      else answers.set(sid, [part]);
+    }
+    replicas.set(partition, { ...replica, led: { ...led, followers } });
+  }
+  if (replicas.size > 0) draft.replicas = new Map([...draft.replicas, ...replicas]);
+  for (const [to, parts] of answers) respond(draft, to, parts, []);
+}
+
+function respond(
+  draft: Draft,
+  to: number,
+  partitions: readonly PartitionFetchResponse[],
+  refused: readonly string[],
+): void {
+  const heartbeat = partitions.length === 0 && { heartbeat: true as const };
+  draft.effects.push({ kind: "send", to, message: { kind: "FetchResponse", partitions, refused }, ...heartbeat });
+}
+
+/**
+ * Handles a follower's fetch request. The first fetch in a leader epoch is always answered; later ones are answered
+ * when there are new records. A fetch with a different leader epoch is refused, because one side is out of date.
+ */
+export function onFetchRequest(draft: Draft, from: number, wants: readonly PartitionFetchRequest[]): void {
+  draft.effects.push(lagTimer(draft, from));
+  if (draft.lagging.has(from)) draft.lagging = new Set([...draft.lagging].filter((sid) => sid !== from));
+  if (wants.length === 0) return;
+  const parts: PartitionFetchResponse[] = [];
+  const refused: string[] = [];
+  const replicas = new Map(draft.replicas);
+  for (const want of wants) {
+    const replica = replicas.get(want.partition);
+    if (!replica?.led || replica.epoch !== want.epoch) refused.push(want.partition);
+    else replicas.set(want.partition, serveFetch(draft, replica, replica.led, from, want, parts));
+  }
+  draft.replicas = replicas;
+  if (parts.length > 0 || refused.length > 0) respond(draft, from, parts, refused);
+  answerPendingFetches(
+    draft,
+    wants.map(({ partition }) => partition),
+  );
+  for (const { partition } of wants) reviewIsr(draft, partition);
+}
+
+function serveFetch(
+  draft: Draft,
+  replica: Replica,
+  led: LeaderPartitionState,
+  from: number,
+  want: PartitionFetchRequest,
+  parts: PartitionFetchResponse[],
+): Replica {
+  const { partition, epoch, offset, last } = want;
+  const parting = findDivergence(replica.log, last, offset);
+  if (parting) {
+    parts.push({ partition, epoch, highWatermark: replica.highWatermark, diverging: parting });
+    return replica;
+  }
+  const first = !led.followers.has(from);
+  const followers = new Map(led.followers).set(from, { end: offset, sent: offset });
+  const heard = advanceHighWatermark(draft, partition, { ...replica, led: { ...led, followers } });
+  const held = draft.reach?.includes(from) === false || heard.log.end > offset;
+  if (first && !held) parts.push({ partition, epoch, highWatermark: heard.highWatermark });
+  return heard;
+}
+
+/** Updates the ISR: removes lagging followers and adds those that caught up (maybeShrinkIsr, maybeExpandIsr). */
+export function reviewIsr(draft: Draft, partition: string): void {
+  const replica = draft.replicas.get(partition);
+  const { led } = replica ?? {};
+  if (!replica || !led || led.asked !== null) return;
+  const inSync = (sid: number) => {
+    if (sid === draft.sid) return true;
+    if (draft.lagging.has(sid)) return false;
+    if (led.isr.includes(sid)) return true;
+    const end = led.followers.get(sid)?.end ?? -1;
+    return end >= replica.highWatermark && end >= led.began;
+  };
+  const asked = led.replicas.filter(inSync);
+  if (String(asked) === String(led.isr)) return;
+  const { replicas, version, controllerEpoch, target } = led;
+  const state = { replicas, isr: asked, leader: draft.sid, leaderEpoch: replica.epoch, controllerEpoch };
+  const data = encodePartitionState({ ...state, ...(target && { target }) });
+  if (!requestStateWrite(draft, replica.epoch, statePath(partition), data, version)) return;
+  setLed(draft, partition, replica, { ...led, asked });
+}
+
+function setLed(draft: Draft, partition: string, replica: Replica, led: LeaderPartitionState): void {
+  draft.replicas = new Map(draft.replicas).set(partition, { ...replica, led });
+}
+
+/**
+ * Handles ZooKeeper's reply to a partition leader's update of the in-sync replicas. `znode` is null if the update was
+ * refused because the controller had changed the partition.
+ */
+export function onIsrWritten(draft: Draft, path: string, epoch: number, znode: Znode | null): void {
+  const partition = partitionOf(path);
+  const replica = partition === null ? undefined : draft.replicas.get(partition);
+  if (partition === null || !replica?.led?.asked || replica.epoch !== epoch) return;
+  const { asked } = replica.led;
+  if (znode === null) {
+    setLed(draft, partition, replica, { ...replica.led, asked: null });
+    return;
+  }
+  setLed(draft, partition, replica, { ...replica.led, isr: asked, asked: null, version: znode.version });
+  const changed = draft.replicas.get(partition);
+  if (changed) draft.replicas = new Map(draft.replicas).set(partition, advanceHighWatermark(draft, partition, changed));
+  reviewIsr(draft, partition);
+}
+
+/** Removes follower `sid` from the in-sync replicas after it has not fetched for replicaLagMs. */
+export function onFollowerLag(draft: Draft, sid: number): void {
+  draft.lagging = new Set([...draft.lagging, sid]);
+  for (const [partition, { led }] of draft.replicas) if (led?.isr.includes(sid)) reviewIsr(draft, partition);
+}

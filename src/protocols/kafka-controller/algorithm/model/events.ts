@@ -1,0 +1,163 @@
+/** The trace events of Kafka brokers. Events of the ZooKeeper service are defined in `zookeeper-based/`. */
+import type { ZnodeEvent } from "../../../zookeeper-based/algorithm/events.ts";
+import type { Selector } from "./partition-leader-selectors.ts";
+
+/** A partition's state as stored in ZooKeeper. */
+export interface PartitionEntry {
+  readonly partition: string;
+  readonly replicas: readonly number[];
+  readonly isr: readonly number[];
+  readonly leader: number | null;
+  readonly epoch: number;
+}
+
+export type PartitionChangeReason =
+  | "in-sync"
+  | "unclean"
+  | "no-isr-live"
+  | "no-replica-live"
+  | "replica-gone"
+  | "preferred"
+  | "reassigning"
+  | "reassigned"
+  | "shutting-down";
+
+export type PartitionKeptReason =
+  | "leader-live"
+  | "no-isr-live"
+  | "no-replica-live"
+  | "leads-already"
+  | "not-live"
+  | "not-in-sync"
+  | "no-target-in-sync"
+  | "no-other-in-sync";
+
+export type KafkaEvent =
+  | ZnodeEvent
+  /**
+   * A trace event that lists the initial partitions and each broker's number of records. It is emitted once, before the
+   * first scenario step.
+   */
+  | {
+      readonly type: "partitions";
+      readonly partitions: readonly PartitionEntry[];
+      readonly ends: readonly { readonly sid: number; readonly end: number }[];
+    }
+  /** A broker created its ephemeral znode /brokers/ids/<sid>. */
+  | { readonly type: "registered"; readonly sid: number; readonly session: number }
+  | {
+      readonly type: "controller";
+      readonly sid: number;
+      /**
+       * What happened in the controller election. `attempt`: the broker tries to create /controller. `resigned`: the
+       * broker stops being the controller. With the reason `epoch-raised`, `resigned` means that the broker failed to
+       * become the controller.
+       */
+      readonly change: "attempt" | "lost-race" | "elected" | "resigned";
+      /** The broker's controller epoch, or null if it has none. */
+      readonly epoch: number | null;
+      /** The sid of the broker that won the race and owns /controller. Present only if `change` is `lost-race`. */
+      readonly winner?: number | null;
+      readonly reason?: "session-expired" | "epoch-raised" | "shut-down";
+    }
+  /** The controller read the live brokers from /brokers/ids. */
+  | {
+      readonly type: "brokers";
+      readonly sid: number;
+      readonly epoch: number;
+      readonly live: readonly number[];
+      readonly gone: readonly number[];
+      readonly back: readonly number[];
+    }
+  /** The controller changed a partition's state in ZooKeeper. */
+  | {
+      readonly type: "partition";
+      readonly sid: number;
+      readonly controllerEpoch: number;
+      readonly partition: string;
+      readonly replicas: readonly number[];
+      readonly leader: number | null;
+      readonly was: number | null;
+      readonly isr: readonly number[];
+      readonly isrWas: readonly number[];
+      /** The partition's leader epoch. */
+      readonly epoch: number;
+      /**
+       * The rule (Kafka's PartitionLeaderSelector) that chose the partition's leader, or null if only the replica lists
+       * changed.
+       */
+      readonly selector: Selector | null;
+      readonly reason: PartitionChangeReason;
+    }
+  /** The controller checked these partitions and left them unchanged. */
+  | {
+      readonly type: "kept";
+      readonly sid: number;
+      readonly controllerEpoch: number;
+      readonly partitions: readonly string[];
+      readonly selector: Selector;
+      readonly reason: PartitionKeptReason;
+    }
+  /** A broker rejected an RPC because it has seen a higher controller epoch. */
+  | {
+      readonly type: "fenced";
+      readonly sid: number;
+      readonly from: number;
+      readonly rpc: "LeaderAndIsr" | "UpdateMetadata" | "StopReplica";
+      readonly epoch: number;
+      readonly current: number;
+    }
+  /** A broker accepted an RPC from a controller. */
+  | {
+      readonly type: "accepted";
+      readonly sid: number;
+      readonly from: number;
+      readonly rpc: "LeaderAndIsr" | "UpdateMetadata" | "StopReplica";
+      readonly epoch: number;
+      /**
+       * Number of partitions for which the broker became leader through this RPC. `follows` is the number for which it
+       * became a follower.
+       */
+      readonly leads: number;
+      readonly follows: number;
+    }
+  /** A replica became the partition's leader. `end` is its log end offset. */
+  | {
+      readonly type: "leads";
+      readonly sid: number;
+      readonly partition: string;
+      readonly epoch: number;
+      readonly end: number;
+      readonly highWatermark: number;
+    }
+  /** A partition leader changed its in-sync replicas in ZooKeeper. */
+  | {
+      readonly type: "isr";
+      readonly sid: number;
+      readonly partition: string;
+      readonly isr: readonly number[];
+      readonly isrWas: readonly number[];
+      readonly epoch: number;
+    }
+  /** Records were appended, committed or truncated. Offset `from` is inclusive and `to` is exclusive. */
+  | {
+      readonly type: "records";
+      readonly sid: number;
+      readonly change: "appended" | "committed" | "truncated";
+      readonly partition: string;
+      readonly from: number;
+      readonly to: number;
+      readonly epoch: number;
+    }
+  /** A broker completed a controlled shutdown. `remaining` lists the partitions that it still led. */
+  | { readonly type: "left"; readonly sid: number; readonly remaining: readonly string[] };
+
+/** A broker's state change, in the format shared by all protocols. */
+export interface StateEvent {
+  readonly type: "state";
+  readonly sid: number;
+  readonly from: "LOOKING" | "FOLLOWING" | "LEADING" | "OBSERVING" | "DOWN";
+  readonly to: "LOOKING" | "FOLLOWING" | "LEADING" | "OBSERVING" | "DOWN";
+  readonly reason: string;
+  readonly term?: number;
+}

@@ -1,0 +1,82 @@
+/** The messages that brokers exchange with each other and with ZooKeeper. RPCs use the names from Kafka's protocol. */
+import type { Reply, Request } from "../../../zookeeper-based/algorithm/messages.ts";
+import type { PartitionChangeReason } from "./events.ts";
+import type { Selector } from "./partition-leader-selectors.ts";
+import type { Batch } from "./replica-log.ts";
+
+/** A partition's state in a LeaderAndIsr request. `version` is the version of its znode. */
+export interface AnnouncedPartition {
+  readonly partition: string;
+  readonly leader: number | null;
+  readonly leaderEpoch: number;
+  readonly isr: readonly number[];
+  readonly replicas: readonly number[];
+  readonly version: number;
+  readonly controllerEpoch: number;
+  /** The brokers to which the partition is being reassigned, or null if no reassignment is in progress. */
+  readonly target: readonly number[] | null;
+}
+
+export interface PartitionFetchRequest {
+  readonly partition: string;
+  /** The leader epoch that the follower knows. */
+  readonly epoch: number;
+  /** The follower's log end offset. `last` is the leader epoch of its last record. */
+  readonly offset: number;
+  readonly last: number;
+}
+
+export interface PartitionFetchResponse {
+  readonly partition: string;
+  readonly epoch: number;
+  readonly records?: Batch;
+  readonly highWatermark: number;
+  /** The point at which the follower's log diverges from the leader's, if it does. */
+  readonly diverging?: { readonly epoch: number; readonly end: number };
+}
+
+/** An RPC from the controller to a broker. */
+export type ControllerRpc =
+  | {
+      readonly kind: "LeaderAndIsr";
+      readonly controllerEpoch: number;
+      readonly partitions: readonly AnnouncedPartition[];
+    }
+  | {
+      readonly kind: "UpdateMetadata";
+      readonly controllerEpoch: number;
+      readonly live: readonly number[];
+      readonly partitions: readonly { readonly partition: string; readonly leader: number | null }[];
+    }
+  | {
+      readonly kind: "StopReplica";
+      readonly controllerEpoch: number;
+      readonly partitions: readonly string[];
+      readonly remove: boolean;
+    };
+
+export type BrokerMessage =
+  | ControllerRpc
+  | { readonly kind: "StaleControllerEpoch"; readonly rpc: ControllerRpc["kind"]; readonly epoch: number }
+  | { readonly kind: "ControlledShutdown" }
+  | { readonly kind: "ControlledShutdownResponse"; readonly remaining: readonly string[] }
+  /** An incremental fetch that lists only changed partitions. A caught-up follower sends empty fetches periodically. */
+  | { readonly kind: "Fetch"; readonly partitions: readonly PartitionFetchRequest[] }
+  | {
+      readonly kind: "FetchResponse";
+      readonly partitions: readonly PartitionFetchResponse[];
+      readonly refused: readonly string[];
+    };
+
+/**
+ * The reason why the controller writes a partition's state to ZooKeeper. It is sent along only so that the trace can
+ * report it; ZooKeeper ignores it.
+ */
+export interface StateWriteReason {
+  readonly selector: Selector | null;
+  readonly reason: PartitionChangeReason;
+}
+
+type SetRequest = Extract<Request, { kind: "set" }> & { readonly because?: StateWriteReason };
+
+export type KafkaMessage = Exclude<Request, { kind: "set" }> | SetRequest | Reply | BrokerMessage;

@@ -1,0 +1,118 @@
+/** The state of the ZooKeeper service that the brokers use. */
+import type { Address, Ensemble, Input, Step } from "../../../simulation/protocol-runner/protocol-interface.ts";
+import type { Store } from "../../zookeeper-based/algorithm/znode-store-state.ts";
+import { emptyStore, storeStep, storeWithLeader } from "../../zookeeper-based/algorithm/zookeeper-store.ts";
+import { initialEpoch, initialRecordCounts, initialStoredPartition, persistentPaths } from "./initial-leader.ts";
+import type { KafkaEvent, StateEvent } from "./model/events.ts";
+import type { KafkaMessage } from "./model/messages.ts";
+import type { Options } from "./model/options.ts";
+import {
+  brokerPath,
+  brokersPath,
+  controllerEpochPath,
+  controllerPath,
+  decodePartitionState,
+  encodePartitionState,
+  partitionOf,
+  statePath,
+} from "./model/znodes.ts";
+
+export interface Service {
+  readonly kind: "service";
+  readonly options: Options;
+  readonly counts: ReadonlyMap<number, number>;
+  readonly store: Store;
+  /** Whether the initial `partitions` event has been emitted. */
+  readonly told: boolean;
+}
+
+/** Creates a ZooKeeper service with Kafka's persistent znodes and no sessions. */
+export function createInitialService({ servers, options }: Ensemble<Options>): Service {
+  const store = withInitialData(emptyStore(persistentPaths(options)), options, null);
+  return { kind: "service", options, counts: initialRecordCounts(servers), store, told: false };
+}
+
+/** Writes the initial partition states and controller epoch into the store's persistent znodes. */
+function withInitialData(store: Store, options: Options, up: readonly number[] | null): Store {
+  const data = new Map(
+    options.partitions.map((each) => [statePath(each.name), encodePartitionState(initialStoredPartition(each, up))]),
+  );
+  data.set(controllerEpochPath, String(up === null ? 0 : initialEpoch));
+  let { znodes } = store;
+  for (const [path, written] of data) {
+    const znode = znodes.get(path);
+    if (znode) znodes = znodes.with(path, { ...znode, data: written });
+  }
+  return { ...store, znodes };
+}
+
+type ServiceStep = Step<Service, KafkaMessage, KafkaEvent | StateEvent>;
+
+/** Handles one input of the ZooKeeper service, and emits an event if a partition's state changes. */
+export function serviceStep(service: Service, input: Input<KafkaMessage>): ServiceStep {
+  const { options } = service;
+  if (input.kind === "initial-leader") {
+    const { leader, up } = input;
+    const store = withInitialData(service.store, options, up);
+    const step = storeWithLeader(store, {
+      up,
+      timeoutMs: options.sessionTimeout,
+      ...initialZnodesAndWatches(leader, up),
+    });
+    return { state: { ...service, store: step.state }, effects: step.effects };
+  }
+  if (input.kind === "release" && !service.told) {
+    return { state: { ...service, told: true }, effects: [{ kind: "event", event: partitionsEvent(service) }] };
+  }
+  const { state, effects } = storeStep(service.store, input);
+  const change = input.kind === "message" ? changeOf(service.store, state, input.from, input.message) : null;
+  const told = change === null ? effects : [...effects, { kind: "event" as const, event: change }];
+  return { state: state === service.store ? service : { ...service, store: state }, effects: told };
+}
+
+/**
+ * Returns the event for a successful partition state write, or null. The change takes effect when ZooKeeper applies it,
+ * regardless of when the brokers learn of it.
+ */
+function changeOf(before: Store, after: Store, from: Address, message: KafkaMessage): KafkaEvent | null {
+  if (message.kind !== "set" || typeof from !== "number") return null;
+  const partition = partitionOf(message.path);
+  const [was, now] = [before.znodes.get(message.path), after.znodes.get(message.path)];
+  if (partition === null || !was || !now || was === now) return null;
+  const { isr: isrWas, leader: leaderWas } = decodePartitionState(was.data);
+  const { replicas, isr, leader, leaderEpoch: epoch, controllerEpoch } = decodePartitionState(now.data);
+  const { because } = message;
+  if (!because) return { type: "isr", sid: from, partition, isr, isrWas, epoch };
+  return {
+    type: "partition",
+    sid: from,
+    controllerEpoch,
+    partition,
+    replicas,
+    leader,
+    was: leaderWas,
+    isr,
+    isrWas,
+    epoch,
+    selector: because.selector,
+    reason: because.reason,
+  };
+}
+
+/** Returns the initial ephemeral znodes and watches: all running brokers are registered and watch /controller. */
+function initialZnodesAndWatches(leader: number, up: readonly number[]) {
+  const znodes = up.map((sid) => ({ path: brokerPath(sid), data: `${sid}`, owner: sid }));
+  const watches = up.map((sid) => ({ sid, path: controllerPath, on: "data" as const }));
+  return {
+    znodes: [...znodes, { path: controllerPath, data: `${leader}`, owner: leader }],
+    watches: [...watches, { sid: leader, path: brokersPath, on: "children" as const }],
+  };
+}
+
+function partitionsEvent({ options, store, counts }: Service): KafkaEvent {
+  const partitions = options.partitions.map(({ name }) => {
+    const { replicas, isr, leader, leaderEpoch } = decodePartitionState(store.znodes.get(statePath(name))?.data ?? "");
+    return { partition: name, replicas, isr, leader, epoch: leaderEpoch };
+  });
+  return { type: "partitions", partitions, ends: [...counts].map(([sid, end]) => ({ sid, end })) };
+}

@@ -1,0 +1,183 @@
+/** The data from which the sentences of a Kafka explanation are formatted, independent of language. */
+import type { StepAction } from "../../../trace/format/events.ts";
+import type { PartitionChangeReason, PartitionKeptReason } from "../algorithm/model/events.ts";
+import type { Selector } from "../algorithm/model/partition-leader-selectors.ts";
+
+/** A group of partitions to which the same thing happened: how many there are, and the names of the first few. */
+export interface Alike {
+  readonly count: number;
+  readonly names: readonly string[];
+}
+
+/** Totals at the end of the run: partitions, offline partitions and lost records. */
+export interface ReplicaState {
+  readonly partitions: number;
+  readonly offline: number;
+  /** Number of committed records that were lost. */
+  readonly lost: number;
+}
+
+export type KafkaFact =
+  /** Broker `sid` won the race for /controller. `tried` lists all contenders in the order of their attempts. */
+  | ({
+      readonly kind: "wonRace";
+      readonly sid: number;
+      readonly epoch: number;
+      readonly tried: readonly number[];
+    } & ReplicaState)
+  | ({ readonly kind: "alone"; readonly sid: number; readonly epoch: number } & ReplicaState)
+  | ({ readonly kind: "stayed"; readonly sid: number; readonly epoch: number } & ReplicaState)
+  | ({ readonly kind: "nobody"; readonly up: readonly number[] } & ReplicaState)
+  | { readonly kind: "step"; readonly number: number; readonly of: number; readonly action: StepAction }
+  | {
+      readonly kind: "before";
+      readonly brokers: readonly number[];
+      readonly partitions: number;
+      readonly replicas: number;
+    }
+  /** The session of broker `sid` ended `ms` milliseconds into the scenario step, which deleted its znodes. */
+  | {
+      readonly kind: "ended";
+      readonly sid: number;
+      readonly how: "expired" | "closed";
+      readonly ms: number;
+      readonly controller: boolean;
+    }
+  /**
+   * The data of a sentence about the number of watches that fired.
+   *
+   * - `woken`: the watches fired by deleting the znode /controller.
+   * - `again`: the watches fired by creating /controller again.
+   * - `followers`: for comparison, the watches that would fire if every follower watched its partition's leader.
+   */
+  | {
+      readonly kind: "woken";
+      readonly woken: number;
+      readonly again: number;
+      readonly partitions: number;
+      readonly followers: number;
+    }
+  | {
+      readonly kind: "race";
+      readonly tried: readonly number[];
+      readonly winner: number;
+      readonly epoch: number;
+      readonly ms: number;
+    }
+  | { readonly kind: "unopposed"; readonly sid: number; readonly epoch: number; readonly ms: number }
+  /** No broker considered itself the controller for `ms`. */
+  | { readonly kind: "vacant"; readonly ms: number }
+  /**
+   * Broker `sid` has been replaced as controller but does not know it. This lasts for `ms` milliseconds, or until the
+   * later scenario step with the number `step`. If both are null, it lasts to the end of the trace.
+   */
+  | {
+      readonly kind: "stale";
+      readonly sid: number;
+      readonly epoch: number;
+      readonly ms: number | null;
+      readonly step: number | null;
+    }
+  | {
+      readonly kind: "resigned";
+      readonly sid: number;
+      readonly epoch: number | null;
+      readonly reason: "session-expired" | "epoch-raised" | "shut-down";
+    }
+  | {
+      readonly kind: "changed";
+      readonly partitions: Alike;
+      readonly by: number;
+      readonly replicas: readonly number[] | null;
+      readonly was: number | null;
+      /** True if the cluster has just started, so the previous leader (`was`) is only a leftover in ZooKeeper. */
+      readonly fromBefore: boolean;
+      readonly leader: number | null;
+      readonly isrWas: readonly number[];
+      readonly isr: readonly number[];
+      readonly epoch: number | null;
+      readonly selector: Selector | null;
+      readonly reason: PartitionChangeReason;
+      /** True if the partition's new leader is down or paused, but its ZooKeeper session has not expired yet. */
+      readonly leaderStill: boolean;
+      /** The brokers that the partition is being reassigned to and that are not running. */
+      readonly missing: readonly number[];
+    }
+  | { readonly kind: "more"; readonly partitions: number }
+  | {
+      readonly kind: "kept";
+      readonly partitions: Alike;
+      readonly by: number;
+      /** True if the partitions have no leader. */
+      readonly offline: boolean;
+      readonly selector: Selector;
+      readonly reason: PartitionKeptReason;
+    }
+  | {
+      readonly kind: "told";
+      readonly by: number;
+      readonly epoch: number;
+      readonly leaderAndIsr: readonly number[];
+      readonly updateMetadata: readonly number[];
+      readonly stopReplica: readonly number[];
+      /** True if none of the controller's RPCs had arrived by the end of the scenario step. */
+      readonly underway: boolean;
+    }
+  | {
+      readonly kind: "fenced";
+      readonly from: number;
+      readonly by: readonly number[];
+      readonly rpcs: number;
+      readonly epoch: number;
+      readonly current: number;
+    }
+  | {
+      readonly kind: "inSync";
+      readonly partitions: Alike;
+      readonly by: number;
+      readonly joined: readonly number[];
+      readonly fell: readonly number[];
+      readonly isr: readonly number[];
+    }
+  /** Clients wrote while no partition had a running leader. */
+  | { readonly kind: "notWritten" }
+  /** Clients wrote records. `twoLeaders` counts the partitions in which two brokers both appended as leader. */
+  | {
+      readonly kind: "written";
+      readonly records: number;
+      /** Number of the written records that were committed during the same scenario step. */
+      readonly committed: number;
+      readonly partitions: number;
+      readonly twoLeaders: number;
+      /** Number of the written records that their partition leader commits only in a later scenario step. */
+      readonly later?: number;
+    }
+  | {
+      readonly kind: "uncommitted";
+      readonly partitions: Alike;
+      readonly sid: number;
+      readonly kept: number;
+      readonly lost: number;
+    }
+  | {
+      readonly kind: "dataLoss";
+      readonly partitions: Alike;
+      readonly sid: number;
+      readonly committedLost: number;
+      readonly lost: number;
+    }
+  | { readonly kind: "truncated"; readonly partitions: Alike; readonly sid: number; readonly records: number }
+  | { readonly kind: "registered"; readonly sids: readonly number[] }
+  /** The broker failed to start, because its previous session had not expired yet. */
+  | { readonly kind: "not-started"; readonly sid: number }
+  | { readonly kind: "left"; readonly sid: number; readonly remaining: number }
+  | { readonly kind: "nothing" }
+  | { readonly kind: "kraft" }
+  | { readonly kind: "defaults" }
+  | { readonly kind: "model" }
+  | { readonly kind: "epochs" }
+  /**
+   * A note in the explanation that Kafka restores preferred leaders automatically. `asked` is true if the scenario
+   * requests a preferred leader election explicitly.
+   */
+  | { readonly kind: "rebalance"; readonly asked: boolean };

@@ -1,0 +1,85 @@
+/**
+ * Renders Kafka's election table, which shows which broker owns the znode /controller, followed by a table of partition
+ * leaders.
+ */
+import { type Range, type TraceView, viewOf } from "../../../trace/view/indexed-trace.ts";
+import type { Presenter } from "../../api/presenter-interface.ts";
+import { renderProtocolBoard } from "../../election-table/build-table.ts";
+import type { ProtocolRow } from "../../election-table/protocol-specific-content.ts";
+import { runningCell } from "../../zookeeper-based/presenter/election-table/cells.ts";
+import { renderFooterSentences } from "../../zookeeper-based/presenter/election-table/footer.ts";
+import { buildZnodeRows, ownerAt } from "../../zookeeper-based/presenter/election-table/leader-znode-rows.ts";
+import type { ZnodeBoardMessages } from "../../zookeeper-based/presenter/en/board.ts";
+import { znodeMessagesOf } from "../../zookeeper-based/presenter/messages.ts";
+import { initialEpoch } from "../algorithm/initial-leader.ts";
+import { controllerPath } from "../algorithm/model/znodes.ts";
+import { explain } from "../explain/explain.ts";
+import type { KafkaFact } from "../explain/explanation-types.ts";
+import { groupByKey } from "../explain/group-partitions.ts";
+import type { AnyEvent, TracedEvent } from "../explain/trace-types.ts";
+import { messagesOf } from "./messages.ts";
+import { renderPartitionBoard } from "./partition-election-table.ts";
+import { shortExplanation } from "./short-explanation.ts";
+
+export const renderKafkaBoard: NonNullable<Presenter<TracedEvent, KafkaFact>["board"]> = (trace, options) => {
+  const { language } = options;
+  const words = znodeMessagesOf(language).board;
+  const own = messagesOf(language).short;
+  const view = viewOf(trace);
+  const before = trace.header.cluster.leader ?? null;
+  // Show controller epochs only if two brokers are controller at once, because the epoch then tells which one has been
+  // replaced.
+  const withEpochs = view.overlaps.length > 0;
+  return renderProtocolBoard(trace, options, {
+    leaderTitle: messagesOf(language).office,
+    above: own.above(withEpochs),
+    extraColumn: {
+      head: words.service,
+      cell: (index) => {
+        const sid = ownerAt(view, controllerPath, before, index);
+        return { text: words.znodeOf(sid, withEpochs ? epochAt(view, index) : undefined) };
+      },
+    },
+    cell: (sid, { state }, index) =>
+      runningCell(view, { sid, state, index }, { leads: words.controls, follows: { text: words.watches } }, words),
+    step: own.label,
+    elected: words.controlsNow,
+    rows: (segment) => [...buildZnodeRows(view, segment, controllerPath, words), ...fencedRows(view, segment, words)],
+    below: (segments) => [
+      ...renderPartitionBoard(trace, segments, language),
+      ...renderFooterSentences(
+        explain(trace),
+        shortExplanation.words(language),
+        isShownInFooter,
+        segments.map(({ number }) => number),
+      ),
+    ],
+  });
+};
+
+/**
+ * Whether an entry of the explanation is printed as a sentence below the election table. A partition change is printed
+ * only if the partition's leader changed.
+ */
+function isShownInFooter(fact: KafkaFact): boolean {
+  if (fact.kind === "changed") return fact.was !== fact.leader;
+  return ["ended", "woken", "fenced", "dataLoss", "not-started", "notWritten", "rebalance"].includes(fact.kind);
+}
+
+/** Returns the highest controller epoch before the event at `index`. */
+function epochAt(view: TraceView<AnyEvent>, index: number): number {
+  const elected = view.ofType("controller", { from: 0, to: index }).flatMap(({ event }) => {
+    return event.change === "elected" && event.epoch !== null ? [event.epoch] : [];
+  });
+  return Math.max(initialEpoch, ...elected);
+}
+
+/** Returns one row of the election table for each replaced controller, marking the brokers that rejected its RPCs. */
+function fencedRows(view: TraceView<AnyEvent>, range: Range, words: ZnodeBoardMessages): ProtocolRow[] {
+  return groupByKey(view.ofType("fenced", range), ({ event }) => event.from).flatMap((group) => {
+    const [first] = group;
+    if (!first) return [];
+    const cells = new Map(group.map(({ event: { sid } }) => [sid, { text: words.refuses }]));
+    return [{ index: first.index, label: words.oldMessages(first.event.from), cells }];
+  });
+}

@@ -1,0 +1,85 @@
+/** Renders the table of partition leaders after each scenario step, which is shown below Kafka's election table. */
+
+import { boardMessagesOf } from "../../../locales/index.ts";
+import type { Language } from "../../../locales/languages.ts";
+import type { Board, BoardCell, BoardRow } from "../../../render/election-table/table-types.ts";
+import type { Block } from "../../../render/output-block-types.ts";
+import { sanitize } from "../../../text/sanitize.ts";
+import { sidsOf } from "../../../trace/cluster/sids.ts";
+import { type Segment, viewOf } from "../../../trace/view/indexed-trace.ts";
+import type { AnyEvent, KafkaTrace } from "../explain/trace-types.ts";
+import type { KafkaShortMessages } from "./en/explain-short.ts";
+import { messagesOf } from "./messages.ts";
+
+/** Maximum number of partition columns. With more partitions, the table shows how many each broker leads. */
+const maxPartitionColumns = 4;
+
+interface Partition {
+  readonly leader: number | null;
+  readonly isr: readonly number[];
+}
+
+type Partitions = ReadonlyMap<string, Partition>;
+
+export function renderPartitionBoard(
+  trace: KafkaTrace,
+  segments: readonly Segment<AnyEvent>[],
+  language: Language,
+): Block[] {
+  const own = messagesOf(language).short;
+  const words = boardMessagesOf(language);
+  const steps = segments.filter(({ step }) => step !== undefined);
+  const [first] = steps;
+  if (!first) return [];
+  const before = partitionsAt(trace, first.from);
+  const names = [...before.keys()];
+  const sids = sidsOf(trace.header.cluster.servers);
+  const cellsOf = (partitions: Partitions) =>
+    names.length > maxPartitionColumns ? countCells(partitions, sids) : leaderCells(partitions, names, own);
+  // Omit the initial row if no broker has started, because the leaders stored in ZooKeeper are not running.
+  const isUp = [...viewOf(trace).servers.at(first.from).values()].some(({ presence }) => presence !== "off");
+  const rows: BoardRow[] = isUp ? [{ label: words.first, cells: cellsOf(before) }] : [];
+  for (const { step, to } of steps) {
+    const cells = cellsOf(partitionsAt(trace, to));
+    const last = rows.at(-1)?.cells ?? [];
+    if (rows.length > 0 && cells.every(({ text }, at) => text === last[at]?.text)) continue;
+    const label = own.label(step?.action ?? {}) ?? words.step(step?.action ?? {}, undefined);
+    rows.push({ label, cells });
+  }
+  const columns = names.length > maxPartitionColumns ? sids.map(words.server) : names.map(sanitize);
+  const board: Board = { columns, rows };
+  const text = names.length > maxPartitionColumns ? own.partitionsLed(names.length) : own.partitionLeaders;
+  return [
+    { kind: "subheading", text },
+    { kind: "board", board, join: (heads) => heads.join(" ") },
+  ];
+}
+
+/** Returns each partition's state in ZooKeeper just before the event at `index`. */
+function partitionsAt({ events }: KafkaTrace, index: number): Partitions {
+  const partitions = new Map<string, Partition>();
+  events.forEach((event, at) => {
+    if (event.type === "partitions") {
+      for (const { partition, leader, isr } of event.partitions) partitions.set(partition, { leader, isr });
+    } else if (at >= index) return;
+    else if (event.type === "partition") partitions.set(event.partition, event);
+    else if (event.type === "isr") {
+      const { leader = null } = partitions.get(event.partition) ?? {};
+      partitions.set(event.partition, { leader, isr: event.isr });
+    }
+  });
+  return partitions;
+}
+
+function leaderCells(partitions: Partitions, names: readonly string[], own: KafkaShortMessages): BoardCell[] {
+  return names.map((name) => {
+    const { leader = null, isr = [] } = partitions.get(name) ?? {};
+    const tone = leader === null ? ({ tone: "gone" } as const) : {};
+    return { text: own.partition(leader, isr), short: own.partition(leader, []), ...tone };
+  });
+}
+
+function countCells(partitions: Partitions, sids: readonly number[]): BoardCell[] {
+  const leaders = [...partitions.values()].map(({ leader }) => leader);
+  return sids.map((sid) => ({ text: String(leaders.filter((leader) => leader === sid).length) }));
+}

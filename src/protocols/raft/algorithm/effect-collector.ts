@@ -1,0 +1,72 @@
+import type { Address, Effect } from "../../../simulation/protocol-runner/protocol-interface.ts";
+import type { RaftEvent } from "./events.ts";
+import type { RaftMessage } from "./messages.ts";
+import { isRetryingWithoutProgress, isVoter, type Role, type Server, stateOf } from "./server.ts";
+
+type StateReason = Extract<RaftEvent, { type: "state" }>["reason"];
+
+/** Collects a server's state changes and effects while it handles one input. */
+export class EffectCollector {
+  server: Server;
+  readonly effects: Effect<RaftMessage, RaftEvent>[] = [];
+  /**
+   * Whether the input was caused by election attempts that keep failing. The resulting messages and events are then
+   * marked `redundant`, so that the simulation does not wait for them.
+   */
+  #redundant: boolean;
+
+  constructor(server: Server, redundant: boolean) {
+    this.server = server;
+    this.#redundant = redundant;
+  }
+
+  set(change: Partial<Server>): void {
+    this.server = { ...this.server, ...change };
+  }
+
+  /** Changes the server's role, and emits a `state` event if its trace state changes too. */
+  become(role: Role, reason: StateReason, change: Partial<Server> = {}): void {
+    const from = stateOf(this.server);
+    this.set({ ...change, role });
+    const to = stateOf(this.server);
+    if (from === to) return;
+    const { sid, currentTerm: term } = this.server;
+    if (from === "LEADING" || to === "LEADING") this.#redundant = false;
+    this.tell({ type: "state", sid, from, to, reason, term });
+  }
+
+  tell(event: RaftEvent): void {
+    this.effects.push({ kind: "event", event, ...(this.redundant && { redundant: true }) });
+  }
+
+  send(to: Address, message: RaftMessage): void {
+    if (this.redundant) this.effects.push({ kind: "send", to, message: { ...message, vain: true }, redundant: true });
+    else this.effects.push({ kind: "send", to, message });
+  }
+
+  /**
+   * Sends a message as a routine heartbeat. The simulation can end a scenario step without waiting for such messages.
+   */
+  sendRoutine(to: Address, message: RaftMessage): void {
+    this.effects.push({ kind: "send", to, message, heartbeat: true });
+  }
+
+  get redundant(): boolean {
+    return this.#redundant || isRetryingWithoutProgress(this.server);
+  }
+
+  /** Restarts a voter's election timer with a new random timeout (Raft paper §5.2). */
+  resetElection(): void {
+    if (isVoter(this.server)) this.setTimer("election", this.server.config.options.electionTimeout);
+  }
+
+  setTimer(name: TimerName, ms: number | readonly [number, number]): void {
+    this.effects.push({ kind: "timer", name, ms });
+  }
+
+  cancel(name: TimerName): void {
+    this.effects.push({ kind: "cancel", name });
+  }
+}
+
+export type TimerName = "election" | "heartbeat" | "lease" | "answers";

@@ -1,0 +1,92 @@
+import type { ConfiguredServer, Ensemble } from "../../../simulation/protocol-runner/protocol-interface.ts";
+import { counterOf, epochOf } from "../../../zxid.ts";
+import { append, commonPrefixLength, emptyLog, endOf, isUpToDate, type Log, lengthOf } from "./log.ts";
+import { type Config, createDownServer, type Disk, type RaftOptions, type Server } from "./server.ts";
+
+/** Creates the initial state of every server. All servers are down, and their disk contents come from the scenario. */
+export function createInitialServers({ servers, options }: Ensemble<RaftOptions>): ReadonlyMap<number, Server> {
+  const common = commonCounters(servers);
+  const logs = new Map(servers.map((server) => [server.sid, logOf(server, common)]));
+  // Every server starts in at least the term of the newest log entry on any server. That entry shows that a leader was
+  // already elected in its term, so neither that term nor an earlier one can be won again.
+  const newest = Math.max(...[...logs.values()].map((log) => endOf(log).term));
+  const diskOf = ({ sid, epoch }: ConfiguredServer): Disk => ({
+    term: Math.max(epoch, newest),
+    log: logs.get(sid) ?? emptyLog,
+  });
+  const disks = new Map(servers.map((server) => [server.sid, diskOf(server)]));
+  const sidsOf = (role: ConfiguredServer["role"]) => servers.filter((one) => one.role === role).map(({ sid }) => sid);
+  const voters = sidsOf("participant");
+  const learners = sidsOf("observer");
+  const config: Config = { options, voters, learners, majority: Math.floor(voters.length / 2) + 1, disks };
+  return new Map([...disks].map(([sid, disk]) => [sid, createDownServer(sid, config, disk)]));
+}
+
+/** Converts a server's zxids to a Raft log. Each zxid becomes an entry whose term is the zxid's epoch. */
+function logOf({ zxid, log }: ConfiguredServer, common: ReadonlyMap<number, number>): Log {
+  return log ? append(historyUpTo(common, beforeLog(log)), entriesOf(log)) : historyUpTo(common, zxid);
+}
+
+/** Returns the number of transactions in each epoch, as far as the servers' zxids show. */
+function commonCounters(servers: readonly ConfiguredServer[]): ReadonlyMap<number, number> {
+  const counters = new Map<number, number>();
+  for (const { zxid, log } of servers) {
+    const last = log ? beforeLog(log) : zxid;
+    counters.set(epochOf(last), Math.max(counters.get(epochOf(last)) ?? 0, counterOf(last)));
+  }
+  return new Map([...counters].sort(([a], [b]) => a - b));
+}
+
+/**
+ * Builds a Raft log from the transactions up to `zxid`. Each epoch becomes a term, and `counters` gives the number of
+ * transactions in each epoch.
+ */
+function historyUpTo(counters: ReadonlyMap<number, number>, zxid: bigint): Log {
+  let log: Log = emptyLog;
+  for (const [term, counter] of counters) {
+    if (term > epochOf(zxid)) break;
+    const count = term < epochOf(zxid) ? counter : counterOf(zxid);
+    if (count > 0) log = append(log, [{ term, count }]);
+  }
+  return log;
+}
+
+function entriesOf(zxids: readonly bigint[]): Log {
+  return append(
+    emptyLog,
+    zxids.map((zxid) => ({ term: epochOf(zxid), count: 1 })),
+  );
+}
+
+/** Returns the zxid just before the first entry of an explicit log, or 0 if the log is empty. */
+function beforeLog([first = 1n]: readonly bigint[]): bigint {
+  return first - 1n;
+}
+
+/**
+ * Returns the initial leader's commit index. A log entry counts as committed if a majority has it, and every server
+ * that could win an election has it too (Raft paper §5.4.2).
+ */
+export function initialCommitIndex({ disks, voters, majority }: Config, leader: number): number {
+  const logs = voters.map((sid) => disks.get(sid)?.log ?? emptyLog);
+  const own = disks.get(leader)?.log ?? emptyLog;
+  const shared = logs.map((log) => commonPrefixLength(log, own)).sort((a, b) => b - a);
+  const electable = logs.filter((log) => {
+    return logs.filter((other) => isUpToDate(endOf(log), endOf(other))).length >= majority;
+  });
+  return Math.min(shared[majority - 1] ?? 0, ...electable.map((log) => commonPrefixLength(log, own)));
+}
+
+/**
+ * Returns the initial leader's term, which is normally the highest term of the running servers.
+ *
+ * If another server has log entries of that term that the leader lacks, returns the next term. This is because a leader
+ * always has all entries of its own term. The result is at least 1, because a candidate always increments its term
+ * (Raft paper §5.2).
+ */
+export function initialTerm({ disks }: Config, leader: number, up: readonly number[]): number {
+  const own = disks.get(leader)?.log ?? emptyLog;
+  const term = Math.max(...up.map((sid) => disks.get(sid)?.term ?? 0));
+  const others = [...disks.values()].filter(({ log }) => endOf(log).term === term);
+  return Math.max(1, others.every(({ log }) => commonPrefixLength(log, own) === lengthOf(log)) ? term : term + 1);
+}

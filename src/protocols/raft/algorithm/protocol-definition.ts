@@ -1,0 +1,24 @@
+import type { Protocol } from "../../../simulation/protocol-runner/protocol-interface.ts";
+import type { RaftEvent } from "./events.ts";
+import { isAtRest, outcome, status } from "./final-election-result.ts";
+import { step } from "./handle-input.ts";
+import { createInitialServers } from "./initial-state.ts";
+import { emptyLog } from "./log.ts";
+import type { RaftMessage } from "./messages.ts";
+import { crash, createDownServer, type RaftOptions, type Server } from "./server.ts";
+
+/**
+ * Raft as described in §5.1 to §5.4 of "In Search of an Understandable Consensus Algorithm" (Ongaro and Ousterhout,
+ * extended version, 2014), plus the no-op entry of §8. Pre-vote (Ongaro's thesis §9.6; etcd-io/raft) is optional.
+ */
+export const protocol: Protocol<Server, RaftMessage, RaftEvent, RaftOptions> = {
+  name: "raft",
+  begin: createInitialServers,
+  step,
+  crash,
+  wipe: ({ sid, config }) => createDownServer(sid, config, { term: 0, log: emptyLog }),
+  status,
+  quietMs: ({ options }) => 2 * options.electionTimeout[1],
+  outcome,
+  atRest: isAtRest,
+};

@@ -1,0 +1,140 @@
+import type { ActorState } from "../../../simulation/protocol-runner/protocol-interface.ts";
+import type { Log } from "./log.ts";
+
+/** Raft's scenario options, with the defaults filled in. */
+export interface RaftOptions {
+  /** The inclusive range, in ms, from which each election timeout is chosen at random. */
+  readonly electionTimeout: readonly [min: number, max: number];
+  /** The interval between a leader's heartbeats, in ms. */
+  readonly heartbeat: number;
+  readonly preVote: boolean;
+}
+
+/** The contents of a Raft server's disk before the first scenario step. */
+export interface Disk {
+  readonly term: number;
+  readonly log: Log;
+}
+
+/** The cluster configuration, shared by all servers. */
+export interface Config {
+  readonly options: RaftOptions;
+  readonly voters: readonly number[];
+  /** The scenario's observers. Like etcd's learners, they receive entries but never vote or lead. */
+  readonly learners: readonly number[];
+  /** Number of votes needed to win an election. */
+  readonly majority: number;
+  readonly disks: ReadonlyMap<number, Disk>;
+}
+
+/** A leader's knowledge of another server's log (nextIndex and matchIndex in figure 2 of the Raft paper). */
+export interface Progress {
+  readonly match: number;
+  readonly next: number;
+  /** True until the leader finds where the logs match. While probing, it waits for a reply before sending more. */
+  readonly probing: boolean;
+}
+
+/**
+ * Log entries that the leader withholds from some servers. A scenario's `write` step can send new entries only to the
+ * servers in `reach`. The other servers get them in the next step.
+ */
+export interface HeldEntries {
+  /** Index of the last log entry that all servers may receive. Later entries go only to the servers in `reach`. */
+  readonly index: number;
+  readonly reach: readonly number[];
+}
+
+export type Role = "down" | "follower" | "pre-candidate" | "candidate" | "leader";
+
+/**
+ * The state of a Raft server. Its term, vote and log are stored on disk (persistent state in figure 2 of the Raft
+ * paper).
+ */
+export interface Server {
+  readonly currentTerm: number;
+  readonly votedFor: number | null;
+  readonly log: Log;
+
+  readonly sid: number;
+  readonly config: Config;
+  readonly role: Role;
+  /** The leader of the current term, or null if this server knows none. */
+  readonly leader: number | null;
+  readonly commitIndex: number;
+  /** Whether the server heard from its leader within the minimum election timeout. Used for pre-vote. */
+  readonly leaderAlive: boolean;
+  /** The servers that voted for this candidate, including itself. `answered` also includes those that refused. */
+  readonly votes: readonly number[];
+  readonly answered: readonly number[];
+  /**
+   * Number of elections that this server has started in the current scenario step. `unanswered` is the number of
+   * consecutive elections in which no majority replied.
+   */
+  readonly tries: number;
+  readonly unanswered: number;
+  readonly progress: ReadonlyMap<number, Progress>;
+  readonly hold: HeldEntries | null;
+}
+
+/**
+ * The simulation stops waiting for a server that has started more than this many elections in one scenario step.
+ * `maxUnanswered` is a similar limit for consecutive elections in which no majority replied.
+ */
+const maxTries = 10;
+const maxUnanswered = 2;
+
+/**
+ * Whether the server keeps starting elections without progress. The simulation does not wait for such a server, because
+ * a scenario step in which no majority is running would otherwise never end.
+ */
+export function isRetryingWithoutProgress({ tries, unanswered }: Server): boolean {
+  return tries > maxTries || unanswered > maxUnanswered;
+}
+
+export function createDownServer(sid: number, config: Config, { term, log }: Disk): Server {
+  return {
+    currentTerm: term,
+    votedFor: null,
+    log,
+    sid,
+    config,
+    role: "down",
+    leader: null,
+    commitIndex: 0,
+    leaderAlive: false,
+    votes: [],
+    answered: [],
+    tries: 0,
+    unanswered: 0,
+    progress: new Map(),
+    hold: null,
+  };
+}
+
+/**
+ * Returns a server's state after a crash. Its term, vote and log survive, but its commit index does not (figure 2 of
+ * the Raft paper).
+ */
+export function crash(server: Server): Server {
+  const { sid, config, currentTerm, votedFor, log } = server;
+  return { ...createDownServer(sid, config, { term: currentTerm, log }), votedFor };
+}
+
+export function isVoter({ sid, config }: Server): boolean {
+  return config.voters.includes(sid);
+}
+
+export function stateOf(server: Server): ActorState {
+  switch (server.role) {
+    case "down":
+      return "DOWN";
+    case "follower":
+      return isVoter(server) ? "FOLLOWING" : "OBSERVING";
+    case "pre-candidate":
+    case "candidate":
+      return "LOOKING";
+    case "leader":
+      return "LEADING";
+  }
+}

@@ -1,0 +1,66 @@
+import type { Block } from "../../../../render/output-block-types.ts";
+import type { ServerStatus } from "../../../../trace/trackers/server-status.ts";
+import { viewOf } from "../../../../trace/view/indexed-trace.ts";
+import { type BoardOptions, defaultLeaderTitle } from "../../../api/presenter-interface.ts";
+import { renderProtocolBoard } from "../../../election-table/build-table.ts";
+import type { BoardExtension } from "../../../election-table/protocol-specific-content.ts";
+import { analyzeRun, initialMembers, type RaftTrace, type TimedRaftEvent } from "../../explain/analyze-run.ts";
+import { explain } from "../../explain/explain.ts";
+import type { RaftBoardMessages } from "../en/board.ts";
+import { messagesOf } from "../messages.ts";
+import { buildTermRows } from "./rows.ts";
+
+/** Renders Raft's election table, with one row per term, followed by the reasons for the result. */
+export function renderRaftBoard(trace: RaftTrace, options: BoardOptions): Block[] {
+  return renderProtocolBoard(trace, options, createBoardExtension(trace, messagesOf(options.language).board, options));
+}
+
+function createBoardExtension(
+  trace: RaftTrace,
+  words: RaftBoardMessages,
+  { language, signs }: BoardOptions,
+): BoardExtension<TimedRaftEvent> {
+  const story = analyzeRun(trace);
+  const view = viewOf(trace);
+  const before = initialMembers(trace);
+  const asking = view.follow(new Map([...before.keys()].map((sid) => [sid, { pre: false }])), (event) => {
+    return event.type === "candidate" ? { pre: event.pre } : undefined;
+  });
+  const hears = ({ reaches }: ServerStatus, index: number) =>
+    view.leadersAt(index).some(({ sid }) => !reaches || reaches.includes(sid));
+  const asksFirst = story.steps.some(({ candidacies }) => candidacies.some(({ event }) => event.pre));
+  const [first] = view.leaderships;
+  const firstTerm = first?.term ?? before.get(first?.sid ?? 0)?.term ?? 1;
+  return {
+    leaderTitle: defaultLeaderTitle(language),
+    above: [
+      words.needed(story.voters.length, story.majority, firstTerm),
+      words.rule,
+      ...(asksFirst ? [words.preVote] : []),
+    ],
+    counts: words.votes,
+    cell(sid, status, index) {
+      const { state, term = before.get(sid)?.term ?? 0 } = status;
+      if (state === "LEADING") return { text: words.leads(term), tone: "leads" };
+      if (state === "LOOKING") return { text: asking.of(sid, index)?.pre ? words.asks : words.stands };
+      return status.isCutOff || hears(status, index) ? undefined : { text: words.waits };
+    },
+    rows({ from }) {
+      const step = story.steps.find((one) => one.from === from);
+      return step ? buildTermRows(step, { story, words, check: signs.check }) : [];
+    },
+    below: (segments) => renderReasons(trace, new Set(segments.map(({ number }) => number)), words),
+  };
+}
+
+/**
+ * Returns the sentences below the election table: why each term did or did not produce a leader, and what happened to
+ * log entries. Each rule of Raft is stated only once.
+ */
+function renderReasons(trace: RaftTrace, steps: ReadonlySet<number>, { reasons: say }: RaftBoardMessages): Block[] {
+  const told = new Set<string>();
+  const isNew = (rule: string) => !told.has(rule) && told.add(rule).has(rule);
+  const parts = explain(trace).parts.filter((_, at) => steps.has(at + 1));
+  const texts = parts.flatMap((part) => part.told.flatMap(({ fact }) => say[fact.kind]?.(fact as never, isNew) ?? []));
+  return texts.map((text): Block => ({ kind: "line", text }));
+}

@@ -1,0 +1,97 @@
+import type { BoardCell } from "../../../../render/election-table/table-types.ts";
+import { maxOf, minOf } from "../../../../trace/cluster/min-max.ts";
+import type { ProtocolRow } from "../../../election-table/protocol-specific-content.ts";
+import type { Candidacy, RaftRun, Step } from "../../explain/analyze-run.ts";
+import { type Round, roundsOf, votesOf } from "../../explain/voting-rounds.ts";
+import type { RaftBoardMessages } from "../en/board.ts";
+
+interface Context {
+  readonly story: RaftRun;
+  readonly words: RaftBoardMessages;
+  readonly check: string;
+}
+
+/**
+ * Maximum number of rows in the election table for Raft terms without a winner. If there are more, the first row is
+ * kept and the others are merged into one row.
+ */
+const maxFailedRows = 3;
+
+/**
+ * Builds one row of the election table per Raft term, showing the candidates and the votes. Consecutive identical terms
+ * share a row.
+ */
+export function buildTermRows(step: Step, context: Context): ProtocolRow[] {
+  const { shown, likewise, rest } = roundsOf(step, context.story);
+  const alike: Round[][] = [];
+  let lastLooks: string | undefined;
+  for (const round of [...shown, ...(likewise?.rounds ?? []), ...rest]) {
+    const looks = rowKeyOf(round, context);
+    if (looks === lastLooks) alike.at(-1)?.push(round);
+    else alike.push([round]);
+    lastLooks = looks;
+  }
+  const won = alike.findIndex((rounds) => rounds.some(isWon));
+  const inVain = won < 0 ? alike.length : won;
+  const [first = [], ...more] = alike.slice(0, inVain);
+  const groups = inVain > maxFailedRows ? [first, more.flat(), ...alike.slice(inVain)] : alike;
+  return groups.map((rounds) => rowOf(rounds, step, context));
+}
+
+function isWon({ candidacies }: Round): boolean {
+  return candidacies.some(({ won }) => won);
+}
+
+function labelOf(rounds: readonly Round[], words: RaftBoardMessages): string {
+  const terms = rounds.map(({ term }) => term);
+  const [first, last] = [minOf(terms), maxOf(terms)];
+  return rounds.every(({ pre }) => pre) ? words.before(last) : words.terms(first, last);
+}
+
+/** Returns a key that is equal for two rounds of voting if their rows in the election table would look the same. */
+function rowKeyOf(round: Round, { story, words }: Context): string {
+  const { cells, most, wins } = answersOf([round], story, words);
+  const sorted = [...cells].sort(([a], [b]) => a - b).map(([sid, { text }]) => `${sid} ${text}`);
+  return `${sorted.join()} ${most} ${wins}`;
+}
+
+function rowOf(rounds: readonly Round[], step: Step, { story, words, check }: Context): ProtocolRow {
+  const { cells, most, wins } = answersOf(rounds, story, words);
+  const first = rounds[0]?.candidacies[0];
+  return {
+    index: (first ? timeoutLineOf(first, step) : 2) - 2,
+    label: labelOf(rounds, words),
+    cells,
+    count: words.count(most, story.voters.length, wins ? check : undefined),
+    decides: wins,
+  };
+}
+
+/**
+ * Returns the number of the trace line at which a candidate's election timeout expired. That is the line of the
+ * candidate's state change, if one happened at the same time. Otherwise it is the line of the `candidate` event.
+ */
+function timeoutLineOf({ event, line }: Candidacy, { events }: Step): number {
+  const state = events.findLast((one) => one.line < line && one.event.type === "state" && one.event.sid === event.sid);
+  return state?.event.t === event.t ? state.line : line;
+}
+
+function answersOf(rounds: readonly Round[], { majority }: RaftRun, words: RaftBoardMessages) {
+  const candidacies = rounds.flatMap((round) => round.candidacies);
+  const cells = new Map<number, BoardCell>();
+  for (const candidacy of candidacies) addAnswerCells(candidacy, cells, words);
+  for (const { event } of candidacies) cells.set(event.sid, { text: event.pre ? words.asks : words.stands });
+  const most = maxOf(candidacies.map((one) => (one.won?.event.votes ?? votesOf(one)).length));
+  return { cells, most, wins: candidacies.some(({ won, event }) => won || (event.pre && most >= majority)) };
+}
+
+/**
+ * Writes each voter's answer to a candidate into the cells of a table row. If a voter granted one candidate its vote
+ * and refused others, the cell shows the granted vote.
+ */
+function addAnswerCells({ event, ballots }: Candidacy, cells: Map<number, BoardCell>, words: RaftBoardMessages): void {
+  for (const { event: ballot } of ballots) {
+    if (ballot.granted) cells.set(ballot.sid, { text: event.pre ? words.would : words.votesFor(event.sid) });
+    else if (!cells.has(ballot.sid)) cells.set(ballot.sid, { text: words.refuses });
+  }
+}

@@ -1,0 +1,266 @@
+import type { Language } from "../../../locales/languages.ts";
+import { serverCell } from "../../../locales/shared/lists.ts";
+import type { Block, Cell, CellLine, Table } from "../../../render/output-block-types.ts";
+import type { Symbols } from "../../../render/style.ts";
+import type { Occurrence } from "../../../trace/view/event-position.ts";
+import { groupBy } from "../../../trace/view/group-by.ts";
+import { condenseThreshold } from "../../../trace/view/large-cluster-threshold.ts";
+import type { Section } from "../../api/presenter-interface.ts";
+import { commonPrefixLength, type End, endOf, entriesAfter, type Log } from "../algorithm/log.ts";
+import {
+  analyzeRun,
+  type Candidacy,
+  eventsOfType,
+  type Member,
+  type RaftEventOf,
+  type RaftRun,
+  type RaftTrace,
+  type Step,
+  type TimedRaftEvent,
+} from "../explain/analyze-run.ts";
+import { buildLateWinFacts, findLateRequests } from "../explain/late-votes.ts";
+import { type RepeatedFailedTerms, type Round, roundsOf, sortBySid, votesOf } from "../explain/voting-rounds.ts";
+import type { RaftTableMessages } from "./en/explain-full.ts";
+import { messagesOf } from "./messages.ts";
+
+interface Context {
+  readonly step: Step;
+  readonly story: RaftRun;
+  readonly texts: RaftTableMessages;
+  readonly signs: Symbols;
+}
+
+/** Renders one scenario step as tables: the candidacies in each term, their results, and the changes to the logs. */
+export function renderSection(
+  { from }: Section<TimedRaftEvent>,
+  trace: RaftTrace,
+  language: Language,
+  signs: Symbols,
+): Block[] {
+  const story = analyzeRun(trace);
+  const step = story.steps.find((one) => one.from === from);
+  return step ? stepBlocks({ step, story, texts: messagesOf(language).tables, signs }) : [];
+}
+
+function stepBlocks(context: Context): Block[] {
+  const { step, story, texts } = context;
+  const { shown, likewise, rest } = roundsOf(step, story);
+  const rounds = (list: readonly Round[]): PositionedBlocks[] =>
+    list.map((round) => ({ line: round.candidacies[0]?.line ?? 0, blocks: roundBlocks(round, context) }));
+  const told = [
+    ...rounds(shown),
+    ...(likewise ? [{ line: likewise.lines[0] ?? 0, blocks: [repeatedTermsBlock(likewise, context)] }] : []),
+    ...rounds(rest),
+    ...stepDownLines(context),
+    ...lateLines(context),
+  ];
+  // Sort chronologically.
+  told.sort((a, b) => a.line - b.line);
+  const first = story.steps.find((one) => one.candidacies.length > 0 || changedLogs(one).length > 0);
+  const legend: Block[] = step === first ? [{ kind: "line", text: texts.legend, tone: "quiet" }] : [];
+  return [...legend, ...told.flatMap(({ blocks }) => blocks), ...replicationBlocks(context), ...endBlocks(context)];
+}
+
+/**
+ * Blocks of output, such as tables, about one event. `line` is the event's trace line, used to sort the output
+ * chronologically.
+ */
+interface PositionedBlocks {
+  readonly line: number;
+  readonly blocks: readonly Block[];
+}
+
+function roundBlocks(round: Round, context: Context): Block[] {
+  const { texts } = context;
+  const { columns } = texts;
+  const text = round.pre ? texts.before(round.term) : texts.term(round.term);
+  const table: Table = {
+    head: [columns.candidate, columns.log, columns.answers, columns.votes],
+    rows: round.candidacies.map((candidacy) => candidacyRow(candidacy, context)),
+    flexible: 2,
+  };
+  return [
+    { kind: "subheading", text, note: noteOf(round, context) },
+    { kind: "table", table },
+  ];
+}
+
+/**
+ * Returns the note printed next to the heading of a round of voting. The note says what started the round: a server's
+ * election timeout (with its time) or a successful pre-vote.
+ */
+function noteOf({ candidacies }: Round, { step, texts }: Context): string {
+  const [first] = candidacies;
+  if (!first) return "";
+  const { sid, t, cause } = first.event;
+  if (cause === "pre-vote") return texts.encouraged(sid);
+  const ms = t - step.t;
+  return step.candidacies[0] === first ? texts.firstTimeout(sid, ms) : texts.timeout(sid, ms);
+}
+
+function candidacyRow(candidacy: Candidacy, context: Context): Cell[] {
+  const { story, texts, signs } = context;
+  const { event, end, ballots, won } = candidacy;
+  const answered = new Set(ballots.map((ballot) => ballot.event.sid));
+  const silent = story.voters.filter((sid) => sid !== event.sid && !answered.has(sid));
+  const lines = answerLines(sortBySid(ballots), texts);
+  if (silent.length > 0) lines.push({ text: texts.said(serverCell(silent), texts.silent) });
+  const votes = won?.event.votes ?? votesOf(candidacy);
+  const amount = `${serverCell(votes)} ${signs.arrow} ${texts.amount(votes.length, story.voters.length)}`;
+  const verdict = won ? texts.leads : event.pre && votes.length >= story.majority ? texts.majority : undefined;
+  const tally: CellLine = verdict ? { text: `${amount} ${signs.check} ${verdict}`, tone: "quorum" } : { text: amount };
+  return [line(`S${event.sid}`), line(endText(end)), lines, [tally]];
+}
+
+/** Formats the voters' answers, with one line per distinct answer. */
+function answerLines(ballots: readonly Occurrence<RaftEventOf<"ballot">>[], texts: RaftTableMessages): CellLine[] {
+  const groups = groupBy(ballots, ({ event }) => answerText(event, false, texts));
+  return groups.map((group): CellLine => {
+    const [{ event }] = group;
+    const sids = [...new Set(group.map((ballot) => ballot.event.sid))];
+    const text = texts.said(serverCell(sids), answerText(event, sids.length > 1, texts));
+    return { text, tone: event.granted ? "won" : "lost" };
+  });
+}
+
+function answerText(ballot: RaftEventOf<"ballot">, many: boolean, texts: RaftTableMessages): string {
+  const { sid, why, pre, voterTerm, votedFor, leader } = ballot;
+  const own = endText({ term: ballot.lastLogTerm, index: ballot.lastLogIndex });
+  const its = endText({ term: ballot.candidateLogTerm, index: ballot.candidateLogIndex });
+  switch (why) {
+    case "granted":
+      return texts.yes(pre);
+    case "log-behind":
+      return texts.logBehind(own, its, many);
+    case "already-voted":
+      return votedFor === undefined || votedFor === sid ? texts.votedItself(many) : texts.votedFor(votedFor);
+    case "older-term":
+      return texts.olderTerm(voterTerm, many);
+    case "leader-alive":
+      return leader === undefined || leader === sid ? texts.leadsItself(many) : texts.leaderAlive(leader, many);
+  }
+}
+
+function repeatedTermsBlock(
+  { pre, first, last, candidates, unanswered }: RepeatedFailedTerms,
+  { texts, story }: Context,
+): Block {
+  return { kind: "line", text: texts.likewise(pre, first, last, candidates, unanswered, story.majority) };
+}
+
+/**
+ * Describes the vote requests that were sent in earlier scenario steps but are answered, or win the election, only in
+ * the current step.
+ */
+function lateLines({ step, story, texts }: Context): PositionedBlocks[] {
+  const said = [
+    ...findLateRequests(step).map(({ fact, lines }) => ({ text: texts.late(fact), lines })),
+    ...buildLateWinFacts(step, story).map(({ fact, lines }) => ({ text: texts.wonLate(fact), lines })),
+  ];
+  return said.map(({ text, lines }) => ({ line: lines[0] ?? 0, blocks: [{ kind: "line", text }] }));
+}
+
+/**
+ * Renders a table of each server's log before and after the scenario step. Servers whose log did not change are
+ * omitted.
+ */
+function replicationBlocks({ step, texts, signs }: Context): Block[] {
+  const changed = changedLogs(step);
+  if (changed.length === 0) return [];
+  const cells = ({ before, after }: Changed) => logCells(before, after, { texts, signs });
+  // In a large cluster, servers with identical changes share a row.
+  const groups =
+    changed.length > condenseThreshold
+      ? groupBy(changed, (one) => JSON.stringify(cells(one)))
+      : changed.map((one) => [one]);
+  const rows = groups.flatMap((group) =>
+    group.slice(0, 1).map((first) => [line(serverCell(group.map(({ sid }) => sid))), ...cells(first)]),
+  );
+  const [leader] = step.leaders;
+  const { logColumns: columns } = texts;
+  const head = [columns.server, columns.had, columns.discards, columns.appends, columns.has, columns.committed];
+  return [
+    { kind: "subheading", text: texts.replication, ...(leader && { note: texts.under(leader.sid, leader.term) }) },
+    { kind: "table", table: { head, rows, flexible: 3 } },
+  ];
+}
+
+interface Changed {
+  readonly sid: number;
+  readonly before: Member;
+  readonly after: Member;
+}
+
+function changedLogs(step: Step): Changed[] {
+  return [...step.after].flatMap(([sid, after]) => {
+    const before = step.before.get(sid);
+    return before && isChanged(before, after) ? [{ sid, before, after }] : [];
+  });
+}
+
+function isChanged(before: Member, after: Member): boolean {
+  if (after.state === "DOWN") return before.log !== after.log;
+  return before.log !== after.log || before.commit !== after.commit;
+}
+
+function logCells(before: Member, now: Member, { texts, signs }: Pick<Context, "texts" | "signs">): Cell[] {
+  const shared = commonPrefixLength(before.log, now.log);
+  const entries = (log: Log) => runLines(log, shared, { texts, signs });
+  const committed = before.commit === now.commit ? String(now.commit) : `${before.commit} ${signs.arrow} ${now.commit}`;
+  return [
+    line(endText(endOf(before.log))),
+    entries(before.log),
+    entries(now.log),
+    line(endText(endOf(now.log))),
+    line(committed),
+  ];
+}
+
+/** Formats the entries after index `from`, with one line per term, for example `9–10, term 2`. */
+function runLines(log: Log, from: number, { texts, signs }: Pick<Context, "texts" | "signs">): Cell {
+  let last = from;
+  return entriesAfter(log, from).map(({ term, count }) => {
+    const first = last + 1;
+    last += count;
+    return { text: texts.entries(first === last ? String(first) : `${first}${signs.to}${last}`, term) };
+  });
+}
+
+/** Returns a line for each leader that stepped down after learning of a higher term. */
+function stepDownLines({ step, texts }: Context): PositionedBlocks[] {
+  return eventsOfType(step, "term").flatMap(({ event, line: at }) => {
+    const led = step.events.some((other) => {
+      const { event: state } = other;
+      return state.type === "state" && state.sid === event.sid && state.from === "LEADING" && state.term === event.term;
+    });
+    const text = texts.stepsDown(event.sid, event.was, event.term);
+    return led ? [{ line: at, blocks: [{ kind: "line", text }] }] : [];
+  });
+}
+
+/** Describes who leads at the end of the scenario step, and any replaced leaders that still believe that they lead. */
+function endBlocks({ step, story, texts }: Context): Block[] {
+  const said: string[] = [];
+  const [leader, ...stale] = step.leaders;
+  const up = story.voters.filter((sid) => (step.after.get(sid)?.state ?? "DOWN") !== "DOWN");
+  const settled = step.events.findLast(({ event }) => event.type === "settled")?.event;
+  const leading = settled?.type === "settled" ? settled.leader : leader?.sid;
+  if (leader && leading === leader.sid) {
+    const follows = up.filter((sid) => sid !== leader.sid && step.after.get(sid)?.term === leader.term);
+    const followers = follows.filter((sid) => step.after.get(sid)?.state === "FOLLOWING");
+    said.push(texts.nowLeads(leader.sid, leader.term, followers));
+    said.push(...stale.map(({ sid, term }) => texts.believes(sid, term)));
+  } else {
+    said.push(texts.nobody(up.length, story.voters.length, story.majority));
+    said.push(...step.leaders.map(({ sid, term }) => texts.believes(sid, term)));
+  }
+  return said.map((text): Block => ({ kind: "line", text }));
+}
+
+function line(text: string): Cell {
+  return [{ text }];
+}
+
+function endText({ term, index }: End): string {
+  return `(${term}, ${index})`;
+}

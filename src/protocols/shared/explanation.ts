@@ -1,0 +1,241 @@
+import { addFileToError, TraceError } from "../../errors/trace-error.ts";
+import { explanationMessagesOf, protocolMessagesOf } from "../../locales/index.ts";
+import type { Language } from "../../locales/languages.ts";
+import type { Block } from "../../render/output-block-types.ts";
+import { buildFullExplanationBlocks, type FullExplanationText } from "../../render/protocol/full-explanation.ts";
+import { buildShortExplanationBlocks, type ShortExplanationText } from "../../render/protocol/short-explanation.ts";
+import { renderBlocks } from "../../render/render-blocks.ts";
+import type { Style } from "../../render/style.ts";
+import type { Cluster } from "../../scenario/model/cluster.ts";
+import { traceHeader } from "../../simulation/trace-header.ts";
+import { sanitize } from "../../text/sanitize.ts";
+import { expectedLeader } from "../../trace/cluster/expected-leader.ts";
+import { sidsOf } from "../../trace/cluster/sids.ts";
+import {
+  isHeader,
+  isResult,
+  type ProtocolEvent,
+  type ProtocolResult,
+  type ProtocolTrace,
+} from "../../trace/format/protocol-events.ts";
+import { viewOf } from "../../trace/view/indexed-trace.ts";
+import type { ProtocolModule } from "../api/define-protocol-module.ts";
+import type {
+  Fact,
+  FactMessages,
+  ProtocolExplanation,
+  ShortFactMessages,
+  Statement,
+} from "../api/presenter-interface.ts";
+import type { ExplainOptions, ExplainResult, ProtocolService, Source } from "../api/protocol-facade.ts";
+import { checkStep } from "../api/validate-step-option.ts";
+import { renderExplanationJson } from "./explanation-json.ts";
+
+/**
+ * A trace with its positions in the input file. `places` has the line number of each event. If the trace is truncated,
+ * `cutAfter` is its last usable line.
+ */
+interface LocatedTrace {
+  readonly trace: ProtocolTrace;
+  readonly places: readonly number[];
+  readonly cutAfter: number | undefined;
+}
+
+/** The functions and data of a protocol that are needed to explain a scenario or a trace. */
+interface ExplainableProtocol extends Pick<ProtocolService, "name" | "simulate"> {
+  readonly presenter: ProtocolModule["presenter"];
+}
+
+/** Explains a scenario (which is simulated first) or a trace, using the protocol's own messages. */
+export async function explainActorProtocol(
+  { presenter, simulate }: ExplainableProtocol,
+  source: Source,
+  options: ExplainOptions,
+  style: () => Style,
+): Promise<ExplainResult> {
+  const { step } = options;
+  const placed = source.kind === "trace" ? await readTrace(source) : simulateTrace(simulate, source.cluster);
+  checkStep(step, viewOf(placed.trace));
+  const explanation = replaceAnswerIfTruncated(presenter.explain(placed.trace), placed.trace);
+  const met = placed.trace.result?.expect !== "failed";
+  const { format, brief } = options;
+  if (format === "json" || format === "document") {
+    const asked = { format, brief, cutAfter: placed.cutAfter, placeOf: inputLineMapper(placed) };
+    return { text: renderExplanationJson(selectStep(explanation, step), placed.trace, asked), met };
+  }
+  const look = style();
+  const { messages } = look;
+  const { language } = messages;
+  const words = protocolMessagesOf(language);
+  const cut = (fact: Fact) => words.atCut(presenter.leaderTitle(language), (fact as TruncatedTraceFact).leading);
+  const all = { ...presenter.words(language), cut };
+  const { cutAfter } = placed;
+  const frame = explanationMessagesOf(language);
+  const cutText = cutAfter === undefined ? undefined : frame.cut(cutAfter);
+  const print = (blocks: Block[]) => renderBlocks(blocks, options.format, look);
+  // Use the short explanation unless `--full` or `--source` is given. Only the full explanation can list the trace
+  // lines behind each sentence, which `--source` asks for.
+  if (presenter.short && !options.full && !options.source) {
+    const short = presenter.short.words(language);
+    // Explain why the other servers are not the leader only if the trace is complete. In a truncated trace, any of them
+    // might still win.
+    const others = placed.trace.result ? presenter.short.others(placed.trace, language) : [];
+    const story = { ...formatShortExplanation(explanation, { all, short }, placed.trace, step), others, cut: cutText };
+    if (options.brief) return { text: formatBrief(story.answer, cutText, language), met };
+    return { text: print(buildShortExplanationBlocks(story, frame, messages)), met };
+  }
+  const told = formatFullExplanation(selectStep(explanation, step), all, placed);
+  if (options.brief) return { text: formatBrief(told.answer.text, cutText, language), met };
+  const blocks = buildFullExplanationBlocks(told, {
+    messages,
+    words,
+    frame,
+    source: options.source === true,
+  });
+  return { text: print(blocks), met };
+}
+
+/**
+ * Reduces an explanation to the section about one scenario step (numbered from 1). Returns the whole explanation if
+ * `step` is undefined.
+ */
+function selectStep(explanation: ProtocolExplanation<Fact>, step: number | undefined): ProtocolExplanation<Fact> {
+  if (step === undefined) return explanation;
+  return { ...explanation, parts: explanation.parts.filter(({ at }) => at !== undefined).slice(step - 1, step) };
+}
+
+/**
+ * Formats the output of `explain --brief`: one line with the main answer and, if the trace is truncated, a notice that
+ * says so.
+ */
+function formatBrief(answer: string, cut: string | undefined, language: Language): string {
+  return `${explanationMessagesOf(language).sentences([answer, ...(cut === undefined ? [] : [cut])])}\n`;
+}
+
+/**
+ * The explanation's main answer when the trace is truncated. It lists the servers that considered themselves leader at
+ * the trace's last line.
+ */
+interface TruncatedTraceFact extends Fact {
+  readonly kind: "cut";
+  readonly leading: readonly number[];
+}
+
+/**
+ * Replaces the explanation's main answer (who leads and why) if the trace is truncated. The final outcome is then
+ * unknown, so the new answer only lists the servers that were leading at the last line.
+ */
+function replaceAnswerIfTruncated(
+  explanation: ProtocolExplanation<Fact>,
+  trace: ProtocolTrace,
+): ProtocolExplanation<Fact> {
+  if (trace.result) return explanation;
+  const leaders = viewOf(trace).leadersAt(trace.events.length);
+  const fact: TruncatedTraceFact = { kind: "cut", leading: sidsOf(leaders) };
+  return { ...explanation, answer: { fact, lines: leaders.flatMap(({ began }) => (began ? [began.line] : [])) } };
+}
+
+function simulateTrace(simulate: ProtocolService["simulate"], cluster: Cluster): LocatedTrace {
+  const events: ProtocolEvent[] = [];
+  const result = simulate(cluster, (event) => events.push(event as ProtocolEvent), {
+    keepsEvents: true,
+  }) as ProtocolResult;
+  const trace = { header: traceHeader(cluster), events, result };
+  return { trace, places: events.map((_, at) => at + 2), cutAfter: undefined };
+}
+
+async function readTrace({ name, lines }: Extract<Source, { kind: "trace" }>): Promise<LocatedTrace> {
+  let header: ProtocolTrace["header"] | undefined;
+  let result: ProtocolResult | undefined;
+  let cutAfter: number | undefined;
+  const events: ProtocolEvent[] = [];
+  const places: number[] = [];
+  let last = 1;
+  try {
+    for await (const batch of lines) {
+      for (const { line, place } of batch) {
+        last = place;
+        if (isHeader(line)) header = line;
+        else if (isResult(line)) result = line as ProtocolResult;
+        else {
+          events.push(line as ProtocolEvent);
+          places.push(place);
+        }
+      }
+    }
+  } catch (error) {
+    // A truncated trace can still be explained up to its last complete line.
+    if (!(header && error instanceof TraceError && error.cut)) throw addFileToError(name, error);
+    cutAfter = Math.max(last, error.fault[0] === "cutLine" ? error.line - 1 : error.line);
+  }
+  if (!header) throw new Error("a trace was read to its end without a header");
+  return { trace: { header, events, result }, places, cutAfter };
+}
+
+/** Returns a function that converts a trace line number to its line in the input, which may contain other lines. */
+function inputLineMapper({ places }: LocatedTrace): (line: number) => number {
+  return (line) => places[line - 2] ?? line;
+}
+
+/**
+ * Builds the text of the short explanation, with one paragraph per scenario step. A rule that applies several times is
+ * stated in full only once.
+ */
+function formatShortExplanation(
+  { answer, parts, today }: ProtocolExplanation<Fact>,
+  { all, short }: { readonly all: FactMessages<Fact>; readonly short: ShortFactMessages<Fact> },
+  { header, result }: ProtocolTrace,
+  step: number | undefined,
+): Omit<ShortExplanationText, "others" | "cut"> {
+  const told = new Set<string>();
+  const isNew = (rule: string) => !told.has(rule) && told.add(rule).has(rule);
+  const say = (fact: Fact): string[] => {
+    const word = short[fact.kind] ?? all[fact.kind];
+    if (!word) throw new Error(`no words for a fact of kind ${fact.kind}`);
+    const text = word(fact, isNew);
+    return text === undefined ? [] : [sanitize(text)];
+  };
+  const steps = parts
+    .filter(({ at }) => at !== undefined)
+    .map((part, at) => ({
+      number: at + 1,
+      // Remove duplicate sentences, which arise when the same thing happens to several Kafka partitions.
+      sentences: [...new Set([part.heading, ...part.told.map(({ fact }) => fact)].flatMap(say))],
+    }));
+  // Collect the entries of the explanation that belong to no scenario step; they become closing notes. Skip entries
+  // with a label, which say why a server is not the leader and are listed separately.
+  const asides = parts.flatMap(({ at, told: all }) => (at === undefined ? all.filter(({ label }) => !label) : []));
+  return {
+    answer: say(answer.fact).join(""),
+    steps: steps.filter(({ number }) => step === undefined || number === step),
+    notes: [...asides.map(({ fact }) => fact), ...today].flatMap(say),
+    unexpected: result?.expect === "failed" ? { expected: expectedLeader(header), found: result.leader } : undefined,
+    isLed: result ? result.leader !== null : true,
+  };
+}
+
+function formatFullExplanation(
+  explanation: ProtocolExplanation<Fact>,
+  words: FactMessages<Fact>,
+  placed: LocatedTrace,
+): FullExplanationText {
+  const { answer, parts, today } = explanation;
+  const { header, result } = placed.trace;
+  const say = (fact: Fact) => {
+    const word = words[fact.kind];
+    if (!word) throw new Error(`no words for a fact of kind ${fact.kind}`);
+    return sanitize(word(fact));
+  };
+  const told = ({ fact, lines }: Statement<Fact>) => ({ text: say(fact), lines: lines.map(inputLineMapper(placed)) });
+  return {
+    answer: told(answer),
+    parts: parts.map((part) => ({
+      heading: say(part.heading),
+      ...(part.at !== undefined && { at: part.at }),
+      told: part.told.map((one) => ({ ...told(one), ...(one.label !== undefined && { label: sanitize(one.label) }) })),
+    })),
+    today: today.map(say),
+    cutAfter: placed.cutAfter,
+    unexpected: result?.expect === "failed" ? { expected: expectedLeader(header), found: result.leader } : undefined,
+  };
+}

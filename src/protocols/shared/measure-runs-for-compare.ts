@@ -1,0 +1,43 @@
+import { RunMeter } from "../../compare/measure-run.ts";
+import type { Cluster } from "../../scenario/model/cluster.ts";
+import { withSeed } from "../../scenario/normalize/network.ts";
+import { createInitialState } from "../../simulation/protocol-runner/initial-state.ts";
+import type { RunListener } from "../../simulation/protocol-runner/run-listener.ts";
+import { runProtocol } from "../../simulation/protocol-runner/run-protocol.ts";
+import { traceHeader } from "../../simulation/trace-header.ts";
+import type { ProtocolEvent } from "../../trace/format/protocol-events.ts";
+import type { ProtocolModule } from "../api/define-protocol-module.ts";
+import type { MeasuredRuns } from "../api/protocol-facade.ts";
+
+/** Creates a runner that simulates one cluster repeatedly with different seeds and measures each run for `compare`. */
+export function createMeasuredRuns(
+  { protocol, presenter }: ProtocolModule,
+  cluster: Cluster,
+  options: unknown,
+): MeasuredRuns {
+  const header = traceHeader(cluster);
+  const opening = createInitialState(protocol, cluster, options);
+  return {
+    run: (seed, again) => {
+      let drawn = false;
+      const measuring = new RunMeter(cluster.leader);
+      const events: ProtocolEvent[] = [];
+      const emit = (event: ProtocolEvent) => {
+        measuring.add(event);
+        events.push(event);
+      };
+      const observer: RunListener = {
+        keepsEvents: true,
+        messages: !again,
+        untilRest: again === true,
+        drawn: () => {
+          drawn = true;
+        },
+        vacant: (eligible) => measuring.vacant(eligible),
+      };
+      const result = runProtocol(protocol, withSeed(cluster, seed), options, emit, observer, opening);
+      const summary = presenter.summary({ header, events, result });
+      return { run: measuring.finish(result, { ...summary, eligible: result.eligible }), drawn };
+    },
+  };
+}

@@ -1,0 +1,108 @@
+import { boardMessagesOf, protocolMessagesOf } from "../../locales/index.ts";
+import { languages } from "../../locales/languages.ts";
+import type { Animation } from "../../render/animation/animation.ts";
+import { animateBoard } from "../../render/animation/election-table-to-animation.ts";
+import { titleOf } from "../../render/headings.ts";
+import { blocksToMermaid, type DiagramMessage } from "../../render/mermaid.ts";
+import { isPicture, printBoard } from "../../render/picture/picture-formats.ts";
+import { eventsToCsv } from "../../render/protocol/csv.ts";
+import { buildProtocolTableBlocks } from "../../render/protocol/tables.ts";
+import { renderBlocks } from "../../render/render-blocks.ts";
+import { type Style, symbolsFor } from "../../render/style.ts";
+import { toJson } from "../../trace/format/encode.ts";
+import type { Header } from "../../trace/format/events.ts";
+import {
+  isHeader,
+  isResult,
+  type MessageEvent,
+  type ProtocolEvent,
+  type ProtocolResult,
+  type ProtocolTrace,
+} from "../../trace/format/protocol-events.ts";
+import { lineOf, type Segment, viewOf } from "../../trace/view/indexed-trace.ts";
+import type { ProtocolModule } from "../api/define-protocol-module.ts";
+import type { TableOptions, TracePrinter } from "../api/protocol-facade.ts";
+import { checkStep } from "../api/validate-step-option.ts";
+
+/**
+ * Creates a printer that collects the lines of a trace and then renders it in the requested format: an election table,
+ * detailed tables for each scenario step, CSV, or an animation.
+ */
+export function createTracePrinter(
+  presenter: ProtocolModule["presenter"],
+  options: TableOptions,
+  style: () => Style,
+): TracePrinter {
+  let header: Header | undefined;
+  const events: ProtocolEvent[] = [];
+  return {
+    add: (line) => {
+      if (isHeader(line)) header = line;
+      else if (!isResult(line)) events.push(line as ProtocolEvent);
+      else if (header) return print({ header, events, result: line as ProtocolResult });
+      return undefined;
+    },
+  };
+
+  function print(trace: ProtocolTrace): string {
+    const { format } = options;
+    if (format === "csv")
+      return eventsToCsv(
+        trace.events.map((event) => toJson(event)),
+        presenter.columns,
+      );
+    if (format === "animation") return JSON.stringify(animationsOf(presenter, trace));
+    const look = style();
+    const { messages } = look;
+    const { language } = messages;
+    const signs = symbolsFor(look.ascii);
+    const { full = false, step } = options;
+    if (presenter.board && (isPicture(format) || !options.messages)) {
+      checkStep(step, viewOf(trace));
+      const board = presenter.board(trace, { language, signs, full, step, isSlide: isPicture(format) });
+      if (format === "mermaid")
+        return blocksToMermaid(board, findElectionMessages(presenter, trace), {
+          words: boardMessagesOf(language),
+          full,
+        });
+      return printBoard(board, { format, command: options.command }, look);
+    }
+    const tell = (segment: Segment<ProtocolEvent>) => presenter.section(segment, trace, language, signs);
+    const words = protocolMessagesOf(language);
+    const blocks = buildProtocolTableBlocks(trace, tell, {
+      messages,
+      words,
+      signs,
+      office: presenter.leaderTitle(language),
+    });
+    return renderBlocks(blocks, format, look);
+  }
+}
+
+/** Returns the messages that are part of the election, with their labels. */
+function findElectionMessages(
+  { labelMessage }: ProtocolModule["presenter"],
+  { events }: ProtocolTrace,
+): DiagramMessage[] {
+  return events.flatMap((event, index): DiagramMessage[] => {
+    if (event.type !== "message") return [];
+    const message = event as MessageEvent;
+    const label = labelMessage(message);
+    return label ? [{ ...label, line: lineOf(index), from: message.from, to: message.to }] : [];
+  });
+}
+
+/** Builds the trace's animation in every language, keyed by language. */
+function animationsOf(
+  presenter: ProtocolModule["presenter"],
+  trace: ProtocolTrace,
+): Record<string, Animation | undefined> {
+  const options = { signs: symbolsFor(false), full: true, step: undefined, isSlide: true };
+  const messages = findElectionMessages(presenter, trace);
+  return Object.fromEntries(
+    languages.map((language) => {
+      const blocks = presenter.board?.(trace, { ...options, language }) ?? [];
+      return [language, animateBoard(blocks, messages, titleOf(trace.header, language))];
+    }),
+  );
+}

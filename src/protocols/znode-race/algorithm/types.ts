@@ -1,0 +1,76 @@
+import type { Effect, Step } from "../../../simulation/protocol-runner/protocol-interface.ts";
+import type { Client } from "../../zookeeper-based/algorithm/client-session.ts";
+import type { ZnodeEvent } from "../../zookeeper-based/algorithm/events.ts";
+import type { Reply, Request } from "../../zookeeper-based/algorithm/messages.ts";
+import type { Store } from "../../zookeeper-based/algorithm/znode-store-state.ts";
+
+export interface RaceOptions {
+  /** Number of partitions. Each has its own leader and a replica on every server. */
+  readonly partitions: number;
+  readonly sessionTimeout: number;
+}
+
+export type RaceMessage = Request | Reply;
+
+/** A server that has a replica of every partition. */
+export interface Replica {
+  readonly kind: "replica";
+  readonly sid: number;
+  readonly up: boolean;
+  readonly client: Client;
+  /** The leader of each partition as far as this replica knows, or null if it knows none. */
+  readonly leaders: readonly (number | null)[];
+}
+
+export interface Service {
+  readonly kind: "service";
+  readonly store: Store;
+  /** The timeout of every session, in ms. */
+  readonly timeoutMs: number;
+}
+
+export type RaceState = Replica | Service;
+
+/** A replica changed its view of who leads a partition. Partitions are numbered from 1. */
+export interface ViewEvent {
+  readonly type: "view";
+  readonly sid: number;
+  readonly partition: number;
+  readonly leader: number | null;
+  /**
+   * Why the replica's view of the partition's leader changed: it created the znode, read the znode, had its watch fire,
+   * or lost its session.
+   */
+  readonly why: "created" | "read" | "watch" | "session-expired";
+}
+
+/**
+ * A trace event with the number of watches that are set in ZooKeeper. It is emitted at the start of each scenario step.
+ */
+export interface WatchCountEvent {
+  readonly type: "holds";
+  readonly watches: number;
+}
+
+export interface RaceRoleEvent {
+  readonly type: "state";
+  readonly sid: number;
+  readonly from: "LOOKING" | "FOLLOWING" | "LEADING" | "DOWN";
+  readonly to: "LOOKING" | "FOLLOWING" | "LEADING";
+  readonly reason: string;
+}
+
+export type RaceEvent = ZnodeEvent | ViewEvent | WatchCountEvent | RaceRoleEvent;
+export type RaceEffect = Effect<RaceMessage, RaceEvent>;
+export type RaceStep = Step<RaceState, RaceMessage, RaceEvent>;
+
+/** Returns the path of a partition's leader znode. Partitions are numbered from 1. */
+export function leaderPath(partition: number): string {
+  return `/partition-${partition}/leader`;
+}
+
+/** Returns the partition number in a leader znode path, or null for any other path. */
+export function partitionOf(path: string): number | null {
+  const [, digits] = /^\/partition-(\d+)\/leader$/.exec(path) ?? [];
+  return digits === undefined ? null : Number(digits);
+}

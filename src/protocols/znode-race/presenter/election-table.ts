@@ -1,0 +1,51 @@
+/**
+ * Renders the election table of the znode race, which shows the leader znode's owner, the servers woken by its
+ * deletion, and the race to create it again.
+ */
+import { viewOf } from "../../../trace/view/indexed-trace.ts";
+import { defaultLeaderTitle, type Presenter } from "../../api/presenter-interface.ts";
+import { renderProtocolBoard } from "../../election-table/build-table.ts";
+import { runningCell } from "../../zookeeper-based/presenter/election-table/cells.ts";
+import { renderFooterSentences } from "../../zookeeper-based/presenter/election-table/footer.ts";
+import { buildZnodeRows, ownerAt } from "../../zookeeper-based/presenter/election-table/leader-znode-rows.ts";
+import { znodeMessagesOf } from "../../zookeeper-based/presenter/messages.ts";
+import { leaderPath } from "../algorithm/types.ts";
+import { explain } from "../explain/explain.ts";
+import { partitionsOf, type RaceFact, type TracedRaceEvent } from "../explain/explanation-types.ts";
+import { messagesOf } from "./messages.ts";
+import { shortExplanation } from "./short-explanation.ts";
+
+/**
+ * Whether an entry of the explanation is printed as a sentence below the election table. An expired session is printed
+ * only if it owned znodes.
+ */
+function isShownInFooter(fact: RaceFact): boolean {
+  return fact.kind === "expired" ? fact.znodes > 0 : ["herd", "spread", "fence"].includes(fact.kind);
+}
+
+export const renderRaceBoard: NonNullable<Presenter<TracedRaceEvent, RaceFact>["board"]> = (trace, options) => {
+  const { language } = options;
+  const words = znodeMessagesOf(language).board;
+  const view = viewOf(trace);
+  const path = leaderPath(1);
+  const before = trace.header.cluster.leader ?? null;
+  return renderProtocolBoard(trace, options, {
+    leaderTitle: defaultLeaderTitle(language),
+    above: messagesOf(language).words.above(partitionsOf(trace)),
+    extraColumn: {
+      head: words.service,
+      cell: (index) => ({ text: words.znodeOf(ownerAt(view, path, before, index)) }),
+    },
+    cell: (sid, { state }, index) =>
+      runningCell(view, { sid, state, index }, { leads: words.leads, follows: { text: words.watches } }, words),
+    elected: words.leadsNow,
+    rows: (segment) => buildZnodeRows(view, segment, path, words),
+    below: (segments) =>
+      renderFooterSentences(
+        explain(trace),
+        shortExplanation.words(language),
+        isShownInFooter,
+        segments.map(({ number }) => number),
+      ),
+  });
+};

@@ -1,0 +1,139 @@
+/**
+ * The client side of a ZooKeeper session (ClientCnxn), which connects, pings and detects a silent server. An election
+ * protocol passes every input to `clientStep` first, and then applies its own rules to the session changes and replies
+ * that it returns.
+ */
+import type { Effect, Input, Message } from "../../../simulation/protocol-runner/protocol-interface.ts";
+import type { Reply, Request } from "./messages.ts";
+import { pingIntervalMs, pingTimerKey, readTimeoutMs, remainingIntervalRange } from "./sessions.ts";
+
+export interface Client {
+  readonly timeoutMs: number;
+  /** The session id, or null if the client has no session or knows that it has expired. */
+  readonly session: number | null;
+  /** True after two thirds of the session timeout without a message from ZooKeeper. The session may still be alive. */
+  readonly suspended: boolean;
+  /**
+   * Replies that the client received while its connection was suspended. They are delivered only after ZooKeeper
+   * confirms that the session is alive.
+   */
+  readonly late: readonly Reply[];
+}
+
+/** A change in the session's state. On `expired`, the client has already requested a new session. */
+export type SessionNews = "connected" | "suspended" | "reconnected" | "expired";
+
+type ClientEffect = Effect<Request, never>;
+
+export interface ClientStep {
+  readonly client: Client;
+  readonly effects: readonly ClientEffect[];
+  readonly news: SessionNews | null;
+  /**
+   * ZooKeeper's replies that the election protocol using this client must now handle, in order. Session changes are
+   * reported in `news` instead.
+   */
+  readonly replies: readonly Reply[];
+}
+
+/** Creates a client that has no session, as for a process that is down. */
+export function newClient(timeoutMs: number): Client {
+  return { timeoutMs, session: null, suspended: false, late: [] };
+}
+
+/**
+ * Creates a ZooKeeper client that already has a session, for a scenario that starts with a leader. Its last successful
+ * ping was at a random time within one ping interval.
+ */
+export function clientWithLeader(timeoutMs: number, session: number): Omit<ClientStep, "news" | "replies"> {
+  const together = pingTimerKey(session);
+  const effects: ClientEffect[] = [
+    { kind: "timer", name: "ping", ms: remainingIntervalRange(pingIntervalMs(timeoutMs), timeoutMs), together },
+    { kind: "timer", name: "silent", ms: remainingIntervalRange(readTimeoutMs(timeoutMs), timeoutMs), together },
+  ];
+  return { client: { ...newClient(timeoutMs), session }, effects };
+}
+
+/**
+ * Handles an input that concerns the client's ZooKeeper session, such as a ping timer or a reply. Other inputs leave
+ * the client unchanged.
+ */
+export function clientStep<M extends Message>(client: Client, input: Input<M>): ClientStep {
+  switch (input.kind) {
+    case "start":
+      return { client, effects: [connect(client)], news: null, replies: [] };
+    case "timer":
+      return onTimer(client, input.name);
+    case "message":
+      if (input.from === "zookeeper") return onReply(client, input.message as Message as Reply);
+      break;
+    case "initial-leader":
+    case "disconnected":
+    case "write":
+    case "command":
+    case "release":
+      break;
+  }
+  return { client, effects: [], news: null, replies: [] };
+}
+
+function connect({ timeoutMs }: Client): ClientEffect {
+  return { kind: "send", to: "zookeeper", message: { kind: "connect", timeoutMs } };
+}
+
+function silentTimer(timeoutMs: number): ClientEffect {
+  return { kind: "timer", name: "silent", ms: readTimeoutMs(timeoutMs) };
+}
+
+/** Maximum delay before a disconnected client tries to reconnect (ClientCnxn.SendThread.startConnect). */
+const reconnectEveryMs = 1000;
+
+function onTimer(client: Client, name: string): ClientStep {
+  const { session, suspended, timeoutMs } = client;
+  const every = pingIntervalMs(timeoutMs);
+  if (name === "ping" && session !== null) {
+    const effects: ClientEffect[] = [
+      { kind: "send", to: "zookeeper", message: { kind: "ping", session }, heartbeat: true },
+      { kind: "timer", name: "ping", ms: suspended ? Math.min(every, reconnectEveryMs) : every },
+    ];
+    return { client, effects, news: null, replies: [] };
+  }
+  if (name === "silent" && session !== null && !suspended) {
+    const effects: ClientEffect[] =
+      every > reconnectEveryMs ? [{ kind: "timer", name: "ping", ms: reconnectEveryMs }] : [];
+    return { client: { ...client, suspended: true }, effects, news: "suspended", replies: [] };
+  }
+  return { client, effects: [], news: null, replies: [] };
+}
+
+function onReply(client: Client, reply: Reply): ClientStep {
+  const { session, suspended } = client;
+  const nothing: ClientStep = { client, effects: [], news: null, replies: [] };
+  if (reply.kind === "connected") return onConnected(client, reply.session);
+  if (reply.kind === "expired") return reply.session === session ? onExpired(client) : nothing;
+  const stale = session === null || (reply.kind === "watch" && reply.session !== session);
+  if (stale) return nothing;
+  const alive = silentTimer(client.timeoutMs);
+  if (reply.kind === "pong") {
+    if (!suspended) return { client, effects: [alive], news: null, replies: [] };
+    const back = { ...client, suspended: false, late: [] };
+    return { client: back, effects: [alive], news: "reconnected", replies: client.late };
+  }
+  if (suspended) return { ...nothing, client: { ...client, late: [...client.late, reply] } };
+  return { client, effects: [alive], news: null, replies: [reply] };
+}
+
+function onConnected({ timeoutMs }: Client, session: number): ClientStep {
+  const ping: ClientEffect = { kind: "timer", name: "ping", ms: pingIntervalMs(timeoutMs) };
+  const client = { ...newClient(timeoutMs), session };
+  return { client, effects: [ping, silentTimer(timeoutMs)], news: "connected", replies: [] };
+}
+
+function onExpired(client: Client): ClientStep {
+  const effects: ClientEffect[] = [
+    { kind: "cancel", name: "ping" },
+    { kind: "cancel", name: "silent" },
+    connect(client),
+  ];
+  return { client: newClient(client.timeoutMs), effects, news: "expired", replies: [] };
+}

@@ -1,0 +1,97 @@
+/**
+ * Tracks client sessions. A session stays alive while the ZooKeeper ensemble hears from the client
+ * (SessionTrackerImpl).
+ */
+import { dropWatches } from "./watches.ts";
+import { type Draft, emitEvent, reply, type Session, type StoreEffect } from "./znode-store-state.ts";
+import { deleteZnode } from "./znode-tree.ts";
+
+/**
+ * Returns the interval in ms between an idle client's pings (ClientCnxn.SendThread.run). It is a third of the session
+ * timeout minus one second, limited to the range of 1 to 10 seconds. It never exceeds a third of the session timeout.
+ */
+export function pingIntervalMs(timeoutMs: number): number {
+  const third = Math.floor(timeoutMs / 3);
+  return Math.min(third, Math.max(1000, third - 1000), 10_000);
+}
+
+/** Returns how long a client waits for a reply before it drops the connection (ClientCnxn.readTimeout). */
+export function readTimeoutMs(timeoutMs: number): number {
+  return Math.floor((timeoutMs * 2) / 3);
+}
+
+/**
+ * Returns the range of time, in ms, that may be left on a session timer when a scenario starts. The timer was started
+ * by the client's last ping, which was at most one ping interval earlier. Timers that share a `pingTimerKey` refer to
+ * the same ping.
+ *
+ * @param interval the timer's full duration in ms, which must be at least the ping interval
+ */
+export function remainingIntervalRange(interval: number, timeoutMs: number): readonly [min: number, max: number] {
+  return [interval - pingIntervalMs(timeoutMs) + 1, interval];
+}
+
+/**
+ * Returns a group name for the timers that a session's last ping started before the scenario began. All timers in a
+ * group get the same random offset, because they were started at the same moment.
+ */
+export function pingTimerKey(session: number): string {
+  return `ping of session ${session}`;
+}
+
+export const timerPrefix = "session-";
+
+export function timerOf(session: number): string {
+  return `${timerPrefix}${session}`;
+}
+
+/** Restarts a session's expiry timer, as every message from its client does (SessionTrackerImpl.touchSession). */
+export function touchSession(number: number, { timeoutMs }: Session): StoreEffect {
+  return { kind: "timer", name: timerOf(number), ms: timeoutMs };
+}
+
+/** Opens a new session for a client (SessionTrackerImpl.createSession). */
+export function openSession(draft: Draft, sid: number, timeoutMs: number): void {
+  const session = ++draft.lastSession;
+  draft.sessions = new Map(draft.sessions).set(session, { sid, timeoutMs });
+  draft.effects.push({ kind: "timer", name: timerOf(session), ms: timeoutMs });
+  emitEvent(draft, { type: "session", sid, session, change: "opened", dropped: 0, held: draft.held });
+  reply(draft, sid, { kind: "connected", session });
+}
+
+/**
+ * Ends a session and deletes its ephemeral znodes (DataTree.killSession). Its watches are dropped first, so that it is
+ * not notified of those deletions.
+ */
+export function endSession(draft: Draft, session: number, change: "expired" | "closed"): void {
+  const ended = draft.sessions.get(session);
+  if (ended === undefined) return;
+  const sessions = new Map(draft.sessions);
+  sessions.delete(session);
+  draft.sessions = sessions;
+  draft.effects.push({ kind: "cancel", name: timerOf(session) });
+  const dropped = dropAll(draft, session);
+  emitEvent(draft, { type: "session", sid: ended.sid, session, change, dropped, held: draft.held });
+  const owned = [...draft.znodes.values()].filter((znode) => znode.session === session);
+  for (const znode of owned.sort((a, b) => a.czxid - b.czxid)) {
+    deleteZnode(draft, znode, `session-${change}`, change === "closed" ? ended.sid : null);
+  }
+}
+
+/** Drops a disconnected client's watches (DataTree.removeCnxn). Its session and znodes remain. */
+export function disconnect(draft: Draft, sid: number): void {
+  for (const [session, { sid: client }] of draft.sessions) {
+    if (client !== sid) continue;
+    const dropped = dropAll(draft, session);
+    emitEvent(draft, { type: "session", sid, session, change: "disconnected", dropped, held: draft.held });
+  }
+}
+
+function dropAll(draft: Draft, session: number): number {
+  const data = dropWatches(draft.dataWatches, session);
+  const child = dropWatches(draft.childWatches, session);
+  draft.dataWatches = data.left;
+  draft.childWatches = child.left;
+  draft.held -= data.dropped + child.dropped;
+  return data.dropped + child.dropped;
+}

@@ -1,0 +1,33 @@
+import { ShardedMap } from "./immutable-sharded-map.ts";
+
+/** The sessions that watch each path, oldest watch first and without duplicates (WatchManager.watchTable). */
+export type Watches = ShardedMap<readonly number[]>;
+
+export const noWatches: Watches = ShardedMap.empty;
+
+/** Returns the watches with the session's watch added, or null if the session already watches the path. */
+export function setWatch(watches: Watches, path: string, session: number): Watches | null {
+  const there = watches.get(path) ?? [];
+  return there.includes(session) ? null : watches.with(path, [...there, session]);
+}
+
+/** Returns the watches without the session's watch on `path`, or null if it has none (WatchManager.removeWatcher). */
+export function withoutWatch(watches: Watches, path: string, session: number): Watches | null {
+  const there = watches.get(path) ?? [];
+  if (!there.includes(session)) return null;
+  const others = there.filter((other) => other !== session);
+  return others.length > 0 ? watches.with(path, others) : watches.without(path);
+}
+
+/** Removes all watches of a session, and returns the rest and the number removed (WatchManager.removeWatcher). */
+export function dropWatches(watches: Watches, session: number): { readonly left: Watches; readonly dropped: number } {
+  let left = watches;
+  let dropped = 0;
+  for (const [path, sessions] of watches.entries()) {
+    if (!sessions.includes(session)) continue;
+    const others = sessions.filter((other) => other !== session);
+    left = others.length > 0 ? left.with(path, others) : left.without(path);
+    dropped++;
+  }
+  return { left, dropped };
+}

@@ -1,0 +1,203 @@
+/**
+ * The explanation entries shared by the protocols that use the ZooKeeper service: expired sessions, two leaders at
+ * once, and periods without a leader.
+ */
+import type { StepAction } from "../../../trace/format/events.ts";
+import type { OwnEvent, ProtocolEvent, ProtocolTrace } from "../../../trace/format/protocol-events.ts";
+import { type Range, type Step, viewOf } from "../../../trace/view/indexed-trace.ts";
+import type { Leadership } from "../../../trace/view/leadership-periods.ts";
+import type { Statement } from "../../api/presenter-interface.ts";
+import type { ZnodeEvent } from "../algorithm/events.ts";
+
+export type Timed<E> = E & { readonly t: number };
+
+export type SessionFact =
+  | { readonly kind: "step"; readonly number: number; readonly of: number; readonly action: StepAction }
+  /**
+   * The session of server `sid` expired. If the server crashed, `since` is the time from the crash to the expiry, in
+   * ms. Otherwise `since` is measured from the start of the scenario step.
+   */
+  | {
+      readonly kind: "expired";
+      readonly sid: number;
+      readonly crashed: boolean;
+      readonly since: number;
+      readonly timeout: number;
+      /** Number of ephemeral znodes that were deleted with the session. */
+      readonly znodes: number;
+    }
+  /** Server `sid` learned that its session had expired, `since` ms after the scenario step began. */
+  | { readonly kind: "learned"; readonly sid: number; readonly since: number; readonly led: boolean }
+  /**
+   * Two servers were leader at the same time.
+   *
+   * - `ms`: the length of the overlap, or null if it lasts to the end of the trace.
+   * - `cut`: true if the trace is truncated.
+   * - `until`: if the overlap ended in a later scenario step, that step's number. Otherwise null.
+   */
+  | {
+      readonly kind: "two";
+      readonly one: number;
+      readonly other: number;
+      readonly ms: number | null;
+      readonly cut: boolean;
+      readonly until: number | null;
+    }
+  /** A note in the explanation on how fencing protects other systems when two servers are leader at once. */
+  | { readonly kind: "fence" }
+  /** No server considered itself leader for `ms`, until `next` took over. */
+  | { readonly kind: "gap"; readonly ms: number; readonly next: number }
+  | { readonly kind: "nothing" }
+  | { readonly kind: "simulated" };
+
+/** Returns an explanation entry for each ZooKeeper session that expired in the scenario step, in order. */
+export function sessionExpiryFacts<E extends OwnEvent>(
+  trace: ProtocolTrace<E>,
+  step: Step<ProtocolEvent<E>>,
+  timeout: number,
+): Statement<SessionFact>[] {
+  const { events } = trace;
+  return step.events.flatMap((event, offset) => {
+    if (event.type !== "session") return [];
+    const { sid, session, change, t } = event as unknown as Timed<Extract<ZnodeEvent, { type: "session" }>>;
+    if (change !== "expired") return [];
+    const at = step.from + offset;
+    const crash = findCrashIndex(events.slice(0, at), sid, session);
+    const znodes = step.events.filter(
+      (other) => other.type === "znode" && "session" in other && other.session === session && other.t === t,
+    ).length;
+    const lines = [...(crash < 0 ? [] : [crash]), at].map((index) => viewOf(trace).lineOf(index));
+    const since = t - (events[crash]?.t ?? step.start);
+    return [{ fact: { kind: "expired", sid, crashed: crash >= 0, since, timeout, znodes } as const, lines }];
+  });
+}
+
+/**
+ * Returns the index of the trace event in which server `sid` crashed after opening `session`. Returns -1 if the server
+ * did not crash. The crash may be in an earlier scenario step.
+ */
+function findCrashIndex<E extends OwnEvent>(events: readonly ProtocolEvent<E>[], sid: number, session: number): number {
+  const opened = events.findLastIndex(
+    (event) =>
+      event.type === "session" &&
+      "session" in event &&
+      event.session === session &&
+      "change" in event &&
+      event.change === "opened",
+  );
+  return events.findIndex((event, at) => {
+    return (
+      at > opened &&
+      event.type === "state" &&
+      "sid" in event &&
+      event.sid === sid &&
+      "to" in event &&
+      event.to === "DOWN"
+    );
+  });
+}
+
+/**
+ * Returns an explanation entry for each server that learned in this scenario step that its session had expired. The
+ * trace shows this as a server opening a new session although it was not just started.
+ */
+export function expiryNoticeFacts<E extends OwnEvent>(
+  trace: ProtocolTrace<E>,
+  { events, from, start }: Step<ProtocolEvent<E>>,
+): Statement<SessionFact>[] {
+  const states = events.flatMap((event) =>
+    event.type === "state" ? [event as unknown as { sid: number; from: string; reason: string; t: number }] : [],
+  );
+  return events.flatMap((event, at): Statement<SessionFact>[] => {
+    if (event.type !== "session") return [];
+    const { sid, change, t } = event as unknown as Timed<Extract<ZnodeEvent, { type: "session" }>>;
+    const own = states.filter((state) => state.sid === sid && state.t <= t);
+    if (change !== "opened" || own.some((state) => state.from === "DOWN")) return [];
+    const stopped = own.findLast(({ reason }) => reason === "session-expired");
+    const led = stopped?.from === "LEADING";
+    return [
+      {
+        fact: { kind: "learned", sid, since: (stopped?.t ?? t) - start, led },
+        lines: [viewOf(trace).lineOf(from + at)],
+      },
+    ];
+  });
+}
+
+/**
+ * Sorts the entries of an explanation chronologically. Entries without trace lines, and those about two leaders at
+ * once, come last.
+ */
+export function sortFacts<F extends { readonly kind: string }>(told: readonly Statement<F>[]): Statement<F>[] {
+  const lineOf = ({ fact, lines }: Statement<F>) => {
+    // Sort an entry about an expired session by its last trace line, because its first line may be the earlier crash.
+    const line = fact.kind === "expired" ? lines.at(-1) : lines[0];
+    return fact.kind === "two" ? Number.POSITIVE_INFINITY : (line ?? Number.POSITIVE_INFINITY);
+  };
+  return [...told].sort((a, b) => (lineOf(a) < lineOf(b) ? -1 : lineOf(a) > lineOf(b) ? 1 : 0));
+}
+
+/** Returns an explanation entry for each period with two leaders at once that begins in this scenario step. */
+export function leaderOverlapFacts<E extends OwnEvent>(
+  trace: ProtocolTrace<E>,
+  step: Step<ProtocolEvent<E>>,
+): Statement<SessionFact>[] {
+  const { leaderships, steps } = viewOf(trace);
+  return leaderships.flatMap((newer, at) => {
+    const { began } = newer;
+    if (!began || !isIn(step, began.index)) return [];
+    return leaderships.slice(0, at).flatMap((older) => {
+      const ended = earlier(older.ended, newer.ended);
+      // Ignore an overlap of two leaders that ends in the same millisecond in which it began.
+      if (older.sid === newer.sid || (ended && ended.event.t <= began.event.t)) return [];
+      const [one = older.sid, other = newer.sid] = [older.sid, newer.sid].sort((a, b) => a - b);
+      const ms = ended ? ended.event.t - began.event.t : null;
+      const last = ended && steps.find((each) => isIn(each, ended.index));
+      const until = last && last.number > step.number ? last.number : null;
+      const lines = [older, newer].flatMap(linesOf);
+      return [{ fact: { kind: "two", one, other, ms, cut: !trace.result, until } as const, lines }];
+    });
+  });
+}
+
+/**
+ * Returns the explanation's entries about two leaders at once in this scenario step, followed by a note on fencing if
+ * there are any.
+ */
+export function overlapAndFencingFacts<E extends OwnEvent>(
+  trace: ProtocolTrace<E>,
+  step: Step<ProtocolEvent<E>>,
+): Statement<SessionFact>[] {
+  const overlaps = leaderOverlapFacts(trace, step);
+  return overlaps.length === 0 ? [] : [...overlaps, { fact: { kind: "fence" }, lines: [] }];
+}
+
+function isIn({ from, to }: Range, index: number): boolean {
+  return index >= from && index < to;
+}
+
+function earlier(a: Leadership["ended"], b: Leadership["ended"]): Leadership["ended"] {
+  return a && b ? (a.index < b.index ? a : b) : (a ?? b);
+}
+
+function linesOf({ began, ended }: Leadership): number[] {
+  return [began, ended].flatMap((moment) => (moment ? [moment.line] : []));
+}
+
+/**
+ * Returns an explanation entry for each period without a leader, between two leaders, that ends in this scenario step.
+ */
+export function leaderlessGapFacts<E extends OwnEvent>(
+  trace: ProtocolTrace<E>,
+  step: Step<ProtocolEvent<E>>,
+): Statement<SessionFact>[] {
+  const { leaderships, vacancies } = viewOf(trace);
+  return vacancies.flatMap(({ began, ended }) => {
+    if (!ended || !isIn(step, ended.index)) return [];
+    const next = leaderships.findIndex((leadership) => leadership.began === ended);
+    const { sid } = leaderships[next] ?? {};
+    if (next < 1 || sid === undefined) return [];
+    const ms = ended.event.t - (began?.event.t ?? 0);
+    return [{ fact: { kind: "gap", ms, next: sid } as const, lines: [ended.line] }];
+  });
+}

@@ -1,0 +1,27 @@
+import type { AnyEvent } from "../../../trace/format/protocol-events.ts";
+import { groupBy } from "../../../trace/view/group-by.ts";
+import { viewOf, type WholeTrace } from "../../../trace/view/indexed-trace.ts";
+import type { ServerGroupFact } from "../../api/presenter-interface.ts";
+import { type Absence, absenceOf } from "./why-server-is-absent.ts";
+
+/**
+ * Explains why each other server is not the leader at the end. Servers with the same reason are grouped.
+ *
+ * @param whyNot gives the reason for a server that is running and can reach ZooKeeper
+ * @param away gives the reason for any other server
+ */
+export function explainNonLeaders<E extends AnyEvent>(
+  trace: WholeTrace<E>,
+  whyNot: (sid: number) => string,
+  away: (standing: Absence) => string,
+): ServerGroupFact[] {
+  const view = viewOf(trace);
+  const end = trace.events.length;
+  const leaders = new Set(view.leadersAt(end).map(({ sid }) => sid));
+  const reasons = trace.header.cluster.servers.flatMap(({ sid }) => {
+    if (leaders.has(sid)) return [];
+    const standing = absenceOf(view, sid, end);
+    return [{ sid, text: standing ? away(standing) : whyNot(sid) }];
+  });
+  return groupBy(reasons, ({ text }) => text).map((same) => ({ sids: same.map(({ sid }) => sid), text: same[0].text }));
+}

@@ -1,0 +1,24 @@
+import type { BoardCell } from "../../../../render/election-table/table-types.ts";
+import type { ServerState } from "../../../../trace/format/events.ts";
+import type { AnyEvent } from "../../../../trace/format/protocol-events.ts";
+import type { TraceView } from "../../../../trace/view/indexed-trace.ts";
+import { absenceOf } from "../../explain/why-server-is-absent.ts";
+import type { ZnodeBoardMessages } from "../en/board.ts";
+
+/**
+ * Returns a running server's cell in the election table, or undefined to use the default cell. A server that is cut off
+ * from ZooKeeper is still shown as leader while it considers itself one.
+ *
+ * @param own the protocol's text for a leader and its cell for a follower
+ */
+export function runningCell<E extends AnyEvent>(
+  view: TraceView<E>,
+  { sid, state, index }: { readonly sid: number; readonly state: ServerState; readonly index: number },
+  own: { readonly leads: string; readonly follows: BoardCell },
+  words: ZnodeBoardMessages,
+): BoardCell | undefined {
+  if (state === "LEADING") return { text: own.leads, tone: "leads" };
+  if (absenceOf(view, sid, index) === "cut-off") return { text: words.cutOff, tone: "gone" };
+  if (state === "FOLLOWING") return own.follows;
+  return state === "LOOKING" ? { text: words.waits } : undefined;
+}

@@ -1,0 +1,146 @@
+/** Draws the election table of the HTML page as SVG, at any width. */
+
+import { type BoardCell, type BoardRow, labelWithCount } from "../election-table/table-types.ts";
+import { drawElectionArrows, drawVoteArrows } from "../picture/arrows.ts";
+import { drawCuts, drawSplit, findNewCuts, heightOfCuts } from "../picture/draw-network-faults.ts";
+import { drawCell, drawLifelines, drawRowLabel } from "../picture/draw-table-cells.ts";
+import type { Layout, RowPosition } from "../picture/layout.ts";
+import { emWidth, svgElement, wrapToEmWidth } from "../picture/svg.ts";
+import { drawCentredText, drawText, fitText } from "../picture/text.ts";
+import type { Animation } from "./animation.ts";
+
+/**
+ * The SVG markup of an election table. The headings are separate from the rows, so that they stay visible while the
+ * rows scroll. Sizes are in px.
+ */
+export interface BoardDrawing {
+  readonly width: number;
+  readonly headings: { readonly markup: string; readonly height: number };
+  readonly rows: { readonly markup: string; readonly height: number };
+}
+
+/** The height of a row of cells. This size and the following sizes are in px. */
+const rowHeight = 33;
+const gaps = { plain: 10, taken: 46, elected: 54 };
+const labels = { width: 150, size: 13, lineHeight: 16 };
+/**
+ * The minimum width of a server's column at which row labels are drawn to the left of the rows. Below this width, each
+ * label is drawn above its row.
+ */
+const minLaneBesideLabels = 88;
+/**
+ * The minimum width of a server's column at which every vote comparison, such as `zxid 8 > 7`, is drawn. Below this
+ * width, each row shows only one comparison.
+ */
+const minLaneWithComparisons = 62;
+/**
+ * The minimum width of a server's column. If the columns need more room than the panel has, the table scrolls sideways.
+ */
+const minLane = 36;
+const minFontSize = 10;
+
+/**
+ * Returns the longest abbreviation of a cell's text that is legible in `width` px. If none fits, returns the shortest
+ * abbreviation.
+ */
+export function chooseCellText({ text, tight, short, shortest, shape }: BoardCell, width: number): string {
+  const forms = [text, tight, short, shortest].filter((form) => form !== undefined);
+  // A state such as "FOLLOWING S5" may wrap onto two lines. A vote must stay on one line.
+  const linesOf = (form: string) => (shape === "follows" ? form.split(" ") : [form]);
+  return (
+    forms.find((form) => linesOf(form).every((line) => emWidth(line, shape === "leads") * minFontSize <= width)) ??
+    forms.at(-1) ??
+    text
+  );
+}
+
+/**
+ * Draws an animation's election table as SVG.
+ *
+ * @param rows the visible rows
+ * @param available the width of the panel in px
+ */
+export function drawBoard(animation: Animation, rows: readonly BoardRow[], available: number): BoardDrawing {
+  const count = animation.columns.length;
+  const minWidth = minLaneWidthOf(animation);
+  const left = (available - labels.width) / count >= Math.max(minLaneBesideLabels, minWidth) ? labels.width : 0;
+  const each = Math.max(minWidth, (available - left) / count);
+  const width = left + each * count;
+  const lanes = {
+    lane: (column: number) => left + each * (column + 0.5),
+    cellWidth: Math.min(134, each - (each < minLaneWithComparisons ? 4 : 12)),
+  };
+  let y = 0;
+  const markup = rows.map((row, at) => {
+    const above = rows[at - 1];
+    const cuts = findNewCuts(row, above);
+    const arrows = above && row.elected ? gaps.elected : above && row.taken ? gaps.taken : gaps.plain;
+    const gap = arrows + heightOfCuts(cuts);
+    const isBeside = left > 0 && row.cells.length > 0;
+    const lines = isBeside ? [] : wrapToEmWidth(labelWithCount(row), available / labels.size, 2, !row.within);
+    // If the row's label is drawn above the row, end the lines and arrows above the label, so that they do not cross
+    // its text.
+    const start: RowPosition = { top: y + gap, bottom: y + gap, gap };
+    const top = start.top + (isBeside ? 0 : lines.length * labels.lineHeight + 4);
+    const place: RowPosition = { top, bottom: top + (row.cells.length > 0 ? rowHeight : 0), gap };
+    const layout: Layout = { ...lanes, rows: [], height: 0 };
+    y = place.bottom;
+    const parts = [
+      ...drawSplit(row, { top: isBeside && above?.network ? top - gap + 3 : top - 3, bottom: y + 3 }, lanes),
+      ...(above ? [...drawLifelines(above, row, start, layout), ...drawArrows(row, start, layout)] : []),
+      ...drawCuts(cuts, { top: start.top - gap, bottom: start.top }, lanes),
+      ...row.cells.flatMap((cell, column) => {
+        const text = chooseCellText(cell, lanes.cellWidth - 8);
+        return drawCell({ ...cell, text }, column, { place, layout, isEnd: false });
+      }),
+      ...(isBeside
+        ? drawRowLabel(row, top + rowHeight / 2, { left: 0, room: left - 10, height: rowHeight + 8, size: 16 })
+        : lines.map((line, number) => drawLabelLine(row, line, start.top + (number + 1) * labels.lineHeight - 2))),
+    ];
+    return svgElement("g", {}, ...parts);
+  });
+  const headings = animation.columns.map((name, column) => {
+    const fit = fitText(name, { width: each - 4, height: 26, most: 17, isBold: true });
+    return drawCentredText(fit, { x: lanes.lane(column), y: 15, weight: 700 });
+  });
+  return {
+    width,
+    headings: { markup: headings.join(""), height: 28 },
+    rows: { markup: markup.join(""), height: y + 8 },
+  };
+}
+
+function drawLabelLine({ within }: BoardRow, line: string, y: number): string {
+  return drawText(line, { x: 0, y, size: labels.size, ...(within ? { colour: "quiet" } : { weight: 700 }) });
+}
+
+function drawArrows({ taken = [], elected }: BoardRow, place: RowPosition, layout: Layout): string[] {
+  const width = layout.lane(1) - layout.lane(0);
+  const isNarrow = width < minLaneWithComparisons;
+  const closest = taken.findLast((vote) => vote.closest);
+  const shown = isNarrow ? taken.map((vote) => (vote === closest ? vote : { ...vote, why: "" })) : taken;
+  // With narrow columns, a row shows only one vote comparison, so that label may be wider than its column.
+  const roomy = { ...layout, cellWidth: Math.max(layout.cellWidth, isNarrow ? 56 : 0) };
+  // With narrow columns, omit the vote count from the arrow. The label of the row above already shows the count.
+  const count = width < minLaneBesideLabels ? "" : (elected?.count ?? "");
+  return [
+    ...drawVoteArrows(shown, place, roomy),
+    ...(elected ? drawElectionArrows({ ...elected, count, wait: [] }, place, layout, 0) : []),
+  ];
+}
+
+const minLaneWidths = new WeakMap<Animation, number>();
+
+/**
+ * Returns the minimum column width, in px, at which every cell's shortest text is legible. A text with a space may wrap
+ * onto two lines.
+ */
+function minLaneWidthOf(animation: Animation): number {
+  const known = minLaneWidths.get(animation);
+  if (known !== undefined) return known;
+  const texts = new Set(animation.rows.flatMap(({ cells }) => cells.map((cell) => chooseCellText(cell, 0))));
+  const widths = [...texts].map((text) => fitText(text, { width: 1, height: 9, most: 9, isBold: false }));
+  const needed = widths.reduce((most, { size }) => Math.max(most, 9 / size + 10), minLane);
+  minLaneWidths.set(animation, Math.min(needed, 112));
+  return Math.min(needed, 112);
+}

@@ -1,0 +1,77 @@
+/** Builds the animation of a protocol other than ZooKeeper's own, with one scene per row of the election table. */
+import type { Party } from "../../trace/format/protocol-events.ts";
+import { groupBy } from "../../trace/view/group-by.ts";
+import { isLinked } from "../election-table/network-faults.ts";
+import { type BoardRow, labelWithCount } from "../election-table/table-types.ts";
+import type { DiagramMessage } from "../mermaid.ts";
+import type { Block } from "../output-block-types.ts";
+import { buildSlide } from "../picture/slide.ts";
+import type { Animation, Flight, Scene } from "./animation.ts";
+import { splitIntoCaptions } from "./captions.ts";
+
+/**
+ * Builds an animation from the election table in `blocks`, with one scene per row. Returns undefined if there is no
+ * table. `subject` is the scenario's title.
+ */
+export function animateBoard(
+  blocks: readonly Block[],
+  messages: readonly DiagramMessage[],
+  subject: string | undefined,
+): Animation | undefined {
+  const slide = buildSlide(blocks);
+  if (!slide) return undefined;
+  const { columns, rows } = slide.board;
+  const after = blocks.slice(blocks.findIndex(({ kind }) => kind === "board") + 1);
+  const notes = after.flatMap((block) => ("text" in block && block.text !== "" ? splitIntoCaptions(block.text) : []));
+  const scenes = rows.map(
+    (row, at): Scene => ({
+      caption: row.within
+        ? [labelWithCount(row), ...describeChanges(row, rows[at - 1], columns)].join(" · ")
+        : row.label,
+      cells: row.cells,
+      rowCount: at + 1,
+      network: row.network,
+      flights: findFirstRequests(row, rows[at - 1], columns, messages),
+      ...(!row.within && { begins: row.label }),
+      ...(at === rows.length - 1 && { isOver: true }),
+    }),
+  );
+  const { cells = [], network } = rows.at(-1) ?? {};
+  const ending = notes.map((caption): Scene => ({ caption, cells, network, rowCount: rows.length, isOver: true }));
+  const rule = [slide.rule, slide.why].join(" ");
+  return { subject, title: slide.title, rule, columns, rows, scenes: [...scenes, ...ending] };
+}
+
+/** Describes the servers whose state differs from the row above, for example "S2, S4: votes S1". */
+function describeChanges(row: BoardRow, above: BoardRow | undefined, columns: readonly string[]): string[] {
+  const changed = row.cells.flatMap(({ text }, column) =>
+    text === above?.cells[column]?.text ? [] : [{ text, name: columns[column] ?? "" }],
+  );
+  return groupBy(changed, ({ text }) => text).map(
+    (same) => `${same.map(({ name }) => name).join(", ")}: ${same[0].text}`,
+  );
+}
+
+/**
+ * Returns the messages to animate for a table row. Only requests of the same kind as the row's first request, such as
+ * Raft's RequestVote, are included, once per sender and receiver.
+ */
+function findFirstRequests(
+  row: BoardRow,
+  above: BoardRow | undefined,
+  columns: readonly string[],
+  messages: readonly DiagramMessage[],
+): Flight[] {
+  // If the last column is not a server (S1, S2, …), it represents the ZooKeeper service.
+  const service = /^S\d/.test(columns.at(-1) ?? "") ? -1 : columns.length - 1;
+  const columnOf = (party: Party) => (party === "zookeeper" ? service : columns.indexOf(`S${party}`));
+  const requests = messages.filter(
+    ({ line, kind }) => line > (above?.line ?? 1) && line <= (row.line ?? 0) && kind !== "reply",
+  );
+  const flights = requests.flatMap(({ text, ...ends }): Flight[] => {
+    const [from, to] = [columnOf(ends.from), columnOf(ends.to)];
+    if (from < 0 || to < 0 || from === to || text !== requests[0]?.text) return [];
+    return [{ from, to, text, fate: isLinked(row.network, from, to) ? "sent" : "lost" }];
+  });
+  return groupBy(flights, ({ from, to }) => `${from} ${to}`).map(([flight]) => flight);
+}

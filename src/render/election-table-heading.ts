@@ -1,0 +1,36 @@
+import type { BoardMessages } from "../locales/en/board.ts";
+import type { Header } from "../trace/format/events.ts";
+import type { Block } from "./output-block-types.ts";
+
+interface Heading {
+  /** The first part of the headline above an election table: the scenario's title, or what happened. */
+  readonly subject: string | undefined;
+  /** The second part of the headline above an election table: the result, as a clause. */
+  readonly outcome: string;
+  /** Lines that explain how to read the election table. */
+  readonly legend: readonly string[];
+}
+
+/**
+ * Builds the lines above any protocol's election table: the headline, the legend, and any slow or cut network links.
+ */
+export function buildBoardHeading(
+  { subject, outcome, legend }: Heading,
+  header: Header,
+  words: BoardMessages,
+): Block[] {
+  const network = describeNetwork(header, words);
+  return [
+    { kind: "line", text: words.headline(subject, outcome), tone: "strong" },
+    ...[...legend, ...(network === "" ? [] : [network])].map((text): Block => ({ kind: "line", text })),
+  ];
+}
+
+/**
+ * Describes the slow and cut network links of a trace. For a trace from `zk-elect check`, adds that the search chose
+ * the message delays. Returns "" if there is nothing to describe.
+ */
+export function describeNetwork({ cluster, check }: Header, words: BoardMessages): string {
+  const links = words.network(cluster["network"]);
+  return check ? words.sentences([words.chosenDelays, links]).trim() : links;
+}

@@ -1,0 +1,29 @@
+import { dropShortOnlyRows, type HeaderJoiner, mergeEqualColumns } from "./election-table/merge-equal-columns.ts";
+import type { Board, BoardCell, BoardRow } from "./election-table/table-types.ts";
+
+/** If the election table has more server columns than this, identical columns are merged. */
+const maxColumns = 12;
+
+/**
+ * Renders an election table as GitHub-flavoured Markdown, with changed votes in bold.
+ *
+ * @param asText escapes Markdown's special characters
+ */
+export function boardToMarkdown(board: Board, join: HeaderJoiner, asText: (text: string) => string): string {
+  const { columns, counts, rows } =
+    board.columns.length > maxColumns
+      ? mergeEqualColumns(dropShortOnlyRows(board), join, false)
+      : dropShortOnlyRows(board);
+  const head = ["", ...columns, ...(counts === undefined ? [] : [counts])];
+  const line = (cells: readonly string[]) => `| ${cells.join(" | ")} |`;
+  const rowText = ({ label, within, cells, count }: BoardRow) => {
+    const first = `${within ? "&nbsp;&nbsp;" : ""}${asText(label)}`;
+    const texts = cells.length === 0 ? columns.map(() => "") : cells.map((cell) => cellText(cell, asText));
+    return line([first, ...texts, ...(counts === undefined ? [] : [asText(count ?? "")])]);
+  };
+  return [line(head.map(asText)), line(head.map(() => "---")), ...rows.map(rowText)].join("\n");
+}
+
+function cellText({ text, changed, tone }: BoardCell, asText: (text: string) => string): string {
+  return changed || tone === "leads" ? `**${asText(text)}**` : asText(text);
+}

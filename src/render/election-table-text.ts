@@ -1,0 +1,193 @@
+import { maxOf } from "../trace/cluster/min-max.ts";
+import {
+  dropShortOnlyRows,
+  type HeaderJoiner,
+  mergeEqualColumns,
+  shortenCells,
+  sliceColumns,
+} from "./election-table/merge-equal-columns.ts";
+import type { Board, BoardCell, BoardRow } from "./election-table/table-types.ts";
+import type { Style } from "./style.ts";
+import { widestWord, widthOf, wrap, wrapCell, wrapLabel } from "./text-width.ts";
+
+type TextStyle = Pick<Style, "chalk" | "width">;
+
+/** Maximum width of a row label. Longer labels are wrapped, so that the columns stay close to them. */
+const maxLabelWidth = 30;
+const minLabelWidth = 12;
+/** Width of the space before a cell: one space, plus room for the `*` that marks a change. */
+const margin = 2;
+
+/** One possible layout of an election table: its cell texts and the gap between its columns. */
+interface Candidate {
+  readonly board: Board;
+  readonly gap: 1 | 2;
+  /** An extra legend for abbreviated cells. */
+  readonly legend?: string | undefined;
+  /** Maximum width of a column heading; a longer one takes several lines. Absent: headings are not wrapped. */
+  readonly maxHeadWidth?: number;
+}
+
+/**
+ * Renders an election table as lines that fit the terminal's width. If it is too wide, tries narrower gaps, abbreviated
+ * cells and merging identical columns. As a last resort, splits the columns over several tables.
+ */
+export function boardToText(board: Board, join: HeaderJoiner, style: TextStyle): string[] {
+  const whole = dropShortOnlyRows(board);
+  const { tight, narrow, short, shortest } = board.legends ?? {};
+  // Merge the columns of servers with identical cells. A merged cell omits each server's own values, so keep the extra
+  // rows that list those values.
+  const neighbours = mergeEqualColumns(board, join, true);
+  const alike = mergeEqualColumns(board, join, false);
+  const shared = mergeEqualColumns(whole, join, false);
+  // First try the layouts that show every vote in full, with or without spaces.
+  const complete = [...withGapVariants(whole), ...withGapVariants(shortenCells(whole, "tight"), tight)];
+  const best = shortestOf(complete, style);
+  if (best) return best;
+  const candidates: Candidate[] = [
+    ...(narrow === undefined ? [] : withGapVariants(shortenCells(whole, "narrow"), narrow)),
+    ...withGapVariants(shortenCells(board, "short"), short),
+    { board: neighbours, gap: margin },
+    { board: shortenCells(neighbours, "short"), gap: margin, legend: short },
+    { board: alike, gap: margin },
+    ...(narrow === undefined ? [] : [{ board: shortenCells(alike, "narrow"), gap: margin, legend: narrow } as const]),
+    { board: shortenCells(alike, "short"), gap: margin, legend: short },
+    ...withGapVariants(shortenCells(board, "shortest"), shortest),
+    { board: shared, gap: margin },
+    ...(narrow === undefined ? [] : withGapVariants(shortenCells(shared, "narrow"), narrow)),
+    { board: shortenCells(shared, "short"), gap: margin, legend: short },
+  ];
+  const fitting = candidates.find((candidate) => requiredWidth(candidate) <= style.width);
+  if (fitting) return drawCandidate(fitting, style);
+  const wide = candidates.at(-1)?.board ?? board;
+  // Limit the width of column headings, because a merged column's heading lists its servers and can be wider than the
+  // whole line.
+  const maxHeadWidth = Math.max(minLabelWidth, style.width - requiredLabelWidth(wide) - margin - countWidth(wide));
+  const part = (from: number, to: number): Candidate => ({
+    board: sliceColumns(wide, from, to),
+    gap: margin,
+    maxHeadWidth,
+  });
+  const parts: string[][] = [];
+  for (let from = 0; from < wide.columns.length; ) {
+    let to = from + 1;
+    while (to < wide.columns.length && requiredWidth(part(from, to + 1)) <= style.width) to++;
+    parts.push(from > 0 ? [""] : [], drawCandidate(part(from, to), style));
+    from = to;
+  }
+  return parts.flat();
+}
+
+/**
+ * Draws the table layout that fits the width and needs the fewest lines. A layout with abbreviated cells is chosen only
+ * if it saves more than two lines.
+ */
+function shortestOf(candidates: readonly Candidate[], style: TextStyle): string[] | undefined {
+  let best: { readonly lines: string[]; readonly cost: number } | undefined;
+  for (const candidate of candidates.filter((one) => requiredWidth(one) <= style.width)) {
+    const drawn = drawCandidate(candidate, style);
+    const cost = drawn.length + (candidate.board === candidates[0]?.board ? 0 : 2);
+    if (!best || cost < best.cost) best = { lines: drawn, cost };
+  }
+  return best?.lines;
+}
+
+/**
+ * Returns the possible layouts of an election table. The first has the normal gap between columns. A second layout with
+ * a narrow gap is added if its cells would not run together.
+ */
+function withGapVariants(board: Board, legend?: string): Candidate[] {
+  const widths = columnWidths({ board, gap: margin });
+  const hasRoom = board.rows.every(({ cells }) =>
+    cells.every(({ text, tight, changed }, at) => {
+      // A narrow gap needs a space before each `*`, which marks a changed vote. It also rules out cells with several
+      // words, because neighbouring cells would run together.
+      const isApart = at === 0 || !changed || widthOf(cells[at - 1]?.text ?? "") < (widths[at - 1] ?? 0);
+      return isApart && (tight !== undefined || !text.includes(" "));
+    }),
+  );
+  return [{ board, gap: margin, legend }, ...(hasRoom ? [{ board, gap: 1, legend } as const] : [])];
+}
+
+/** Returns the lines of each column's heading. */
+function headLines({ board, maxHeadWidth }: Candidate): string[][] {
+  return board.columns.map((head) => (maxHeadWidth === undefined ? [head] : wrapCell(head, maxHeadWidth)));
+}
+
+function columnWidths(candidate: Candidate): number[] {
+  return headLines(candidate).map((head, column) =>
+    maxOf([...head, ...candidate.board.rows.map(({ cells }) => cells[column]?.text ?? "")].map(widthOf)),
+  );
+}
+
+function countWidth({ counts, rows }: Board, gap = margin): number {
+  if (counts === undefined) return 0;
+  return gap + maxOf([counts, ...rows.map(({ count }) => count ?? "")].map(widthOf));
+}
+
+/** Returns the width of everything except the label column. */
+function bodyWidth(candidate: Candidate): number {
+  const { board, gap } = candidate;
+  return columnWidths(candidate).reduce((sum, width) => sum + width + gap, 0) + countWidth(board, gap);
+}
+
+function requiredWidth(candidate: Candidate): number {
+  return requiredLabelWidth(candidate.board) + bodyWidth(candidate);
+}
+
+function requiredLabelWidth(board: Board): number {
+  const { rows } = board;
+  const words = rows.flatMap((row) => (row.cells.length > 0 ? [indentOf(row).length + widestWord(row.label)] : []));
+  const least = Math.min(Math.max(minLabelWidth, maxOf(words)), maxLabelWidth);
+  return Math.min(labelWidth(board), least);
+}
+
+function labelWidth({ rows }: Board): number {
+  const widths = rows.flatMap((row) => (row.cells.length > 0 ? [indentOf(row).length + widthOf(row.label)] : []));
+  return Math.min(maxLabelWidth, Math.max(0, maxOf(widths)));
+}
+
+function indentOf({ within }: BoardRow): string {
+  return within ? "   " : " ";
+}
+
+function drawCandidate(candidate: Candidate, { chalk, width }: TextStyle): string[] {
+  const { board, gap, legend } = candidate;
+  const widths = columnWidths(candidate);
+  // Keep the row labels at least `minLabelWidth` wide, even if the line then overflows.
+  const labels = Math.min(labelWidth(board) + margin - gap, Math.max(minLabelWidth, width - bodyWidth(candidate)));
+  const pad = (text: string, to: number) => text + " ".repeat(Math.max(0, to - widthOf(text)));
+  const spaces = " ".repeat(gap);
+  const heads = headLines(candidate);
+  const head = Array.from({ length: Math.max(1, ...heads.map(({ length }) => length)) }, (_, line) => {
+    const columns = heads.map((texts, column) => spaces + pad(texts[line] ?? "", widths[column] ?? 0));
+    const counts = board.counts === undefined || line > 0 ? "" : spaces + board.counts;
+    return chalk.dim(`${" ".repeat(labels)}${columns.join("")}${counts}`.trimEnd());
+  });
+  const body = board.rows.flatMap((row) => {
+    const indent = indentOf(row);
+    if (row.cells.length === 0) return wrap(row.label, width - indent.length).map((line) => indent + line);
+    // With a narrow gap between columns, wrap the row label one character earlier. Otherwise the label could touch the
+    // `*` of the first cell.
+    const wrapped = wrapLabel(row.label, labels - indent.length - (margin - gap));
+    // If the row label would wrap onto more than two lines, print it above the cells at full width instead.
+    const above = wrapped.length > 2 ? wrap(row.label, width - indent.length) : [];
+    const [first = "", ...rest] = above.length > 0 ? [] : wrapped;
+    const cells = row.cells.map((cell, column) => {
+      const mark = cell.changed ? chalk.yellow.bold("*") : " ";
+      const space = " ".repeat(gap - 1);
+      return `${space}${mark}${colourCell(cell, chalk)}${" ".repeat(Math.max(0, (widths[column] ?? 0) - widthOf(cell.text)))}`;
+    });
+    const count = row.count === undefined ? "" : spaces + (row.decides ? chalk.green(row.count) : row.count);
+    const line = `${pad(indent + first, labels)}${cells.join("")}${count}`;
+    return [...above.map((text) => indent + text), line.trimEnd(), ...rest.map((more) => `${indent}${more}`)];
+  });
+  return [...(legend === undefined ? [] : wrap(legend, width)), ...head, ...body];
+}
+
+function colourCell({ text, tone, changed }: BoardCell, chalk: Style["chalk"]): string {
+  if (changed) return chalk.yellow.bold(text);
+  if (tone === "leads") return chalk.green.bold(text);
+  if (tone === "gone") return chalk.red(text);
+  return tone === "same" ? chalk.dim(text) : text;
+}

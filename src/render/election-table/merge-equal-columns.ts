@@ -1,0 +1,115 @@
+import type { Board, BoardCell, BoardRow, CellForm } from "./table-types.ts";
+
+/** Builds the heading of a merged column from the headings of its original columns. */
+export type HeaderJoiner = (heads: readonly string[]) => string;
+
+/** Returns a key for one server's column of the election table. Columns with equal keys can be merged. */
+function columnKeyOf({ rows }: Board, column: number): string {
+  return rows
+    .map(({ cells }) => {
+      const cell = cells[column];
+      return cell ? `${cell.changed ? "*" : ""}${cell.shared ?? cell.text}` : "";
+    })
+    .join("\n");
+}
+
+/**
+ * Groups the columns that have identical cells.
+ *
+ * @param neighbours whether to group only adjacent columns
+ */
+export function findEqualColumns(board: Board, neighbours: boolean): number[][] {
+  const groups: number[][] = [];
+  const known = new Map<string, number[]>();
+  board.columns.forEach((_, column) => {
+    const key = columnKeyOf(board, column);
+    const group = known.get(key);
+    if (group && (!neighbours || group === groups.at(-1))) group.push(column);
+    else {
+      const columns = [column];
+      groups.push(columns);
+      known.set(key, columns);
+    }
+  });
+  return groups;
+}
+
+/**
+ * Merges columns that have identical cells.
+ *
+ * @param neighbours whether to merge only adjacent columns
+ */
+export function mergeEqualColumns(board: Board, join: HeaderJoiner, neighbours: boolean): Board {
+  const groups = findEqualColumns(board, neighbours);
+  if (groups.length === board.columns.length) return board;
+  const placeOf = (column: number) => groups.findIndex((columns) => columns.includes(column));
+  return {
+    ...board,
+    columns: groups.map((columns) => join(columns.map((column) => board.columns[column] ?? ""))),
+    rows: board.rows.map((row) => ({
+      ...remapArrows(row, placeOf),
+      cells: row.cells.length === 0 ? [] : groups.flatMap(mergedCellOf(row)),
+    })),
+  };
+}
+
+/**
+ * Updates the column indexes of a row's vote arrows after identical columns have been merged. The row's `network` field
+ * is dropped, because a merged column may contain servers from both sides of a partition.
+ */
+function remapArrows({ network: _, ...row }: BoardRow, placeOf: (column: number) => number): BoardRow {
+  const { taken, elected } = row;
+  const once = (columns: readonly number[]) => [...new Set(columns.map(placeOf))];
+  const arrows = new Map(
+    taken?.map((vote) => [placeOf(vote.to), { ...vote, from: placeOf(vote.from), to: placeOf(vote.to) }]),
+  );
+  return {
+    ...row,
+    ...(taken && { taken: [...arrows.values()].filter(({ from, to }) => from !== to) }),
+    ...(elected && { elected: { ...elected, leader: placeOf(elected.leader), voters: once(elected.voters) } }),
+  };
+}
+
+function mergedCellOf({ cells }: BoardRow) {
+  return (columns: readonly number[]): BoardCell[] => {
+    const cell = cells[columns[0] ?? 0];
+    if (!cell) return [];
+    if (columns.length === 1 || cell.shared === undefined) return [cell];
+    const { tight: _, short: __, ...rest } = cell;
+    return [{ ...rest, text: cell.shared }];
+  };
+}
+
+/** Removes the rows that are needed only when cells are abbreviated. */
+export function dropShortOnlyRows(board: Board): Board {
+  return { ...board, rows: board.rows.filter(({ onlyShort }) => !onlyShort) };
+}
+
+const cellForms: Readonly<Record<CellForm, (cell: BoardCell) => string | undefined>> = {
+  tight: ({ tight }) => tight,
+  narrow: ({ tight, short }) => tight ?? short,
+  short: ({ short }) => short,
+  shortest: ({ shortest, short }) => shortest ?? short,
+};
+
+/**
+ * Returns the election table with its cells and vote counts abbreviated to the given level, where they have such a
+ * form.
+ */
+export function shortenCells(board: Board, form: CellForm): Board {
+  const rows = board.rows.map((row) => ({
+    ...row,
+    cells: row.cells.map((cell) => ({ ...cell, text: cellForms[form](cell) ?? cell.text })),
+    ...(row.shortCount !== undefined && { count: row.shortCount }),
+  }));
+  return { ...board, rows };
+}
+
+/** Returns the election table with only the server columns `from` (inclusive) to `to` (exclusive). */
+export function sliceColumns(board: Board, from: number, to: number): Board {
+  return {
+    ...board,
+    columns: board.columns.slice(from, to),
+    rows: board.rows.map((row) => ({ ...row, cells: row.cells.slice(from, to) })),
+  };
+}

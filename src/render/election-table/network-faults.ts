@@ -1,0 +1,92 @@
+/** Extracts the network partitions and cut links from a trace, for drawing them on the election table. */
+import { sidsOf } from "../../trace/cluster/sids.ts";
+import type { AnyEvent } from "../../trace/format/protocol-events.ts";
+import { NetworkSplit } from "../../trace/trackers/network-split.ts";
+import type { TraceView } from "../../trace/view/indexed-trace.ts";
+import type { Board, BoardCell, CutLink, NetworkState } from "./table-types.ts";
+
+/**
+ * Returns the network faults at the time of a table row, given the row's cells. Returns undefined if the network is
+ * intact at that time.
+ */
+export type NetworkLookup = (cells: readonly BoardCell[]) => NetworkState | undefined;
+
+/**
+ * Follows the steps of a trace, and returns a function that looks up the network faults for a table row.
+ *
+ * @param hasZooKeeper whether the table's last column is the ZooKeeper service, which the servers use as clients
+ */
+export function trackNetwork<E extends AnyEvent>(view: TraceView<E>, hasZooKeeper = false): NetworkLookup {
+  const { cluster } = view.trace.header;
+  const sids = sidsOf(cluster.servers);
+  let split = NetworkSplit.atFirst(cluster);
+  const states = [{ line: 1, network: describeNetwork(split, sids, hasZooKeeper, false) }];
+  for (const { step, from } of view.steps) {
+    const before = split;
+    split = split.after(step.action);
+    if (split === before) continue;
+    states.push({ line: view.lineOf(from), network: describeNetwork(split, sids, hasZooKeeper, !step.action["heal"]) });
+  }
+  return (cells) => {
+    const shown = cells.reduce((last, { line = 0 }) => Math.max(last, line), 0);
+    return states.findLast(({ line }) => line <= shown)?.network;
+  };
+}
+
+/** Returns a copy of the election table in which `network` is set on each row that has a partition or a cut link. */
+export function addNetwork(board: Board, networkAt: NetworkLookup): Board {
+  const rows = board.rows.map((row) => {
+    const network = networkAt(row.cells);
+    return network ? { ...row, network } : row;
+  });
+  return { ...board, rows };
+}
+
+/** Returns whether a message can travel from one column to another. */
+export function isLinked(network: NetworkState | undefined, from: number, to: number): boolean {
+  if (!network) return true;
+  const isSplit = network.sides.some((side) => side.includes(from) !== side.includes(to));
+  const blocks = (cut: CutLink) =>
+    (cut.from === from && cut.to === to) || (!cut.isOneWay && cut.from === to && cut.to === from);
+  return !isSplit && !network.cuts.some(blocks);
+}
+
+/**
+ * Converts a network partition to the sides and cut links that a picture draws. Overlapping groups are merged into one
+ * side. Servers on that side that cannot reach each other get a cut link.
+ */
+function describeNetwork(
+  split: NetworkSplit,
+  sids: readonly number[],
+  hasZooKeeper: boolean,
+  canHeal: boolean,
+): NetworkState | undefined {
+  if (split.isWhole) return undefined;
+  const reached = sids.map((sid) => new Set(split.sideOf(sid) ?? sids));
+  const shareGroup = (a: number, b: number) => reached[a]?.has(sids[b] ?? -1) === true;
+  const carries = (a: number, b: number) => shareGroup(a, b) && !split.isCut(sids[a] ?? -1, sids[b] ?? -1);
+  const left = new Set(sids.keys());
+  const sides: number[][] = [];
+  for (const first of left) {
+    const side = new Set([first]);
+    for (const member of side) {
+      left.delete(member);
+      for (const other of left) if (shareGroup(member, other)) side.add(other);
+    }
+    sides.push([...side].sort((a, b) => a - b));
+  }
+  const cuts = sides.flatMap((side) =>
+    side.flatMap((a, at) =>
+      side.slice(at + 1).flatMap((b): CutLink[] => {
+        const [forth, back] = [carries(a, b), carries(b, a)];
+        if (forth && back) return [];
+        return [forth ? { from: b, to: a, isOneWay: true } : { from: a, to: b, isOneWay: back }];
+      }),
+    ),
+  );
+  const isClient = (column: number) => split.reachesZooKeeper(sids[column] ?? -1);
+  const zooKeeperSide = hasZooKeeper ? sides.find((side) => side.some(isClient)) : undefined;
+  for (const from of zooKeeperSide ?? []) if (!isClient(from)) cuts.push({ from, to: sids.length, isOneWay: false });
+  zooKeeperSide?.push(sids.length);
+  return { sides: sides.length > 1 ? sides : [], cuts, canHeal };
+}

@@ -1,0 +1,70 @@
+import type { HeaderJoiner } from "./election-table/merge-equal-columns.ts";
+import type { Board } from "./election-table/table-types.ts";
+
+/**
+ * The outcome of a vote, which determines its colour. `lost` also covers a vote that had no effect. `agreed` is a vote
+ * that matches the receiver's own vote.
+ */
+export type Tone = "won" | "lost" | "agreed";
+
+/** One line of text in a table cell. */
+export interface CellLine {
+  readonly text: string;
+  /** A shorter text for this line of a table cell, used if the table is too wide. */
+  readonly short?: string;
+  /** The preferred position at which to break the text if it does not fit. */
+  readonly breakAt?: number;
+  readonly tone?: Tone | "changed" | "quorum";
+}
+
+export type Cell = readonly CellLine[];
+
+export interface Table {
+  readonly head: readonly string[];
+  readonly rows: readonly (readonly Cell[])[];
+  /**
+   * The index of the column whose width adapts to the terminal. The lines of its cells are placed side by side or
+   * wrapped.
+   */
+  readonly flexible: number | undefined;
+  /**
+   * Two columns to merge if the table is too wide. The lines of `column` move to the top of the column `into`, and
+   * `head` becomes the merged heading. With `marked`, the moved lines are indented by one space, to align with lines
+   * that start with a marker.
+   */
+  readonly joins?: {
+    readonly column: number;
+    readonly into: number;
+    readonly head: string;
+    readonly marked?: true;
+  };
+}
+
+/** A unit of output that is independent of its format. Blocks are rendered as terminal text or as Markdown. */
+export type Block =
+  | { readonly kind: "title" | "heading" | "subheading"; readonly text: string; readonly note?: string }
+  | { readonly kind: "line"; readonly text: string; readonly tone?: "strong" | "quiet" | "bad" }
+  /**
+   * An indented paragraph with an optional label on its left. If `whole` is set, the text is a quotation and is never
+   * wrapped.
+   */
+  | {
+      readonly kind: "entry";
+      readonly label?: string;
+      readonly text: string;
+      readonly note?: string;
+      readonly whole?: boolean;
+      /**
+       * Turns this paragraph into an item of a numbered list, nested under the paragraph above. The value is the item's
+       * number.
+       */
+      readonly step?: number;
+    }
+  /** A shell command. It is never wrapped, so that it can be copied. */
+  | { readonly kind: "command"; readonly text: string }
+  | { readonly kind: "table"; readonly table: Table }
+  /**
+   * An election drawn as a table with one column per server. `join` builds the heading of a column that several servers
+   * share.
+   */
+  | { readonly kind: "board"; readonly board: Board; readonly join: HeaderJoiner };

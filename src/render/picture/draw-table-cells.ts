@@ -1,0 +1,107 @@
+/** Draws the cells and row labels of a picture. */
+import type { BoardCell, BoardRow, CellShape } from "../election-table/table-types.ts";
+import { type Colour, paintAttributes } from "./colours.ts";
+import type { Layout, RowPosition } from "./layout.ts";
+import { svgElement, wrapToEmWidth } from "./svg.ts";
+import { drawCentredText, drawText, fitText } from "./text.ts";
+
+/** Draws a vertical line from `above` to `row` for each server that is running in both rows. */
+export function drawLifelines(above: BoardRow, row: BoardRow, place: RowPosition, { lane }: Layout): string[] {
+  const isUp = (cell: BoardCell | undefined) => cell !== undefined && !["down", "off"].includes(shapeOf(cell));
+  return row.cells.flatMap((cell, column) => {
+    if (!isUp(cell) || !isUp(above.cells[column])) return [];
+    const x = lane(column);
+    const ends = { x1: x, x2: x, y1: place.top - place.gap, y2: place.top };
+    return [svgElement("line", { ...ends, ...paintAttributes("none", "line"), "stroke-width": 2 })];
+  });
+}
+
+interface LabelSpace {
+  readonly left: number;
+  /** The maximum width of the label, in px. */
+  readonly room: number;
+  readonly height: number;
+  readonly size: number;
+}
+
+/** The font scale factors to try before a label is truncated. */
+const labelScales = [1, 0.9, 0.8, 0.72];
+
+/**
+ * Draws the label to the left of a row. The rows that belong to a scenario step, such as rounds of votes, get a smaller
+ * font.
+ */
+export function drawRowLabel(
+  { label, within }: BoardRow,
+  middle: number,
+  { left, room, height, size: full }: LabelSpace,
+): string[] {
+  const ways = labelScales.map((times) => {
+    const size = full * times * (within ? 0.85 : 1);
+    const most = Math.max(1, Math.floor(height / (size + 2)));
+    return { size, parts: wrapToEmWidth(label, room / size, most, !within) };
+  });
+  const isWhole = ({ parts }: { parts: readonly string[] }) => !parts.some((line) => line.endsWith("…"));
+  const { size, parts } = ways.find(isWhole) ?? (ways.at(-1) as (typeof ways)[0]);
+  return parts.map((line, at) =>
+    drawText(line, {
+      x: left,
+      y: middle + size * 0.36 + (at - (parts.length - 1) / 2) * (size + 2),
+      size,
+      weight: within ? 500 : 700,
+      ...(within && { colour: "quiet" }),
+    }),
+  );
+}
+
+export interface CellContext {
+  readonly place: RowPosition;
+  readonly layout: Layout;
+  /** Whether the cell is in the last row. */
+  readonly isEnd: boolean;
+}
+
+export function drawCell(cell: BoardCell, column: number, { place, layout, isEnd }: CellContext): string[] {
+  const { lane, cellWidth } = layout;
+  const shape = shapeOf(cell);
+  const isLeader = shape === "leads";
+  const taller = isLeader && isEnd ? 4 : 0;
+  const high = place.bottom - place.top + 2 * taller;
+  const [x, y] = [lane(column) - cellWidth / 2, place.top - taller];
+  const box = { x, y, width: cellWidth, height: high, ...shapeAttributes(cell, shape, isEnd, high) };
+  const isStrong = isLeader || cell.changed === true;
+  const room = { width: cellWidth - Math.min(10, cellWidth / 6), height: place.bottom - place.top - 10 };
+  const fit = fitText(cell.text, { ...room, most: Math.min(24, (place.bottom - place.top) * 0.57), isBold: isStrong });
+  const colour: Colour = isLeader
+    ? isEnd
+      ? "onLeader"
+      : "leader"
+    : shape === "down" || shape === "off"
+      ? "quiet"
+      : "text";
+  const middle = { x: lane(column), y: (place.top + place.bottom) / 2 };
+  const words = drawCentredText(fit, { ...middle, colour, weight: isStrong ? 800 : 500 });
+  return shape === "off" ? [words] : [svgElement("rect", box), words];
+}
+
+function shapeAttributes({ changed }: BoardCell, shape: CellShape, isEnd: boolean, high: number): object {
+  switch (shape) {
+    case "leads":
+      return { rx: 3, ...paintAttributes(isEnd ? "leader" : "background", "leader"), "stroke-width": 3 };
+    case "elected":
+      return { rx: 3, ...paintAttributes("background", "leader"), "stroke-width": 3, "stroke-dasharray": "8 5" };
+    case "follows":
+      return { rx: high / 2, ...paintAttributes("follows", "followsLine"), "stroke-width": 1.5 };
+    case "down":
+      return { rx: 6, ...paintAttributes("background", "line"), "stroke-width": 1.5, "stroke-dasharray": "6 5" };
+    default:
+      return changed
+        ? { rx: 6, ...paintAttributes("changedFill", "changed"), "stroke-width": 3 }
+        : { rx: 6, ...paintAttributes("background", "vote"), "stroke-width": 1.5 };
+  }
+}
+
+/** Returns `cell.shape`. If the cell has no shape, derives one from `cell.tone`. */
+export function shapeOf({ shape, tone }: BoardCell): CellShape {
+  return shape ?? (tone === "leads" ? "leads" : tone === "gone" ? "down" : "vote");
+}

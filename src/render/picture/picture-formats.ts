@@ -1,0 +1,27 @@
+/** The output formats that render an election table as a picture. */
+
+import { blocksToText } from "../blocks-to-text.ts";
+import { blocksToMarkdown } from "../markdown.ts";
+import type { Block } from "../output-block-types.ts";
+import type { Style } from "../style.ts";
+import { buildSlide, slideToSvg } from "./slide.ts";
+
+export const pictureFormats = ["svg", "mermaid"] as const;
+export type PictureFormat = (typeof pictureFormats)[number];
+
+export function isPicture(format: string): format is PictureFormat {
+  return (pictureFormats as readonly string[]).includes(format);
+}
+
+export interface PrintOptions {
+  readonly format: "table" | "markdown" | "svg";
+  /** The command that produces this output, if known. SVG pictures show it at the bottom. */
+  readonly command?: string | undefined;
+}
+
+/** Renders output blocks that contain an election table, in the requested format. */
+export function printBoard(blocks: readonly Block[], { format, command }: PrintOptions, style: Style): string {
+  if (format === "markdown") return blocksToMarkdown(blocks);
+  const slide = format === "svg" ? buildSlide(blocks) : undefined;
+  return slide ? slideToSvg(slide, command, style.messages.language) : blocksToText(blocks, style);
+}

@@ -1,0 +1,73 @@
+import type { Cluster, LinkEnds, Network, SlowLink } from "../scenario/model/cluster.ts";
+import type { ChannelConditions } from "./tcp-channel.ts";
+
+/** One end of a link: a server's sid, or the name of a service. */
+type End = number | string;
+
+/** The latency, loss rate and status of the network link from one server to another, in that direction only. */
+interface Link {
+  readonly conditions: ChannelConditions;
+  /** False if the link is cut or loses every message. */
+  readonly carries: boolean;
+}
+
+/**
+ * Looks up which network links between servers are slow, lossy or cut. Instances are immutable. A simulation uses this
+ * class only if its scenario configures individual links.
+ */
+export class Links {
+  readonly #network: Network;
+  /** The network links that the scenario's `cut` steps have cut since the last `heal` step. */
+  readonly #cut: readonly LinkEnds[];
+  readonly #known = new Map<End, Map<End, Link>>();
+
+  private constructor(network: Network, cut: readonly LinkEnds[]) {
+    this.#network = network;
+    this.#cut = cut;
+  }
+
+  /** Creates the per-link network conditions of a scenario. Returns null if the scenario has no slow or cut link. */
+  static of({ network, steps }: Cluster): Links | null {
+    const isNamed = network.slow || network.cut || steps.some(({ action }) => action.kind === "cut");
+    return isNamed ? new Links(network, []) : null;
+  }
+
+  /** Returns a copy of these network conditions in which the given links are cut too. */
+  cut(links: readonly LinkEnds[]): Links {
+    return new Links(this.#network, [...this.#cut, ...links]);
+  }
+
+  /** Returns a copy of these network conditions in which the links cut by the scenario's steps work again. */
+  healed(): Links {
+    return new Links(this.#network, []);
+  }
+
+  /** True if any link loses some, but not all, of its messages. */
+  get isLossy(): boolean {
+    return (this.#network.slow ?? []).some(({ loss = 0 }) => loss > 0 && loss < 1);
+  }
+
+  carries(from: End, to: End): boolean {
+    return this.#link(from, to).carries;
+  }
+
+  conditions(from: End, to: End): ChannelConditions {
+    return this.#link(from, to).conditions;
+  }
+
+  #link(from: End, to: End): Link {
+    const links = this.#known.get(from) ?? new Map<End, Link>();
+    const link = links.get(to) ?? this.#find(from, to);
+    this.#known.set(from, links.set(to, link));
+    return link;
+  }
+
+  #find(from: End, to: End): Link {
+    const { latency, loss, slow = [], cut = [] } = this.#network;
+    const joins = (link: LinkEnds) => (link.from ?? from) === from && (link.to ?? to) === to;
+    const own: SlowLink = Object.assign({}, ...slow.filter(joins));
+    // A link that loses every message behaves like a cut link.
+    const carries = own.loss !== 1 && !cut.some(joins) && !this.#cut.some(joins);
+    return { conditions: { latency: own.latency ?? latency, loss: own.loss ?? loss }, carries };
+  }
+}

@@ -1,0 +1,18 @@
+import type { Cluster } from "../../scenario/model/cluster.ts";
+import { Links } from "../network-links.ts";
+
+/**
+ * Returns how many servers are certain to take part in a complete election in the scenario's first step. The caller
+ * uses this to refuse an oversized run in advance. Returns 0 if the step causes no election, or if a time limit or a
+ * network fault may end the election early.
+ *
+ * @param up the servers that are up before the first step
+ */
+export function countFirstElectors(cluster: Cluster, up: readonly number[]): number {
+  const { leader, network, steps } = cluster;
+  const [step] = steps;
+  if (!step || step.forMs !== undefined || network.loss === 1 || Links.of(cluster) !== null) return 0;
+  const { action } = step;
+  if (leader === null) return action.kind === "start" ? action.sids.length : 0;
+  return action.kind === "fail" && action.sids.includes(leader) ? up.length - action.sids.length : 0;
+}

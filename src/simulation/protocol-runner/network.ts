@@ -1,0 +1,116 @@
+import type { Network as Conditions } from "../../scenario/model/cluster.ts";
+import { Timeline } from "../event-queue.ts";
+import type { Links } from "../network-links.ts";
+import { createSeededRandom } from "../random.ts";
+import { Channels } from "../tcp-channel.ts";
+import { interleave } from "./interleave-queues.ts";
+import type { Address } from "./protocol-interface.ts";
+
+/** A message in flight. */
+export interface Envelope<M> {
+  readonly from: Address;
+  readonly to: Address;
+  readonly message: M;
+  /**
+   * True if the message is a heartbeat. The simulation does not wait for it, and drops it if the receiver is
+   * unreachable.
+   */
+  readonly heartbeat: boolean;
+  /**
+   * True if the message is known to change nothing, so the simulation does not wait for it. Unlike a heartbeat, it
+   * appears in the trace and is buffered if the receiver is unreachable.
+   */
+  readonly redundant: boolean;
+}
+
+/**
+ * Checks whether the simulation must deliver a message before the scenario step can end, because it may change
+ * something.
+ */
+export function isAwaited({ heartbeat, redundant }: Pick<Envelope<unknown>, "heartbeat" | "redundant">): boolean {
+  return !heartbeat && !redundant;
+}
+
+/**
+ * Simulates ordered connections between all actors, which lose nothing while both ends are up. Messages that arrive on
+ * different connections in the same millisecond are delivered in random order.
+ */
+export class Network<M> {
+  readonly #random: () => number;
+  readonly #channels: Channels<Address>;
+  readonly #inFlight = new Timeline<Envelope<M>>();
+  /** Number of messages in flight that must be delivered before the current scenario step can end. */
+  #awaited = 0;
+
+  /** @param links per-link conditions, or null if all links are the same */
+  constructor(conditions: Conditions, links: Links | null, onDraw?: () => void) {
+    this.#random = createSeededRandom(conditions.seed, onDraw);
+    const conditionsOf = links ? (from: Address, to: Address) => links.conditions(from, to) : undefined;
+    this.#channels = new Channels(conditions, this.#random, conditionsOf);
+  }
+
+  /** True if no message in flight can change anything: all are heartbeats or are marked as redundant. */
+  get idle(): boolean {
+    return this.#awaited === 0;
+  }
+
+  send(now: number, envelope: Envelope<M>): void {
+    const due = this.#channels.between(envelope.from, envelope.to).arrivalOverTcp(now, !envelope.heartbeat);
+    if (due !== undefined) this.#add(due, envelope);
+  }
+
+  /** Schedules buffered messages for immediate delivery. */
+  redeliver(now: number, envelopes: readonly Envelope<M>[]): void {
+    for (const envelope of envelopes) this.#add(now, envelope);
+  }
+
+  #add(due: number, envelope: Envelope<M>): void {
+    if (isAwaited(envelope)) this.#awaited++;
+    this.#inFlight.add(due, envelope);
+  }
+
+  /** Drops the messages in flight to and from a crashed server. */
+  drop(gone: Address): void {
+    this.#inFlight.replace((envelope) => {
+      if (envelope.from !== gone && envelope.to !== gone) return envelope;
+      if (isAwaited(envelope)) this.#awaited--;
+      return undefined;
+    });
+  }
+
+  /** Returns the arrival time of the next message, or Infinity if none is in flight. */
+  next(): number {
+    return this.#inFlight.next();
+  }
+
+  /**
+   * Removes and returns the messages that arrive next. Connections are interleaved randomly, each keeping its order.
+   */
+  take(): Envelope<M>[] {
+    const envelopes = this.#inFlight.take();
+    for (const envelope of envelopes) if (isAwaited(envelope)) this.#awaited--;
+    if (envelopes.length < 2) return envelopes;
+    return interleave(batchesOf(envelopes), this.#random);
+  }
+}
+
+/** Up to this many messages, grouping them by connection is faster with a linear search than with maps. */
+const fewEnvelopes = 32;
+
+/** Groups messages by sender and receiver. The groups are in the order of their first messages. */
+function batchesOf<M>(envelopes: readonly Envelope<M>[]): Envelope<M>[][] {
+  const batches: Envelope<M>[][] = [];
+  const byEnds = envelopes.length > fewEnvelopes ? new Map<Address, Map<Address, Envelope<M>[]>>() : null;
+  for (const envelope of envelopes) {
+    const { from, to } = envelope;
+    const batch = byEnds ? byEnds.get(from)?.get(to) : batches.find((one) => one[0]?.from === from && one[0].to === to);
+    if (batch) {
+      batch.push(envelope);
+      continue;
+    }
+    const added = [envelope];
+    batches.push(added);
+    byEnds?.set(from, (byEnds.get(from) ?? new Map<Address, Envelope<M>[]>()).set(to, added));
+  }
+  return batches;
+}

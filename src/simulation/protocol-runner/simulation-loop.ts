@@ -1,0 +1,422 @@
+import { InputError } from "../../errors/input-error.ts";
+import type { Action, Cluster, Step } from "../../scenario/model/cluster.ts";
+import { zxidsToHex } from "../../trace/format/encode.ts";
+import type { ProtocolResult } from "../../trace/format/protocol-events.ts";
+import { Timeline } from "../event-queue.ts";
+import { WaitForecast } from "../forecast-event-rate.ts";
+import { Links } from "../network-links.ts";
+import { createSeededRandom } from "../random.ts";
+import type { InitialState, TimerEffect } from "./initial-state.ts";
+import { type Envelope, isAwaited, Network } from "./network.ts";
+import { Presence } from "./process-availability.ts";
+import type {
+  Address,
+  ClusterView,
+  Effect,
+  Ensemble,
+  Input,
+  Message,
+  Protocol,
+  UntimedEvent,
+} from "./protocol-interface.ts";
+import type { RunListener } from "./run-listener.ts";
+import { Timers } from "./timers.ts";
+import { type Emit, Reporter } from "./trace-reporter.ts";
+import { Backlog } from "./undelivered-messages.ts";
+
+/** XORed into the scenario's seed, so that timers get a random sequence that is independent of the network's. */
+const seedOfTimers = 0x7135;
+/**
+ * Maximum number of messages, timer expiries and other inputs in one simulation. It stops a protocol that never ends.
+ */
+export const maxInputs = 5_000_000;
+/**
+ * Maximum number of trace lines that may be produced while a scenario lets time pass (its `wait` steps and `for`
+ * durations). The limit applies only if the caller keeps the whole trace in memory.
+ */
+export const maxKeptWaitLines = 500_000;
+
+/**
+ * The delay in ms before a server that resumes from a pause handles the events that it missed. In a real process, all
+ * threads resume at once, in no fixed order. A replaced leader may therefore answer clients before it learns that it
+ * was replaced (Curator's Tech Note 10). 1 ms is the smallest possible delay here; a busy machine takes longer.
+ */
+const catchUpMs = 1;
+
+/** Simulates a cluster in virtual time for any protocol other than ZooKeeper's own. */
+export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
+  readonly #protocol: Protocol<S, M, E, O>;
+  readonly #cluster: Cluster;
+  readonly #ensemble: Ensemble<O>;
+  readonly #report: Reporter<M, E>;
+  readonly #observer: RunListener | undefined;
+  readonly #states: Map<Address, S>;
+  readonly #presence: Presence;
+  readonly #timers: Timers;
+  readonly #network: Network<M>;
+  readonly #random: () => number;
+  readonly #backlog = new Backlog<M>();
+  /** The resumed servers, scheduled by the time at which they handle the events they missed. */
+  readonly #catchingUp = new Timeline<number>();
+  /** True if the scenario sets conditions for individual links. */
+  readonly #hasLinks: boolean;
+  /** Number of trace lines produced so far while the scenario let time pass (`wait` steps and `for` durations). */
+  #waitLines = 0;
+  #now = 0;
+  #lastNews = 0;
+  #inputs = 0;
+
+  constructor(
+    protocol: Protocol<S, M, E, O>,
+    cluster: Cluster,
+    opening: InitialState<S, M, E, O>,
+    emit?: Emit,
+    observer?: RunListener,
+  ) {
+    this.#protocol = protocol;
+    this.#cluster = cluster;
+    this.#ensemble = opening.ensemble;
+    this.#report = new Reporter(emit, observer?.messages !== false);
+    this.#observer = observer;
+    const onDraw = observer?.drawn;
+    const links = Links.of(cluster);
+    this.#hasLinks = links !== null;
+    this.#network = new Network(cluster.network, links, onDraw);
+    this.#random = createSeededRandom((cluster.network.seed ^ seedOfTimers) >>> 0, onDraw);
+    this.#states = new Map(opening.states);
+    this.#presence = new Presence(opening.up, links);
+    this.#timers = new Timers(this.#presence.stalled);
+    const places = new Map<string, number>();
+    for (const { address, timer } of opening.timers) {
+      const { together } = timer;
+      if (together !== undefined && !places.has(together)) places.set(together, this.#random());
+      this.#setTimer(address, timer, together === undefined ? undefined : places.get(together));
+    }
+  }
+
+  /**
+   * Runs one scenario step: performs its action, such as a crash, then simulates until nothing new happens or the
+   * step's time limit is reached.
+   */
+  run(step: Step, index: number): void {
+    const { action, forMs } = step;
+    this.#report.step(this.#now, step, index);
+    const begin = this.#now;
+    this.#lastNews = begin;
+    this.#begin(action);
+    this.#observe();
+    this.#runDueEvents();
+    if (action.kind === "wait") this.#advance(index, begin, action.ms);
+    if (forMs !== undefined) this.#advance(index, begin, forMs);
+    else this.#settle(this.#observer?.untilRest === true && index === this.#cluster.steps.length - 1);
+  }
+
+  /**
+   * Performs a scenario step's action, such as a crash or a write. Also lets the servers send any messages that the
+   * previous step made them withhold. A fault is applied before those messages are sent, so that the fault can drop
+   * them.
+   */
+  #begin(action: Action): void {
+    // Let a server send its withheld messages before it is paused. It handles the replies only after it resumes.
+    if (action.kind === "pause") {
+      for (const sid of action.sids) if (this.#presence.runs(sid)) this.#dispatch(sid, { kind: "release" });
+    }
+    if (action.kind !== "write") {
+      this.#act(action);
+      this.#dispatchToAll({ kind: "release" });
+      return;
+    }
+    this.#dispatchToAll({ kind: "release" });
+    this.#act(action);
+  }
+
+  #observe(): void {
+    if (!this.#observer?.vacant) return;
+    const { leader, eligible } = this.#outcome();
+    if (leader === null) this.#observer.vacant(eligible);
+  }
+
+  #act(action: Action): void {
+    switch (action.kind) {
+      case "start":
+      case "restart":
+        for (const sid of action.sids) this.#start(sid, action.kind);
+        break;
+      case "fail":
+        for (const sid of action.sids) this.#crash(sid);
+        for (const sid of action.sids) this.#disconnect(sid);
+        break;
+      case "wipe":
+        for (const sid of action.sids) this.#wipe(sid);
+        break;
+      case "pause":
+        for (const sid of action.sids) this.#presence.pause(sid);
+        this.#timers.recheck();
+        break;
+      case "resume":
+        for (const sid of action.sids) {
+          this.#presence.resume(sid);
+          this.#catchingUp.add(this.#now + catchUpMs, sid);
+        }
+        break;
+      case "partition":
+        this.#presence.partition(action.groups);
+        break;
+      case "cut":
+        this.#presence.cut(action.links);
+        break;
+      case "heal":
+        this.#presence.heal();
+        this.#release();
+        break;
+      case "write":
+        this.#write(action.count, action.reach);
+        break;
+      case "command":
+        this.#dispatchToAll({ kind: "command", name: action.name, argument: action.argument });
+        break;
+      case "wait":
+        break;
+    }
+  }
+
+  #dispatchToAll(input: Input<M>): void {
+    for (const address of this.#states.keys()) if (this.#presence.runs(address)) this.#dispatch(address, input);
+  }
+
+  #start(sid: number, reason: "start" | "restart"): void {
+    // A server that shut itself down, or ignored a command to stop, is still marked as up. Crash the server first, so
+    // that it can be started again.
+    if (this.#presence.isUp(sid)) {
+      this.#crash(sid);
+      this.#disconnect(sid);
+    }
+    this.#presence.start(sid);
+    this.#timers.recheck();
+    this.#dispatch(sid, { kind: "start", reason });
+  }
+
+  #wipe(sid: number): void {
+    // A server that ignored a command to stop is still up. Crash it before its disk is erased.
+    if (this.#presence.isUp(sid)) {
+      this.#crash(sid);
+      this.#disconnect(sid);
+    }
+    const state = this.#state(sid);
+    this.#states.set(sid, this.#protocol.wipe?.(state) ?? state);
+  }
+
+  #crash(sid: number): void {
+    const state = this.#state(sid);
+    const { state: from } = this.#protocol.status(state);
+    this.#presence.end(sid);
+    this.#timers.clear(sid);
+    this.#network.drop(sid);
+    this.#backlog.drop(sid);
+    this.#states.set(sid, this.#protocol.crash(state));
+    if (from !== "DOWN") this.#report.crash(this.#now, sid, from);
+  }
+
+  /**
+   * Notifies every process connected to the crashed server `gone` that the connection broke. A paused process is
+   * notified when it resumes.
+   */
+  #disconnect(gone: number): void {
+    for (const address of this.#states.keys()) {
+      if (!this.#presence.isUp(address) || !this.#presence.reachable(address, gone)) continue;
+      if (this.#presence.handles(address)) this.#dispatch(address, { kind: "disconnected", from: gone });
+      else this.#backlog.addBroken(address, gone);
+    }
+  }
+
+  /** Gives a resumed server the events it missed: first its timers, then broken connections and messages. */
+  #catchUp(sid: number): void {
+    if (!this.#presence.catchUp(sid)) return;
+    this.#timers.recheck();
+    this.#expire();
+    for (const gone of this.#backlog.takeBroken(sid)) this.#dispatch(sid, { kind: "disconnected", from: gone });
+    this.#release();
+  }
+
+  #write(count: number, reach: readonly number[] | undefined): void {
+    for (const [address, state] of this.#states) {
+      if (!this.#presence.runs(address) || !this.#takesWrites(state)) continue;
+      this.#dispatch(address, { kind: "write", count, ...(reach && { reach }) });
+    }
+  }
+
+  #takesWrites(state: S): boolean {
+    const protocol = this.#protocol;
+    return protocol.takesWrites?.(state) ?? protocol.status(state).state === "LEADING";
+  }
+
+  /** Delivers the buffered messages whose receivers were paused or unreachable and can now read them. */
+  #release(): void {
+    this.#network.redeliver(
+      this.#now,
+      this.#backlog.take((envelope) => this.#presence.canRead(envelope)),
+    );
+  }
+
+  /** Handles every event that is due now. */
+  #runDueEvents(): void {
+    while (this.#nextTime() <= this.#now) {
+      if (this.#catchingUp.next() <= this.#now) for (const sid of this.#catchingUp.take()) this.#catchUp(sid);
+      if (this.#network.next() <= this.#now) for (const envelope of this.#network.take()) this.#deliver(envelope);
+      this.#expire();
+    }
+  }
+
+  #deliver(envelope: Envelope<M>): void {
+    if (!this.#presence.isUp(envelope.to)) return;
+    if (!this.#presence.canRead(envelope)) {
+      this.#backlog.add(envelope);
+      return;
+    }
+    if (isAwaited(envelope)) this.#lastNews = this.#now;
+    this.#dispatch(envelope.to, { kind: "message", from: envelope.from, message: envelope.message });
+  }
+
+  #expire(): void {
+    for (const { address, name } of this.#timers.take(this.#now)) {
+      if (this.#presence.runs(address)) this.#dispatch(address, { kind: "timer", name });
+    }
+  }
+
+  #dispatch(address: Address, input: Input<M>): void {
+    if (++this.#inputs > maxInputs) throw new InputError([{ fault: ["unsettled", maxInputs, this.#now] }]);
+    const before = this.#state(address);
+    const { state, effects } = this.#protocol.step(before, input);
+    if (state !== before) this.#states.set(address, state);
+    for (const effect of effects) this.#perform(address, effect);
+  }
+
+  #perform(address: Address, effect: Effect<M, E>): void {
+    switch (effect.kind) {
+      case "send":
+        this.#send(address, effect);
+        break;
+      case "timer":
+        this.#setTimer(address, effect);
+        break;
+      case "cancel":
+        this.#timers.cancel(address, effect.name);
+        break;
+      case "event": {
+        if (!effect.redundant) this.#lastNews = this.#now;
+        this.#report.event(this.#now, effect.event);
+      }
+    }
+  }
+
+  #send(from: Address, effect: Extract<Effect<M, E>, { kind: "send" }>): void {
+    const { to, message } = effect;
+    const heartbeat = effect.heartbeat === true;
+    // The receiver is down, so the connection is refused.
+    if (!this.#presence.isUp(to)) return;
+    if (!heartbeat) this.#report.message(this.#now, from, effect);
+    this.#network.send(this.#now, { from, to, message, heartbeat, redundant: effect.redundant === true });
+  }
+
+  /**
+   * Schedules a process's timer.
+   *
+   * @param place if the delay is a range [min, max]: the position in it, from 0 to 1; random by default
+   */
+  #setTimer(address: Address, { name, ms, awaited }: TimerEffect<M, E>, place?: number): void {
+    const delay = typeof ms === "number" ? ms : ms[0] + Math.floor((place ?? this.#random()) * (ms[1] - ms[0] + 1));
+    this.#timers.set(address, name, this.#now + delay, awaited && this.#now);
+  }
+
+  #nextTime(): number {
+    return Math.min(this.#network.next(), this.#timers.next(), this.#catchingUp.next());
+  }
+
+  /**
+   * Runs the simulation until the virtual time `begin + ms`. `begin` is the start time of the current scenario step,
+   * and `index` is that step's 0-based number.
+   *
+   * @throws InputError as soon as it is clear that the wait would produce too many events or trace lines
+   */
+  #advance(index: number, begin: number, ms: number): void {
+    const until = begin + ms;
+    const quietMs = this.#protocol.quietMs(this.#ensemble);
+    const inputs = new WaitForecast(this.#now, until, quietMs, maxInputs);
+    const lines = new WaitForecast(this.#now, until, quietMs, maxKeptWaitLines);
+    for (let next = this.#nextTime(); next <= until; next = this.#nextTime()) {
+      const linesBefore = this.#report.lines;
+      this.#now = next;
+      this.#runDueEvents();
+      // The limit on trace lines applies only to idle waiting, so skip the first `quietMs`, in which the step may cause
+      // an election. With 1,001 servers, one election alone has millions of lines.
+      if (next > begin + quietMs) this.#waitLines += this.#report.lines - linesBefore;
+      if (inputs.exceedsLimit(next, this.#inputs, this.#lastNews)) {
+        throw new InputError([{ fault: ["waitTooLong", index + 1, ms, maxInputs] }]);
+      }
+      if (!this.#observer?.keepsEvents) continue;
+      if (this.#waitLines > maxKeptWaitLines || lines.exceedsLimit(next, this.#waitLines, this.#lastNews)) {
+        throw new InputError([{ fault: ["waitTraceTooLong", index + 1, ms, maxKeptWaitLines] }]);
+      }
+    }
+    this.#now = Math.max(this.#now, until);
+  }
+
+  /**
+   * Advances virtual time until nothing new has happened for `protocol.quietMs()` milliseconds.
+   *
+   * @param untilRest if true, also stops as soon as the protocol reports that its state can no longer change
+   */
+  #settle(untilRest: boolean): void {
+    const quietMs = this.#protocol.quietMs(this.#ensemble);
+    for (;;) {
+      if (untilRest && this.#lastNews === this.#now && this.#atRest()) break;
+      const next = this.#nextTime();
+      const quiet = this.#network.idle ? this.#lastNews + quietMs : Number.POSITIVE_INFINITY;
+      if (next === Number.POSITIVE_INFINITY) break;
+      if (next >= quiet && !this.#timers.awaited(quiet)) break;
+      this.#now = next;
+      this.#runDueEvents();
+    }
+    this.#report.settled(this.#now, this.#outcome().leader);
+  }
+
+  #state(address: Address): S {
+    const state = this.#states.get(address);
+    if (state === undefined) throw new Error(`no actor ${address}`);
+    return state;
+  }
+
+  #atRest(): boolean {
+    const { loss, latency } = this.#cluster.network;
+    if (!this.#network.idle || loss > 0 || this.#hasLinks) return false;
+    if (this.#catchingUp.next() < Number.POSITIVE_INFINITY) return false;
+    return this.#protocol.atRest?.(this.#view(), this.#ensemble, latency.max) === true;
+  }
+
+  #outcome() {
+    return this.#protocol.outcome(this.#view(), this.#ensemble);
+  }
+
+  #view(): ClusterView<S> {
+    const { runs: running, reachable } = this.#presence;
+    return { states: this.#states, running, reachable };
+  }
+
+  /** Builds the final result of the simulation. */
+  result(expected: { readonly leader: number | null } | undefined): ProtocolResult {
+    const { leader, eligible, ...more } = this.#outcome();
+    return {
+      type: "result",
+      leader,
+      eligible,
+      messages: this.#report.messages,
+      ...(zxidsToHex(more) as typeof more),
+      t: this.#now,
+      ...(expected && { expect: expected.leader === leader ? "met" : "failed" }),
+      servers: this.#cluster.servers.map(({ sid }) => {
+        const status = this.#protocol.status(this.#state(sid));
+        return { sid, ...(zxidsToHex(status) as typeof status) };
+      }),
+    };
+  }
+}

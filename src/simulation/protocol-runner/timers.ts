@@ -1,0 +1,101 @@
+import type { Address } from "./protocol-interface.ts";
+
+interface Timer {
+  readonly address: Address;
+  readonly name: string;
+  readonly due: number;
+  /**
+   * If the scenario step must wait for this timer, the virtual time at which the timer was set. Otherwise undefined.
+   */
+  readonly awaitedSince: number | undefined;
+  /** A sequence number. Timers that are due at the same time fire in the order they were set. */
+  readonly place: number;
+}
+
+/**
+ * The timers of all actors. There are few, and most are reset long before they fire, so the list is unsorted. The next
+ * due time is cached, and recomputed only when it may have changed.
+ */
+export class Timers {
+  #timers: Timer[] = [];
+  readonly #stalled: ReadonlySet<Address>;
+  #sequence = 0;
+  /** The cached time of the next timer, or null if it must be recomputed. */
+  #next: number | null = null;
+
+  /** @param stalled the actors whose timers are suspended; call `recheck` after this set changes */
+  constructor(stalled: ReadonlySet<Address>) {
+    this.#stalled = stalled;
+  }
+
+  #isStalled(address: Address): boolean {
+    return this.#stalled.size > 0 && this.#stalled.has(address);
+  }
+
+  set(address: Address, name: string, due: number, awaitedSince?: number): void {
+    const timer: Timer = { address, name, due, awaitedSince, place: this.#sequence++ };
+    const at = this.#find(address, name);
+    const before = this.#timers[at];
+    if (before) this.#timers[at] = timer;
+    else this.#timers.push(timer);
+    if (before?.due === this.#next) this.#next = null;
+    else if (this.#next !== null && due < this.#next) this.recheck();
+  }
+
+  cancel(address: Address, name: string): void {
+    const at = this.#find(address, name);
+    if (at === -1) return;
+    this.#timers.splice(at, 1);
+    this.recheck();
+  }
+
+  #find(address: Address, name: string): number {
+    for (let at = 0; at < this.#timers.length; at++) {
+      const timer = this.#timers[at];
+      if (timer?.address === address && timer.name === name) return at;
+    }
+    return -1;
+  }
+
+  /** Cancels all timers of a crashed actor. */
+  clear(address: Address): void {
+    this.#timers = this.#timers.filter((timer) => timer.address !== address);
+    this.recheck();
+  }
+
+  /** Invalidates the cached next due time, for example after an actor was paused or resumed. */
+  recheck(): void {
+    this.#next = null;
+  }
+
+  /** Returns the due time of the next timer, or Infinity if there is none. Timers of paused processes are ignored. */
+  next(): number {
+    if (this.#next !== null) return this.#next;
+    let next = Number.POSITIVE_INFINITY;
+    for (const { address, due } of this.#timers) if (due < next && !this.#isStalled(address)) next = due;
+    this.#next = next;
+    return next;
+  }
+
+  /**
+   * Checks whether the scenario step must still wait for a timer: one that is marked `awaited`, was set before `time`,
+   * and belongs to a process that is not paused.
+   */
+  awaited(time: number): boolean {
+    for (const { address, awaitedSince } of this.#timers) {
+      if (awaitedSince !== undefined && awaitedSince < time && !this.#isStalled(address)) return true;
+    }
+    return false;
+  }
+
+  /** Removes and returns the timers that are due, earliest first. */
+  take(now: number): Timer[] {
+    if (this.next() > now) return [];
+    const due: Timer[] = [];
+    const left: Timer[] = [];
+    for (const timer of this.#timers) (timer.due <= now && !this.#isStalled(timer.address) ? due : left).push(timer);
+    this.#timers = left;
+    this.recheck();
+    return due.sort((a, b) => a.due - b.due || a.place - b.place);
+  }
+}

@@ -1,0 +1,125 @@
+import { supportOf } from "../../trace/cluster/quorum.ts";
+import { sidsOf, sortUnique } from "../../trace/cluster/sids.ts";
+import type { EpochEvent, Header, PhaseEvent } from "../../trace/format/events.ts";
+import type {
+  AcknowledgedFact,
+  DiscoveredFact,
+  LoggedFact,
+  SynchronizedFact,
+} from "../explanation-types/zab-entries.ts";
+import type { Section } from "../rounds/round-log-types.ts";
+import { rangeOf } from "../rounds/zxid-set.ts";
+import type { EventIndex } from "./trackers/event-index.ts";
+
+/**
+ * Explains Zab's discovery and synchronization in one scenario step or election: the new epoch, how each learner is
+ * synchronized, and which servers acknowledged.
+ */
+export function buildPhaseFacts(
+  section: Section,
+  header: Header,
+  notes: EventIndex,
+): (DiscoveredFact | SynchronizedFact | AcknowledgedFact)[] {
+  return [
+    ...section.epochs.flatMap((event) => buildDiscoveredFact(event, section, notes)),
+    ...section.phases.flatMap((event) => buildSynchronizedFact(event, section, notes)),
+    ...section.phases.flatMap((event) => buildAcknowledgedFact(event, section, header, notes)),
+  ];
+}
+
+function buildDiscoveredFact(event: EpochEvent, { epochs, phases }: Section, notes: EventIndex): DiscoveredFact[] {
+  const { sid, t, leader, file, epoch, heard } = event;
+  if (file !== "acceptedEpoch" || sid !== leader || !heard) return [];
+  const most = Math.max(...heard.map((one) => one.epoch));
+  const accepted = epochs.filter(
+    (other) => other.file === "acceptedEpoch" && other.leader === sid && other.sid !== sid && other.epoch === epoch,
+  );
+  const answered = phases.find(
+    ({ sid: other, phase, detail }) => other === sid && phase === "synchronization" && detail.epoch === epoch,
+  );
+  return [
+    {
+      kind: "discovered",
+      ...{ sid, t, epoch, heard },
+      highest: heard.filter((one) => one.epoch === most).map((one) => one.sid),
+      accepted: sidsOf(accepted),
+      answered: answered !== undefined,
+      events: linesOf([event, ...accepted, ...(answered ? [answered] : [])], notes),
+    },
+  ];
+}
+
+function buildSynchronizedFact(event: PhaseEvent, { epochs, phases }: Section, notes: EventIndex): SynchronizedFact[] {
+  const { sid, t, phase, detail } = event;
+  const { leader, mode, why, from, zxid, discarded = [], received = [] } = detail;
+  if (phase !== "synchronization" || sid === leader || mode === undefined) return [];
+  const line = notes.lineOf(event);
+  const wrote = epochs.find(
+    (other) => isCurrentEpochOf(other, leader) && other.sid === sid && notes.lineOf(other) > line,
+  );
+  // Find the event in which the learner starts serving. In real logs, only that event shows which truncated writes are
+  // still in the learner's in-memory data tree.
+  const serves = phases.find(
+    (other) => other.sid === sid && other.phase === "broadcast" && notes.lineOf(other) > line && other.detail.inTree,
+  );
+  const { inTree } = mode === "TRUNC" ? (serves?.detail ?? detail) : detail;
+  return [
+    {
+      kind: "synchronized",
+      ...{ sid, t, leader, mode, why, from, zxid, discarded, received, ...(inTree && { inTree }) },
+      written: wrote !== undefined,
+      events: linesOf([event, ...(wrote ? [wrote] : [])], notes),
+    },
+  ];
+}
+
+function buildAcknowledgedFact(
+  event: PhaseEvent,
+  section: Section,
+  header: Header,
+  notes: EventIndex,
+): AcknowledgedFact[] {
+  const { sid, phase, detail } = event;
+  const { leader, epoch } = detail;
+  if (phase !== "synchronization" || sid !== leader || epoch === undefined) return [];
+  const begins = section.phases.find(
+    (other) => other.sid === sid && other.phase === "broadcast" && other.detail.epoch === epoch,
+  );
+  const until = begins ? notes.lineOf(begins) : Number.POSITIVE_INFINITY;
+  const written = section.epochs.filter(
+    (other) => isCurrentEpochOf(other, leader) && other.epoch === epoch && notes.lineOf(other) < until,
+  );
+  if (written.length === 0) return [];
+  const sids = sidsOf(written);
+  return [
+    {
+      kind: "acknowledged",
+      ...{ sid, epoch, sids },
+      support: supportOf(header.cluster, sids),
+      established: begins !== undefined,
+      events: linesOf([...written, ...(begins ? [begins] : [])], notes),
+    },
+  ];
+}
+
+function isCurrentEpochOf({ leader, file }: EpochEvent, of: number): boolean {
+  return leader === of && file === "currentEpoch";
+}
+
+/** Lists the writes that were proposed during a scenario step and are still uncommitted at its end. */
+export function buildLoggedFacts({ batches, written }: Section, header: Header, notes: EventIndex): LoggedFact[] {
+  return batches.flatMap(({ range, proposed, servers, committed }): LoggedFact[] => {
+    if (!proposed || committed || !written.includes(proposed)) return [];
+    const proofs = written.filter((event) => {
+      const [first, last] = rangeOf(event.zxid, event.count);
+      return first <= range[1] && range[0] <= last;
+    });
+    const { sid, t } = proposed;
+    const support = supportOf(header.cluster, servers);
+    return [{ kind: "logged", ...{ sid, t, range, sids: servers, support }, events: linesOf(proofs, notes) }];
+  });
+}
+
+function linesOf(events: readonly object[], notes: EventIndex): number[] {
+  return sortUnique(events.map((event) => notes.lineOf(event)));
+}

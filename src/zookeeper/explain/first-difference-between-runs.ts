@@ -1,0 +1,255 @@
+import { sortUnique } from "../../trace/cluster/sids.ts";
+import type {
+  DecidedFact,
+  ElectionJoinedFact,
+  Explanation,
+  InitialVoteFact,
+  JoinedFact,
+  Part,
+  VoteChangedFact,
+} from "../explanation-types/explanation.ts";
+
+/** An entry of an explanation in which a server casts a vote: its first vote, or a changed one. */
+export type CastFact = InitialVoteFact | VoteChangedFact | ElectionJoinedFact;
+
+/** What one server did at the point where two runs first differ. */
+export type ServerAction =
+  /** The server cast this vote. */
+  | { readonly kind: "voted"; readonly fact: CastFact }
+  /** The server chose a leader. */
+  | { readonly kind: "settled"; readonly fact: DecidedFact | JoinedFact }
+  /**
+   * The server neither voted nor decided at the point where the runs differ. `vote` is the sid that it last voted for,
+   * or null.
+   */
+  | { readonly kind: "nothing"; readonly vote: number | null; readonly down: boolean };
+
+/** The first point at which two runs differ. */
+export type FirstDivergence =
+  | {
+      readonly kind: "server";
+      /**
+       * The explanation section in which the runs first differ, as one `parts[].number` per run. Null if a run has no
+       * such section.
+       */
+      readonly parts: readonly [number | null, number | null];
+      /** The election round of the first vote that differs between the two runs; null if only the decisions differ. */
+      readonly round: number | null;
+      readonly sid: number;
+      readonly deeds: readonly [ServerAction, ServerAction];
+    }
+  /** All servers acted the same way, but the runs end with different leaders, or only one has a leader. */
+  | { readonly kind: "leader"; readonly leaders: readonly [number | null, number | null] };
+
+/** Returns the leader at the end of the run, or null if there is none. */
+export function finalLeaderOf({ answer }: Explanation): number | null {
+  return answer.kind === "none" ? null : answer.leader;
+}
+
+/**
+ * Finds the first difference between two runs of an election, or returns null if there is none.
+ *
+ * It looks first for a vote or decision that names a different leader. Next it looks for a vote decided by a different
+ * rule, and last for a vote with a different epoch or zxid. The earliest time wins, then the lowest sid.
+ */
+export function findFirstDivergence(one: Explanation, other: Explanation): FirstDivergence | null {
+  const votes = [castsOf(observersOf(one)), castsOf(observersOf(other))] as const;
+  const pairs = pairParts(one.parts, other.parts);
+  for (const pair of pairs) {
+    const found = divergenceIn(pair, votes) ?? divergenceIn(pair, [decisionsOf, decisionsOf], votes);
+    if (found) return found;
+  }
+  const leaders = [finalLeaderOf(one), finalLeaderOf(other)] as const;
+  if (leaders[0] !== leaders[1]) return { kind: "leader", leaders };
+  for (const aspect of [ruleOf, numbersOf]) {
+    for (const pair of pairs) {
+      const found = divergenceIn(pair, votes, votes, aspect);
+      if (found) return found;
+    }
+  }
+  return null;
+}
+
+function observersOf({ servers }: Explanation): ReadonlySet<number> {
+  return new Set(servers.filter(({ role }) => role === "observer").map(({ sid }) => sid));
+}
+
+interface Pair {
+  readonly parts: readonly [Part | undefined, Part | undefined];
+  /** For each of the two runs, the servers that are down at the end of this scenario step or election. */
+  readonly down: readonly [readonly number[], readonly number[]];
+}
+
+/**
+ * Aligns the sections of two explanations, so that each pair describes the same scenario step. A section without a
+ * match is paired with undefined.
+ */
+function pairParts(ones: readonly Part[], others: readonly Part[]): Pair[] {
+  const pairs: Pair[] = [];
+  let [a, b] = [0, 0];
+  while (a < ones.length || b < others.length) {
+    const [one, other] = [ones[a], others[b]];
+    const alone = one && other && !isSameStep(one, other) ? findExtraPart(ones.slice(a), others.slice(b)) : undefined;
+    const parts = [alone === "other" ? undefined : one, alone === "one" ? undefined : other] as const;
+    pairs.push({ parts, down: [downAfter(parts[0], ones[a - 1]), downAfter(parts[1], others[b - 1])] });
+    if (alone !== "other") a++;
+    if (alone !== "one") b++;
+  }
+  return pairs;
+}
+
+function downAfter(part: Part | undefined, before: Part | undefined): readonly number[] {
+  return (part ?? before)?.down ?? [];
+}
+
+/**
+ * Decides which of two explanations has an extra section, by looking one section ahead in each. Called when their next
+ * sections do not match. Returns undefined if the answer is ambiguous.
+ */
+function findExtraPart(
+  [one, nextOne]: readonly Part[],
+  [other, nextOther]: readonly Part[],
+): "one" | "other" | undefined {
+  const isOther = one !== undefined && nextOther !== undefined && isSameStep(one, nextOther);
+  const isOne = other !== undefined && nextOne !== undefined && isSameStep(nextOne, other);
+  if (isOne === isOther) return undefined;
+  return isOne ? "one" : "other";
+}
+
+/**
+ * Checks whether two sections of explanations describe the same kind of scenario step, such as a crash. If the steps
+ * list servers, they must also have a server in common.
+ */
+function isSameStep(one: Part, other: Part): boolean {
+  if (!one.step || !other.step) return one.step === other.step;
+  const [kind = "", value] = Object.entries(one.step.action)[0] ?? [];
+  const against = other.step.action[kind];
+  if (against === undefined) return false;
+  if (!Array.isArray(value) || !Array.isArray(against)) return true;
+  return kind === "partition" || value.some((sid) => against.includes(sid));
+}
+
+/** A vote or decision by a server, with the leader that it chose. */
+interface Act {
+  readonly t: number;
+  readonly round: number | null;
+  readonly leader: number | null;
+  readonly deed: ServerAction;
+}
+
+/** A function that picks the property of a vote or decision to compare between two runs, such as the chosen leader. */
+type Aspect = (act: Act) => string | number | null;
+
+const chosenLeader: Aspect = ({ leader }) => leader;
+
+/** Returns the rule that made a server change its vote, or null for any other action. */
+const ruleOf: Aspect = ({ deed }) =>
+  deed.kind === "voted" && deed.fact.kind !== "initial-vote" ? (deed.fact.comparison?.rule ?? null) : null;
+
+const numbersOf: Aspect = ({ deed }) => {
+  if (deed.kind !== "voted" || !deed.fact.vote) return null;
+  const { peerEpoch, zxid } = deed.fact.vote;
+  return `${peerEpoch} ${zxid}`;
+};
+
+type Acts = ReadonlyMap<number, readonly Act[]>;
+type ActsOf = (part: Part) => Acts;
+
+/**
+ * Returns a function that lists each server's votes in one section of an explanation. If a server changed its vote
+ * several times in a round, only the last change is listed.
+ */
+function castsOf(observers: ReadonlySet<number>): ActsOf {
+  return ({ facts }) => {
+    const acts = new Map<number, Act[]>();
+    for (const fact of facts) {
+      if (fact.kind !== "initial-vote" && fact.kind !== "vote-changed" && fact.kind !== "election-joined") continue;
+      // An observer's proposal does not count as a vote.
+      if (fact.vote?.leader == null || observers.has(fact.sid)) continue;
+      const { sid, t, round, vote } = fact;
+      const list = acts.get(sid) ?? [];
+      if (fact.kind !== "initial-vote" && list.at(-1)?.round === round) list.pop();
+      acts.set(sid, [...list, { t, round, leader: vote.leader, deed: { kind: "voted", fact } }]);
+    }
+    return acts;
+  };
+}
+
+/** Lists, for each server, when it chose or joined a leader. Covers one section of the explanation. */
+function decisionsOf({ facts }: Part): Acts {
+  const acts = new Map<number, Act[]>();
+  for (const fact of facts) {
+    if (fact.kind !== "decided" && fact.kind !== "joined") continue;
+    const { sid, t, leader } = fact;
+    acts.set(sid, [...(acts.get(sid) ?? []), { t, round: null, leader, deed: { kind: "settled", fact } }]);
+  }
+  return acts;
+}
+
+/**
+ * Compares one scenario step in two runs, and finds the earliest vote or decision that is different or missing in one.
+ *
+ * @param actsOf lists the votes or decisions to compare, for each run
+ * @param votes lists each run's votes, used to describe a server that took no action
+ * @param aspect extracts the value to compare
+ */
+function divergenceIn(
+  pair: Pair,
+  actsOf: readonly [ActsOf, ActsOf],
+  votes: readonly [ActsOf, ActsOf] = actsOf,
+  aspect: Aspect = chosenLeader,
+): FirstDivergence | undefined {
+  const [one, other] = pair.parts;
+  const [ones, others]: [Acts, Acts] = [one ? actsOf[0](one) : new Map(), other ? actsOf[1](other) : new Map()];
+  let first: { act: Act; sid: number; acts: MismatchedActs } | undefined;
+  for (const sid of sortUnique([...ones.keys(), ...others.keys()])) {
+    const acts = findFirstMismatch(ones.get(sid) ?? [], others.get(sid) ?? [], aspect);
+    const act = acts && earlier(...acts);
+    if (act && (!first || act.t < first.act.t)) first = { act, sid, acts };
+  }
+  if (!first) return undefined;
+  const { sid, act, acts } = first;
+  // Returns the server's action in run 0 or run 1. An action in a later round counts as "nothing" at this point.
+  const deed = (side: 0 | 1): ServerAction => {
+    const own = acts[side];
+    return own && own.round === act.round ? own.deed : describeInaction(sid, act.t, pair, side, votes[side]);
+  };
+  return {
+    kind: "server",
+    parts: [one?.number ?? null, other?.number ?? null],
+    round: act.round,
+    sid,
+    deeds: [deed(0), deed(1)],
+  };
+}
+
+type MismatchedActs = readonly [Act | undefined, Act | undefined];
+
+function findFirstMismatch(ones: readonly Act[], others: readonly Act[], aspect: Aspect): MismatchedActs | undefined {
+  for (let at = 0; at < Math.max(ones.length, others.length); at++) {
+    const [one, other] = [ones[at], others[at]];
+    if ((one && aspect(one)) !== (other && aspect(other))) return [one, other];
+  }
+  return undefined;
+}
+
+function earlier(one: Act | undefined, other: Act | undefined): Act | undefined {
+  if (!one || !other) return one ?? other;
+  if (one.t !== other.t) return other.t < one.t ? other : one;
+  return (other.round ?? 0) < (one.round ?? 0) ? other : one;
+}
+
+/**
+ * Describes a server that did nothing at time `t` in one of two compared runs: its last vote, and whether it was down.
+ */
+function describeInaction(sid: number, t: number, { parts, down }: Pair, side: 0 | 1, votes: ActsOf): ServerAction {
+  const part = parts[side];
+  const cast =
+    part &&
+    votes(part)
+      .get(sid)
+      ?.filter((act) => act.t < t);
+  const still = part?.facts.find((fact) => fact.kind === "still-looking" && fact.sid === sid);
+  const before = still?.kind === "still-looking" ? still.vote?.leader : undefined;
+  return { kind: "nothing", vote: cast?.at(-1)?.leader ?? before ?? null, down: down[side].includes(sid) };
+}

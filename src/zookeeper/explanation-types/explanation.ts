@@ -1,0 +1,210 @@
+/**
+ * The explanation of a trace as data. It consists of "facts": typed records of what happened, such as a vote change,
+ * each with the trace lines that prove it. `zookeeper/locales/en/explain-full.ts` turns them into sentences, and
+ * `--json` prints them unchanged.
+ */
+
+import type { GroupSupport, Support } from "../../trace/cluster/quorum.ts";
+import type { LocalizedText, StepAction, TraceServer, Vote } from "../../trace/format/events.ts";
+import type { Comparison, Fact } from "./election-entries.ts";
+import type { OfServer, Proven } from "./trace-line-evidence.ts";
+import type { Fate } from "./zab-entries.ts";
+
+export type * from "./election-entries.ts";
+export type * from "./trace-line-evidence.ts";
+export type * from "./zab-entries.ts";
+
+/**
+ * One section of an explanation. It covers a scenario step and any resulting election, or an election that no step
+ * caused.
+ */
+export interface Part {
+  /** The position of this section in the explanation, starting at 1. */
+  readonly number: number;
+  /** The scenario step that this section explains; null if servers became LOOKING without a step, as in real logs. */
+  readonly step: { readonly index: number; readonly action: StepAction; readonly events: readonly number[] } | null;
+  /** The start time of this section of the explanation, in ms since the trace's first event. */
+  readonly start: number;
+  readonly end: number;
+  /** The timestamp of the first log line that this section explains. Present only in a trace from logs. */
+  readonly at?: string;
+  /** The length of one cycle, in ms, if the same events repeat forever in this scenario step. Otherwise absent. */
+  readonly repeats?: number;
+  /** The servers that are DOWN at the end of this scenario step or election, in sid order. */
+  readonly down: readonly number[];
+  /**
+   * What happened in this scenario step or election, in narrative order: the cause, the voting rounds, the decisions,
+   * and their results.
+   */
+  readonly facts: readonly Fact[];
+}
+
+/** The servers that elected the winner, and how their initial votes compare. */
+export interface Field {
+  /**
+   * The servers that ended up voting for the winner, in sid order. Their initial votes are compared to explain why it
+   * won.
+   */
+  readonly sids: readonly number[];
+  /**
+   * The servers whose initial votes had the highest peerEpoch. Among these, `highestZxid` lists the servers with the
+   * highest zxid.
+   */
+  readonly highestEpoch: readonly number[];
+  readonly highestZxid: readonly number[];
+  /** True if all running servers that were eligible to lead ended up voting for the winner. */
+  readonly everybody: boolean;
+  /** The running servers that cannot be elected: observers, and servers with weight 0. */
+  readonly unable: readonly number[];
+}
+
+/** The main result of an explanation: which server leads at the end of the trace and why, or that none does. */
+export type Answer =
+  | (Proven & {
+      readonly kind: "elected";
+      readonly leader: number;
+      readonly electionEpoch: number;
+      readonly t: number;
+      readonly vote: Vote;
+      /**
+       * The supporters that the leader had counted when it decided. `field.sids` also includes supporters that it had
+       * not counted.
+       */
+      readonly supporters: readonly number[];
+      /** How many votes the leader had when it decided, and how many a quorum needs. */
+      readonly support: Support;
+      /**
+       * The vote field that made the leader win. `only`: there was no other candidate. Null: votes are missing from the
+       * trace.
+       */
+      readonly by: "peerEpoch" | "zxid" | "sid" | "only" | null;
+      readonly field: Field;
+      /** Whether a quorum follows the leader. */
+      readonly inOffice: boolean;
+    })
+  | (Proven & {
+      /** The leader stopped leading, came back, and learned from its followers that it is still their leader. */
+      readonly kind: "reported";
+      readonly leader: number;
+      readonly told: readonly number[];
+    })
+  | (Proven & {
+      /** The server was the leader before the trace began, and there has been no election since. */
+      readonly kind: "in-office";
+      readonly leader: number;
+      /**
+       * True if the trace comes from real logs. The leader's election, and whether a quorum follows the leader, are
+       * then unknown.
+       */
+      readonly ofLog?: boolean;
+    })
+  | (Proven & {
+      /** The server leads, but the trace does not show how it became the leader. */
+      readonly kind: "unseen";
+      /** True if the server was not elected, but took over from the previous leader in a reconfiguration. */
+      readonly tookOver?: true;
+      readonly leader: number;
+    })
+  | (Proven & {
+      readonly kind: "none";
+      /** True if the logs do not show whether there is a leader, or which server it is. */
+      readonly unseen?: boolean;
+      /** True if the logs end in the middle of the election. */
+      readonly open?: true;
+      /** The servers that are LOOKING at the end. */
+      readonly looking: readonly number[];
+      /**
+       * The voting servers that are running at the end of the trace. `support` compares their number with the quorum
+       * size.
+       */
+      readonly up: readonly number[];
+      readonly support: Support;
+      readonly groups?: readonly GroupSupport[];
+      /** The vote with the most supporters among the LOOKING servers. */
+      readonly best: { readonly vote: Vote; readonly supporters: readonly number[]; readonly support: Support } | null;
+    });
+
+/** Why a server did not win the election. If several reasons apply, the earliest one in this list is reported. */
+export type Criterion =
+  | "down"
+  | "observer"
+  /** The server could not win because it was not on any member list. Occurs only in real logs. */
+  | "member"
+  | "weight"
+  | "peerEpoch"
+  | "zxid"
+  | "sid"
+  /** The server had a better vote, but the leader had already decided when the vote arrived or the server started. */
+  | "late"
+  /** The server's vote did not reach the other servers, because of a partition, a pause or lost messages. */
+  | "cut-off"
+  /** No server won the election. This server lacked a quorum, although no better vote is known to have beaten it. */
+  | "short"
+  /** There was no election in this trace. */
+  | "no-election"
+  /** The trace does not show the server's vote. */
+  | "unknown";
+
+/** Why one configured server did not win. */
+export interface Loss extends OfServer {
+  readonly criterion: Criterion;
+  /** The server's initial vote; null if it did not vote, or if the trace does not show the vote. */
+  readonly own: Vote | null;
+  /** The winner's vote. If no server won, this is the vote with the most supporters. */
+  readonly winner: Vote | null;
+  /**
+   * The field-by-field comparison of the losing server's initial vote with the winning vote; absent if either is
+   * unknown.
+   */
+  readonly comparison: Comparison | undefined;
+  /** The time at which the server became LOOKING, in ms. Present only if `criterion` is "late". */
+  readonly began?: number;
+  readonly decided?: number;
+  /**
+   * The time at which the winner became LOOKING, in ms. Present only if `criterion` is "late" and the losing server
+   * became LOOKING before the winner. The loser's early vote was ignored by servers that still had a leader, and was
+   * resent only after a timeout.
+   */
+  readonly leaderBegan?: number;
+  /**
+   * The latency range of the link from this server to the leader, in ms. Present only if `criterion` is "late" and the
+   * link has its own latency setting.
+   */
+  readonly latency?: readonly [min: number, max: number];
+  /** What kept the server's vote from reaching the other servers. Present only if `criterion` is "cut-off". */
+  readonly how?: "partition" | "link" | "pause" | "loss" | "away";
+}
+
+/** Something that cannot be explained, because the trace does not show it. */
+export type Unknown =
+  /** The trace is truncated after this line. */
+  | { readonly kind: "cut"; readonly line: number }
+  /** The trace has no events of these servers, because their logs are missing. */
+  | { readonly kind: "silent"; readonly sids: readonly number[] }
+  /** The trace does not show sent votes, so lost votes cannot be detected. */
+  | { readonly kind: "no-sends" }
+  /** The ensemble is large, so individual notifications are left out. */
+  | { readonly kind: "condensed"; readonly servers: number };
+
+/** The full explanation of a trace. */
+export interface Explanation {
+  readonly title?: LocalizedText;
+  readonly source: "simulation" | "log";
+  /** The configured servers, in sid order. */
+  readonly servers: readonly TraceServer[];
+  /** The quorum size of this ensemble. `need` is the number required, `of` is the total, and `have` is always 0. */
+  readonly quorum: Support;
+  /** The leader at the start of the trace; null if there was none. */
+  readonly leader: number | null;
+  readonly answer: Answer;
+  readonly parts: readonly Part[];
+  /** Why each configured server except the leader did not win, in sid order. */
+  readonly others: readonly Loss[];
+  /** The outcome of each transaction that a leader change affected, or that is still uncommitted at the end. */
+  readonly transactions: readonly Fate[];
+  readonly unknown: readonly Unknown[];
+  /**
+   * The leader that the scenario expects, and whether the result matches. Absent if the scenario has no expectation.
+   */
+  readonly expect?: { readonly leader: number | null; readonly met: boolean };
+}

@@ -1,0 +1,34 @@
+import type { TracePrinter } from "../../protocols/api/protocol-facade.ts";
+import type { Header, TraceEvent, TraceLine } from "../../trace/format/events.ts";
+import { TraceView } from "../../trace/view/indexed-trace.ts";
+import type { ZooKeeperView } from "../../trace/view/typed-zookeeper-trace.ts";
+
+/** The events collected so far, with their line numbers in the trace. */
+interface Gathered {
+  readonly header: Header;
+  readonly events: TraceEvent[];
+  readonly lines: number[];
+}
+
+/** Creates a printer that collects the events selected by `isShown`, and prints them when the result line arrives. */
+export function collectView(
+  isShown: (type: TraceEvent["type"]) => boolean,
+  print: (view: ZooKeeperView) => string,
+): TracePrinter {
+  let trace: Gathered | undefined;
+  let number = 0;
+  return {
+    add: (any) => {
+      const line = any as TraceLine;
+      number++;
+      if (line.type === "trace") trace = { header: line, events: [], lines: [] };
+      else if (line.type === "result") {
+        return trace && print(new TraceView({ header: trace.header, events: trace.events, result: line }, trace.lines));
+      } else if (isShown(line.type)) {
+        trace?.events.push(line);
+        trace?.lines.push(number);
+      }
+      return undefined;
+    },
+  };
+}

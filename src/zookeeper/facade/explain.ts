@@ -1,0 +1,87 @@
+import { boardMessagesOf } from "../../locales/index.ts";
+import type { ExplainOptions, ExplainResult, ExplainTools, Source } from "../../protocols/api/protocol-facade.ts";
+import { checkStep } from "../../protocols/api/validate-step-option.ts";
+import { renderBlocks } from "../../render/render-blocks.ts";
+import { symbolsFor } from "../../render/style.ts";
+import { roundOf } from "../explain/filter-explanation.ts";
+import type { Explanation } from "../explanation-types/explanation.ts";
+import { explainMessagesOf, shortExplanationMessagesOf, sourceTourMessagesOf } from "../locales/messages.ts";
+import { describeUnknown, renderFullExplanation, renderHeadline } from "../views/explain-full/explanation.ts";
+import { renderShortExplanation } from "../views/explain-short/index.ts";
+import { buildBriefExplanation, buildConclusionWithView, buildExplanation } from "./build-explanation.ts";
+import { renderExplanationJson } from "./explanation-json.ts";
+import { checkRounds, checkServers } from "./validate-options.ts";
+import { explainWithChanges } from "./what-if.ts";
+
+/** Runs `explain` for a ZooKeeper scenario or trace, and returns the text in the requested format. */
+export async function explain(source: Source, asked: ExplainOptions, tools: ExplainTools): Promise<ExplainResult> {
+  // The "document" format is the JSON layout that all protocols share. ZooKeeper's "json" format already uses that
+  // layout.
+  const options = asked.format === "document" ? ({ ...asked, format: "json" } as const) : asked;
+  if (options.whyNot !== undefined || options.whatIf !== undefined) return explainWithChanges(source, options, tools);
+  if (options.brief) return brief(source, options, tools);
+  if (isShort(options)) return short(source, options, tools);
+  const explanation = await buildExplanation(source, { condenses: options.format !== "json" });
+  checkStep(options.step, { steps: explanation.parts.filter(({ step }) => step) });
+  checkServers(options.server ?? [], explanation.servers);
+  const rounds = explanation.parts.flatMap(({ facts }) => facts.flatMap((fact) => roundOf(fact) ?? []));
+  checkRounds(options.round, rounds, "--round");
+  return { text: await print(explanation, options, tools), met: explanation.expect?.met !== false };
+}
+
+/** Checks whether the options ask for the short explanation, rather than the details of each server. */
+function isShort({ format, full, server, round, source }: ExplainOptions): boolean {
+  return format !== "json" && !full && server === undefined && round === undefined && !source;
+}
+
+async function short(source: Source, options: ExplainOptions, { style }: ExplainTools): Promise<ExplainResult> {
+  const { conclusion, view } = await buildConclusionWithView(source);
+  checkStep(options.step, view);
+  const look = style();
+  const { language } = look.messages;
+  const blocks = renderShortExplanation(view, conclusion, {
+    words: shortExplanationMessagesOf(language),
+    board: boardMessagesOf(language),
+    step: options.step,
+    unknown: conclusion.unknown.map((what) => describeUnknown(what, explainMessagesOf(language))),
+  });
+  const text = renderBlocks(blocks, options.format, look);
+  const { result } = view.trace;
+  return {
+    text,
+    met: conclusion.expect?.met !== false,
+    ...(source.kind === "cluster" && result && { outcome: result }),
+  };
+}
+
+/** Renders the one-line answer for `--brief`, without storing the events. */
+async function brief(source: Source, options: ExplainOptions, { style }: ExplainTools): Promise<ExplainResult> {
+  const { answer, unknown, expect } = await buildBriefExplanation(source);
+  const met = expect !== "failed";
+  if (options.format === "json") return { text: renderExplanationJson({ answer, unknown }), met };
+  const { messages } = style();
+  const words = explainMessagesOf(messages.language);
+  const texts = [
+    renderHeadline({ answer, unknown }, messages, words),
+    ...unknown.map((what) => describeUnknown(what, words)),
+  ];
+  return { text: `${words.paragraph(texts)}\n`, met };
+}
+
+async function print(explanation: Explanation, options: ExplainOptions, { style }: ExplainTools): Promise<string> {
+  const { format, server, round, step, source = false } = options;
+  if (format === "json") return renderExplanationJson(explanation, { server, round, step, source });
+  const look = style();
+  const { messages } = look;
+  const words = explainMessagesOf(messages.language);
+  const blocks = [
+    ...renderFullExplanation(explanation, { server, round, step, source }, messages, words, symbolsFor(look.ascii)),
+    ...(source && round === undefined
+      ? (await import("../teaching/glossary/source-tour.ts")).renderExecutedBranches(
+          explanation,
+          sourceTourMessagesOf(messages.language),
+        )
+      : []),
+  ];
+  return renderBlocks(blocks, format, look);
+}

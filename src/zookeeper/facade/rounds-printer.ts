@@ -1,0 +1,39 @@
+import type { TableOptions, TracePrinter } from "../../protocols/api/protocol-facade.ts";
+import { renderBlocks } from "../../render/render-blocks.ts";
+import { type Style, symbolsFor } from "../../render/style.ts";
+import type { ResultEvent, TraceLine } from "../../trace/format/events.ts";
+import { RoundLogBuilder } from "../rounds/round-log-builder.ts";
+import { roundLogToCsv } from "../views/message-tables/csv.ts";
+import { type RoundSelection, renderMessageTables } from "../views/message-tables/render-message-tables.ts";
+import { checkRounds, checkServers } from "./validate-options.ts";
+
+/** Creates a printer that renders every vote of a trace, round by round, as tables or CSV. */
+export function createRoundsPrinter(
+  { format, rounds, server, phases }: TableOptions,
+  style: () => Style,
+): TracePrinter {
+  let builder: RoundLogBuilder | undefined;
+  return {
+    add: (any) => {
+      const line = any as TraceLine;
+      if (line.type === "trace") {
+        checkServers(server ?? [], line.cluster.servers);
+        builder = new RoundLogBuilder(line, format !== "csv");
+      } else if (line.type === "result") return print(line);
+      else builder?.add(line);
+      return undefined;
+    },
+  };
+
+  function print(result: ResultEvent): string {
+    const story = builder?.finish(result);
+    if (!story) return "";
+    const all = story.sections.flatMap((section) => section.rounds.map(({ round }) => round));
+    checkRounds(rounds, all, "--rounds");
+    const selection: RoundSelection = { rounds, servers: server, phases };
+    if (format === "csv") return roundLogToCsv(story, selection);
+    const look = style();
+    const blocks = renderMessageTables(story, selection, look.messages, symbolsFor(look.ascii));
+    return renderBlocks(blocks, format, look);
+  }
+}

@@ -1,0 +1,80 @@
+import type { ElectionSummary } from "../../logs/model/election-summary.ts";
+import type { TraceEvent } from "../../trace/format/events.ts";
+import type { ElectionListener } from "./election-finder.ts";
+import type { Divergence } from "./server/log-vs-algorithm-mismatch.ts";
+
+/**
+ * Counts the notifications, votes and decisions in the elections that the user selected from real logs. Also collects
+ * the points where the logs disagree with the election algorithm.
+ */
+export class ReplayTally implements ElectionListener {
+  /** The elections in the logs that the user selected. `all` is the total number of elections found. */
+  readonly elections: ElectionSummary[] = [];
+  all = 0;
+  notifications = 0;
+  votes = 0;
+  decisions = 0;
+  readonly divergences: Divergence[] = [];
+  /**
+   * The number of logged votes and decisions that cannot be checked, for example because the received votes were not
+   * logged.
+   */
+  unknown = 0;
+  readonly #wanted: (election: ElectionSummary) => boolean;
+  readonly #onElection: (election: ElectionSummary) => void;
+  /** True once the reader has caught up with live logs. From then on, each election is reported as soon as it ends. */
+  #isLive = false;
+  #last = 0;
+  /**
+   * The sids of the servers whose latest decision cannot be checked against the algorithm. Such a decision is not
+   * counted.
+   */
+  readonly #uncheckable = new Set<number>();
+  #now = { notifications: 0, votes: 0, decisions: 0, divergences: [] as Divergence[] };
+
+  /** @param told a callback for live logs, which receives each selected election as soon as the election ends */
+  constructor(wanted: (election: ElectionSummary) => boolean, told: (election: ElectionSummary) => void = () => {}) {
+    this.#wanted = wanted;
+    this.#onElection = told;
+  }
+
+  pause(summary: ElectionSummary | undefined): void {
+    this.#isLive = true;
+    for (const each of [...this.elections, ...(summary && this.#wanted(summary) ? [summary] : [])]) this.#report(each);
+  }
+
+  #report(election: ElectionSummary): void {
+    if (election.number <= this.#last) return;
+    this.#last = election.number;
+    this.#onElection(election);
+  }
+
+  begin(): void {
+    this.#now = { notifications: 0, votes: 0, decisions: 0, divergences: [] };
+  }
+
+  event(event: TraceEvent): void {
+    const { type } = event;
+    if ((type !== "receive" && type !== "vote" && type !== "decide") || event.inferred) return;
+    if (type === "receive") this.#now.notifications++;
+    else if (type === "vote") this.#now.votes++;
+    else if (!this.#uncheckable.delete(event.sid)) this.#now.decisions++;
+  }
+
+  end(summary: ElectionSummary | undefined): void {
+    if (summary) this.all++;
+    if (summary && !this.#wanted(summary)) return;
+    if (summary) this.elections.push(summary);
+    if (summary && this.#isLive) this.#report(summary);
+    this.notifications += this.#now.notifications;
+    this.votes += this.#now.votes;
+    this.decisions += this.#now.decisions;
+    this.divergences.push(...this.#now.divergences.filter(({ unknown }) => !unknown));
+    this.unknown += this.#now.divergences.filter(({ unknown }) => unknown).length;
+  }
+
+  divergence(divergence: Divergence): void {
+    this.#now.divergences.push(divergence);
+    if (divergence.unknown && divergence.found.kind === "decide") this.#uncheckable.add(divergence.sid);
+  }
+}

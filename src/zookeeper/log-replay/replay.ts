@@ -1,0 +1,307 @@
+import type { Ensemble } from "../../logs/membership/ensemble.ts";
+import type { Membership } from "../../logs/membership/history.ts";
+import type { Member } from "../../logs/membership/members.ts";
+import type { Entry, LogRecord } from "../../logs/model/record.ts";
+import type { TimedRecord } from "../../logs/timeline/timed-record.ts";
+import { applyMembership } from "../../trace/cluster/members.ts";
+import type { ServerResult, ServerState, TraceEvent } from "../../trace/format/events.ts";
+import { QuorumVerifier } from "../election/quorum.ts";
+import type { ServerConfig } from "../election/server-state.ts";
+import type { Snapshot } from "./ensemble-snapshot.ts";
+import { InferredServers } from "./infer-servers-without-logs.ts";
+import type { AnnotatedRecord } from "./segments/split-log-by-election.ts";
+import { ballotOf, Lookahead } from "./server/log-record-cursor.ts";
+import type { Divergence } from "./server/log-vs-algorithm-mismatch.ts";
+import { CastVoteRegistry, type ElectionTimeouts, type ReplayContext } from "./server/replay-context.ts";
+import { Replica } from "./server/replayed-server.ts";
+
+/**
+ * The maximum delay that the replay adds to a received vote, in ms. Clocks differ between servers, so the logs may show
+ * a vote being received before it was sent.
+ */
+const maxReorderMs = 1000;
+
+/**
+ * Replaces a negative electionEpoch in an event with 0. `send` and `receive` events are not changed, because a real
+ * notification can carry -1.
+ */
+function clampElectionEpoch(event: TraceEvent): TraceEvent {
+  if (!("electionEpoch" in event) || event.electionEpoch >= 0) return event;
+  return event.type === "receive" || event.type === "send" ? event : { ...event, electionEpoch: 0 };
+}
+
+/**
+ * Receives the events reconstructed from real logs, and the points where the logs disagree with the election algorithm.
+ */
+export interface ReplayListener {
+  /** Called for each event with the log record that it comes from. `event.t` is in ms since 1970. */
+  readonly event: (event: TraceEvent, record: LogRecord) => void;
+  readonly divergence: (divergence: Divergence) => void;
+}
+
+/**
+ * Converts log records into trace events. It feeds the inputs in each server's log to that server's own election state
+ * machine, and orders the resulting events so that causes precede effects.
+ */
+export class Replay {
+  /** Every server that is ever a member, with its current role. */
+  #members: readonly Member[];
+  /** Membership changes, keyed by the log record at which they take effect. */
+  readonly #changes: ReadonlyMap<LogRecord, Membership>;
+  readonly #departures: ReadonlyMap<LogRecord, number>;
+  readonly #context: ReplayContext;
+  readonly #inferred: InferredServers;
+  /**
+   * The replayed state of each server process, keyed by sid. If a second process logs the same sid, its key is a string
+   * such as "3 1".
+   */
+  readonly #replicas = new Map<number | string, Replica>();
+  readonly #logged: ReadonlySet<number>;
+  readonly #listener: ReplayListener;
+  /** The buffered events of the current batch of records. They are emitted in time order at the end of the batch. */
+  #events: { readonly t: number; readonly event: TraceEvent; readonly record: LogRecord }[] = [];
+  /** The records in the current batch in which a server logs that it is LEADING. */
+  #leads: readonly AnnotatedRecord[] = [];
+  /** The time of the last emitted event. Later events are never given an earlier time. */
+  #floor = Number.NEGATIVE_INFINITY;
+  readonly #last = new Map<Replica, number>();
+
+  /** @param logged the sids of the servers whose logs are available */
+  constructor(
+    { members: all, history, departures }: Ensemble,
+    logged: ReadonlySet<number>,
+    waits: ElectionTimeouts,
+    listener: ReplayListener,
+  ) {
+    const members = history ? applyMembership(all, history.first) : all;
+    this.#members = members;
+    this.#departures = departures ?? new Map();
+    this.#changes = new Map(history?.changes.map((change) => [change.record, change]));
+    this.#logged = logged;
+    this.#listener = listener;
+    this.#context = {
+      verifier: verifierOf(members),
+      electorateOf: (sid) => this.#electorateOf(sid),
+      timing: waits,
+      states: new Map(members.map(({ sid }) => [sid, "DOWN"])),
+      casts: new CastVoteRegistry(),
+      established: new Map(),
+      emit: (event, record) => {
+        const own = event.t;
+        const t = Math.max(own, this.#floor);
+        this.#events.push({ t, event: clampElectionEpoch(t === own ? event : { ...event, t }), record });
+      },
+      leaderBesides: (sid, ms) => this.#leaderBesides(sid, ms),
+      handedOver: (sid, t, record) => this.#handOver(sid, t, record),
+      decided: (ballot, t, record) => this.#inferred.follow(ballot, t, record),
+      diverge: listener.divergence,
+    };
+    this.#inferred = new InferredServers(this.#context, members, logged);
+  }
+
+  get states(): ReadonlyMap<number, ServerState> {
+    return this.#context.states;
+  }
+
+  /** Replays a batch of records, which must be in chronological order. */
+  run(records: readonly AnnotatedRecord[]): void {
+    this.#leads = records.filter(({ record: { entry }, claimant }) => claimant === 0 && isLead(entry));
+    const queues = new Map<Replica, AnnotatedRecord[]>();
+    for (const timed of records) {
+      const replica = this.#replicaOf(timed);
+      const queue = queues.get(replica);
+      if (queue) queue.push(timed);
+      else queues.set(replica, [timed]);
+    }
+    const all = [...queues].map(([replica, queue]) => ({ replica, ahead: new Lookahead(queue) }));
+    for (let next = this.#next(all); next; next = this.#next(all)) {
+      const { head } = next.ahead;
+      if (!head) throw new Error("a replay continued after its records had ended");
+      const ms = this.#timeOf(head, next.replica);
+      const timed = ms === head.ms ? head : { ...head, ms };
+      this.#last.set(next.replica, timed.ms);
+      this.#inferFromNotification(timed);
+      this.#change(timed);
+      if (timed.died) for (const sid of timed.died) this.#die(sid, timed);
+      const departed = this.#departures.get(timed.record);
+      if (departed !== undefined) this.#die(departed, timed);
+      next.replica.handle(timed, next.ahead);
+      if (timed.record.entry.kind === "quorum") {
+        for (const replica of this.#replicas.values()) replica.established(timed.record.sid, timed.ms, timed.record);
+      }
+      next.ahead.next();
+    }
+    this.#inferred.settle(records.at(-1)?.ms ?? 0);
+    this.#flushEvents();
+  }
+
+  /**
+   * Returns the time at which to replay a log record. The time is never before the server's previous record. For a
+   * received vote, it is never before the sender cast the vote.
+   */
+  #timeOf({ record: { sid, entry }, ms }: TimedRecord, replica: Replica): number {
+    const last = Math.max(ms, this.#floor, this.#last.get(replica) ?? ms);
+    if (entry.kind !== "notification" || entry.from === sid) return last;
+    return Math.max(last, this.#context.casts.timeOf(entry.from, ballotOf(entry), entry.state) ?? last);
+  }
+
+  /** Sorts the buffered events by time and emits them. Servers are replayed separately, so they can be out of order. */
+  #flushEvents(): void {
+    const events = this.#events;
+    this.#events = [];
+    events.sort((a, b) => a.t - b.t);
+    for (const { event, record } of events) this.#listener.event(event, record);
+    this.#floor = events.at(-1)?.t ?? this.#floor;
+  }
+
+  /** Emits the remaining events at the end of the logs. */
+  finish(): void {
+    for (const replica of this.#replicas.values()) replica.finish();
+    this.#flushEvents();
+  }
+
+  /**
+   * Handles a change of leader by reconfiguration, without an election: the old leader has left the ensemble, and all
+   * other servers follow `leader`.
+   */
+  #handOver(leader: number, t: number, record: LogRecord): void {
+    for (const [sid, state] of this.states) {
+      if (sid !== leader && state === "LEADING" && !this.#logged.has(sid)) this.#inferred.die(sid, t, record);
+    }
+    for (const replica of this.#replicas.values()) if (replica.sid !== leader) replica.follow(leader);
+  }
+
+  /**
+   * Finds a leader other than server `sid`. Prefers the last server that logged LEADING no later than one second after
+   * `ms`. Otherwise returns a server that is currently LEADING.
+   */
+  #leaderBesides(sid: number, ms: number): number | undefined {
+    const said = this.#leads.findLast(({ record, ms: at }) => record.sid !== sid && at <= ms + maxReorderMs);
+    const others = this.#members.filter((other) => other.sid !== sid && this.states.get(other.sid) === "LEADING");
+    return said?.record.sid ?? others[0]?.sid;
+  }
+
+  #electorateOf(sid: number): Pick<ServerConfig, "verifier" | "votes"> {
+    const { verifier } = this.#context;
+    const isStranger = this.#members.some((one) => one.sid === sid && one.member === false);
+    if (!isStranger) return { verifier, votes: verifier.indexOf(sid) !== undefined };
+    const own = this.#members.map((one) => (one.sid === sid ? { ...one, role: "participant" as const } : one));
+    return { verifier: verifierOf(own), votes: true };
+  }
+
+  /** Applies the membership change that takes effect at this record, if there is one. */
+  #change({ record, ms }: TimedRecord): void {
+    const change = this.#changes.get(record);
+    if (!change) return;
+    const { voters, observers } = change;
+    this.#members = applyMembership(this.#members, change);
+    this.#context.verifier = verifierOf(this.#members);
+    for (const replica of this.#replicas.values()) replica.learnMembers();
+    const event = { type: "members", t: ms, voters, ...(observers.length > 0 && { observers }) } as const;
+    this.#context.emit(event, record);
+  }
+
+  #die(sid: number, { ms, record }: TimedRecord): void {
+    if (this.#logged.has(sid)) this.#replicas.get(sid)?.die(ms, record, "crash");
+    else this.#inferred.die(sid, ms, record);
+  }
+
+  /** Returns the current state and membership of every server. */
+  results(): Snapshot {
+    return { members: this.#members, servers: this.#members.map((member) => this.#resultOf(member)) };
+  }
+
+  #resultOf({ sid, member }: Member): ServerResult {
+    const replica = this.#replicas.get(sid);
+    const fle = replica?.fle;
+    const looking = fle && this.states.get(sid) === "LOOKING";
+    const ballot = looking
+      ? { vote: fle.proposal, electionEpoch: fle.logicalClock }
+      : (replica?.decided ?? this.#inferred.lastOf(sid));
+    const { leader = null, zxid = replica?.zxid ?? 0n, peerEpoch = replica?.currentEpoch ?? 0 } = ballot?.vote ?? {};
+    return {
+      sid,
+      state: this.states.get(sid) ?? "DOWN",
+      leader,
+      zxid,
+      peerEpoch: Math.max(0, peerEpoch),
+      electionEpoch: Math.max(0, ballot?.electionEpoch ?? 0),
+      currentEpoch: Math.max(0, replica?.currentEpoch ?? peerEpoch),
+      ...(member === false && { member }),
+    };
+  }
+
+  #replicaOf({ record: { sid }, claimant }: TimedRecord): Replica {
+    const key = claimant === 0 ? sid : `${sid} ${claimant}`;
+    const known = this.#replicas.get(key);
+    if (known) return known;
+    const replica = new Replica(sid, this.#context, claimant > 0);
+    this.#replicas.set(key, replica);
+    return replica;
+  }
+
+  /**
+   * Picks the server whose log record is replayed next, normally the one with the earliest record. A record of a
+   * received vote waits until the sender has cast that vote, unless all servers are waiting.
+   */
+  #next<T extends { replica: Replica; ahead: Lookahead }>(all: readonly T[]): T | undefined {
+    const first = earliest(all);
+    if (!first || this.#isReady(first.ahead.head as TimedRecord, all)) return first;
+    return earliest(all.filter(({ ahead: { head } }) => head && this.#isReady(head, all))) ?? first;
+  }
+
+  /** Checks that a record can be replayed: a received vote must first have been cast in the sender's log. */
+  #isReady(
+    { record: { sid, entry }, ms }: TimedRecord,
+    all: readonly { replica: Replica; ahead: Lookahead }[],
+  ): boolean {
+    if (entry.kind !== "notification" || entry.from === sid) return true;
+    const sender = all.find(({ replica }) => replica.sid === entry.from);
+    const head = sender?.ahead.head;
+    if (!head || head.ms > ms + maxReorderMs) return true;
+    const ballot = ballotOf(entry);
+    const { casts, verifier } = this.#context;
+    if (entry.state === "LOOKING") {
+      // A reply to an observer carries the sender's last decided vote, even if the sender is LOOKING again
+      // (FastLeaderElection.WorkerReceiver.run).
+      const answer = verifier.indexOf(sid) === undefined && casts.hasDecidedOn(entry.from, ballot.vote.leader);
+      return answer || casts.hasCast(entry.from, ballot);
+    }
+    // A FOLLOWING or LEADING notification is ready once its sender has decided. The sender may be in a new election by
+    // now.
+    return this.states.get(entry.from) !== "LOOKING" || casts.hasDecided(entry.from, ballot);
+  }
+
+  #inferFromNotification({ record, ms, heard, claimant }: AnnotatedRecord): void {
+    const { entry, sid } = record;
+    if (entry.kind !== "notification" || claimant > 0 || this.#logged.has(entry.from)) return;
+    const told = heard && this.#replicas.get(sid)?.decided;
+    if (told) {
+      this.#inferred.look(entry.from, ballotOf(entry), heard, told, ms, record);
+      return;
+    }
+    this.#inferred.hear(entry.from, ballotOf(entry), entry.state, ms, record);
+  }
+}
+
+/** Returns the server whose next log record has the earliest time. On a tie, the first in the list wins. */
+function earliest<T extends { ahead: Lookahead }>(all: readonly T[]): T | undefined {
+  let first: T | undefined;
+  let firstMs = Number.POSITIVE_INFINITY;
+  for (const each of all) {
+    const ms = each.ahead.head?.ms ?? firstMs;
+    if (ms >= firstMs) continue;
+    first = each;
+    firstMs = ms;
+  }
+  return first;
+}
+
+function isLead(entry: Entry): boolean {
+  return (entry.kind === "state" || entry.kind === "phase") && entry.state === "LEADING";
+}
+
+function verifierOf(members: readonly Member[]): QuorumVerifier {
+  const voters = members.filter(({ role }) => role === "participant");
+  return new QuorumVerifier(voters.map(({ sid, weight = 1, group = 0 }) => ({ sid, weight, group })));
+}

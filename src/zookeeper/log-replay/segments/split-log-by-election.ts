@@ -1,0 +1,136 @@
+import type { TimedRecord } from "../../../logs/timeline/timed-record.ts";
+import { type InferredLooking, InferredLookingTracker } from "./infer-looking-state.ts";
+
+/** Maximum number of log records per batch between elections. During an election, `maxElectionBatchSize` applies instead. */
+const maxIdleBatchSize = 1000;
+const maxElectionBatchSize = 50_000;
+
+/** If two servers become LOOKING within this many ms, they are assumed to have lost the same leader. */
+const sameLeaderLossMs = 1000;
+
+/**
+ * A log record with one annotation. `heard` is set if the record shows a server with a missing log looking for the
+ * existing leader.
+ */
+export interface AnnotatedRecord extends TimedRecord {
+  readonly heard?: InferredLooking;
+}
+
+/** Receives log records, split into segments of one election each. */
+export interface SegmentSink {
+  /** Receives the next batch of log records, in chronological order. A long election may arrive in several batches. */
+  piece(records: readonly AnnotatedRecord[]): void;
+  /** Ends the current segment of log records. The next records belong to a new election. */
+  cut(): void;
+}
+
+/**
+ * Splits the merged records of all servers into segments of one election each. A segment begins when a server starts an
+ * election or loses its leader while no other server is LOOKING.
+ */
+export class Segmenter {
+  readonly #sink: SegmentSink;
+  #records: AnnotatedRecord[] = [];
+  readonly #looking = new Set<number>();
+  /** The servers that have logged their state since they last started. */
+  readonly #known = new Set<number>();
+  readonly #heard: InferredLookingTracker;
+  /**
+   * The time of the LOOKING notification that began the current segment, if it came from a server with a missing log.
+   * Otherwise -Infinity.
+   */
+  #heardMs = Number.NEGATIVE_INFINITY;
+  #leader: number | undefined;
+  /** True if an election is about to start or in progress. */
+  #isOpen = false;
+
+  /** @param logged the sids of the servers whose logs are available */
+  constructor(to: SegmentSink, logged: ReadonlySet<number>) {
+    this.#sink = to;
+    this.#heard = new InferredLookingTracker(logged);
+  }
+
+  add(timed: TimedRecord): void {
+    const heard = this.#heard.take(timed);
+    const opens = this.#opens(timed);
+    if (!this.#isOpen && (opens || heard === "first")) {
+      // Do not start a second election if another server was seen LOOKING just before: both lost the same leader.
+      const isSame = timed.ms - this.#heardMs <= sameLeaderLossMs;
+      if (!isSame) {
+        this.#flush();
+        this.#sink.cut();
+      }
+      this.#heardMs = opens ? Number.NEGATIVE_INFINITY : timed.ms;
+      // A LOOKING notification from a server with a missing log does not count as an election in progress. That server
+      // is assumed to join the existing leader.
+      this.#isOpen = opens;
+    }
+    this.#trackLooking(timed);
+    if (isReplayed(timed)) this.#records.push(heard ? { ...timed, heard } : timed);
+    if (this.#records.length >= (this.#isOpen ? maxElectionBatchSize : maxIdleBatchSize)) this.#flush();
+  }
+
+  /** Flushes the buffered records unless an election is in progress. Returns true if it flushed. */
+  pause(): boolean {
+    if (!this.#isOpen) this.#flush();
+    return !this.#isOpen;
+  }
+
+  finish(): void {
+    this.#flush();
+  }
+
+  /** Checks whether a record starts an election or will cause one. */
+  #opens({ record: { sid, entry }, died, claimant }: TimedRecord): boolean {
+    if (claimant > 0) return false;
+    if (entry.kind === "look" || entry.kind === "left") return true;
+    if (entry.kind === "exit" && sid === this.#leader) return true;
+    if (entry.kind === "notification") return entry.myState === "LOOKING" && !this.#known.has(sid);
+    // The leader's death starts an election. The exception is a death inferred from a startup line: all servers were
+    // stopped, so the election begins only when a server becomes LOOKING.
+    return entry.kind !== "start" && this.#leader !== undefined && died?.includes(this.#leader) === true;
+  }
+
+  #flush(): void {
+    if (this.#records.length > 0) this.#sink.piece(this.#records);
+    this.#records = [];
+  }
+
+  /** Tracks which servers are LOOKING. Ignores a second process that claims the same sid. */
+  #trackLooking({ record: { sid, entry }, claimant, died }: TimedRecord): void {
+    const before = this.#looking.size;
+    if (died) for (const gone of died) this.#looking.delete(gone);
+    if (claimant === 0) {
+      if (entry.kind === "start") this.#known.delete(sid);
+      else if (entry.kind === "look" || entry.kind === "state" || entry.kind === "phase") this.#known.add(sid);
+      // A starting server receives notifications shortly before it logs that it is LOOKING.
+      const isFirst = entry.kind === "notification" && entry.myState === "LOOKING" && this.#looking.size === 0;
+      if (entry.kind === "look" || (isFirst && this.#isOpen && !this.#known.has(sid))) this.#looking.add(sid);
+      else if (entry.kind === "start" || entry.kind === "exit") this.#looking.delete(sid);
+      else if ((entry.kind === "state" || entry.kind === "phase") && entry.state !== "LOOKING") {
+        this.#looking.delete(sid);
+        if (entry.state === "LEADING") this.#leader = sid;
+      }
+    }
+    if (before > 0 && this.#looking.size === 0) this.#isOpen = false;
+  }
+}
+
+/** Checks whether a log record is needed for replaying elections. */
+function isReplayed({ record: { entry }, died }: TimedRecord): boolean {
+  switch (entry.kind) {
+    case "broken":
+    case "unreachable":
+      return died !== undefined;
+    case "learner":
+    case "member":
+    case "interval":
+    case "proposal":
+    case "counted":
+      return false;
+    case "failure":
+      return entry.signature === "learner-closed";
+    default:
+      return true;
+  }
+}

@@ -1,0 +1,206 @@
+import type { ElectionSummary } from "../../logs/model/election-summary.ts";
+import type { LogRecord } from "../../logs/model/record.ts";
+import type { TraceEvent, TraceLine } from "../../trace/format/events.ts";
+import type { ElectionListener } from "./election-finder.ts";
+import {
+  buildLogTraceHeader,
+  buildLogTraceResult,
+  countEvent,
+  dropIdleNonMembers,
+  type EnsembleInfo,
+  type EventCounts,
+  emptySnapshot,
+  type Snapshot,
+} from "./ensemble-snapshot.ts";
+import type { Divergence } from "./server/log-vs-algorithm-mismatch.ts";
+
+/** Decides which of the elections in the logs are shown. Null means the latest elections. */
+export type ElectionFilter = ((election: ElectionSummary) => boolean) | null;
+
+/**
+ * The maximum number of elections in the default output. That output shows the last election of a leader, and any later
+ * joins.
+ */
+const maxSegments = 50;
+
+/** An event and the log record that it comes from. */
+interface SourcedEvent {
+  readonly event: TraceEvent;
+  readonly record: LogRecord;
+}
+
+interface Segment {
+  readonly before: Snapshot;
+  readonly events: readonly SourcedEvent[];
+  readonly after: Snapshot;
+}
+
+/**
+ * Collects the selected elections and writes them as one trace. The default selection is the last election that chose a
+ * leader, and everything after it.
+ */
+export class SelectedElections implements ElectionListener {
+  /** The number of elections found in the logs so far. */
+  elections = 0;
+  readonly #wanted: ElectionFilter;
+  readonly #diverged: (divergence: Divergence) => void;
+  #kept: Segment[] = [];
+  /** The most recent segment of the logs. Its events are shown if no election is selected. */
+  #last: Segment | undefined;
+  #before: Snapshot = emptySnapshot;
+  #events: SourcedEvent[] = [];
+
+  constructor(wanted: ElectionFilter, diverged: (divergence: Divergence) => void) {
+    this.#wanted = wanted;
+    this.#diverged = diverged;
+  }
+
+  /** The number of selected elections. */
+  get shown(): number {
+    return this.#kept.length;
+  }
+
+  begin(before: Snapshot): void {
+    this.#before = before;
+    this.#events = [];
+  }
+
+  event(event: TraceEvent, record: LogRecord): void {
+    this.#events.push({ event, record });
+  }
+
+  end(summary: ElectionSummary | undefined, after: Snapshot): void {
+    const stretch = { before: this.#before, events: this.#events, after };
+    this.#events = [];
+    this.#last = stretch;
+    if (!summary) {
+      // These events contain no election, but may show the leader going down. Append them to the last election shown.
+      const last = this.#wanted ? undefined : this.#kept.pop();
+      if (last) this.#kept.push({ before: last.before, events: [...last.events, ...stretch.events], after });
+      return;
+    }
+    this.elections++;
+    if (this.#wanted) {
+      if (this.#wanted(summary)) this.#kept.push(stretch);
+      return;
+    }
+    if (summary.outcome.kind === "elected") this.#kept = [stretch];
+    else this.#kept.push(stretch);
+    if (this.#kept.length > maxSegments) this.#kept.splice(1, 1);
+  }
+
+  divergence(divergence: Divergence): void {
+    this.#diverged(divergence);
+  }
+
+  /**
+   * Returns the events of the elections selected so far, including the current, unfinished election.
+   *
+   * @param summary the summary of the unfinished election
+   */
+  soFar(summary: ElectionSummary | undefined): { readonly before: Snapshot; readonly events: readonly SourcedEvent[] } {
+    const kept = summary?.outcome.kind === "elected" ? [] : this.#kept;
+    const events = [...kept.flatMap((stretch) => stretch.events), ...this.#events];
+    return { before: kept[0]?.before ?? this.#before, events };
+  }
+
+  /** Generates the trace of the selected elections. */
+  *lines(known: EnsembleInfo): Generator<TraceLine> {
+    const kept = this.#kept.length > 0 ? this.#kept : this.#last ? [this.#last] : [];
+    const events = kept.flatMap((stretch) => stretch.events);
+    const [before, after] = dropIdleNonMembers(
+      kept[0]?.before ?? emptySnapshot,
+      kept.at(-1)?.after ?? emptySnapshot,
+      events.map(({ event }) => event),
+    );
+    const start = events[0]?.event.t ?? 0;
+    const counts: EventCounts = { notifications: 0, rounds: new Map() };
+    const header = buildLogTraceHeader(
+      known,
+      before,
+      events.map(({ event }) => event),
+    );
+    yield header;
+    for (const shown of events) {
+      countEvent(counts, shown.event);
+      yield toTraceEvent(shown, start);
+    }
+    const end = (events.at(-1)?.event.t ?? start) - start;
+    yield buildLogTraceResult(known, after, counts, end);
+  }
+}
+
+/** Streams the events of all elections as one trace. */
+export class AllElections implements ElectionListener {
+  /** The number of elections found in the logs so far. */
+  elections = 0;
+  readonly #ensemble: EnsembleInfo;
+  readonly #write: (line: TraceLine) => void;
+  readonly #diverged: (divergence: Divergence) => void;
+  readonly #counts: EventCounts = { notifications: 0, rounds: new Map() };
+  #before: Snapshot = emptySnapshot;
+  /** Events buffered until the first election ends, because the header needs them. Null after the header is written. */
+  #early: SourcedEvent[] | null = [];
+  #start = 0;
+  #end = 0;
+  #after: Snapshot = emptySnapshot;
+
+  constructor(known: EnsembleInfo, write: (line: TraceLine) => void, diverged: (divergence: Divergence) => void) {
+    this.#ensemble = known;
+    this.#write = write;
+    this.#diverged = diverged;
+  }
+
+  begin(before: Snapshot): void {
+    if (this.#early?.length === 0) this.#before = before;
+  }
+
+  event(event: TraceEvent, record: LogRecord): void {
+    if (this.#early) this.#early.push({ event, record });
+    else this.#writeEvent({ event, record });
+  }
+
+  end(summary: ElectionSummary | undefined, after: Snapshot): void {
+    if (summary) this.elections++;
+    this.#after = after;
+    if (this.#early && summary) this.#begin(this.#early);
+  }
+
+  divergence(divergence: Divergence): void {
+    this.#diverged(divergence);
+  }
+
+  pause(summary: ElectionSummary | undefined): void {
+    if (summary) this.start();
+  }
+
+  /** Writes the header and the buffered events. Later events are written immediately. */
+  start(): void {
+    if (this.#early) this.#begin(this.#early);
+  }
+
+  /** Writes the rest of the trace. */
+  finish(): void {
+    if (this.#early) this.#begin(this.#early);
+    this.#write(buildLogTraceResult(this.#ensemble, this.#after, this.#counts, this.#end));
+  }
+
+  #begin(early: readonly SourcedEvent[]): void {
+    this.#early = null;
+    this.#start = early[0]?.event.t ?? 0;
+    const events = early.map(({ event }) => event);
+    this.#write(buildLogTraceHeader(this.#ensemble, this.#before, events));
+    for (const shown of early) this.#writeEvent(shown);
+  }
+
+  #writeEvent(shown: SourcedEvent): void {
+    countEvent(this.#counts, shown.event);
+    this.#end = shown.event.t - this.#start;
+    this.#write(toTraceEvent(shown, this.#start));
+  }
+}
+
+/** Adds the log position to an event and makes its time relative to the start of the trace. */
+function toTraceEvent({ event, record: { at, file, line } }: SourcedEvent, start: number): TraceEvent {
+  return { ...event, t: event.t - start, at, log: `${file}:${line}` };
+}

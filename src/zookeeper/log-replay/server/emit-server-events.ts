@@ -1,0 +1,94 @@
+import type { Entry, LogRecord } from "../../../logs/model/record.ts";
+import type { ReceiveEvent, ServerState, StateReason, TraceEvent } from "../../../trace/format/events.ts";
+import type { ElectionEffect } from "../../election/inputs-and-effects.ts";
+import type { Notification } from "../../election/notification.ts";
+import type { ServerState as Election } from "../../election/server-state.ts";
+import { type ReportedServer, TraceReporter } from "../../simulation/trace-reporter.ts";
+import type { Divergence } from "./log-vs-algorithm-mismatch.ts";
+import type { ReplayContext } from "./replay-context.ts";
+
+/** Emits one replayed server's trace events, each with the log record that it comes from. */
+export class ServerReporter {
+  /** The log record that is being replayed, which the emitted events cite. Null before the first record. */
+  at: LogRecord | null = null;
+  /**
+   * True if another process has already logged this server's sid. Only the `receive` events of such a duplicate are
+   * emitted.
+   */
+  readonly silent: boolean;
+  readonly #sid: number;
+  readonly #context: ReplayContext;
+  readonly #reporter: TraceReporter;
+
+  constructor(sid: number, context: ReplayContext, silent: boolean) {
+    this.#sid = sid;
+    this.#context = context;
+    this.silent = silent;
+    this.#reporter = new TraceReporter((event) => this.event(event));
+  }
+
+  /** The server's state according to the trace so far. */
+  get state(): ServerState {
+    return this.#context.states.get(this.#sid) ?? "DOWN";
+  }
+
+  event(event: TraceEvent): void {
+    if (!this.at) return;
+    if (!this.silent) this.#context.emit(event, this.at);
+    else if (event.type === "receive") this.#context.emit({ ...event, claimed: true }, this.at);
+  }
+
+  /** Emits the trace events for the effects of one election step. */
+  effects(
+    t: number,
+    node: ReportedServer,
+    before: Election,
+    effects: readonly ElectionEffect[],
+    notification?: Notification,
+  ): void {
+    this.#reporter.effects(t, node, before, effects, notification);
+  }
+
+  tally(t: number, node: ReportedServer): void {
+    if (!this.silent) this.#reporter.tally(t, node);
+  }
+
+  /** Forgets the vote count last written to the trace for a server. Called when the server starts a new election. */
+  forget(node: ReportedServer): void {
+    this.#reporter.forget(node);
+  }
+
+  /** Emits a `receive` event for a notification that was not passed to the state machine. */
+  receive(
+    t: number,
+    { from, electionEpoch, round, vote, state }: Notification,
+    outcome: ReceiveEvent["outcome"],
+    by: ReceiveEvent["by"],
+  ): void {
+    this.event({ type: "receive", t, sid: this.#sid, from, electionEpoch, round, vote, state, outcome, by });
+  }
+
+  sending({ to, vote: { electionEpoch, ...vote } }: Extract<Entry, { kind: "sending" }>, t: number): void {
+    if (to === this.#sid) return;
+    const round = this.#context.casts.roundOf(this.#sid, { vote, electionEpoch });
+    this.event({ type: "send", t, sid: this.#sid, to, electionEpoch, round, vote, state: "LOOKING" });
+  }
+
+  changeState(
+    t: number,
+    electionEpoch: number,
+    from: ServerState,
+    to: ServerState,
+    reason: StateReason,
+    detail = "",
+  ): void {
+    if (this.silent) return;
+    this.#context.states.set(this.#sid, to);
+    this.event({ type: "state", t, sid: this.#sid, electionEpoch, from, to, reason, ...(detail && { detail }) });
+  }
+
+  /** Reports that the current log record disagrees with the election algorithm. */
+  diverge(expected: Divergence["expected"], found: Divergence["found"], unknown: boolean): void {
+    if (this.at) this.#context.diverge({ sid: this.#sid, record: this.at, expected, found, unknown });
+  }
+}

@@ -1,0 +1,153 @@
+import type { LogRecord } from "../../../logs/model/record.ts";
+import type { PeerState, ServerState, TraceEvent, Vote } from "../../../trace/format/events.ts";
+import type { QuorumVerifier } from "../../election/quorum.ts";
+import type { ServerConfig } from "../../election/server-state.ts";
+import { sameVote } from "../../election/vote.ts";
+import type { Divergence } from "./log-vs-algorithm-mismatch.ts";
+
+/** The state and callbacks shared by all servers while their logs are replayed through the election algorithm. */
+export interface ReplayContext {
+  /** The quorum verifier for the current membership. */
+  verifier: QuorumVerifier;
+  /**
+   * Returns the quorum verifier that a server uses, and whether the server votes. A server outside the current member
+   * list is assumed to count itself as a voter.
+   */
+  electorateOf(sid: number): Pick<ServerConfig, "verifier" | "votes">;
+  readonly timing: ElectionTimeouts;
+  /** The state of every server according to the trace so far. */
+  readonly states: Map<number, ServerState>;
+  readonly casts: CastVoteRegistry;
+  /** The epoch that each leader has established, by the leader's sid. */
+  readonly established: Map<number, number>;
+  /** Called when a server has decided on a leader. */
+  decided(ballot: Ballot, t: number, record: LogRecord): void;
+  /**
+   * Returns a leader other than `sid`, or undefined if there is none.
+   *
+   * @param ms the time of the query; a server that logs LEADING shortly afterwards also counts
+   */
+  leaderBesides(sid: number, ms: number): number | undefined;
+  /** Called when a server becomes the leader through a reconfiguration, without an election. */
+  handedOver(sid: number, t: number, record: LogRecord): void;
+  emit(event: TraceEvent, record: LogRecord): void;
+  diverge(divergence: Divergence): void;
+}
+
+/** Timeouts in ms, named as in FastLeaderElection. */
+export interface ElectionTimeouts {
+  readonly minNotificationInterval: number;
+  readonly maxNotificationInterval: number;
+  readonly finalizeWait: number;
+}
+
+/** A vote and the election that it belongs to. */
+export interface Ballot {
+  readonly vote: Vote;
+  readonly electionEpoch: number;
+}
+
+const maxKept = 64;
+
+/** A vote that a server cast, with its voting round and the time at which it was first cast, in ms since 1970. */
+interface Cast extends Ballot {
+  readonly round: number;
+  readonly t: number;
+}
+
+/** Stores the most recent votes of each server, with the time and round in which each was cast. */
+class Ballots {
+  /** Each server's recent votes, oldest first, by sid. */
+  readonly bySid = new Map<number, Cast[]>();
+  /**
+   * If true, votes are matched only by leader and electionEpoch. Decided votes need this, because their peerEpoch rises
+   * later.
+   */
+  readonly #isByLeader: boolean;
+
+  constructor(isByLeader: boolean) {
+    this.#isByLeader = isByLeader;
+  }
+
+  put(sid: number, ballot: Ballot, round: number, t: number): void {
+    const casts = this.bySid.get(sid) ?? [];
+    this.bySid.set(sid, casts);
+    if (casts.length >= maxKept) casts.splice(0, maxKept / 2);
+    const at = this.#placeIn(casts, ballot);
+    const known = at < 0 ? undefined : casts.splice(at, 1)[0];
+    // Keep the original time of a resent vote, because a receiver may have got the first copy.
+    casts.push(known?.round === round ? known : { vote: ballot.vote, electionEpoch: ballot.electionEpoch, round, t });
+  }
+
+  get(sid: number, ballot: Ballot): Cast | undefined {
+    const casts = this.bySid.get(sid);
+    const at = casts ? this.#placeIn(casts, ballot) : -1;
+    return at < 0 ? undefined : casts?.[at];
+  }
+
+  #placeIn(casts: readonly Cast[], { vote, electionEpoch }: Ballot): number {
+    for (let at = casts.length - 1; at >= 0; at--) {
+      const cast = casts[at] as Cast;
+      if (cast.electionEpoch !== electionEpoch || cast.vote.leader !== vote.leader) continue;
+      if (this.#isByLeader || sameVote(cast.vote, vote)) return at;
+    }
+    return -1;
+  }
+}
+
+/** Records which server cast each vote, when, and in which round. Real notifications do not include the round. */
+export class CastVoteRegistry {
+  readonly #cast = new Ballots(false);
+  readonly #decided = new Ballots(true);
+
+  cast(sid: number, ballot: Ballot, round: number, t: number): void {
+    this.#cast.put(sid, ballot, round, t);
+  }
+
+  decide(sid: number, ballot: Ballot, round: number, t: number): void {
+    this.#decided.put(sid, ballot, round, t);
+  }
+
+  /**
+   * Returns the earliest time at which server `from` can have sent this vote, or undefined if its log does not show it.
+   */
+  timeOf(from: number, ballot: Ballot, state: PeerState): number | undefined {
+    return (state === "LOOKING" ? this.#cast : this.#decided).get(from, ballot)?.t;
+  }
+
+  hasCast(sid: number, ballot: Ballot): boolean {
+    return this.#cast.get(sid, ballot) !== undefined;
+  }
+
+  /** Checks whether the server has made a decision with the same leader and electionEpoch as `ballot`. */
+  hasDecided(sid: number, ballot: Ballot): boolean {
+    return this.#decided.get(sid, ballot) !== undefined;
+  }
+
+  /** Checks whether the server decided on this leader in any election. */
+  hasDecidedOn(sid: number, leader: number | null): boolean {
+    return this.#decided.bySid.get(sid)?.some(({ vote }) => vote.leader === leader) === true;
+  }
+
+  /**
+   * Returns the voting round in which server `from` cast this vote. If the logs do not show the vote being cast,
+   * returns the lowest possible round.
+   */
+  roundOf(from: number, ballot: Ballot): number {
+    return this.#cast.get(from, ballot)?.round ?? this.#leastRound(from, ballot);
+  }
+
+  /**
+   * Returns the voting round of the vote on which server `from` decided. If the logs do not show the decision, returns
+   * the lowest possible round.
+   */
+  roundOfDecision(from: number, ballot: Ballot): number {
+    return this.#decided.get(from, ballot)?.round ?? this.#leastRound(from, ballot);
+  }
+
+  #leastRound(from: number, ballot: Ballot): number {
+    if (ballot.vote.leader === from) return 1;
+    const known = [...this.#cast.bySid.keys()].flatMap((sid) => this.#cast.get(sid, ballot)?.round ?? []);
+    return known.length === 0 ? 2 : Math.min(...known) + 1;
+  }
+}

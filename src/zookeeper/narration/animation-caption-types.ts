@@ -1,0 +1,54 @@
+/** One caption of the animation on the HTML page, as data that is not yet translated into text. */
+
+import type { Support } from "../../trace/cluster/quorum.ts";
+import type { Vote } from "../../trace/format/events.ts";
+import type { Proven } from "../explanation-types/trace-line-evidence.ts";
+import type { VoteRule } from "./what-happened-item-types.ts";
+
+export type CaptionClaim =
+  /**
+   * A caption for the initial state. Servers in `behind` lack the leader's last write. Servers in `ahead` have newer
+   * writes.
+   */
+  | {
+      readonly kind: "initial";
+      readonly leader: number;
+      readonly zxid: bigint;
+      readonly behind: readonly number[];
+      readonly ahead: readonly number[];
+      readonly isSame: boolean;
+    }
+  /** A caption that says which voting servers are LOOKING. */
+  | { readonly kind: "looking"; readonly sids: readonly number[]; readonly support: Support }
+  /**
+   * Each of these servers casts its first vote, for itself ("own-votes"), or sends that vote to the other servers
+   * ("sent").
+   */
+  | { readonly kind: "own-votes" | "sent"; readonly sids: readonly number[] }
+  | { readonly kind: "taken"; readonly sids: readonly number[]; readonly vote: Vote; readonly rule: VoteRule }
+  /**
+   * The servers in `sids` reject a vote for server `from`. That server has a higher sid, but an older epoch or zxid.
+   */
+  | {
+      readonly kind: "refused";
+      readonly sids: readonly number[];
+      readonly from: number;
+      readonly rule: "peerEpoch" | "zxid";
+    }
+  /** These servers hold the same vote, and are a quorum. */
+  | { readonly kind: "majority"; readonly sids: readonly number[]; readonly vote: Vote; readonly support: Support }
+  /**
+   * How many ms the leader waited between reaching a quorum and deciding. `isRestarted` is true if incoming messages
+   * made the wait longer than usual.
+   */
+  | { readonly kind: "waited"; readonly sid: number; readonly ms: number; readonly isRestarted: boolean }
+  /** A server is LEADING. `followers` are FOLLOWING it, and `rivals` are LEADING at the same time. */
+  | {
+      readonly kind: "leading";
+      readonly leader: number;
+      readonly followers: readonly number[];
+      readonly rivals: readonly number[];
+    };
+
+/** A caption with the trace lines that prove it. The caption describes the state just after the last of those lines. */
+export type CaptionStatement = CaptionClaim & Proven;

@@ -1,0 +1,311 @@
+/**
+ * Turns a trace's timeline into the items of the short explanation's "What happened" list, in the order of the events.
+ */
+
+import { supportOf } from "../../trace/cluster/quorum.ts";
+import { sidsOf, sortUnique } from "../../trace/cluster/sids.ts";
+import { isBetterVote } from "../../trace/cluster/vote-order.ts";
+import type { DecideEvent, StateEvent, TallyEvent, TraceEvent, VoteEvent } from "../../trace/format/events.ts";
+import { parseSidList } from "../../trace/trackers/leadership-tracker.ts";
+import type { Occurrence } from "../../trace/view/event-position.ts";
+import { condenseThreshold } from "../../trace/view/large-cluster-threshold.ts";
+import type { ZooKeeperSegment, ZooKeeperView } from "../../trace/view/typed-zookeeper-trace.ts";
+import type { LeaderTerm } from "../timeline/leader-terms.ts";
+import { votersOf } from "../timeline/server-histories.ts";
+import type { LeaderOverlap, Timeline } from "../timeline/timeline.ts";
+import { describeElection, findElectingDecision, findWait } from "./election-results.ts";
+import { VoteChanges } from "./vote-changes.ts";
+import type { StepClaim, StepStatement, TwoLeadersClaim } from "./what-happened-item-types.ts";
+import { type Draft, StatementList, togetherMs } from "./what-happened-list-builder.ts";
+
+export function narrateSteps(timeline: Timeline): StepStatement[] {
+  const narrator = new StepNarrator(timeline);
+  return timeline.view.segments.flatMap((segment) => narrator.narrate(segment));
+}
+
+export function describeOverlap({ sids, ms, ended }: LeaderOverlap): TwoLeadersClaim {
+  return { kind: "two-leaders", sids, ms, isOver: ended !== undefined };
+}
+
+class StepNarrator {
+  readonly #timeline: Timeline;
+  readonly #view: ZooKeeperView;
+  readonly #changes: VoteChanges;
+  /**
+   * Finds a leader's term by event index. Each term has two keys: the event in which the server became LEADING, and the
+   * event in which it started serving.
+   */
+  readonly #terms = new Map<number, LeaderTerm>();
+  readonly #overlaps: ReadonlyMap<number, LeaderOverlap>;
+  /** Maps each sid to the latest `tally` event for that server's current vote. */
+  readonly #tallies = new Map<number, Occurrence<TallyEvent>>();
+  readonly #quorums = new Map<number, Occurrence<TallyEvent>>();
+  /**
+   * Maps each LOOKING server that has not voted yet to its item in the "What happened" list. Its first vote is added
+   * there.
+   */
+  readonly #looking = new Map<number, Draft<"looking">>();
+  /** The servers that change their state anywhere in the trace. */
+  readonly #changed: ReadonlySet<number>;
+  #list = new StatementList(0);
+  #outagesStated = 0;
+  #hasStatedBrokenWait = false;
+  #hasServed: boolean;
+
+  constructor(timeline: Timeline) {
+    this.#timeline = timeline;
+    this.#view = timeline.view;
+    this.#changed = new Set(timeline.view.ofType("state").map(({ event }) => event.sid));
+    this.#changes = new VoteChanges(timeline.view);
+    for (const term of timeline.terms)
+      for (const one of [term.began, term.serving]) if (one) this.#terms.set(one.index, term);
+    this.#overlaps = new Map(timeline.overlaps.map((overlap) => [overlap.began?.index ?? 0, overlap]));
+    // Assume that some leader has already served clients if the trace comes from logs or starts with a leader.
+    this.#hasServed = this.#view.trace.header.source === "log" || timeline.terms.some(({ began }) => !began);
+  }
+
+  narrate(segment: ZooKeeperSegment): StepStatement[] {
+    this.#list = new StatementList(segment.number);
+    this.#looking.clear();
+    segment.events.forEach((event, at) => {
+      const index = segment.from + at;
+      this.#endOutages(index, segment, (ended) => ended < event.t);
+      this.#add(event, index, segment);
+      const overlap = this.#overlaps.get(index);
+      if (overlap) this.#state(describeOverlap(overlap), this.#view.occurrence(index), overlap.events);
+    });
+    this.#finish(segment);
+    return this.#list.statements.map(sortServers);
+  }
+
+  #add(event: TraceEvent, index: number, segment: ZooKeeperSegment): void {
+    // Handle votes before building the position object, to save allocations. A large election has half a million votes.
+    if (event.type === "vote") {
+      this.#vote(event, index);
+      return;
+    }
+    const place = { index, line: this.#view.lineOf(index) };
+    const here = { event, ...place };
+    if (event.type === "state") this.#changeState({ event, ...place }, segment);
+    else if (event.type === "decide") this.#decide({ event, ...place }, segment);
+    else if (event.type === "tally") this.#count({ event, ...place });
+    else if (event.type === "phase" && this.#terms.has(index)) this.#serve(event.sid, here, segment);
+    else if (event.type === "members") {
+      this.#state({ kind: "members", sids: sortUnique([...event.voters, ...(event.observers ?? [])]) }, here);
+    } else if (event.type === "step") {
+      this.#state({ kind: "step", action: event.action, leader: this.#view.leadersAt(index).at(-1)?.sid }, here);
+    }
+  }
+
+  /** Adds an item to the "What happened" list, after any vote changes that are still waiting to be listed. */
+  #state<Claim extends StepClaim>(claim: Claim, first: Occurrence, lines?: readonly number[]) {
+    this.#changes.flush(this.#list);
+    return this.#list.add(claim, first, lines);
+  }
+
+  /**
+   * Adds an item about one server to the "What happened" list. If a recent item says the same about other servers, adds
+   * the server to that item instead.
+   */
+  #stateTogether<Claim extends Extract<StepClaim, { sids: unknown }>>(
+    claim: Claim,
+    here: Occurrence<StateEvent | DecideEvent>,
+  ): Draft<Claim["kind"]> {
+    this.#changes.flush(this.#list);
+    const fields = Object.entries(claim).filter(([, value]) => !Array.isArray(value));
+    const open = this.#list.findOpen<Claim["kind"]>(claim.kind, here.event, (other) =>
+      fields.every(([name, value]) => (other as Record<string, unknown>)[name] === value),
+    );
+    if (!open) return this.#list.add(claim, here);
+    const { sids, events } = open as Draft<"seen">;
+    sids.push(here.event.sid);
+    events.push(here.line);
+    return open;
+  }
+
+  #changeState(here: Occurrence<StateEvent>, segment: ZooKeeperSegment): void {
+    const { sid, from, to, reason, inferred, t } = here.event;
+    const sids = [sid];
+    if (to === "LOOKING") {
+      const before = this.#timeline.leaderOf(sid, here.index);
+      const leader = from === "FOLLOWING" || from === "OBSERVING" ? before : undefined;
+      const others = reason === "quorum-lost" ? sidsOf(this.#view.trace.header.cluster.servers) : [];
+      const silent = others.filter((other) => this.#timeline.serverAt(other, here.index + 1).kind === "silent");
+      this.#looking.set(
+        sid,
+        this.#stateTogether({ kind: "looking", sids, from, reason, leader, votes: [], silent }, here),
+      );
+    } else if (to === "DOWN") {
+      const isStep = t === segment.start && parseSidList(segment.step?.action["fail"]).includes(sid);
+      if (!isStep) this.#stateTogether({ kind: "down", sids, reason, wasLeading: from === "LEADING" }, here);
+    } else if (to === "LEADING") this.#lead(here);
+    else if (!inferred && this.#view.trace.events[here.index - 1]?.type !== "decide" && reason !== "reconfigured") {
+      this.#stateTogether({ kind: "seen", sids, state: to }, here);
+    }
+    if (to !== "LOOKING") this.#looking.delete(sid);
+    this.#changes.reset(sid);
+    this.#tallies.delete(sid);
+    this.#quorums.delete(sid);
+  }
+
+  #vote(event: VoteEvent, index: number): void {
+    const { sid, vote, was, t } = event;
+    if (vote.leader === null || !votersOf(this.#view.clusterAt(index)).has(sid)) return;
+    const looking = this.#looking.get(sid);
+    this.#looking.delete(sid);
+    if (looking && was === null && vote.leader === sid) {
+      looking.votes.push(vote);
+      looking.events.push(this.#view.lineOf(index));
+      this.#changes.reset(sid, vote);
+      return;
+    }
+    const quorum = this.#quorums.get(sid);
+    const isBroken =
+      quorum && t > quorum.event.t && event.by !== "electionEpoch" && isBetterVote(vote, quorum.event.vote);
+    if (isBroken && !this.#hasStatedBrokenWait && quorum.event.vote.leader !== null) {
+      this.#hasStatedBrokenWait = true;
+      const here = this.#view.occurrence(index);
+      const claim = { kind: "wait-broken", sid, candidate: quorum.event.vote.leader, ms: t - quorum.event.t } as const;
+      this.#state(claim, here, [quorum.line, here.line]);
+    }
+    this.#quorums.delete(sid);
+    this.#tallies.delete(sid);
+    this.#changes.add(event, index);
+  }
+
+  #count(here: Occurrence<TallyEvent>): void {
+    const { sid, quorum } = here.event;
+    this.#tallies.set(sid, here);
+    if (!quorum) this.#quorums.delete(sid);
+    else if (!this.#quorums.has(sid)) this.#quorums.set(sid, here);
+  }
+
+  #lead(here: Occurrence<StateEvent>): void {
+    const { sid, reason } = here.event;
+    const term = this.#terms.get(here.index);
+    const decision = term && findElectingDecision(term, this.#timeline);
+    if (!decision) {
+      // Report a takeover by reconfiguration only if the member list really changed. A gap in a log can make an
+      // ordinary leader change look like a reconfiguration.
+      const isHandover = reason === "reconfigured" && this.#view.ofType("members").length > 0;
+      this.#state(
+        isHandover ? { kind: "takes-over", leader: sid } : { kind: "seen", sids: [sid], state: "LEADING" },
+        here,
+      );
+      return;
+    }
+    const wait = findWait(decision, this.#timeline);
+    if (wait) this.#state(wait, here, wait.events);
+    this.#state(describeElection(decision, here.index + 1, this.#timeline), here, [decision.line, here.line]);
+  }
+
+  #decide(here: Occurrence<DecideEvent>, segment: ZooKeeperSegment): void {
+    const { sid, leader, via } = here.event;
+    if (sid === leader) return;
+    // Check whether the server became an observer. Its `state` event is at index + 1, so read the state at index + 2.
+    const observes = this.#timeline.stateAt(sid, here.index + 2) === "OBSERVING";
+    if (via === "joined") {
+      this.#stateTogether({ kind: "joins", sids: [sid], leader, observes }, here);
+      return;
+    }
+    if (!observes && (this.#isAboutToLead(here, segment) || this.#addFollower(here))) return;
+    const isCounted = here.event.supporters.length > 0;
+    // Report the chosen leader's state only if the trace has `state` events for that leader. Otherwise the state is
+    // unknown.
+    const isShown = this.#changed.has(leader);
+    const leaderState = isShown ? this.#timeline.stateAt(leader, here.index) : undefined;
+    this.#stateTogether({ kind: "follows", sids: [sid], leader, leaderState, observes, isCounted }, here);
+  }
+
+  /**
+   * Checks whether a follower's chosen leader becomes LEADING within the next 100 ms. If so, the follower is mentioned
+   * together with that election, and gets no separate item in the "What happened" list.
+   */
+  #isAboutToLead({ event: { sid, leader, t }, index }: Occurrence<DecideEvent>, { to }: ZooKeeperSegment): boolean {
+    const term = this.#timeline.terms.find((one) => one.sid === leader && one.began && one.began.index > index);
+    if (!term?.began || term.began.index >= to || term.began.event.t - t > togetherMs) return false;
+    const isFollowing = this.#timeline.leaderOf(sid, term.began.index) === leader;
+    if (!isFollowing || !findElectingDecision(term, this.#timeline)) return false;
+    // List the pending vote changes now, before the follower's state change discards its pending vote. For a large
+    // ensemble, do this only once instead of once per follower.
+    if (!this.#isLarge || this.#list.statements.at(-1)?.kind !== "vote-changed") this.#changes.flush(this.#list);
+    return true;
+  }
+
+  /**
+   * Adds a follower to the last item of the "What happened" list, if that item is the election of the follower's
+   * leader. Returns true on success.
+   */
+  #addFollower({ event, line }: Occurrence<DecideEvent>): boolean {
+    if (this.#isLarge) this.#changes.reset(event.sid);
+    else this.#changes.flush(this.#list);
+    const elected = this.#list.findOpen("elected", event, ({ leader }) => leader === event.leader);
+    if (!elected || elected !== this.#list.statements.at(-1)) return false;
+    elected.followers.push(event.sid);
+    elected.events.push(line);
+    return true;
+  }
+
+  get #isLarge(): boolean {
+    return this.#view.trace.header.cluster.servers.length > condenseThreshold;
+  }
+
+  #serve(leader: number, here: Occurrence, { from }: ZooKeeperSegment): void {
+    const looking = this.#hasServed ? [] : this.#view.ofType("state", { from, to: here.index });
+    const first = looking.find(({ event }) => event.to === "LOOKING");
+    const afterMs = first && here.event.t - first.event.t;
+    this.#state({ kind: "serves", leader, afterMs }, here, [...(first ? [first.line] : []), here.line]);
+    this.#hasServed = true;
+  }
+
+  /** Adds the next outage to the "What happened" list if it ended before the trace event at `index`. */
+  #endOutages(index: number, { step }: ZooKeeperSegment, hasEnded: (t: number) => boolean): void {
+    const outage = this.#timeline.service.outages[this.#outagesStated];
+    if (!outage || index === 0 || !hasEnded(outage.ended)) return;
+    this.#outagesStated++;
+    const isResumed = outage.decided === undefined && parseSidList(step?.action["resume"]).includes(outage.leader);
+    const last = this.#view.occurrence(index - 1);
+    const first = this.#view.lineOf(this.#view.trace.events.findIndex(({ t }) => t >= outage.began));
+    this.#state({ kind: "outage", outage, isResumed }, last, sortUnique([first, last.line]));
+  }
+
+  #finish(segment: ZooKeeperSegment): void {
+    const { to, end, settled, events } = segment;
+    const isLast = to === this.#timeline.end;
+    // An outage may end exactly at the boundary between two scenario steps. List it under this step only if an event of
+    // this step ended it.
+    const lastT = events.findLast(({ type }) => type === "phase" || type === "decide")?.t;
+    this.#endOutages(to, segment, (ended) => isLast || ended < end || ended === lastT);
+    this.#changes.flush(this.#list);
+    const { statements } = this.#list;
+    const hasVoted = statements.some(({ kind }) => kind === "looking" || kind === "vote-changed");
+    if (settled?.event.repeats !== undefined) this.#state({ kind: "repeats", ms: settled.event.repeats }, settled);
+    else if (hasVoted && this.#view.trace.result) this.#stateMissingQuorum(to);
+  }
+
+  #stateMissingQuorum(moment: number): void {
+    if (moment === this.#timeline.end && this.#timeline.outcome.kind === "open") return;
+    const tallies = [...this.#tallies.values()].filter(({ event }) => {
+      return this.#timeline.serverAt(event.sid, moment).kind === "vote";
+    });
+    if (tallies.length === 0 || tallies.some(({ event }) => event.quorum)) return;
+    const cluster = this.#view.clusterAt(moment);
+    const support = tallies
+      .map(({ event }) => supportOf(cluster, event.supporters))
+      .reduce((most, other) => (other.have > most.have ? other : most));
+    const claim = { kind: "no-quorum", sids: sidsOf(tallies.map(({ event }) => event)), support } as const;
+    this.#state(claim, this.#view.occurrence(moment - 1), [
+      ...tallies.map(({ line }) => line),
+      this.#view.lineBefore(moment),
+    ]);
+  }
+}
+
+/** Returns an item of the "What happened" list with its servers and trace lines in ascending order. */
+function sortServers(statement: StepStatement): StepStatement {
+  const sorted = { ...statement, events: sortUnique(statement.events) };
+  if (sorted.kind === "elected") return { ...sorted, followers: sortUnique(sorted.followers) };
+  if (sorted.kind !== "looking") return "sids" in sorted ? { ...sorted, sids: sortUnique(sorted.sids) } : sorted;
+  const votes = [...sorted.votes].sort((a, b) => (a.leader ?? 0) - (b.leader ?? 0));
+  return { ...sorted, sids: sortUnique(sorted.sids), votes };
+}

@@ -1,0 +1,80 @@
+import { sidsOf, sortUnique } from "../../trace/cluster/sids.ts";
+import { firstDifference, isBetterVote } from "../../trace/cluster/vote-order.ts";
+import type { Vote, VoteEvent } from "../../trace/format/events.ts";
+import { groupBy } from "../../trace/view/group-by.ts";
+import type { ZooKeeperView } from "../../trace/view/typed-zookeeper-trace.ts";
+import type { VoteRule } from "./what-happened-item-types.ts";
+import type { StatementList } from "./what-happened-list-builder.ts";
+
+/**
+ * Maximum number of different vote changes listed in a row. If there are more, all but the last are summarized in one
+ * item.
+ */
+const maxGroups = 5;
+
+/**
+ * Buffers vote changes for the explanation's "What happened" list. When the buffer is flushed, only each server's
+ * latest vote is listed.
+ */
+export class VoteChanges {
+  readonly #view: ZooKeeperView;
+  /** Maps each sid to the event index of that server's latest vote, until the explanation mentions the vote. */
+  readonly #pending = new Map<number, number>();
+  /** Maps each sid to that server's last vote that the explanation has mentioned. */
+  readonly #stated = new Map<number, Vote>();
+  /** The servers that switched to a newer election since the explanation last mentioned their vote. */
+  readonly #moved = new Set<number>();
+
+  constructor(view: ZooKeeperView) {
+    this.#view = view;
+  }
+
+  add({ sid, by }: VoteEvent, index: number): void {
+    this.#pending.set(sid, index);
+    if (by === "electionEpoch") this.#moved.add(sid);
+  }
+
+  /**
+   * Discards a server's buffered vote change.
+   *
+   * @param vote the server's vote that the explanation has just mentioned; omit it if the server no longer has a vote
+   */
+  reset(sid: number, vote?: Vote): void {
+    this.#pending.delete(sid);
+    this.#moved.delete(sid);
+    if (vote) this.#stated.set(sid, vote);
+    else this.#stated.delete(sid);
+  }
+
+  flush(list: StatementList): void {
+    if (this.#pending.size === 0) return;
+    const indexes = [...this.#pending.values()].sort((a, b) => a - b);
+    const changes = indexes.flatMap((index) => {
+      const cast = this.#view.occurrence(index);
+      const { sid, vote, electionEpoch } = cast.event as VoteEvent;
+      const was = this.#stated.get(sid);
+      const rule = was && findVoteRule(was, vote);
+      const newerElection = this.#moved.has(sid) ? electionEpoch : undefined;
+      this.reset(sid, vote);
+      return was && !rule && newerElection === undefined ? [] : [{ cast, sid, vote, was, rule, newerElection }];
+    });
+    const groups = groupBy(changes, ({ vote, was, rule, newerElection }) =>
+      [vote.leader, vote.zxid, vote.peerEpoch, was === undefined, rule, newerElection].join(" "),
+    );
+    const summed = groups.length > maxGroups ? groups.splice(0, groups.length - 1).flat() : [];
+    const linesOf = (some: typeof changes) => sortUnique(some.map(({ cast }) => cast.line));
+    if (summed[0]) list.add({ kind: "votes-changed", sids: sidsOf(summed) }, summed[0].cast, linesOf(summed));
+    for (const group of groups) {
+      const [{ cast, vote, rule, newerElection }] = group;
+      const was = [...group].sort((a, b) => a.sid - b.sid).flatMap((change) => change.was ?? []);
+      list.add({ kind: "vote-changed", sids: sidsOf(group), vote, was, rule, newerElection }, cast, linesOf(group));
+    }
+  }
+}
+
+/** Returns why `vote` replaced `was`, or undefined if they are the same. */
+function findVoteRule(was: Vote, vote: Vote): VoteRule | undefined {
+  const field = firstDifference(vote, was);
+  if (field === "equal") return undefined;
+  return isBetterVote(vote, was) ? field : "restart";
+}

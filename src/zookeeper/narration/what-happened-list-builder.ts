@@ -1,0 +1,57 @@
+import type { Occurrence } from "../../trace/view/event-position.ts";
+import type { StepClaim, StepStatement } from "./what-happened-item-types.ts";
+
+/** Similar events within this many ms of each other may be merged into one item of the "What happened" list. */
+export const togetherMs = 100;
+
+type Writable<T> = { -readonly [Field in keyof T]: T[Field] extends readonly (infer Item)[] ? Item[] : T[Field] };
+
+/**
+ * A mutable item of the explanation's "What happened" list. More servers and trace lines can still be merged into it.
+ */
+export type Draft<Kind extends StepClaim["kind"] = StepClaim["kind"]> = Writable<
+  Extract<StepStatement, { kind: Kind }>
+>;
+
+/**
+ * Builds the "What happened" list for one scenario step. Items are added only at the end, so the order of events is
+ * kept.
+ */
+export class StatementList {
+  readonly statements: StepStatement[] = [];
+  readonly #step: number;
+
+  constructor(step: number) {
+    this.#step = step;
+  }
+
+  /**
+   * Appends an item to the "What happened" list, and returns it so that later events can be merged into it.
+   *
+   * @param lines the trace lines that prove the item; by default, the line of `first`
+   */
+  add<Claim extends StepClaim>(claim: Claim, first: Occurrence, lines: readonly number[] = [first.line]) {
+    const { t, at } = first.event as { t: number; at?: string };
+    const statement = { ...claim, t, at, step: this.#step, events: [...lines] };
+    this.statements.push(statement);
+    return statement as unknown as Draft<Claim["kind"]>;
+  }
+
+  /**
+   * Finds a recent item of the "What happened" list into which a server's new event can be merged. The search goes
+   * backwards. It stops at an item of another kind, or one that already mentions the server.
+   */
+  findOpen<Kind extends StepClaim["kind"]>(
+    kind: Kind,
+    { sid, t }: { readonly sid: number; readonly t: number },
+    fits: (statement: Draft<Kind>) => boolean,
+  ): Draft<Kind> | undefined {
+    for (let at = this.statements.length - 1; at >= 0; at--) {
+      const statement = this.statements[at];
+      if (statement?.kind !== kind || t - statement.t > togetherMs) break;
+      if ("sids" in statement && statement.sids.includes(sid)) break;
+      if (fits(statement as unknown as Draft<Kind>)) return statement as unknown as Draft<Kind>;
+    }
+    return undefined;
+  }
+}

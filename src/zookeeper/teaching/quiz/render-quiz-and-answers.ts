@@ -1,0 +1,111 @@
+/** Renders quiz questions and answers: one at a time, as a sheet with an answer key, or as marked answers. */
+import type { BoardMessages } from "../../../locales/en/board.ts";
+import type { Block } from "../../../render/output-block-types.ts";
+import type { QuizMessages } from "../../locales/en/quiz.ts";
+import type { RenderedChoice, RenderedQuestion } from "./question-text.ts";
+
+interface Words {
+  readonly quiz: QuizMessages;
+  readonly board: BoardMessages;
+}
+
+/** Renders one quiz question with its election table and its choices. */
+export function renderQuestion({ board, text, choices }: RenderedQuestion, progress: string): Block[] {
+  return [
+    { kind: "heading", text: progress },
+    ...board,
+    { kind: "line", text, tone: "strong" },
+    ...choices.map((choice): Block => ({ kind: "entry", label: `${choice.key})`, text: choice.text })),
+  ];
+}
+
+/** Returns the text of the right choice without its final full stop, for use inside a sentence. */
+function rightChoiceText({ choices, answer }: RenderedQuestion): string {
+  return (choices.find(({ key }) => key === answer)?.text ?? "").replace(/[.。]$/, "");
+}
+
+/**
+ * Returns the explanation for the user's quiz answer. A wrong choice gets its own explanation if it has one. Otherwise
+ * the right answer is explained.
+ */
+function explainChoice({ because }: RenderedQuestion, chosen: RenderedChoice | undefined, { board }: Words): string[] {
+  if (chosen?.why !== undefined) return [chosen.why];
+  return because === undefined ? [] : [board.ends(because)];
+}
+
+/**
+ * Renders the feedback for a quiz answer. `key` is the letter that the user typed; if undefined, only the right answer
+ * is shown.
+ */
+export function renderFeedback(question: RenderedQuestion, key: string | undefined, words: Words): Block[] {
+  const { answer, choices } = question;
+  const chosen = choices.find((choice) => choice.key === key);
+  const say = chosen === undefined ? words.quiz.shown : key === answer ? words.quiz.right : words.quiz.wrong;
+  const command = chosen?.command;
+  return [
+    {
+      kind: "line",
+      text: words.board.sentences([say(rightChoiceText(question)), ...explainChoice(question, chosen, words)]),
+    },
+    ...(command === undefined ? [] : [{ kind: "line", text: words.quiz.see(command), tone: "quiet" } as const]),
+  ];
+}
+
+/**
+ * Renders all quiz questions, followed by the answer key.
+ *
+ * @param open an optional last question that asks how server `sid` could become leader; `smallest` is its answer
+ */
+export function renderQuizSheet(
+  questions: readonly RenderedQuestion[],
+  open: { readonly sid: number; readonly other: number; readonly smallest: string } | undefined,
+  words: Words,
+): Block[] {
+  const { quiz, board } = words;
+  if (questions.length === 0) return [{ kind: "line", text: quiz.nothing }];
+  return [
+    ...questions.flatMap((question, at) => {
+      const before = questions[at - 1];
+      const isSame = before && appearanceOf(before.board) === appearanceOf(question.board);
+      return renderQuestion(
+        isSame ? { ...question, board: [] } : question,
+        quiz.progress(at + 1, undefined, undefined),
+      );
+    }),
+    ...(open ? [{ kind: "line", text: quiz.open(open.sid, open.other), tone: "strong" } as const] : []),
+    { kind: "heading", text: quiz.key },
+    ...questions.map((question, at): Block => {
+      const { answer, because } = question;
+      const why = because === undefined ? [] : [board.ends(because)];
+      return {
+        kind: "entry",
+        label: `${at + 1} ${answer}`,
+        text: board.sentences([board.ends(rightChoiceText(question)), ...why]),
+      };
+    }),
+    ...(open ? [{ kind: "entry", text: quiz.openSmallest(open.sid, open.smallest) } as const] : []),
+  ];
+}
+
+/** Renders feedback for each given answer, and the score. A skipped question counts as wrong. */
+export function renderMarkedAnswers(
+  questions: readonly RenderedQuestion[],
+  given: readonly (string | undefined)[],
+  words: Words,
+): Block[] {
+  const right = questions.filter(({ answer }, at) => given[at] === answer).length;
+  return [
+    ...questions.map((question, at): Block => {
+      const key = given[at];
+      const [first] = renderFeedback(question, key, words);
+      const text = first && "text" in first ? String(first.text) : "";
+      return { kind: "entry", label: `${at + 1} ${key ?? "-"}`, text };
+    }),
+    { kind: "line", text: words.quiz.score(right, questions.length), tone: "strong" },
+  ];
+}
+
+/** Returns a string that is equal for two election tables that look the same. Trace line numbers are ignored. */
+function appearanceOf(board: readonly Block[]): string {
+  return JSON.stringify(board, (key, value) => (key === "line" ? undefined : value));
+}

@@ -1,0 +1,342 @@
+/**
+ * The rows of the election table (the board) as data. A row is a `Frame`: a snapshot of all servers at one moment. The
+ * rows of one scenario step form a `Chapter`.
+ */
+
+import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
+import type { StateReason, StepAction, Vote } from "../../../trace/format/events.ts";
+import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/view/typed-zookeeper-trace.ts";
+import { type Timeline, timelineOf } from "../../timeline/timeline.ts";
+import { type CellState, isSameCellState } from "./cell-state.ts";
+import { type Election, findElectedLeader, findElections, isJoinOnly } from "./find-elections.ts";
+import { findMoves, type Move, maxGapMs } from "./group-events-into-rows.ts";
+import { dropRepeatedElections, findRepetition, type Repetition } from "./repeated-elections.ts";
+import { countVotes, type VoteCount } from "./vote-counts.ts";
+
+/** The time label of a table row whose events are not the immediate effect of a scenario step. */
+interface Time {
+  /** The time between the previous table row and this one, in ms. */
+  readonly afterMs: number;
+  /** The log timestamp of this table row's first event. Only in a trace from logs. */
+  readonly at?: string;
+}
+
+/**
+ * The summary that a table row shows when later rows are collapsed into it: the joining servers and the elected leader.
+ */
+interface Folded {
+  /** The servers that join an existing leader. */
+  readonly joins: readonly number[];
+  /** The server that is elected. */
+  readonly wins?: number;
+}
+
+/**
+ * What a row of the election table is about, such as a scenario step or a voting round. It determines the row's label.
+ */
+export type FrameCause =
+  /** The table row that shows the servers' states before the first scenario step. */
+  | { readonly kind: "first" }
+  /** The table row for a scenario step. `leader` is the server that leads when the step begins. */
+  | ({ readonly kind: "step"; readonly action: StepAction; readonly leader: number | undefined } & Folded)
+  /** A placeholder row for the scenario steps `from` to `to` (1-based), which a long table leaves out. */
+  | { readonly kind: "left-out"; readonly from: number; readonly to: number }
+  /**
+   * A row in which servers become LOOKING. `ahead` lists servers that left their leader because their own epoch or data
+   * is newer. `givingUp` lists servers that timed out before they could serve clients.
+   */
+  | ({ readonly kind: "looking"; readonly ahead: readonly number[]; readonly givingUp: readonly number[] } & Time &
+      Folded)
+  /** A row in which these servers cast their first votes late, after other servers have already changed theirs. */
+  | { readonly kind: "first-votes"; readonly sids: readonly number[] }
+  /**
+   * A table row for one voting round. If servers switched to a newer election, `anewIn` is that election's
+   * electionEpoch.
+   */
+  | { readonly kind: "round"; readonly round: number; readonly anewIn: number | undefined }
+  | { readonly kind: "elected"; readonly leader: number }
+  /**
+   * A row in which servers choose a leader; `leader` is undefined if they choose different ones. `isJoin` is true if
+   * the leader already existed.
+   */
+  | {
+      readonly kind: "joined";
+      readonly sids: readonly number[];
+      readonly leader: number | undefined;
+      readonly isJoin: boolean;
+    }
+  /** A row in which servers change their state without an election. `down` lists those that stop. */
+  | ({ readonly kind: "states"; readonly down: readonly number[] } & Time)
+  /**
+   * The closing row if the last election has no winner. `isOpen` is true if the logs end before they show its result.
+   * `hasLeader` is true if the leader of an earlier election still leads.
+   */
+  | { readonly kind: "nobody"; readonly isOpen: boolean; readonly hasLeader: boolean }
+  /** A row for a reconfiguration, which is the trace event at `index`. `sids` are the members from then on. */
+  | {
+      readonly kind: "members";
+      readonly sids: readonly number[];
+      readonly at: string | undefined;
+      readonly index: number;
+    }
+  /** A row which says that the rows above it repeat forever, every `ms` milliseconds. */
+  | { readonly kind: "repeats"; readonly ms: number };
+
+export interface Frame {
+  readonly cause: FrameCause;
+  /** The index of a trace event. This table row shows every server's state just before that event. */
+  readonly moment: number;
+  readonly holdings: ReadonlyMap<number, CellState>;
+  /** The number of votes for each candidate in this table row. Empty if the row is not a voting round. */
+  readonly counts: readonly VoteCount[];
+  /** The votes in this table row that differ from the same server's vote in the row above. */
+  readonly changes: readonly VoteChange[];
+  /**
+   * True if this table row also shows round 1 of an election. `splitFirstRound` can move that round to a row of its
+   * own.
+   */
+  readonly isFirstRound?: true;
+  readonly election?: Election;
+  /** The `round` field of the `vote` events in this table row. The round number in the row's label can be different. */
+  readonly depth?: number;
+  /** Each server's last zxid, by sid. If set, the table shows them in an extra row below this one. */
+  readonly lastWrites?: ReadonlyMap<number, bigint>;
+}
+
+export interface VoteChange {
+  readonly sid: number;
+  readonly was: Vote;
+  readonly vote: Vote;
+  /** The trace line of the new vote. */
+  readonly line: number;
+}
+
+/** The table rows of one scenario step. In a trace from logs, which has no steps, the rows of one election. */
+export interface Chapter {
+  readonly segment: ZooKeeperSegment;
+  readonly frames: readonly Frame[];
+  readonly elections: readonly Election[];
+  /** The cycle of events that repeats forever, if this scenario step never ends. */
+  readonly repetition?: Repetition;
+}
+
+/** If servers react to a scenario step within this many ms, their reaction is shown in the step's own table row. */
+const maxReactionMs = 100;
+
+const giveUpReasons: readonly StateReason[] = ["leader-unreachable", "quorum-never", "sync-timeout"];
+
+export function buildChapters(view: ZooKeeperView): Chapter[] {
+  return new FrameBuilder(timelineOf(view)).chapters();
+}
+
+/** Returns the votes of all LOOKING servers in one row of the election table. */
+export function votesIn({ holdings }: Frame): Vote[] {
+  return [...holdings.values()].flatMap((holding) => (holding.kind === "vote" ? [holding.vote] : []));
+}
+
+/**
+ * Splits a table row that also shows round 1 of an election into two rows: the servers' states, and then their votes.
+ */
+export function splitFirstRound(frame: Frame): Frame[] {
+  const { isFirstRound, ...row } = frame;
+  if (!isFirstRound) return [frame];
+  return [withoutVotes(row), { ...row, cause: { kind: "round", round: 1, anewIn: undefined } }];
+}
+
+/** Returns a copy of a table row that shows LOOKING in place of each vote. */
+function withoutVotes(frame: Frame): Frame {
+  const holdings = new Map(frame.holdings);
+  for (const [sid, { kind, line }] of holdings) {
+    if (kind === "vote") holdings.set(sid, { kind: "looking", ...(line !== undefined && { line }) });
+  }
+  return { ...frame, holdings, counts: [] };
+}
+
+class FrameBuilder {
+  readonly #timeline: Timeline;
+  readonly #view: ZooKeeperView;
+  readonly #sids: readonly number[];
+
+  constructor(timeline: Timeline) {
+    this.#timeline = timeline;
+    this.#view = timeline.view;
+    // A server that has a log but is missing from the configuration also gets a column, after the members.
+    const logged = sidsOf(this.#view.ofType("state").map(({ event }) => event));
+    this.#sids = [...new Set([...sidsOf(this.#view.trace.header.cluster.servers), ...logged])];
+  }
+
+  chapters(): Chapter[] {
+    const { segments, trace } = this.#view;
+    if (segments.length === 0) return this.#idleChapters();
+    return segments.flatMap((segment, at) => {
+      const repetition = findRepetition(segment, this.#view);
+      const all = findElections(segment, this.#view);
+      const elections = repetition ? dropRepeatedElections(all) : all;
+      const moves = findMoves(segment, all, this.#timeline).filter(
+        ({ election }) => !repetition || !election || elections.includes(election),
+      );
+      const frames = [...(segment.from === 0 ? this.#initialFrames() : []), ...this.#framesOf(segment, moves)];
+      if (repetition) frames.push(this.#snapshot({ kind: "repeats", ms: repetition.ms }, segment.to));
+      else if (at === segments.length - 1) frames.push(...this.#noWinnerFrames(elections.at(-1)));
+      const chapter = { segment, elections, frames, ...(repetition && { repetition }) };
+      return trace.header.source === "log" && elections.length > 1 ? splitByElection(chapter) : [chapter];
+    });
+  }
+
+  /** Builds the table for a trace without events: each server's state and last zxid. */
+  #idleChapters(): Chapter[] {
+    const [now] = this.#initialFrames();
+    if (!now) return [];
+    const lastWrites = new Map(this.#view.trace.header.cluster.servers.map(({ sid, zxid }) => [sid, zxid]));
+    const hasWrites = [...lastWrites.values()].some((zxid) => zxid > 0n);
+    const segment = { from: 0, to: 0, events: [], lineOf: () => 1, number: 0, start: 0, end: 0 };
+    const frames = [{ ...now, ...(hasWrites && { lastWrites }) }];
+    return [{ segment: { ...segment, step: undefined, settled: undefined }, frames, elections: [] }];
+  }
+
+  /** Returns the table row for the state before the first event, or no row if no server is known to be running then. */
+  #initialFrames(): Frame[] {
+    const frame = this.#snapshot({ kind: "first" }, 0);
+    return [...frame.holdings.values()].some(({ kind }) => kind !== "off" && kind !== "unknown") ? [frame] : [];
+  }
+
+  /** Returns a closing table row if the trace's last election has no result, and otherwise no row. */
+  #noWinnerFrames(election: Election | undefined): Frame[] {
+    const { outcome, end } = this.#timeline;
+    if (!election || election.decisions.length + election.found.size + election.heard.size > 0) return [];
+    const isOpen = outcome.kind === "open" || outcome.kind === "unknown";
+    const hasLeader = outcome.kind === "leader";
+    return [{ ...withoutVotes(this.#snapshot({ kind: "nobody", isOpen, hasLeader }, end)), election }];
+  }
+
+  #framesOf(segment: ZooKeeperSegment, moves: readonly Move[]): Frame[] {
+    const { step, from, to, start } = segment;
+    const frames: Frame[] = [];
+    // Skip the crashes that the scenario step itself causes, because the step's own row already shows them.
+    const rest = moves.slice(step && moves[0]?.kind === "down" ? 1 : 0);
+    const [next] = rest;
+    let stepCause: Extract<FrameCause, { kind: "step" }> | undefined = step && {
+      ...{ kind: "step", action: step.action, joins: [] },
+      leader: this.#view.leadersAt(from)[0]?.sid,
+    };
+    const isAtOnce = next !== undefined && next.first.t - start <= maxReactionMs;
+    if (stepCause && !(isAtOnce && (next.kind === "begin" || isJoin(next)))) {
+      const frame = this.#snapshot(stepCause, next?.from ?? to);
+      // If the next event is a vote change, show the servers' current votes as round 1. This happens after a partition
+      // heals, for example.
+      frames.push(next?.kind === "change" ? this.#asFirstRound({ ...frame, ...electionOf(next) }) : frame);
+      stepCause = undefined;
+    }
+    const contested = new Set(moves.flatMap(({ kind, election }) => (kind === "change" ? [election] : [])));
+    let round = 1;
+    let sinceMs = start;
+    rest.forEach((move, at) => {
+      const { kind, first, election } = move;
+      const time: Time = { afterMs: first.t - sinceMs, ...(first.at !== undefined && { at: first.at }) };
+      const above = frames.at(-1);
+      const snapshot = (cause: FrameCause): Frame => ({ ...this.#snapshot(cause, move.to), ...electionOf(move) });
+      if (kind === "begin") {
+        const continues = above?.election === election && above?.cause.kind !== "step" && time.afterMs <= maxGapMs;
+        if (continues && above?.counts.length && !move.states.some(({ reason }) => giveUpReasons.includes(reason))) {
+          frames.push(this.#withCounts(snapshot({ kind: "first-votes", sids: sortUnique(move.sids) })));
+        } else {
+          const frame = snapshot(stepCause ?? lookingCause(move, time));
+          const onlyJoins = election && isJoinOnly(election) && !contested.has(election);
+          frames.push(onlyJoins ? frame : this.#asFirstRound(frame));
+          round = 1;
+        }
+      } else if (kind === "change") {
+        const frame = snapshot({ kind: "round", round: round + 1, anewIn: move.newEpoch });
+        const changes = this.#changesBetween(above ?? this.#snapshot({ kind: "first" }, move.from), frame);
+        // Add no row if no vote differs from the row above, which happens when a server changes its vote and changes it
+        // back.
+        if (changes.length === 0) return;
+        round++;
+        frames.push({ ...this.#withCounts(frame), changes, ...(first.type === "vote" && { depth: first.round }) });
+      } else if (kind === "decide") {
+        frames.push(snapshot(stepCause ? { ...stepCause, joins: sidsOf(move.decisions) } : decisionCause(move, time)));
+      } else if (first.type === "members") {
+        const sids = sortUnique([...first.voters, ...(first.observers ?? [])]);
+        frames.push(this.#snapshot({ kind: "members", sids, at: first.at, index: move.from }, move.to));
+      } else {
+        // Stopped servers need no row of their own if an election follows at once. The election's first row shows them
+        // as down.
+        const reaction = rest[at + 1];
+        if (reaction?.kind === "begin" && reaction.first.t - move.lastMs <= maxGapMs) return;
+        frames.push(this.#snapshot({ kind: "states", down: sortUnique(move.sids), ...time }, move.to));
+      }
+      stepCause = undefined;
+      sinceMs = move.lastMs;
+    });
+    return frames;
+  }
+
+  #snapshot(cause: FrameCause, moment: number): Frame {
+    const line = this.#view.lineBefore(moment);
+    const holdings = new Map(this.#sids.map((sid) => [sid, { ...this.#timeline.serverAt(sid, moment), line }]));
+    return { cause, moment, holdings, counts: [], changes: [] };
+  }
+
+  #withCounts(frame: Frame): Frame {
+    return { ...frame, counts: countVotes(frame.holdings, frame.moment, this.#view) };
+  }
+
+  #asFirstRound(frame: Frame): Frame {
+    const counted = this.#withCounts(frame);
+    return counted.counts.length > 0 ? { ...counted, isFirstRound: true } : frame;
+  }
+
+  #changesBetween(above: Frame, { holdings, moment }: Frame): VoteChange[] {
+    return [...holdings].flatMap(([sid, holding]) => {
+      const was = above.holdings.get(sid);
+      if (holding.kind !== "vote" || was?.kind !== "vote" || isSameCellState(was, holding)) return [];
+      return [{ sid, was: was.vote, vote: holding.vote, line: this.#timeline.voteAt(sid, moment)?.line ?? 1 }];
+    });
+  }
+}
+
+function electionOf({ election }: Move): Pick<Frame, "election"> {
+  return election ? { election } : {};
+}
+
+/** Checks whether every server that decides in this table row only joins an existing leader. */
+function isJoin({ decisions }: Move): boolean {
+  return decisions.length > 0 && decisions.every(({ sid, leader, via }) => via === "joined" && sid !== leader);
+}
+
+function lookingCause({ states }: Move, time: Time): FrameCause {
+  const ahead = sidsOf(states.filter(({ reason }) => reason === "leader-behind"));
+  const givingUp = sidsOf(states.filter(({ reason }) => giveUpReasons.includes(reason)));
+  return { kind: "looking", ...time, ahead, givingUp, joins: [] };
+}
+
+function decisionCause(move: Move, time: Time): FrameCause {
+  const { states, decisions, election } = move;
+  const leading = states.find(({ to }) => to === "LEADING");
+  // Check whether the leader's own log shows its election. If that log is missing, the next line uses the followers'
+  // decisions.
+  const isElected = leading?.reason === "elected" || leading?.reason === "joined";
+  if (leading && (isElected || (election && findElectedLeader(election) === leading.sid)))
+    return { kind: "elected", leader: leading.sid };
+  if (decisions.length === 0) return { kind: "states", down: [], ...time };
+  const [leader, ...others] = new Set(decisions.map((decision) => decision.leader));
+  return {
+    kind: "joined",
+    sids: sidsOf(decisions),
+    leader: others.length === 0 ? leader : undefined,
+    isJoin: isJoin(move),
+  };
+}
+
+/** Groups the table rows of real logs by election. Each group can then be collapsed like a scenario step. */
+function splitByElection({ segment, elections, frames }: Chapter): Chapter[] {
+  return elections.map((election, at) => {
+    const { to, start } = election;
+    const from = at === 0 ? segment.from : election.from;
+    return {
+      segment: { ...segment, from, to, start, number: at + 1 },
+      elections: [election],
+      frames: frames.filter(({ moment }) => (at === 0 || moment > from) && moment <= to),
+    };
+  });
+}

@@ -1,0 +1,100 @@
+import { foldChapters } from "../../../render/election-table/collapse-rows.ts";
+import { sortUnique } from "../../../trace/cluster/sids.ts";
+import { type Chapter, type Frame, splitFirstRound } from "./build-rows.ts";
+import { findElectedLeader } from "./find-elections.ts";
+
+/** Maximum number of rows in the election table, so that it fits on a screen with the text above and below it. */
+export const maxScreenRows = 20;
+
+/**
+ * Shortens the election table to at most `most` rows by collapsing scenario steps. The last election is kept in full.
+ */
+export function collapseChapters(chapters: readonly Chapter[], most: number): readonly Chapter[] {
+  return foldChapters(chapters, most, {
+    countRows,
+    electsLeader: ({ elections }) => elections.some((election) => findElectedLeader(election) !== undefined),
+    toOneRow: collapseToOneRow,
+    leaveOut: (folded, last) => omitStepsToFit(folded, last, most),
+  });
+}
+
+/**
+ * Returns the rows of all scenario steps as one list. If `maxRows` allows, round 1 of each election gets its own row.
+ * With less room, only the last election gets such a row.
+ */
+export function splitFirstRounds(chapters: readonly Chapter[], maxRows: number): Frame[] {
+  const frames = chapters.flatMap((chapter) => chapter.frames);
+  const firstRounds = frames.filter(({ isFirstRound }) => isFirstRound);
+  const spare = maxRows - rowsIn(chapters);
+  const split = new Set(firstRounds.length <= spare ? firstRounds : spare > 0 ? firstRounds.slice(-1) : []);
+  return frames.flatMap((frame) => (split.has(frame) ? splitFirstRound(frame) : frame));
+}
+
+function countRows({ frames }: Chapter): number {
+  return frames.length + frames.filter(({ lastWrites }) => lastWrites).length;
+}
+
+function rowsIn(chapters: readonly Chapter[]): number {
+  return chapters.reduce((sum, chapter) => sum + countRows(chapter), 0);
+}
+
+function collapseToOneRow(chapter: Chapter): Chapter {
+  // Keep the row of a reconfiguration when collapsing a step, because it decides whose votes count in all later rows.
+  const changes = chapter.frames.filter(({ cause }) => cause.kind === "members");
+  const frames = chapter.frames.filter((frame) => !changes.includes(frame));
+  const [first, end] = [frames[0], frames.at(-1)];
+  const before = first?.cause.kind === "first" ? [first] : [];
+  const cause = frames[before.length]?.cause;
+  if (!end || !cause || !("joins" in cause)) return chapter;
+  if (frames.length === before.length + 1) return chapter;
+  const causes = frames.map((frame) => frame.cause);
+  const wins = causes.findLast((one) => one.kind === "elected")?.leader;
+  const joins = causes.flatMap((one) => (one.kind === "joined" && one.isJoin ? one.sids : []));
+  const { moment, holdings, counts, election } = end;
+  const row: Frame = {
+    ...{ moment, holdings, counts, changes: [], ...(election && { election }) },
+    cause: { ...cause, joins: sortUnique([...cause.joins, ...joins]), ...(wins !== undefined && { wins }) },
+  };
+  return { ...chapter, frames: [...before, row, ...changes].sort((a, b) => a.moment - b.moment) };
+}
+
+/**
+ * Omits scenario steps until the table has at most `most` rows. It always keeps the first step, the last step, and the
+ * step with the last election, at index `last`.
+ */
+function omitStepsToFit(chapters: readonly Chapter[], last: number, most: number): readonly Chapter[] {
+  const end = chapters.length - 1;
+  const kept = new Set([0, Math.max(last, 0), end]);
+  // Add more scenario steps while they fit, in this order: the second step, the third step, then backwards from the
+  // last.
+  const next = [1, 2, ...Array.from({ length: end }, (_, back) => end - back)];
+  for (const at of next) {
+    const more = new Set([...kept, at]);
+    if (rowsIn(only(more, chapters)) > most) break;
+    kept.add(at);
+  }
+  return only(kept, chapters);
+}
+
+/**
+ * Returns the scenario steps whose indexes are in `kept`. Each run of two or more omitted steps becomes one placeholder
+ * row.
+ */
+function only(kept: ReadonlySet<number>, chapters: readonly Chapter[]): Chapter[] {
+  const found: Chapter[] = [];
+  let before = -1;
+  for (const at of [...kept].sort((a, b) => a - b)) {
+    const [from, to, chapter] = [chapters[before + 1], chapters[at - 1], chapters[at]];
+    if (at - before === 2 && from) found.push(from);
+    else if (at - before > 2 && from && to) found.push(gap(from, to));
+    if (chapter) found.push(chapter);
+    before = at;
+  }
+  return found;
+}
+
+function gap(from: Chapter, to: Chapter): Chapter {
+  const holdings = to.frames.at(-1)?.holdings ?? new Map();
+  const cause = { kind: "left-out", from: from.segment.number, to: to.segment.number } as const;
+  return { ...from, frames: [{ cause, moment: to.segment.to, holdings, counts: [], changes: [] }] };
+}

@@ -1,0 +1,177 @@
+import type { BoardMessages } from "../../../locales/en/board.ts";
+import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
+import type { ZxidRange } from "../../../trace/format/events.ts";
+import { groupBy } from "../../../trace/view/group-by.ts";
+import type { ZooKeeperView } from "../../../trace/view/typed-zookeeper-trace.ts";
+import { epochOf, isEpochStart } from "../../../zxid.ts";
+import { TransactionTracker } from "../../explain/trackers/transaction-tracker.ts";
+import type { Fate } from "../../explanation-types/zab-entries.ts";
+import { toValidRanges } from "../../rounds/zxid-set.ts";
+import { timelineOf } from "../../timeline/timeline.ts";
+import { type BoardNotation, formatBoardZxid } from "../common/vote-and-zxid-notation.ts";
+import { findLastWonElection } from "./expected-winner.ts";
+
+interface Context {
+  readonly words: BoardMessages;
+  readonly notation: BoardNotation;
+}
+
+/** Describes what happened to the writes: which were copied, deleted or kept, and which are uncommitted. */
+export function describeWrites(view: ZooKeeperView, context: Context): string[] {
+  return [
+    ...describeFailedStarts(view, context),
+    ...describeWriteOutcomes(view, context),
+    ...anyWriteTexts(view, context),
+    ...inTreeTexts(view, context),
+    ...describeCatchUps(view, context),
+  ];
+}
+
+/** Describes each server that could not start. */
+function describeFailedStarts(view: ZooKeeperView, { words, notation }: Context): string[] {
+  const unable = new Map<number, string>();
+  for (const { event } of view.ofType("state")) {
+    const { sid, reason, zxid = 0n } = event;
+    if (reason === "epoch-behind")
+      unable.set(sid, words.cannotStart(sid, formatBoardZxid(zxid, { ...notation, split: true })));
+  }
+  return [...unable.values()];
+}
+
+function describeWriteOutcomes(view: ZooKeeperView, context: Context): string[] {
+  const { words } = context;
+  const account = new TransactionTracker(view.trace.header);
+  view.trace.events.forEach((event, index) => {
+    account.add(event, view.lineOf(index));
+  });
+  const fates = account.fates();
+  return [...snapshotTexts(account, context), ...fates.flatMap(fateText)];
+
+  function fateText(fate: Fate): string[] {
+    const { kind, range, leader, sids, dropped, left, had = left, inTree } = fate;
+    const what = rangeText([range], context);
+    switch (kind) {
+      case "lost":
+        if (left.length > 0) return [words.lost(what, had, findWhyMaybeConfirmed(fate, view))];
+        return inTree ? [] : [words.deleted(what, dropped, findWhyMaybeConfirmed(fate, view))];
+      case "undone":
+        return [words.undone(what, leader, left)];
+      case "survived":
+        return [words.survived(what, leader, sids)];
+      case "open":
+        return [words.open(what, sids)];
+      case "committed-lost":
+        return [words.committedLost(what, sids)];
+      case "kept":
+        return shouldMentionSurvivingWrites(fates, view) ? [words.kept] : [];
+    }
+  }
+}
+
+/** Returns the reason why clients may have been told that lost writes succeeded, if there is one. */
+function findWhyMaybeConfirmed({ mayBeConfirmed: why, had = [], sids }: Fate, { trace }: ZooKeeperView) {
+  const empty = trace.header.cluster.servers.filter(({ role, zxid }) => role === "participant" && zxid === 0n);
+  return why && { why, empty: sidsOf(empty), isOddStart: had.length === sids.length };
+}
+
+/**
+ * Describes writes that a TRUNC removed from a server's log but not from its data tree (ZOOKEEPER-1549). Such writes
+ * remain until a snapshot replaces the tree. They spread to other servers if this server sends them a snapshot.
+ */
+function inTreeTexts(view: ZooKeeperView, context: Context): string[] {
+  const last = new Map<number, { readonly sid: number; readonly sender: number | undefined; ranges: ZxidRange[] }>();
+  for (const { event } of view.ofType("phase")) {
+    const { sid, detail } = event;
+    const ranges = toValidRanges(detail.inTree);
+    const isSnapshot = detail.mode === "SNAP";
+    if (isSnapshot) last.delete(sid);
+    if (ranges.length > 0) last.set(sid, { sid, sender: isSnapshot ? detail.leader : undefined, ranges });
+  }
+  return groupBy([...last.values()], ({ sender, ranges }) => `${sender} ${ranges.join(" ")}`).map((same) => {
+    const [{ sender, ranges }] = same;
+    const what = rangeText(ranges, context);
+    const sids = sidsOf(same);
+    return sender === undefined ? context.words.staysInTree(what, sids) : context.words.comesBack(what, sender, sids);
+  });
+}
+
+/** Explains why some votes have a zxid that is not a write. Such a zxid came from a leader's snapshot. */
+function snapshotTexts({ facts }: TransactionTracker, { words, notation }: Context): string[] {
+  const votes = facts.flatMap(({ fact }) => (fact.kind === "snapshot-vote" ? [fact] : []));
+  const last = votes.filter(({ zxid }) => zxid === votes.at(-1)?.zxid);
+  const [first] = last;
+  if (!first || !notation.split) return [];
+  return [
+    words.fromSnapshot(formatBoardZxid(first.zxid, notation), [...new Set(last.map(({ sid }) => sid))], first.leader),
+  ];
+}
+
+/**
+ * Adds a note if the winner's zxid only marks the start of an epoch. The note says which server would have won if there
+ * had been a write in that epoch.
+ */
+function anyWriteTexts(view: ZooKeeperView, { words }: Context): string[] {
+  const won = findLastWonElection(timelineOf(view));
+  const elected = won && { ...won.event, index: won.index };
+  if (!elected || view.trace.header.source === "log" || !isEpochStart(elected.vote.zxid)) return [];
+  const heard = view.trace.header.cluster.servers.filter(({ sid, role, weight }) => {
+    const { presence, reaches } = view.servers.of(sid, elected.index) ?? {};
+    return role === "participant" && weight !== 0 && presence === "up" && (reaches?.includes(elected.sid) ?? true);
+  });
+  const wins = Math.max(...sidsOf(heard));
+  return [words.afterAnyWrite(epochOf(elected.vote.zxid), wins, wins === elected.sid)];
+}
+
+/**
+ * Checks whether to add a note that committed writes survived. The note is shown only if the scenario wrote data and
+ * there is nothing else to report about writes.
+ */
+function shouldMentionSurvivingWrites(fates: readonly Fate[], { steps }: ZooKeeperView): boolean {
+  return fates.length === 1 && steps.some(({ step }) => step?.action["write"] !== undefined);
+}
+
+/** Describes the missing writes that the last leader sent to its followers. */
+function describeCatchUps(view: ZooKeeperView, { words, notation }: Context): string[] {
+  const crashes = view.ofType("state").flatMap(({ event: state }) => {
+    return state.zxid === undefined ? [] : [state];
+  });
+  const learned = view.ofType("phase").flatMap(({ event }) => {
+    const { sid, t, phase, detail } = event;
+    const received = toValidRanges(detail.received);
+    if (phase !== "synchronization" || detail.leader === sid || received.length === 0) return [];
+    // Do not report the writes as received if the follower crashed before it saved them.
+    const crash = crashes.find((other) => other.sid === sid && other.t >= t);
+    if (crash && received.some(([, last]) => last > (crash.zxid ?? 0n))) return [];
+    return [{ sid, leader: detail.leader, isSnapshot: detail.mode === "SNAP", received }];
+  });
+  const last = learned.filter(({ leader }) => leader === learned.at(-1)?.leader);
+  const groups = groupBy(last, ({ isSnapshot, received }) => `${isSnapshot} ${received}`);
+  const [first] = last;
+  if (first && groups.length > maxCatchUpSentences) {
+    const counts = last.map(({ received }) => countOf(received));
+    return [words.sendsAll(first.leader, sortUnique(new Set(sidsOf(last))), Math.max(...counts))];
+  }
+  return groups.map((same) => {
+    const [{ leader, received, isSnapshot }] = same;
+    return words.sends(leader, sidsOf(same), rangeText(received, { words, notation }), isSnapshot);
+  });
+}
+
+/**
+ * The maximum number of sentences about the writes that a leader sent to followers. Above this, a single summary is
+ * shown.
+ */
+const maxCatchUpSentences = 2;
+
+function countOf(ranges: readonly ZxidRange[]): number {
+  return Number(ranges.reduce((sum, [first, last]) => sum + last - first + 1n, 0n));
+}
+
+function rangeText(ranges: readonly ZxidRange[], { words, notation }: Context) {
+  const texts = ranges.flatMap(([first, last]) => {
+    const [from, to] = [formatBoardZxid(first, notation), formatBoardZxid(last, notation)];
+    if (first === last) return [from];
+    return last === first + 1n ? [from, to] : [words.range(from, to)];
+  });
+  return { text: words.and(texts), count: countOf(ranges) };
+}

@@ -1,0 +1,112 @@
+/** A server that a reader would expect to have won the election, and the reason why it did not. */
+
+import type { BetterBy, PassedOverReason } from "../../../locales/en/board.ts";
+import { linkLatency } from "../../../trace/cluster/network-link-settings.ts";
+import { isQuorum, supportOf } from "../../../trace/cluster/quorum.ts";
+import { sortUnique } from "../../../trace/cluster/sids.ts";
+import { firstDifference, isBetterVote } from "../../../trace/cluster/vote-order.ts";
+import type { DecideEvent, TraceServer, VoteEvent } from "../../../trace/format/events.ts";
+import type { Occurrence } from "../../../trace/view/event-position.ts";
+import { groupBy } from "../../../trace/view/group-by.ts";
+import type { Timeline } from "../../timeline/timeline.ts";
+
+export interface PassedOver {
+  readonly sid: number;
+  readonly leader: number;
+  /**
+   * The vote field in which this server beat the winner. Undefined if its vote was worse, which is possible for a
+   * former leader.
+   */
+  readonly by: BetterBy | undefined;
+  readonly why: PassedOverReason;
+  /** The trace lines of the losing server's vote for itself and of the leader's decision. */
+  readonly events: readonly number[];
+}
+
+type Cast = Occurrence<VoteEvent>;
+
+/** Returns the decision with which the final leader won its election, if the trace has it. */
+export function findLastWonElection({ outcome, terms }: Timeline): Occurrence<DecideEvent> | undefined {
+  if (outcome.kind !== "leader") return undefined;
+  const decision = terms.findLast(({ sid }) => sid === outcome.leader)?.decision;
+  return decision?.event.via === "quorum" ? decision : undefined;
+}
+
+/**
+ * Finds a server that a reader might have expected to win the last election. It is either a server with a better vote
+ * than the winner's, or a former leader that has come back.
+ */
+export function findPassedOverServer(timeline: Timeline): PassedOver | undefined {
+  const won = findLastWonElection(timeline);
+  if (!won) return undefined;
+  const { view } = timeline;
+  const { leader, vote } = won.event;
+  const ownVotes = view.ofType("vote").filter(({ event }) => event.by === "initial" && event.vote.leader === event.sid);
+  const bySid = new Map(groupBy(ownVotes, ({ event }) => String(event.sid)).map((own) => [own[0].event.sid, own]));
+  const began = bySid.get(leader)?.findLast(({ index }) => index < won.index);
+  let best: { readonly own: Cast; readonly why: PassedOverReason } | undefined;
+  for (const server of view.clusterAt(won.index).servers) {
+    const { sid, role } = server;
+    const own = role === "participant" && sid !== leader && findOwnVote(bySid.get(sid) ?? [], won, timeline);
+    if (!own || (best && !isBetterVote(own.event.vote, best.own.event.vote))) continue;
+    const why = findReason(server, own, began, won, timeline);
+    if (why) best = { own, why };
+  }
+  if (!best) return undefined;
+  const { event, line } = best.own;
+  const field = firstDifference(event.vote, vote);
+  const by = field !== "equal" && isBetterVote(event.vote, vote) ? field : undefined;
+  return { sid: event.sid, leader, by, why: best.why, events: sortUnique([line, won.line]) };
+}
+
+/**
+ * Returns a server's initial vote, for comparison with an election's winner. If the server did not take part, its next
+ * initial vote is used. Returns undefined if it synchronized with a leader before that vote.
+ */
+function findOwnVote(votes: readonly Cast[], won: Occurrence<DecideEvent>, timeline: Timeline): Cast | undefined {
+  const sid = votes[0]?.event.sid;
+  if (sid === undefined) return undefined;
+  const { kind } = timeline.serverAt(sid, won.index);
+  if (kind === "vote" || kind === "elected") return votes.findLast(({ index }) => index < won.index);
+  const next = votes.find(({ index }) => index > won.index);
+  const phases = next ? timeline.view.ofType("phase", { from: won.index, to: next.index }) : [];
+  return phases.some(({ event }) => event.sid === sid) ? undefined : next;
+}
+
+/**
+ * Explains why a server lost although it had a better vote or was the former leader. Returns undefined if neither
+ * applies, or if the reason is unknown.
+ *
+ * @param began the leader's initial vote in the election that it won
+ */
+function findReason(
+  { sid, weight }: TraceServer,
+  own: Cast,
+  began: Cast | undefined,
+  won: Occurrence<DecideEvent>,
+  timeline: Timeline,
+): PassedOverReason | undefined {
+  const { view, terms } = timeline;
+  const { leader, vote } = won.event;
+  const { kind } = timeline.serverAt(sid, won.index);
+  const isBack = kind === "down" || kind === "stopped";
+  // Always explain a former leader that was down during the election: readers expect it to take over again, whatever
+  // its vote.
+  if (isBack && terms.some((term) => term.sid === sid && (term.began?.index ?? -1) < won.index)) return { kind: "led" };
+  if (!isBetterVote(own.event.vote, vote)) return undefined;
+  if (weight === 0) return { kind: "weightless" };
+  if (isBack) return { kind: "back" };
+  if (kind === "off") return { kind: "late" };
+  const reaches = view.servers.of(sid, won.index)?.reaches;
+  const side = reaches && !reaches.includes(leader) && supportOf(view.clusterAt(won.index), reaches);
+  if (side && !isQuorum(side)) return { kind: "cut-off", side };
+  if (own.index > won.index) return undefined;
+  if (kind === "elected") return { kind: "leading" };
+  const latency = linkLatency(view.trace.header.cluster, sid, leader);
+  if (latency) return { kind: "slow", latency };
+  const isEarly = began && own.event.t < began.event.t && timeline.serverAt(leader, own.index).kind === "follows";
+  if (isEarly) return { kind: "early" };
+  // Give no reason for real logs: a real leader may have ignored the vote for another reason, such as a different
+  // server list.
+  return view.trace.header.source === "log" ? undefined : { kind: "uncounted" };
+}

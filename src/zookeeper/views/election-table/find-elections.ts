@@ -1,0 +1,115 @@
+import { sidsOf } from "../../../trace/cluster/sids.ts";
+import type { DecideEvent, StateEvent, VoteEvent } from "../../../trace/format/events.ts";
+import type { Occurrence } from "../../../trace/view/event-position.ts";
+import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/view/typed-zookeeper-trace.ts";
+
+/**
+ * One election in a trace: a period in which servers are LOOKING together. It lasts until the next election or scenario
+ * step.
+ */
+export interface Election {
+  /**
+   * The index of the election's first trace event. `to` is the index at which the next election or scenario step
+   * begins.
+   */
+  readonly from: number;
+  to: number;
+  /** The time of the election's first event, in ms. */
+  readonly start: number;
+  /**
+   * The servers that became LOOKING during this election, by sid. Those in `stillLooking` were LOOKING before it began.
+   */
+  readonly looking: Map<number, Occurrence<StateEvent>>;
+  readonly stillLooking: ReadonlySet<number>;
+  readonly votes: Occurrence<VoteEvent>[];
+  readonly decisions: DecideEvent[];
+  /** The servers that left LOOKING during this election, including those whose decision is not in the logs. */
+  readonly found: Set<number>;
+  /** The servers whose own logs are missing, but that other servers' logs show becoming leader in this election. */
+  readonly heard: Set<number>;
+  /** Maps each sid to the time at which that server last counted a quorum for its vote, in ms. */
+  readonly quorumAt: Map<number, number>;
+  /**
+   * The trace event index just after the election's last decision, or the election's first index if it has no decision.
+   */
+  decided: number;
+}
+
+/**
+ * Splits the events of one scenario step into elections. A server that becomes LOOKING a second time begins a new one.
+ */
+export function findElections(segment: ZooKeeperSegment, view: ZooKeeperView): Election[] {
+  const elections: Election[] = [];
+  const lookingAtFirst = [...view.servers.at(segment.from)].flatMap(([sid, { state, presence }]) =>
+    state === "LOOKING" && presence === "up" ? [sid] : [],
+  );
+  let still = new Set(lookingAtFirst);
+  let current: Election | undefined;
+  const begin = (from: number, start: number) => {
+    if (current) current.to = from;
+    current = {
+      ...{ from, to: segment.to, start },
+      ...{
+        looking: new Map(),
+        stillLooking: still,
+        votes: [],
+        quorumAt: new Map(),
+        decisions: [],
+        found: new Set(),
+        heard: new Set(),
+        decided: from,
+      },
+    };
+    elections.push(current);
+    return current;
+  };
+  segment.events.forEach((event, at) => {
+    const index = segment.from + at;
+    if (event.type === "state" && event.to === "LOOKING") {
+      const { sid } = event;
+      if (!current || isOver(current) || current.looking.has(sid) || current.stillLooking.has(sid)) {
+        still = current ? undecided(current) : still;
+        still.delete(sid);
+        begin(index, event.t);
+      }
+      current?.looking.set(sid, { event, index, line: view.lineOf(index) });
+    } else if (event.type === "state") {
+      if (event.from === "LOOKING") current?.found.add(event.sid);
+      if (event.inferred && event.to === "LEADING") current?.heard.add(event.sid);
+    } else if (event.type === "vote") {
+      (current ?? begin(index, event.t)).votes.push({ event, index, line: view.lineOf(index) });
+    } else if (event.type === "tally" && event.quorum) current?.quorumAt.set(event.sid, event.t);
+    else if (event.type === "decide") {
+      const election = current ?? begin(index, event.t);
+      election.decisions.push(event);
+      election.decided = index + 1;
+    }
+  });
+  return elections;
+}
+
+function undecided({ looking, stillLooking, decisions, found }: Election): Set<number> {
+  const left = new Set([...stillLooking, ...looking.keys()]);
+  for (const sid of [...sidsOf(decisions), ...found]) left.delete(sid);
+  return left;
+}
+
+/** Returns whether every server of the election has decided. */
+function isOver(election: Election): boolean {
+  return election.decisions.length > 0 && undecided(election).size === 0;
+}
+
+/** Returns whether all LOOKING servers joined an existing leader, so that no leader was elected. */
+export function isJoinOnly({ decisions, looking, stillLooking }: Election): boolean {
+  return (
+    decisions.length > 0 &&
+    decisions.every(({ via }) => via === "joined") &&
+    decisions.length >= looking.size + stillLooking.size
+  );
+}
+
+/** Returns the leader that a quorum of votes elected, if there is one. */
+export function findElectedLeader({ decisions, heard }: Election): number | undefined {
+  const own = decisions.findLast(({ sid, leader, via }) => via === "quorum" && (sid === leader || heard.has(leader)));
+  return own?.leader;
+}

@@ -1,0 +1,134 @@
+/** The translated messages and the zxid format needed for the text below the election table. */
+
+import type { BoardMessages } from "../../../locales/en/board.ts";
+import type { Block } from "../../../render/output-block-types.ts";
+import type { Vote } from "../../../trace/format/events.ts";
+import type { ZooKeeperView } from "../../../trace/view/typed-zookeeper-trace.ts";
+import { timelineOf } from "../../timeline/timeline.ts";
+import { type BoardNotation, formatBoardZxid } from "../common/vote-and-zxid-notation.ts";
+import type { Chapter } from "./build-rows.ts";
+import { describeWrites } from "./describe-write-outcomes.ts";
+import { findPassedOverServer } from "./expected-winner.ts";
+import { describeOutcome } from "./header.ts";
+import {
+  type FooterStatement,
+  findElectionStatements,
+  findIdleCluster,
+  findOverlaps,
+  findServiceStatements,
+} from "./header-and-footer-data.ts";
+import { findVoteChangeReasons, type VoteChangeReason } from "./vote-change-reasons.ts";
+
+interface Context {
+  readonly words: BoardMessages;
+  readonly notation: BoardNotation;
+}
+
+export function renderVoteReasons(chapters: readonly Chapter[], { words, notation }: Context): Block[] {
+  return findVoteChangeReasons(chapters).map(({ rule, sids, to, votes, held, always }): Block => {
+    const numbers = votes && formatVoteComparison(rule, votes, notation);
+    const text = always ? words.always(rule, held) : words.reason(rule, sids, to, numbers);
+    return { kind: "entry", text: `* ${text}` };
+  });
+}
+
+function formatVoteComparison(
+  rule: VoteChangeReason["rule"],
+  [better, worse]: readonly [Vote, Vote],
+  notation: BoardNotation,
+): string | undefined {
+  switch (rule) {
+    case "peerEpoch":
+      return `${better.peerEpoch} > ${worse.peerEpoch}`;
+    case "zxid":
+      return `${formatBoardZxid(better.zxid, notation)} > ${formatBoardZxid(worse.zxid, notation)}`;
+    case "sid":
+      return `${better.leader} > ${worse.leader}`;
+    case "restart":
+      return undefined;
+  }
+}
+
+/**
+ * The result is repeated below an election table with more rows than this, because the headline may have scrolled away.
+ */
+const maxRowsWithoutRepeat = 13;
+
+/**
+ * Renders the notes below the election table: surprising results, what happened to writes, and how long clients could
+ * not write.
+ *
+ * @param before the trace before the shown step, if only one step is shown; used to omit notes about earlier steps
+ */
+export function renderFooter(
+  view: ZooKeeperView,
+  chapters: readonly Chapter[],
+  context: Context,
+  before?: ZooKeeperView,
+): Block[] {
+  const { words } = context;
+  const isLog = view.trace.header.source === "log";
+  const describe = (statement: FooterStatement) => describeStatement(statement, words, before !== undefined);
+  const passedOver = before && findPassedOverServer(timelineOf(before));
+  const known = new Set([
+    ...(before ? describeWrites(before, context) : []),
+    ...(passedOver ? [describe({ kind: "passed-over", ...passedOver })] : []),
+  ]);
+  const statements = findElectionStatements(view, chapters);
+  const overlaps = describeOverlaps(view, chapters, words);
+  const rows = chapters.reduce((sum, { frames }) => sum + frames.length, 0);
+  const texts = [
+    ...(overlaps.length > 0 ? [words.sentences([...overlaps, words.overlapMeaning(isLog)])] : []),
+    ...statements.filter(({ kind }) => kind !== "overlap").map(describe),
+    ...describeWrites(view, context),
+    ...(rows > maxRowsWithoutRepeat ? [words.ends(describeOutcome(view, chapters, words))] : []),
+    ...findServiceStatements(view, before).map(describe),
+  ];
+  return texts.flatMap((text): Block[] => (known.has(text) ? [] : [{ kind: "line", text }]));
+}
+
+/**
+ * Returns the sentences below a slide that explain the result. They state the vote comparison rule or, if the best vote
+ * lost, the reason for that.
+ */
+export function describeSlideResult(view: ZooKeeperView, chapters: readonly Chapter[], words: BoardMessages): string[] {
+  const exceptions = findElectionStatements(view, chapters)
+    .filter((one) => one.kind === "passed-over" || (one.kind === "late-votes" && !one.isPast))
+    .map((statement) => describeStatement(statement, words));
+  return [exceptions.at(-1) ?? words.rule, ...describeOverlaps(view, chapters, words)];
+}
+
+/** Returns one sentence for each set of servers that were LEADING at the same time. */
+export function describeOverlaps(view: ZooKeeperView, chapters: readonly Chapter[], words: BoardMessages): string[] {
+  const statements = findOverlaps(timelineOf(view), chapters[0]?.segment.from ?? 0);
+  return statements.map((statement) => describeStatement(statement, words));
+}
+
+/** Returns the hint for a scenario that has a leader and no steps, or undefined for any other trace. */
+export function describeIdleCluster(view: ZooKeeperView, words: BoardMessages): string | undefined {
+  return findIdleCluster(view).map((statement) => describeStatement(statement, words))[0];
+}
+
+/**
+ * Renders the text of one note below the election table. `isOneStep` is true if the table shows only one scenario step.
+ */
+function describeStatement(statement: FooterStatement, words: BoardMessages, isOneStep = false): string {
+  switch (statement.kind) {
+    case "idle":
+      return words.nothingHappens(statement.leader);
+    case "overlap":
+      return words.overlap(statement.sids, statement.ms, statement.isOver);
+    case "late-votes":
+      return words.lateVotes(statement.sids, statement.leader, statement.isPast);
+    case "passed-over":
+      return words.passedOver(statement.sid, statement.leader, statement.by, statement.why);
+    case "newer-election":
+      return words.newerElection(statement.sids, statement.epoch, statement.there);
+    case "repeats":
+      return words.repeats(statement.ms, statement.choices);
+    case "outages":
+      return words.noService(statement.outages);
+    case "no-service":
+      return isOneStep ? words.noServiceNow : words.noServiceAnyMore;
+  }
+}

@@ -1,0 +1,145 @@
+/**
+ * A group of consecutive trace events of the same kind, such as several vote changes. Each group becomes one row of the
+ * election table. Groups never overlap, so each row shows a state that really existed.
+ */
+import { sameVote } from "../../../trace/cluster/vote-order.ts";
+import type { DecideEvent, StateEvent, TraceEvent, Vote, VoteEvent } from "../../../trace/format/events.ts";
+import type { ZooKeeperSegment } from "../../../trace/view/typed-zookeeper-trace.ts";
+import { votersOf } from "../../timeline/server-histories.ts";
+import type { Timeline } from "../../timeline/timeline.ts";
+import type { Election } from "./find-elections.ts";
+
+export interface Move {
+  /**
+   * What happens in this run of events. "begin": servers become LOOKING and cast their first votes. "change": they
+   * change their votes. "decide": they take a role. "down": they stop. "members": a reconfiguration.
+   */
+  readonly kind: "begin" | "change" | "decide" | "down" | "members";
+  /** The trace index of the first event that this table row covers. */
+  readonly from: number;
+  /** The trace index at which the next table row's events begin, or the end of the scenario step. */
+  to: number;
+  readonly first: TraceEvent;
+  /** The time of the last event that this table row covers, in ms. */
+  lastMs: number;
+  readonly election: Election | undefined;
+  readonly sids: Set<number>;
+  readonly states: StateEvent[];
+  readonly decisions: DecideEvent[];
+  /** The electionEpoch of a newer election, if servers switched to one in this table row or just before it. */
+  newEpoch?: number;
+}
+
+/** Events that are more than this many ms apart are shown in separate rows of the election table. */
+export const maxGapMs = 1000;
+
+export function findMoves(segment: ZooKeeperSegment, elections: readonly Election[], timeline: Timeline): Move[] {
+  const cutter = new EventGrouper(segment, elections, timeline);
+  segment.events.forEach((event, at) => {
+    cutter.add(event, segment.from + at);
+  });
+  return cutter.moves;
+}
+
+class EventGrouper {
+  readonly moves: Move[] = [];
+  readonly #end: number;
+  readonly #elections: readonly Election[];
+  readonly #timeline: Timeline;
+  /** The current vote of each LOOKING server. */
+  readonly #votes = new Map<number, Vote>();
+  /** Maps each elected leader's sid to the servers whose votes formed its quorum. */
+  readonly #decisive = new Map<number | null, Set<number>>();
+  #voters: ReadonlySet<number>;
+  #electionAt = -1;
+  #newEpoch: number | undefined;
+
+  constructor({ from, to }: ZooKeeperSegment, elections: readonly Election[], timeline: Timeline) {
+    this.#end = to;
+    this.#elections = elections;
+    this.#timeline = timeline;
+    this.#voters = votersOf(timeline.view.clusterAt(from));
+    for (const sid of this.#voters) {
+      const cast = timeline.voteAt(sid, from);
+      if (cast) this.#votes.set(sid, cast.event.vote);
+    }
+    for (const { sid, leader, via, supporters } of elections.flatMap(({ decisions }) => decisions)) {
+      const known = this.#decisive.get(leader);
+      if (via === "quorum" && (!known || sid === leader))
+        this.#decisive.set(leader, new Set([...(known ?? []), ...supporters]));
+    }
+  }
+
+  add(event: TraceEvent, index: number): void {
+    if (event.type === "vote") this.#addVote(event, index);
+    else if (event.type === "state") this.#addState(event, index);
+    else if (event.type === "decide") {
+      const move = this.#extend("decide", event, index, event.sid === event.leader && this.#hasNewLeader());
+      move.decisions.push(event);
+      move.sids.add(event.sid);
+    } else if (event.type === "members") {
+      this.#voters = votersOf(this.#timeline.view.clusterAt(index + 1));
+      this.#extend("members", event, index, true);
+    }
+  }
+
+  #addVote(event: VoteEvent, index: number): void {
+    const { sid, vote, round } = event;
+    if (!this.#voters.has(sid)) return;
+    const was = this.#votes.get(sid);
+    this.#votes.set(sid, vote);
+    if (!was) {
+      this.#extend("begin", event, index).sids.add(sid);
+      return;
+    }
+    if (event.by === "electionEpoch") this.#newEpoch = event.electionEpoch;
+    if (sameVote(was, vote)) return;
+    const last = this.moves.at(-1);
+    const isNextRound = last?.first.type === "vote" && round > last.first.round;
+    // Start a new row if the server is replacing a vote that helped to elect a leader. That vote must stay visible in
+    // the table.
+    const hidesDecisive = this.#decisive.get(was.leader)?.has(sid) === true && last?.sids.has(sid) === true;
+    const move = this.#extend("change", event, index, isNextRound || hidesDecisive);
+    move.sids.add(sid);
+    if (this.#newEpoch !== undefined) move.newEpoch = this.#newEpoch;
+    this.#newEpoch = undefined;
+  }
+
+  #addState(event: StateEvent, index: number): void {
+    const { sid, from, to } = event;
+    const last = this.moves.at(-1);
+    this.#votes.delete(sid);
+    if (to === "LOOKING") this.#newEpoch = undefined;
+    const kind = to === "LOOKING" ? "begin" : to === "DOWN" ? "down" : "decide";
+    // Some state changes get no table row: those caused by a reconfiguration, and a follower's first appearance in a
+    // log.
+    const isSideEffect = last?.kind === "members" || (last?.kind !== "down" && from === "DOWN" && to !== "LEADING");
+    if (last && kind === "decide" && isSideEffect) return;
+    const move = this.#extend(kind, event, index, to === "LEADING" && this.#hasNewLeader());
+    move.states.push(event);
+    move.sids.add(sid);
+  }
+
+  #hasNewLeader(): boolean {
+    return this.moves.at(-1)?.states.some(({ to }) => to === "LEADING") === true;
+  }
+
+  /**
+   * Returns the table row for an event. The last row is reused if it has the same kind and is recent. Otherwise a new
+   * row is started.
+   */
+  #extend(kind: Move["kind"], event: TraceEvent, index: number, mustBeNew = false): Move {
+    while ((this.#elections[this.#electionAt + 1]?.from ?? this.#end) <= index) this.#electionAt++;
+    const election = this.#elections[this.#electionAt];
+    const last = this.moves.at(-1);
+    if (!mustBeNew && last?.kind === kind && last.election === election && event.t - last.lastMs <= maxGapMs) {
+      last.lastMs = event.t;
+      return last;
+    }
+    if (last) last.to = index;
+    const place = { from: index, to: this.#end, first: event, lastMs: event.t };
+    const move: Move = { kind, ...place, election, sids: new Set(), states: [], decisions: [] };
+    this.moves.push(move);
+    return move;
+  }
+}

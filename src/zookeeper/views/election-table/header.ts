@@ -1,0 +1,176 @@
+/** The translated messages and the zxid format needed for the text above the election table. */
+
+import type { BoardMessages } from "../../../locales/en/board.ts";
+import { groupSupportOf, supportOf } from "../../../trace/cluster/quorum.ts";
+import { sidsOf } from "../../../trace/cluster/sids.ts";
+import { isBetterVote } from "../../../trace/cluster/vote-order.ts";
+import type { StepAction, Vote } from "../../../trace/format/events.ts";
+import type { ZooKeeperView } from "../../../trace/view/typed-zookeeper-trace.ts";
+import { hexZxid } from "../../../zxid.ts";
+import { timelineOf } from "../../timeline/timeline.ts";
+import { type BoardNotation, formatBoardVote, formatBoardZxid } from "../common/vote-and-zxid-notation.ts";
+import type { Chapter, Frame } from "./build-rows.ts";
+import { findTrigger, type Trigger } from "./election-trigger.ts";
+import { findElectedLeader, isJoinOnly } from "./find-elections.ts";
+import { findOutcomeStatement } from "./header-and-footer-data.ts";
+
+interface Context {
+  readonly words: BoardMessages;
+  readonly notation: BoardNotation;
+}
+
+/** Describes who leads at the end of the shown scenario steps, as a clause without a capital letter or a full stop. */
+export function describeOutcome(view: ZooKeeperView, chapters: readonly Chapter[], words: BoardMessages): string {
+  const outcome = findOutcomeStatement(view, chapters);
+  if (outcome.kind === "leader") return words.leaderOutcome[outcome.how](outcome.leader);
+  return outcome.kind === "several-leaders" ? words.severalLeaders(outcome.sids) : words.noLeaderOutcome[outcome.kind];
+}
+
+/**
+ * Returns a headline subject for a trace without a title. It is the cause of the election, or the scenario's only step.
+ */
+export function describeSubject(
+  view: ZooKeeperView,
+  chapters: readonly Chapter[],
+  words: BoardMessages,
+): string | undefined {
+  // For logs, describe the cause of the only successful election, or of the last election if there is no leader.
+  const elections = chapters.flatMap((chapter) => chapter.elections).filter((one) => !isJoinOnly(one));
+  const [won, ...others] = elections.filter((one) => findElectedLeader(one) !== undefined);
+  const { outcome } = timelineOf(view);
+  const hasLeader = outcome.kind === "leader" && outcome.quorum !== "missing";
+  const told = !hasLeader ? elections.at(-1) : others.length === 0 ? won : undefined;
+  const trigger = told && findTrigger(told, view);
+  if (trigger) return describeTrigger(trigger, words);
+  const steps = chapters.filter(({ segment }) => segment.step);
+  return steps.length === 1 && steps[0] ? describeStep(view, steps[0], words) : undefined;
+}
+
+/** Describes the cause of an election, as a clause. */
+function describeTrigger(trigger: Trigger, words: BoardMessages): string {
+  if ("sids" in trigger) return words.startsUp(trigger.sids, trigger.kind === "restart");
+  const { kind, leader } = trigger;
+  return kind === "deserted" ? words.leaderDeserted(leader) : words.leaderLeaves(leader, kind);
+}
+
+/** Describes a scenario step as a clause for the headline. If the step crashes the leader, the clause says so. */
+function describeStep(view: ZooKeeperView, { segment }: Chapter, words: BoardMessages): string | undefined {
+  if (!segment.step) return undefined;
+  const { action } = segment.step;
+  const leaders = view.leadersAt(segment.from).map(({ sid }) => sid);
+  const failed = sidsIn(action, "fail");
+  const leader = failed.find((sid) => leaders.includes(sid));
+  if (leader === undefined) return words.subject(words.step(action, leaders[0]));
+  return words.failsWithLeader(
+    leader,
+    failed.filter((sid) => sid !== leader),
+  );
+}
+
+function sidsIn(action: StepAction, name: string): number[] {
+  const value = action[name];
+  return Array.isArray(value) ? value.filter((sid) => typeof sid === "number") : [];
+}
+
+/** Renders the legend above the election table: how many votes are needed, and how to read a vote, with an example. */
+export function renderLegend(view: ZooKeeperView, frames: readonly Frame[], { words, notation }: Context): string {
+  const { cluster } = view.trace.header;
+  const participants = cluster.servers.filter(({ role }) => role === "participant");
+  const voters = participants.filter(({ weight }) => weight !== 0);
+  const groups = (groupSupportOf(cluster, []) ?? []).map(({ group }) =>
+    voters.flatMap((server) => ((server.group ?? 0) === group ? [server.sid] : [])),
+  );
+  const observers = cluster.servers.filter(({ role, member }) => role === "observer" && member !== false).length;
+  const weightless = participants.flatMap(({ sid, weight }) => (weight === 0 ? [sid] : []));
+  const example = exampleIn(frames);
+  const highest = highestZxid(frames);
+  const needed = words.needed(voters.length, { observers, weightless }, supportOf(cluster, []), groups);
+  return words.sentences([
+    needed,
+    ...memberSentences(view, words),
+    ...describeExampleVote(example, { words, notation }),
+    // A zxid of 0 is a poor example of the epoch:counter format. Add a second example with the highest zxid.
+    ...(example?.zxid === 0n && notation.split && highest > 0n
+      ? [words.split(highest >> 32n, highest & 0xffff_ffffn)]
+      : []),
+  ]);
+}
+
+/**
+ * Returns the legend for two special table cells: a leader that is not serving yet, and an unknown state. Returns "" if
+ * the table has neither.
+ */
+export function describeSpecialCells(view: ZooKeeperView, frames: readonly Frame[], words: BoardMessages): string {
+  const kinds = new Set(frames.flatMap(({ holdings }) => [...holdings.values()].map(({ kind }) => kind)));
+  return words.sentences([
+    ...(kinds.has("elected") ? [words.notServing(view.trace.header.source === "log")] : []),
+    ...(kinds.has("unknown") ? [words.unknownState] : []),
+  ]);
+}
+
+function highestZxid(frames: readonly Frame[]): bigint {
+  const zxids = frames.flatMap(({ holdings }) =>
+    [...holdings.values()].map((holding) => (holding.kind === "vote" ? holding.vote.zxid : 0n)),
+  );
+  return zxids.reduce((most, zxid) => (zxid > most ? zxid : most), 0n);
+}
+
+/**
+ * Returns legend sentences that list the voters after the last reconfiguration, and any running servers that are not
+ * members.
+ */
+function memberSentences(view: ZooKeeperView, words: BoardMessages): string[] {
+  const end = view.trace.events.length;
+  const [first, last] = [view.clusterAt(0), view.clusterAt(end)];
+  const voters = last.servers.filter(({ role }) => role === "participant");
+  const strangers = last.servers.filter(
+    ({ sid, member }) => member === false && view.servers.of(sid, end)?.presence === "up",
+  );
+  return [
+    ...(first === last ? [] : [words.neededSince(sidsOf(voters), supportOf(last, []))]),
+    ...(strangers.length === 0 ? [] : [words.strangers(sidsOf(strangers))]),
+  ];
+}
+
+/** Explains how to read a vote such as "(2, 8)", using the given vote as the example. */
+export function describeExampleVote(vote: Vote | undefined, { words, notation }: Context): string[] {
+  if (!vote || vote.leader === null) return [];
+  const { leader, zxid, peerEpoch } = vote;
+  const [epoch, counter] = [zxid >> 32n, zxid & 0xffff_ffffn];
+  const isSplit = notation.split && zxid !== 0n;
+  const written = formatBoardZxid(zxid, notation);
+  // The table may show a zxid as a plain decimal counter, such as 12 for 0x10000000c. If that would be hard to
+  // recognize in a log, also give the hexadecimal form.
+  const isFamiliar = isSplit || epoch === 0n || counter < 10n;
+  return [
+    words.vote(
+      formatBoardVote(vote, notation),
+      leader,
+      isFamiliar ? written : `${written} (${hexZxid(zxid)})`,
+      notation.withEpoch ? peerEpoch : undefined,
+    ),
+    ...(isSplit ? [words.split(epoch, counter)] : []),
+  ];
+}
+
+/** Picks the example vote for the legend: the one that wins the last election in the table, or else the best vote. */
+function exampleIn(frames: readonly Frame[]): Vote | undefined {
+  const end = frames.findLastIndex(({ cause }) => cause.kind === "elected");
+  const votesIn = (some: readonly Frame[]) => {
+    const counted = some.findLast(({ counts }) => counts.length > 0);
+    return [...(counted?.holdings.values() ?? [])].flatMap((holding) =>
+      holding.kind === "vote" ? [holding.vote] : [],
+    );
+  };
+  const cause = frames[end]?.cause;
+  const won = cause?.kind === "elected" && votesIn(frames.slice(0, end)).find(({ leader }) => leader === cause.leader);
+  if (won) return won;
+  const votes = votesIn(frames);
+  // Prefer a vote that several servers hold. A server's vote for itself may appear in the table only as the word
+  // "itself".
+  const taken = votes.filter((vote) => votes.filter(({ leader }) => leader === vote.leader).length > 1);
+  return (taken.length > 0 ? taken : votes).reduce<Vote | undefined>(
+    (best, vote) => (!best || isBetterVote(vote, best) ? vote : best),
+    undefined,
+  );
+}

@@ -1,0 +1,123 @@
+import type { BoardMessages } from "../../../locales/en/board.ts";
+import { maxSlideRows } from "../../../render/election-table/collapse-rows.ts";
+import { addNetwork, trackNetwork } from "../../../render/election-table/network-faults.ts";
+import { buildBoardHeading } from "../../../render/election-table-heading.ts";
+import type { Block } from "../../../render/output-block-types.ts";
+import type { Symbols } from "../../../render/style.ts";
+import { buildFailedExpectationBlocks } from "../../../render/unexpected-leader-message.ts";
+import { excerptStep } from "../../../trace/view/before-and-after-step.ts";
+import type { ZooKeeperView } from "../../../trace/view/typed-zookeeper-trace.ts";
+import { trackLastWrites } from "../../explain/trackers/last-zxid-per-server.ts";
+import { type BoardNotation, chooseBoardNotation } from "../common/vote-and-zxid-notation.ts";
+import { buildChapters, type Chapter, type Frame, votesIn } from "./build-rows.ts";
+import { collapseChapters, maxScreenRows, splitFirstRounds } from "./collapse-rows.ts";
+import { describeSlideResult, renderFooter, renderVoteReasons } from "./footer.ts";
+import { describeOutcome, describeSpecialCells, describeSubject, renderLegend } from "./header.ts";
+import { buildBoard } from "./render-rows.ts";
+
+export interface BoardOptions {
+  readonly words: BoardMessages;
+  readonly signs: Symbols;
+  /** The scenario's title. */
+  readonly title: string | undefined;
+  /** If true, the table shows every scenario step with all its rounds, instead of being shortened to fit a screen. */
+  readonly full?: boolean;
+  /** If set, the table shows only this scenario step. The first step is 1. */
+  readonly step?: number | undefined;
+  /**
+   * True if the table is drawn as a picture for a slide, which has fewer rows and no rows for the servers' last zxids.
+   */
+  readonly isSlide?: boolean;
+}
+
+/**
+ * Renders the default output of a simulation or log. It has the result, the election table ("board") with one column
+ * per server, and notes on vote changes and writes.
+ *
+ * @param whole the view of the whole trace, which may lack `send` and `receive` events
+ */
+export function renderElectionBoard(whole: ZooKeeperView, options: BoardOptions): Block[] {
+  const { words, signs, title, full = false, step, isSlide = false } = options;
+  const { view, before } = step === undefined ? { view: whole } : excerptStep(whole, step);
+  const told = buildChapters(view);
+  const story = isSlide && step === undefined ? withoutWrites(told) : withLastWrites(told, view);
+  const all = step === undefined ? story : selectStep(step, story);
+  const limit = isSlide ? maxSlideRows : maxScreenRows;
+  const maxRows = full || step !== undefined ? Number.POSITIVE_INFINITY : limit;
+  const chapters = collapseChapters(all, maxRows);
+  const frames = splitFirstRounds(chapters, maxRows);
+  const notation = isSlide ? chooseSlideNotation(whole, view) : chooseBoardNotation(view, frames.map(votesIn));
+  const context = { words, signs, notation };
+  // Use the scenario's title in the headline, unless only one of its several steps is shown.
+  const subject =
+    (whole.steps.length > 1 && step !== undefined ? undefined : title) ?? describeSubject(view, all, words);
+  const outcome = describeOutcome(view, all, words);
+  const [needed, special] = [renderLegend(view, frames, context), describeSpecialCells(view, frames, words)];
+  // Collect the legend's paragraphs. A slide has no footer, so simultaneous leaders are mentioned here.
+  const paragraphs = isSlide
+    ? [words.sentences([needed, special]).trim(), ...describeSlideResult(view, all, words)]
+    : [needed, words.rule, special];
+  const board = buildBoard(frames, context);
+  const legend = paragraphs.filter((text) => text !== "");
+  return [
+    ...buildBoardHeading({ subject, outcome, legend }, view.trace.header, words),
+    { kind: "board", board: isSlide ? addNetwork(board, trackNetwork(whole)) : board, join: createHeaderJoiner(words) },
+    ...renderVoteReasons(chapters, context),
+    ...renderFooter(view, chapters, context, before),
+    ...buildFailedExpectationBlocks(whole.trace, words.expected),
+  ];
+}
+
+/**
+ * Chooses how votes and zxids are written on a slide or diagram, for example with or without epochs. The choice
+ * considers the whole election table, even if the slide omits rows.
+ *
+ * @param shown the trace up to the last scenario step that is shown
+ */
+export function chooseSlideNotation(whole: ZooKeeperView, shown: ZooKeeperView): BoardNotation {
+  const frames = buildChapters(whole).flatMap((chapter) => chapter.frames);
+  return chooseBoardNotation(shown, frames.map(votesIn));
+}
+
+/** Returns the table rows of one scenario step, preceded by a row that shows the servers' states before it. */
+export function selectStep(step: number, chapters: readonly Chapter[]): readonly Chapter[] {
+  const at = chapters.findIndex(({ segment }) => segment.number === step);
+  const chapter = chapters[at];
+  const before = chapters[at - 1]?.frames.at(-1);
+  if (!chapter) return [];
+  if (!before) return [chapter];
+  const { moment, holdings } = before;
+  const first: Frame = { cause: { kind: "first" }, moment, holdings, counts: [], changes: [] };
+  return [{ ...chapter, frames: [first, ...chapter.frames] }];
+}
+
+export function createHeaderJoiner(words: BoardMessages) {
+  return (heads: readonly string[]) => words.columns(heads.map((head) => Number(head.replace(/\D+/g, ""))));
+}
+
+/** Drops the scenario steps that only write data, to save rows on a slide. The later votes still show their effect. */
+function withoutWrites(chapters: readonly Chapter[]): Chapter[] {
+  const isWrite = ({ segment, elections }: Chapter) =>
+    segment.step?.action["write"] !== undefined && elections.length === 0;
+  const rest = chapters.filter((chapter, at) => at === 0 || !isWrite(chapter));
+  return rest.length < 2 ? [...chapters] : rest;
+}
+
+/** Adds a table row with each server's last zxid to every scenario step that changes zxids but shows no votes. */
+function withLastWrites(chapters: readonly Chapter[], view: ZooKeeperView): Chapter[] {
+  // Add no zxid rows for real logs. A log shows a server's zxid only during an election, so the known value may be
+  // outdated.
+  if (view.trace.header.source === "log") return [...chapters];
+  const writes = trackLastWrites(view);
+  const at = (index: number) =>
+    new Map([...writes.at(index)].sort(([a], [b]) => a - b).map(([sid, { zxid }]) => [sid, zxid]));
+  return chapters.map((chapter) => {
+    const { segment, frames } = chapter;
+    const last = frames.at(-1);
+    const [before, after] = [at(segment.from), at(segment.to)];
+    const hasChanged = [...after].some(([sid, zxid]) => before.get(sid) !== zxid);
+    const isVoted = frames.some(({ counts }) => counts.length > 0);
+    if (!last || !hasChanged || isVoted) return chapter;
+    return { ...chapter, frames: [...frames.slice(0, -1), { ...last, lastWrites: after }] };
+  });
+}

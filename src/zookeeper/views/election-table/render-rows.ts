@@ -1,0 +1,268 @@
+import type { BoardMessages } from "../../../locales/en/board.ts";
+import type { Board, BoardCell, BoardRow, CellShape } from "../../../render/election-table/table-types.ts";
+import type { Symbols } from "../../../render/style.ts";
+import { sanitize } from "../../../text/sanitize.ts";
+import type { StepAction, Vote } from "../../../trace/format/events.ts";
+import { type BoardNotation, formatBoardVote, formatBoardZxid } from "../common/vote-and-zxid-notation.ts";
+import { buildArrows } from "./arrows.ts";
+import type { Frame, FrameCause } from "./build-rows.ts";
+import { type CellState, isSameCellState, isUnresponsive } from "./cell-state.ts";
+
+export interface RowContext {
+  readonly words: BoardMessages;
+  readonly signs: Symbols;
+  readonly notation: BoardNotation;
+  /** True if the logs span several days, so that row labels must include the date. */
+  readonly days?: boolean;
+}
+
+/** Builds the election table, with one column per server, from snapshots of the servers' states and votes. */
+export function buildBoard(frames: readonly Frame[], general: RowContext): Board {
+  const { words } = general;
+  const days = new Set(frames.flatMap(({ cause }) => ("at" in cause ? (dayOf(cause.at) ?? []) : [])));
+  const context = { ...general, days: days.size > 1 };
+  const sids = [...(frames[0]?.holdings.keys() ?? [])];
+  return {
+    columns: sids.map(words.server),
+    ...legendsOf(frames, context),
+    ...(frames.some(({ counts }) => counts.length > 0) && { counts: words.votesHeading }),
+    rows: frames.flatMap((frame, at) => [
+      { ...(sidesRow(frame, context) ?? rowOf(frame, frames[at - 1], context)), line: lineOf(frame) },
+      ...(frame.lastWrites ? [writesRow(frame.lastWrites, context)] : votedWrites(frame, context)),
+    ]),
+  };
+}
+
+/** Returns the last trace line whose effect is visible in this table row. */
+function lineOf({ holdings }: Frame): number {
+  const [first] = holdings.values();
+  return first?.line ?? 1;
+}
+
+/**
+ * Builds the legends that explain abbreviated cells in a narrow table. The examples use the table's last candidate and
+ * leader.
+ */
+function legendsOf(frames: readonly Frame[], { words, signs }: RowContext): Pick<Board, "legends"> {
+  const cells = frames.flatMap(({ holdings }) => [...holdings.values()]);
+  const candidate = cells.findLast((cell) => cell.kind === "vote")?.vote.leader;
+  const leader = cells.flatMap((cell) => (cell.kind === "follows" ? (cell.leader ?? []) : [])).at(-1);
+  const vote = candidate == null ? [] : [words.shortVote(candidate)];
+  const follower = leader === undefined ? [] : [words.shortFollower(signs.arrow, leader)];
+  const isAmbiguous = frames.some(({ holdings }) => countLeaders(holdings) > 1);
+  const sentence = (parts: readonly string[]) => (parts.length === 0 ? undefined : words.shortCells(parts));
+  return {
+    legends: {
+      tight: sentence(isAmbiguous ? follower : []),
+      narrow: sentence(follower),
+      short: sentence([...vote, ...follower]),
+      shortest: sentence([...vote, ...follower, words.shortStates]),
+    },
+  };
+}
+
+function rowOf(frame: Frame, before: Frame | undefined, context: RowContext): BoardRow {
+  const { words, signs } = context;
+  const { cause, holdings, counts, changes } = frame;
+  const changed = new Set(changes.map(({ sid }) => sid));
+  const label = formatRowLabel(cause, words, context.days);
+  const leaders = countLeaders(holdings);
+  const cells = [...holdings].map(([sid, holding]): BoardCell => {
+    const isChanged = changed.has(sid);
+    const same = !isChanged && isSameCellState(before?.holdings.get(sid), holding);
+    return buildCell(sid, holding, { ...context, leaders, isChanged, same });
+  });
+  return {
+    label: frame.isFirstRound ? words.withFirstRound(label) : label,
+    ...(isWithin(cause) && { within: true }),
+    cells,
+    ...(counts.length > 0 && {
+      count: words.count(counts, 2, signs.check),
+      shortCount: words.count(counts, 1, signs.check),
+      decides: counts.some(({ isEnough }) => isEnough),
+    }),
+    ...buildArrows(frame, before, context),
+  };
+}
+
+/** Checks whether a table row is indented below its scenario step. Rows with a log timestamp are never indented. */
+function isWithin(cause: FrameCause): boolean {
+  if (cause.kind === "looking" || cause.kind === "states") return cause.at === undefined;
+  return !["first", "step", "left-out", "members"].includes(cause.kind);
+}
+
+/** Returns the label at the left of a row of the election table. If `days` is true, timestamps include the date. */
+export function formatRowLabel(cause: FrameCause, words: BoardMessages, days = false): string {
+  switch (cause.kind) {
+    case "first":
+      return words.first;
+    case "left-out":
+      return words.moreSteps(cause.from, cause.to);
+    case "step":
+    case "looking": {
+      const text = cause.kind === "step" ? words.step(cause.action, cause.leader) : lookingLabel(cause, words, days);
+      if (cause.wins !== undefined) return words.wins(text, cause.wins);
+      if (cause.joins.length === 0) return text;
+      return words.joins(text, cause.joins, cause.kind === "step" && isAbout(cause.action, cause.joins));
+    }
+    case "states":
+      return cause.down.length === 0
+        ? timeLabel(cause, words, days)
+        : words.goDown(timeLabel(cause, words, days), cause.down);
+    case "first-votes":
+      return words.firstVotes(cause.sids);
+    case "round":
+      return words.round(cause.round, cause.anewIn);
+    case "elected":
+      return words.elected(cause.leader);
+    case "joined":
+      return words.joined(cause.sids, cause.leader, cause.isJoin);
+    case "nobody":
+      if (cause.hasLeader) return words.noNewLeader;
+      return cause.isOpen ? words.logsEnd : words.nobody;
+    case "members":
+      return words.members(days ? dayAndTime(cause.at) : timeOfDay(cause.at), cause.sids);
+    case "repeats":
+      return words.again(cause.ms);
+  }
+}
+
+function lookingLabel(cause: Extract<FrameCause, { kind: "looking" }>, words: BoardMessages, days: boolean): string {
+  const time = timeLabel(cause, words, days);
+  if (cause.at !== undefined) return time;
+  if (cause.ahead.length > 0) return words.ahead(cause.ahead);
+  return cause.givingUp.length > 0 ? words.giveUp(time, cause.givingUp) : time;
+}
+
+function timeLabel(
+  { afterMs, at }: Extract<FrameCause, { afterMs: number }>,
+  words: BoardMessages,
+  days: boolean,
+): string {
+  return words.looking(afterMs, days ? dayAndTime(at) : timeOfDay(at));
+}
+
+/** Returns the time of day of a log timestamp, without fractions of a second. */
+export function timeOfDay(timestamp: string | undefined): string | undefined {
+  if (timestamp === undefined) return undefined;
+  return /\d{1,2}:\d\d(:\d\d)?/.exec(timestamp)?.[0] ?? sanitize(timestamp);
+}
+
+function dayOf(timestamp: string | undefined): string | undefined {
+  return /(?:\d\d[-/]\d\d|[A-Z][a-z]{2} +\d{1,2})(?=[T ]\d)/.exec(timestamp ?? "")?.[0];
+}
+
+function dayAndTime(timestamp: string | undefined): string | undefined {
+  return [dayOf(timestamp) ?? [], timeOfDay(timestamp) ?? []].flat().join(" ") || undefined;
+}
+
+/** Returns whether a scenario step, such as `{ restart: [1, 2] }`, lists exactly these servers. */
+function isAbout(action: StepAction, sids: readonly number[]): boolean {
+  return Object.values(action).some(
+    (value) => Array.isArray(value) && value.length === sids.length && sids.every((sid) => value.includes(sid)),
+  );
+}
+
+export interface CellContext extends RowContext {
+  readonly leaders: number;
+  readonly isChanged: boolean;
+  readonly same: boolean;
+}
+
+/** Builds the cell for a server's state or vote. */
+export function buildCell(sid: number, holding: CellState, context: CellContext): BoardCell {
+  const { kind, line } = holding;
+  return { ...wordedCell(sid, holding, context), shape: shapes[kind], ...(line !== undefined && { line }) };
+}
+
+const shapes: Record<CellState["kind"], CellShape> = {
+  ...{ vote: "vote", looking: "vote", leads: "leads", elected: "elected", follows: "follows", observes: "follows" },
+  ...{ off: "off", unknown: "off", down: "down", stopped: "down", paused: "down", silent: "down" },
+};
+
+function wordedCell(sid: number, holding: CellState, context: CellContext): BoardCell {
+  const { words, signs, notation, leaders, isChanged, same } = context;
+  if (holding.kind === "vote") {
+    const text = formatBoardVote(holding.vote, notation);
+    const { leader } = holding.vote;
+    return {
+      text,
+      tight: text.replaceAll(" ", ""),
+      ...(leader !== null && { short: words.server(leader) }),
+      ...(leader === sid && { shared: words.itself }),
+      ...(isChanged ? { changed: true } : same && { tone: "same" }),
+    };
+  }
+  const quiet = same && ({ tone: "same" } as const);
+  switch (holding.kind) {
+    // ZooKeeper's state names, such as LOOKING, are not translated.
+    case "looking":
+      return { text: "LOOKING", shortest: "LOOK", ...quiet };
+    case "leads":
+      return { text: "LEADING", shortest: "LEAD", tone: "leads" };
+    case "elected":
+      return { text: "(LEADING)", shortest: "(LEAD)" };
+    case "observes":
+      return { text: "OBSERVING", shortest: "OBS", ...quiet };
+    case "follows": {
+      if (holding.leader === null) return { text: "FOLLOWING", ...quiet };
+      const leader = words.server(holding.leader);
+      const short = `${signs.arrow}${leader}`;
+      return {
+        ...(leaders > 1 ? { text: `FOLLOWING ${leader}`, tight: short } : { text: "FOLLOWING" }),
+        short,
+        ...quiet,
+      };
+    }
+    default: {
+      const isGone = isUnresponsive(holding) && holding.kind !== "off";
+      return { text: words.holding[holding.kind], ...(isGone && { tone: "gone" }), ...quiet };
+    }
+  }
+}
+
+/**
+ * Counts the distinct leaders in a table row, including leaders that only followers name. With several leaders, each
+ * follower's cell names its leader.
+ */
+export function countLeaders(holdings: ReadonlyMap<number, CellState>): number {
+  const leaders = new Set<number>();
+  for (const [sid, holding] of holdings) {
+    if (holding.kind === "leads" || holding.kind === "elected") leaders.add(sid);
+    if (holding.kind === "follows" && holding.leader !== null) leaders.add(holding.leader);
+  }
+  return leaders.size;
+}
+
+/** Returns a table row with only a label, for a network partition or for omitted steps. Undefined for any other row. */
+function sidesRow({ cause, counts }: Frame, { words }: RowContext): BoardRow | undefined {
+  if (cause.kind === "left-out") return { label: formatRowLabel(cause, words), cells: [] };
+  if (cause.kind !== "step" || !Array.isArray(cause.action["partition"]) || counts.length > 0) return undefined;
+  const sides = cause.action["partition"].map((side) => (Array.isArray(side) ? side.map(Number) : []));
+  return { label: words.sides(sides), cells: [] };
+}
+
+function writesRow(lastWrites: ReadonlyMap<number, bigint>, { words, notation }: RowContext): BoardRow {
+  return {
+    label: words.lastWrite,
+    within: true,
+    cells: [...lastWrites.values()].map((zxid) => ({ text: formatBoardZxid(zxid, notation) })),
+  };
+}
+
+/**
+ * Returns extra table rows with the epochs and zxids of the first votes. They appear only if the table is too narrow to
+ * show whole votes.
+ */
+function votedWrites({ cause, holdings, counts }: Frame, { words, notation }: RowContext): BoardRow[] {
+  if (counts.length === 0 || (cause.kind === "round" && cause.round > 1)) return [];
+  const rowOf = (label: string, textOf: (vote: Vote) => string): BoardRow[] => {
+    const texts = [...holdings.values()].map((holding) => (holding.kind === "vote" ? textOf(holding.vote) : "-"));
+    if (new Set(texts.filter((text) => text !== "-")).size < 2) return [];
+    return [{ label, within: true, cells: texts.map((text) => ({ text })), onlyShort: true }];
+  };
+  return [
+    ...rowOf(words.epoch, ({ peerEpoch }) => String(peerEpoch)),
+    ...rowOf(words.lastWrite, ({ zxid }) => formatBoardZxid(zxid, notation)),
+  ];
+}

@@ -1,0 +1,43 @@
+import { isQuorum, type Support, supportOf } from "../../../trace/cluster/quorum.ts";
+import { sidsOf } from "../../../trace/cluster/sids.ts";
+import type { Vote } from "../../../trace/format/events.ts";
+import { groupBy } from "../../../trace/view/group-by.ts";
+import type { ZooKeeperView } from "../../../trace/view/typed-zookeeper-trace.ts";
+import type { CellState } from "./cell-state.ts";
+
+/** The LOOKING servers that hold the same vote. */
+export interface VoteCount extends Support {
+  readonly vote: Vote;
+  readonly sids: readonly number[];
+  /**
+   * True if the servers with this vote form a quorum that can communicate. Always false if the quorum size is only a
+   * guess.
+   */
+  readonly isEnough: boolean;
+}
+
+/** Counts the votes for each candidate in one row of the election table, and returns the highest count first. */
+export function countVotes(cells: ReadonlyMap<number, CellState>, moment: number, view: ZooKeeperView): VoteCount[] {
+  const cluster = view.clusterAt(moment);
+  const voters = [...cells].flatMap(([sid, cell]) => (cell.kind === "vote" ? [{ sid, vote: cell.vote }] : []));
+  const groups = groupBy(voters, ({ vote }) => `${vote.leader} ${vote.zxid} ${vote.peerEpoch}`);
+  const counts = groups.map((same): VoteCount => {
+    const sids = sidsOf(same);
+    const support = supportOf(cluster, sids);
+    const reachesQuorum = (sid: number) => {
+      const reaches = view.servers.of(sid, moment)?.reaches;
+      return (
+        !reaches ||
+        isQuorum(
+          supportOf(
+            cluster,
+            sids.filter((other) => reaches.includes(other)),
+          ),
+        )
+      );
+    };
+    const isEnough = isQuorum(support) && !support.guessed && sids.some(reachesQuorum);
+    return { ...support, vote: same[0].vote, sids, isEnough };
+  });
+  return counts.sort((a, b) => b.have - a.have || b.sids.length - a.sids.length);
+}

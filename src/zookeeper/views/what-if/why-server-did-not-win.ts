@@ -1,0 +1,99 @@
+import type { TableMessages } from "../../../locales/index.ts";
+import type { Block } from "../../../render/output-block-types.ts";
+import type { Vote } from "../../../trace/format/events.ts";
+import type { Explanation, Loss } from "../../explanation-types/explanation.ts";
+import type { ExplainMessages } from "../../locales/en/explain-full.ts";
+import type { ChangeText, WhatIfMessages } from "../../locales/en/what-if.ts";
+import type { Attempt, ChangeFact, SmallestChange, WhyNot } from "../../what-if/result-types.ts";
+import { chooseVoteNotation, formatRoundVote } from "../common/vote-and-zxid-notation.ts";
+import { describeAnswer, describeLoss } from "../explain-full/describe-result.ts";
+import { describeChange, formatChangedValue } from "./describe-changes.ts";
+
+/** The message catalogues that the `--why-not` and `--what-if` views need. */
+export interface WhyNotMessages {
+  readonly tables: TableMessages;
+  readonly explain: ExplainMessages;
+  readonly whatIf: WhatIfMessages;
+}
+
+/**
+ * Renders why a server did not win, and the smallest change that would have made it win.
+ *
+ * @param command builds the command line that reruns the scenario with the given `--what-if` changes
+ */
+export function renderWhyNot(whyNot: WhyNot, command: (changes: string) => string, words: WhyNotMessages): Block[] {
+  const { sid, before, loss, smallest } = whyNot;
+  if (!loss || !smallest) {
+    return [
+      { kind: "line", text: describeAnswer(before.answer, words.tables, words.explain), tone: "strong" },
+      { kind: "line", text: words.whatIf.leads(sid) },
+    ];
+  }
+  const voted = loss.own?.leader == null ? undefined : loss.own;
+  const own = voted ?? configuredVote(before, sid);
+  const { had, began } = words.whatIf;
+  const vote = own && formatRoundVote(own, chooseVoteNotation([own, loss.winner]), words.tables.noVote);
+  const nobody = before.answer.kind === "none" ? [describeAnswer(before.answer, words.tables, words.explain)] : [];
+  return [
+    ...nobody.map((text): Block => ({ kind: "line", text, tone: "strong" })),
+    ...(vote === undefined
+      ? []
+      : [{ kind: "line", text: voted ? had(sid, vote) : began(sid, vote), tone: "strong" } as const]),
+    { kind: "line", text: lostText(whyNot, loss, words), tone: "strong" },
+    { kind: "subheading", text: words.whatIf.smallest },
+    ...smallestTexts(whyNot, smallest, words).map((text): Block => ({ kind: "entry", text })),
+    ...(smallest.kind === "found" ? [{ kind: "command", text: command(smallest.text) } as const] : []),
+  ];
+}
+
+/** Returns the initial vote that a server would have cast. Returns undefined if the logs do not show its zxid. */
+function configuredVote({ servers }: Explanation, sid: number): Vote | undefined {
+  const server = servers.find((other) => other.sid === sid);
+  if (server?.inferred?.includes("zxid")) return undefined;
+  return { leader: sid, zxid: server?.zxid ?? 0n, peerEpoch: server?.epoch ?? 0 };
+}
+
+function lostText({ before, isBack, gaveUp }: WhyNot, loss: Loss, { tables, explain, whatIf }: WhyNotMessages): string {
+  const { leader } = loss.winner ?? {};
+  if (isBack && leader != null) return whatIf.cameBack(leader);
+  if (loss.criterion === "down") return whatIf.wasDown;
+  const text = describeLoss(loss, before, tables, explain);
+  const byNumber = loss.criterion === "peerEpoch" || loss.criterion === "zxid" || loss.criterion === "sid";
+  return byNumber && loss.winner?.leader != null
+    ? whatIf.lostTo(loss.winner.leader, gaveUp?.round, text)
+    : whatIf.lost(text);
+}
+
+function smallestTexts(
+  whyNot: WhyNot,
+  smallest: SmallestChange,
+  { tables, explain, whatIf }: WhyNotMessages,
+): string[] {
+  const { sid } = whyNot;
+  const textOf = (change: ChangeFact): ChangeText => {
+    const text = describeChange(change, sid);
+    return whyNot.isBack && text.field === "up" && text.other === undefined ? { ...text, field: "stays" } : text;
+  };
+  const changes = smallest.changes.map(textOf);
+  if (smallest.kind === "none") {
+    const { reason, after } = smallest;
+    if (!after || changes.length === 0) return [whatIf.none(reason)];
+    return [whatIf.none(reason), whatIf.tried(changes, describeLoss(after.loss, after, tables, explain))];
+  }
+  const others = smallest.changes.filter((change) => change.field === "up" && change.sid !== sid).length;
+  return [
+    whatIf.changes(changes),
+    ...(others > 0 ? [whatIf.moreUp(others)] : []),
+    describeAnswer(smallest.after.explanation.answer, tables, explain),
+    ...(changes.length > 1 ? [whatIf.each] : []),
+    ...smallest.attempts.map((attempt) => attemptText(attempt, textOf, whatIf)),
+  ];
+}
+
+function attemptText(
+  { change, instead, leader }: Attempt,
+  textOf: (change: ChangeFact) => ChangeText,
+  whatIf: WhatIfMessages,
+): string {
+  return whatIf.lesser(textOf(change), instead && formatChangedValue(instead), leader);
+}

@@ -1,0 +1,49 @@
+import type { ResultEvent } from "../../trace/format/events.ts";
+import { finalLeaderOf } from "../explain/first-difference-between-runs.ts";
+import type { Explanation } from "../explanation-types/explanation.ts";
+import type { ExplainedRun, SmallestChange, WhatIf, WhyNot } from "./result-types.ts";
+
+/** The outcome of one run of the scenario. */
+interface Outcome
+  extends Pick<Explanation, "answer" | "others">,
+    Pick<ResultEvent, "rounds" | "notifications" | "t" | "servers"> {
+  readonly leader: number | null;
+}
+
+type Found = Extract<SmallestChange, { kind: "found" }>;
+
+/** The answer to `--why-not`. */
+export interface WhyNotData extends Omit<WhyNot, "before" | "smallest" | "isBack"> {
+  /** True if the server is in fact the leader. */
+  readonly leads: boolean;
+  /** The smallest change that would make the server the leader, or null if it already is. */
+  readonly smallest: (Omit<Found, "after"> & { readonly after: Outcome }) | Exclude<SmallestChange, Found> | null;
+}
+
+/**
+ * The answer to `--what-if`: the outcomes without and with the changes, and the first point at which the runs differ.
+ */
+export interface WhatIfData extends Omit<WhatIf, "before" | "after"> {
+  readonly before: Outcome;
+  readonly after: Outcome;
+}
+
+/** Converts a `--why-not` result to its JSON document. Zxids are still bigints. */
+export function toWhyNotData({ sid, loss, gaveUp, smallest }: WhyNot): WhyNotData {
+  return { sid, leads: loss === null, loss, gaveUp, smallest: smallest && smallestData(smallest) };
+}
+
+/** Converts a `--what-if` result to its JSON document. Zxids are still bigints. */
+export function toWhatIfData({ changes, text, before, after, parting }: WhatIf): WhatIfData {
+  return { changes, text, before: outcomeData(before), after: outcomeData(after), parting };
+}
+
+function smallestData(smallest: SmallestChange): WhyNotData["smallest"] {
+  return smallest.kind === "found" ? { ...smallest, after: outcomeData(smallest.after) } : smallest;
+}
+
+function outcomeData({ explanation, result }: ExplainedRun): Outcome {
+  const { answer, others } = explanation;
+  const { rounds, notifications, t, servers } = result;
+  return { leader: finalLeaderOf(explanation), answer, others, rounds, notifications, t, servers };
+}

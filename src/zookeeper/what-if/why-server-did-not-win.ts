@@ -1,0 +1,35 @@
+import type { ElectionJoinedFact, Explanation, Loss, VoteChangedFact } from "../explanation-types/explanation.ts";
+import type { RerunnableScenario } from "./rerun-with-changes.ts";
+import type { WhyNot } from "./result-types.ts";
+import { findSmallestChange } from "./smallest-change.ts";
+
+/**
+ * Explains why a server is not the leader, and finds the smallest change that would make it win.
+ *
+ * @param what the scenario, or only the explanation if the input (such as real logs) cannot be run again
+ * @param sid a configured server
+ */
+export function runWhyNot(what: RerunnableScenario | Explanation, sid: number): WhyNot {
+  const before = "before" in what ? what.before.explanation : what;
+  const loss = before.others.find((other) => other.sid === sid);
+  if (!loss) return { sid, before, loss: null, isBack: false, gaveUp: null, smallest: null };
+  const smallest =
+    "before" in what
+      ? findSmallestChange(what, sid)
+      : ({ kind: "none", reason: "log", changes: [], text: "" } as const);
+  const end = "before" in what ? what.before.result.servers.find((server) => server.sid === sid)?.state : undefined;
+  const isBack = loss.criterion === "down" && end !== undefined && end !== "DOWN";
+  return { sid, before, loss, isBack, gaveUp: gaveUp(before, loss), smallest };
+}
+
+/**
+ * Returns the explanation entry in which the losing server last switched its vote to the winner, or null if it never
+ * did.
+ */
+function gaveUp({ parts }: Explanation, { sid, winner }: Loss): VoteChangedFact | ElectionJoinedFact | null {
+  const changes = parts.flatMap(({ facts }) =>
+    facts.filter((fact) => fact.kind === "vote-changed" || fact.kind === "election-joined"),
+  );
+  const own = changes.filter((fact) => fact.sid === sid && winner !== null && fact.vote?.leader === winner.leader);
+  return own.at(-1) ?? null;
+}

@@ -1,0 +1,53 @@
+/** Myid files of several hosts, as one command shows them. */
+
+import { expect, test } from "vitest";
+import { readPrintedMyids } from "../../../src/diagnose/evidence/pasted-text/myid-file-contents.ts";
+import { Document } from "../../../src/diagnose/evidence/pasted-text/split-into-lines.ts";
+import { run } from "../../cli/fake-io.ts";
+
+const shown = (text: string) =>
+  readPrintedMyids(new Document("paste.txt", text)).map(({ line, text: id, host }) => `${line} ${host} ${id}`);
+
+test.each([
+  [
+    "a loop",
+    "$ for i in 0 1; do kubectl exec -ti zk-$\u007bi} -c zk cat /data/myid; done\n1\n2\n",
+    ["2 zk-0 1", "3 zk-1 2"],
+  ],
+  [
+    "one that names each",
+    '$ for i in 0 1; do echo "myid zk-$i";kubectl exec zk-$i -- cat /data/myid; done\nmyid zk-0\n1\nmyid zk-1\n1\n',
+    ["3 zk-0 1", "5 zk-1 1"],
+  ],
+  ["a range, by ssh", "$ for h in zk{1..2}; do ssh $h cat /data/myid; done\n1\n2\n$ ", ["2 zk1 1", "3 zk2 2"]],
+  ["seq", "$ for i in $(seq 1 2); do docker exec zoo$i cat /data/myid; done\n1\n2\n", ["2 zoo1 1", "3 zoo2 2"]],
+  ["pdsh", "$ pdsh -w zk[1-2] cat /data/myid\nzk2: 2\nzk1: 1\n", ["2 zk2 2", "3 zk1 1"]],
+  ["ansible", '$ ansible zk -a "cat /data/myid"\nzk1 | CHANGED | rc=0 >>\n2\n', ["3 zk1 2"]],
+  [
+    "tail",
+    "$ tail -n +1 /data/zk*/myid\n==> /data/zk1/myid <==\n1\n\n==> /data/zk2/myid <==\n2\n",
+    ["3 zk1 1", "6 zk2 2"],
+  ],
+  [
+    "a loop that asks more",
+    '$ for n in 1 2; do echo "== zk$n"; ssh zk$n "cat /data/myid; grep ^server /conf/zoo.cfg"; done\n== zk1\n1\nserver.1=zk1:2888:3888\n== zk2\n1\nserver.1=zk1:2888:3888\n',
+    ["3 zk1 1", "6 zk2 1"],
+  ],
+  ["words, behind the name of a host", "zk1 $ cat /data/myid\nserver.1\n", ["2  server.1"]],
+  ["what is no id", "$ cat /data/myid\nthe number of this server\n$ ls\n", ["2  the number of this server"]],
+  ["what the shell says of one", "$ cat /data/myid\ncat: /data/myid: Permission denied\n", []],
+  ["what stands below a command alone", "$ cat /data/myid\nis what I tried.\nThanks\n", []],
+  ["one of them", "[root@zk1 ~]# cat /data/myid\n1[root@zk1 ~]# exit\n", ["2 zk1 1"]],
+])("myid values are read from command output: %s", (_, text, expected) => {
+  expect(shown(text)).toEqual(expected);
+});
+
+test("a duplicate id explains why the unused id is unreachable", async () => {
+  const refused =
+    "2026-01-30 06:11:20,733 [myid:2] - WARN  [WorkerSender[myid=2]:QuorumCnxManager@588] - Cannot open channel to 3 at election address zk-2/10.0.0.3:3888\njava.net.ConnectException: Connection refused\n";
+  const text = `${refused}\n$ for i in 0 1 2; do kubectl exec zk-$i -- cat /data/myid; done\n1\n1\n2\n`;
+  const { out } = await run(["diagnose", "a"], { files: { a: text } });
+  expect(out).toContain("The id 1 is used twice: zk-0 and zk-1.");
+  expect(out).toMatch(/No\s+server\s+has\s+the\s+id\s+3\./);
+  expect(out).toContain("1 problem found");
+});

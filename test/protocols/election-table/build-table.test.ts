@@ -1,0 +1,154 @@
+import { Chalk } from "chalk";
+import { describe, expect, test } from "vitest";
+import { tableMessagesOf } from "../../../src/locales/index.ts";
+import type { Language } from "../../../src/locales/languages.ts";
+import { renderProtocolBoard } from "../../../src/protocols/election-table/build-table.ts";
+import type { BoardExtension } from "../../../src/protocols/election-table/protocol-specific-content.ts";
+import { blocksToText } from "../../../src/render/blocks-to-text.ts";
+import type { ServerState } from "../../../src/trace/format/events.ts";
+import type { OwnEvent, ProtocolTrace } from "../../../src/trace/format/protocol-events.ts";
+
+type Event = OwnEvent & Record<string, unknown>;
+
+const step = (t: number, action: object): Event => ({ type: "step", t, index: 0, action });
+const state = (t: number, sid: number, to: ServerState, reason = "any"): Event => {
+  return { type: "state", t, sid, from: "FOLLOWING", to, reason };
+};
+
+/** Builds a trace of three servers from handwritten events. */
+function traced(leader: number | null, events: readonly Event[], end: number): ProtocolTrace {
+  const servers = [1, 2, 3].map((sid) => {
+    return { sid, zxid: 0n, epoch: 0, electionEpoch: 0, role: "participant" } as const;
+  });
+  const result = { type: "result", leader: null, t: end, eligible: [], messages: 0, servers: [] } as const;
+  return {
+    header: { type: "trace", version: 1, source: "simulation", protocol: "any", cluster: { servers, leader } },
+    events: events as unknown as ProtocolTrace["events"],
+    result,
+  };
+}
+
+const plain: BoardExtension<OwnEvent> = { leaderTitle: "leader", above: ["The rule."], below: () => [] };
+
+function shown(
+  trace: ProtocolTrace,
+  { language = "en", full = false, step: only }: { language?: Language; full?: boolean; step?: number } = {},
+  part = plain,
+): string[] {
+  const blocks = renderProtocolBoard(trace, { language, full, step: only }, part);
+  const style = { messages: tableMessagesOf(language), width: 80, ascii: false, chalk: new Chalk({ level: 0 }) };
+  return blocksToText(blocks, style).trimEnd().split("\n");
+}
+
+const paused = traced(
+  1,
+  [step(0, { pause: [1] }), state(500, 2, "LEADING"), step(600, { resume: [1] }), state(640, 1, "FOLLOWING")],
+  700,
+);
+
+test("the board shows the leader, paused servers and two simultaneous leaders", () => {
+  expect(shown(paused)).toEqual([
+    "S2 becomes the leader.",
+    "The rule.",
+    "",
+    "                  S1       S2       S3",
+    " at first         LEADS    follows  follows",
+    " S1 pauses        paused   follows  follows",
+    "   S2 is elected  paused   LEADS    follows",
+    " S1 continues     LEADS    LEADS    follows",
+    "   S1 steps down  follows  LEADS    follows",
+    "",
+    "Two leaders at once, S1 and S2: for 40 ms.",
+    "No leader for 500 ms.",
+  ]);
+});
+
+test("the board of a single step starts with the servers' states before that step", () => {
+  expect(shown(paused, { step: 2 }).slice(3, 7)).toEqual([
+    "                  S1       S2     S3",
+    " at first         paused   LEADS  follows",
+    " S1 continues     LEADS    LEADS  follows",
+    "   S1 steps down  follows  LEADS  follows",
+  ]);
+});
+
+test("the board is rendered in simplified and traditional Chinese", () => {
+  expect(shown(paused, { language: "zh-CN" })).toContain("同时有 2 个 leader：S1、S2，持续 40 ms。");
+  expect(shown(paused, { language: "zh-TW" })).toContain("同時有 2 個 leader：S1、S2，持續 40 ms。");
+});
+
+test("the board distinguishes servers that are off, down, stopped, cut off or waiting", () => {
+  const trace = traced(
+    null,
+    [
+      step(0, { start: [1, 2] }),
+      { ...state(0, 1, "LOOKING"), from: "DOWN" },
+      { ...state(0, 2, "LOOKING"), from: "DOWN" },
+      step(5, { partition: [[1], [2, 3]] }),
+      step(9, { fail: [2] }),
+      state(9, 2, "DOWN", "crash"),
+      step(12, { wait: 1 }),
+      state(13, 1, "DOWN", "shutdown"),
+    ],
+    20,
+  );
+  expect(shown(trace).slice(3, 8)).toEqual([
+    "                   S1       S2     S3",
+    " S1 and S2 start   waits    waits  off",
+    " split S1 | S2 S3  cut off  waits  off",
+    " S2 fails          cut off  down   off",
+    " 1 ms pass         stopped  down   off",
+  ]);
+});
+
+describe("the board of a long run", () => {
+  const changes = Array.from({ length: 12 }, (_, at) => {
+    const [old, next] = [(at % 3) + 1, ((at + 1) % 3) + 1];
+    return [
+      step(at * 1000, { wait: 1000 }),
+      state(at * 1000 + 300, old, "FOLLOWING"),
+      state(at * 1000 + 500, next, "LEADING"),
+    ];
+  }).flat();
+  const trace = traced(1, changes, 12_000);
+  const rowsOf = (lines: readonly string[]) => lines.slice(lines.indexOf("") + 2, lines.lastIndexOf(""));
+
+  test("shows each step before the last election in one row", () => {
+    const rows = rowsOf(shown(trace));
+    expect(rows).toHaveLength(15);
+    expect(rows[1]).toMatch(/^ 1000 ms pass: S2 wins +follows +LEADS/);
+    expect(rows.at(-1)).toMatch(/^ {3}S1 is elected +LEADS +follows +follows$/);
+  });
+
+  test("shows every step with --full", () => {
+    expect(rowsOf(shown(trace, { full: true }))).toHaveLength(1 + 12 * 3);
+  });
+});
+
+test("a protocol can add its own rows, cell text, column and footer to the board", () => {
+  const part: BoardExtension<OwnEvent> = {
+    ...plain,
+    leaderTitle: "master",
+    counts: "votes",
+    extraColumn: { head: "service", cell: (index) => ({ text: index < 2 ? "waits" : "knows S2" }) },
+    cell: (_, { state: its }) => (its === "LEADING" ? { text: "MASTER", tone: "leads" } : undefined),
+    rows: ({ number, from }) => {
+      const row = { index: from + 1, label: "attempt 1", cells: new Map([[2, { text: "asks" }]]) };
+      return number === 1 ? [{ ...row, count: "2 of 3", decides: true }] : [];
+    },
+    below: (segments) => [{ kind: "line", text: `Because of ${segments.length} steps.` }],
+  };
+  expect(shown(paused, { step: 1 }, part)).toEqual([
+    "S1 pauses: S2 becomes the master.",
+    "The rule.",
+    "",
+    "                  S1      S2       S3       service   votes",
+    " at first         MASTER  follows  follows  waits",
+    " S1 pauses        paused  follows  follows  waits",
+    "   attempt 1      paused  asks     follows  waits     2 of 3",
+    "   S2 is elected  paused  MASTER   follows  knows S2",
+    "",
+    "Because of 1 steps.",
+    "No master for 500 ms.",
+  ]);
+});

@@ -1,0 +1,70 @@
+/**
+ * Tests that the output for Raft and Elasticsearch fits a screen, names servers in the form S3, and ends with the true
+ * result.
+ */
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { elasticsearch } from "../../../src/protocols/elasticsearch/index.ts";
+import { protocol as raft } from "../../../src/protocols/raft/algorithm/protocol-definition.ts";
+import { presenter as raftTelling } from "../../../src/protocols/raft/index.ts";
+import { symbolsFor } from "../../../src/render/style.ts";
+import { widthOf } from "../../../src/render/text-width.ts";
+import { builtinScenarios } from "../../../src/scenario/importers/builtin-scenarios.ts";
+import { runProtocol } from "../../../src/simulation/protocol-runner/run-protocol.ts";
+import { traceHeader } from "../../../src/simulation/trace-header.ts";
+import type { ProtocolTrace } from "../../../src/trace/format/protocol-events.ts";
+import { run } from "../../cli/fake-io.ts";
+import { property, runs } from "../../property-runs.ts";
+import { clusters } from "../elasticsearch/arbitrary.ts";
+import { run as runElasticsearch } from "../elasticsearch/run.ts";
+import { runOf } from "../raft/arbitrary.ts";
+import { shownAtTheEnd, trueAtTheEnd } from "./last-row.ts";
+
+const names = builtinScenarios()
+  .filter(({ protocol }) => protocol === "raft" || protocol === "elasticsearch")
+  .map(({ name }) => name);
+const options = { language: "en", signs: symbolsFor(false), full: false, step: undefined } as const;
+
+test.each(names)("%s: the board and the explanation fit a screen in every language", async (name) => {
+  for (const command of ["simulate", "explain"]) {
+    for (const lang of ["en", "zh-CN", "zh-TW"]) {
+      const { out } = await run([command, name, "--lang", lang]);
+      const lines = out.trimEnd().split("\n");
+      expect(lines.length).toBeLessThanOrEqual(40);
+      expect(lines.filter((line) => widthOf(line) > 80)).toEqual([]);
+    }
+  }
+});
+
+test.each(names)("%s: all output names servers in the form S3", async (name) => {
+  for (const args of [["simulate"], ["simulate", "--messages"], ["explain"], ["explain", "--full"]]) {
+    const [command = "", ...more] = args;
+    const { out } = await run([command, name, ...more]);
+    expect(out).not.toMatch(/\b(server|node|leader|master|candidate|follows?|by) \d/i);
+  }
+});
+
+test("the last row of Raft's board matches the result, for any failures", property, () => {
+  fc.assert(
+    fc.property(runOf(), ({ cluster, options: given }) => {
+      const events: ProtocolTrace["events"][number][] = [];
+      const emit = (event: unknown) => events.push(event as ProtocolTrace["events"][number]);
+      const result = runProtocol(raft, cluster, given, emit);
+      const trace = { header: traceHeader(cluster), events, result };
+      const blocks = raftTelling.board?.(trace as never, options) ?? [];
+      expect(shownAtTheEnd(blocks, /^LEADS t\d+$/)).toEqual(trueAtTheEnd(trace));
+    }),
+    runs(60),
+  );
+});
+
+test("the last row of Elasticsearch's board matches the result, for any failures", property, () => {
+  fc.assert(
+    fc.property(clusters({ minimum: "any", pauses: true }), (cluster) => {
+      const trace = runElasticsearch(cluster);
+      const blocks = elasticsearch.presenter.board?.(trace, options) ?? [];
+      expect(shownAtTheEnd(blocks, /^MASTER$/)).toEqual(trueAtTheEnd(trace as unknown as ProtocolTrace));
+    }),
+    runs(60),
+  );
+});
