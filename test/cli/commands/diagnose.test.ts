@@ -153,7 +153,7 @@ S3.
     const files = { "zk1.log": lines.replaceAll(" WARN ", " INFO "), "zoo.cfg": cfg([1, 2, 3]) };
     const { code, out } = await run(["diagnose", "zk1.log", "zoo.cfg"], { files });
     expect(code).toBe(4);
-    expect(out).toMatch(/^Inconclusive: This looks like only the last 2 lines /);
+    expect(out).toMatch(/^Inconclusive: The input seems to be only the last 2 lines /);
     expect(out).toContain("kubectl logs --tail=-1");
   });
 

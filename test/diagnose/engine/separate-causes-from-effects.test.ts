@@ -184,7 +184,7 @@ test("different ports in one configuration explain two leaders", async () => {
   expect(await kindsOf(files)).toEqual(["two-leaders"]);
   const told = await diagnosisOf(files);
   expect(told).toContain("because h3/zoo.cfg has different ports in the server lines");
-  expect(told).toContain("Stop S3 now, before clients write more.");
+  expect(told).toContain("Stop S3 now, so that clients write no more data to S3.");
   // With one list against another nobody knows which is right.
   const even = { "h2/zoo.cfg": files["h2/zoo.cfg"] ?? "", "h3/zoo.cfg": files["h3/zoo.cfg"] };
   const logs = { "h2/zk.log": files["h2/zk.log"], "h3/zk.log": files["h3/zk.log"] };
@@ -233,7 +233,7 @@ test("a refusal at the address that the server listens on points to a proxy in f
   const files = { "zk1.log": log(1, 2, 3), "zk2.log": log(2, 1, 3), "zk3.log": log(3, 1, 2) };
   const told = await diagnosisOf(files);
   expect(told).toContain("My election bind port: zoo2/10.0.3.2:3888");
-  expect(told).toContain("In Docker Swarm, that is the virtual address of the service");
+  expect(told).toContain("In Docker Swarm, the cause is the virtual address of the service");
   const open = Object.entries(files).map(([file, text]) => [file, text.replace(/zoo\d\/10\S*$/m, "0.0.0.0:3888")]);
   expect(await diagnosisOf(Object.fromEntries(open))).not.toContain("Swarm");
 });

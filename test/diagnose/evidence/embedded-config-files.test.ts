@@ -190,7 +190,7 @@ describe("files that are printed one after another", () => {
     const { out } = await run(["diagnose", "issue.md"], {
       files: { "issue.md": pod(0, 1, 2, 3) + pod(1, 1, 2, 3) + pod(2, 1, 2) },
     });
-    expect(out).toContain("server.3 is missing in issue.md:18 (zk-2).");
+    expect(out).toContain("server.3 is missing from issue.md:18 (zk-2).");
   });
 
   test("include files that a here-document writes", async () => {

@@ -129,7 +129,7 @@ describe("ports", () => {
   test("the only host with a quorum port is the leader", async () => {
     const other = listing(":::2181", ":::3888").replaceAll("zk1", "zk2");
     const { out } = await run(["diagnose", "p"], { files: { p: listing(":::2181", ":::2888", ":::3888") + other } });
-    expect(out).toContain("zk1 leads");
+    expect(out).toContain("zk1 is the leader");
   });
 
   test("a missing election port is reported if there are other members", async () => {

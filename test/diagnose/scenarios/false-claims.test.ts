@@ -68,7 +68,7 @@ test("a server that rejects clients after a silent restart is reported with that
   ];
   const later = [starts(7, 2), [21, "LOOKING"], rejects(21), [22, "FOLLOWING"], rejects(900)] as const;
   expect(await report({ "zk2.log": logOf(2, served, ...later) })).toContain("At 10:00:07, S2 restarted");
-  expect(await report({ "zk2.log": logOf(2, ...later) })).toContain("These lines do not show why.");
+  expect(await report({ "zk2.log": logOf(2, ...later) })).toContain("These lines do not show the cause.");
 });
 
 test("a single NullPointerException of the Netty server is explained", async () => {

@@ -19,19 +19,19 @@ export function doubtText(
   switch (doubt.why) {
     case "few-lines":
       return {
-        why: `This looks like only the last ${doubt.lines === 1 ? "line" : `${doubt.lines ?? "few"} lines`} of each log. The input shows no problem, but does not show who the leader is.`,
+        why: `The input seems to be only the last ${doubt.lines === 1 ? "line" : `${doubt.lines ?? "few"} lines`} of each log. The input shows no problem, but does not show who the leader is.`,
         get: `Provide the complete logs. ${howToGetLogs}`,
       };
     case "excerpt":
       return {
-        why: `${elected === null ? "" : `S${elected} was elected. `}These lines show no problem, but they are an excerpt. The omitted lines may show one.`,
+        why: `${elected === null ? "" : `S${elected} was elected. `}These lines show no problem, but they are an excerpt. The omitted lines may show a problem.`,
         get: `Provide the complete logs. ${howToGetLogs}`,
       };
     case "one-view":
       return {
         why:
           following.length === 0
-            ? `S${doubt.leader} leads, but is losing its followers at the end of its log.`
+            ? `S${doubt.leader} is the leader, but is losing its followers at the end of its log.`
             : `${servers(following)} ${pluralForm(following, "follows", "follow")} ${doubt.leader === null ? "a leader" : `S${doubt.leader}`}, but the input does not show whether that leader has a quorum.`,
         get: `Also provide the logs of ${others}. ${howToGetLogs}`,
       };
@@ -66,7 +66,7 @@ export function doubtText(
     case "starting":
       return {
         why: "The log ends during startup, and shows no problem up to that point.",
-        get: `If the log continues, provide the rest. ${howToGetLogs} If nothing is logged for a minute, run jstack PID to see what the server is waiting for. Common causes are DNS, a slow disk and a lack of entropy (try -Djava.security.egd=file:/dev/./urandom).`,
+        get: `If the log has more lines, provide the whole log. ${howToGetLogs} If nothing is logged for a minute, run jstack PID to see what the server is waiting for. Common causes are DNS, a slow disk and a lack of entropy (try -Djava.security.egd=file:/dev/./urandom).`,
       };
     case "no-states":
       return {
@@ -85,7 +85,7 @@ export function doubtText(
       };
     case "answers":
       return {
-        why: "The input has only status output from one moment, and does not show a leader with a quorum.",
+        why: "The input has only status output, which describes a single moment and does not show a leader with a quorum.",
         get: `Provide the status output or the logs of all servers. ${howToGetLogs}`,
       };
     case "machines":
@@ -93,7 +93,7 @@ export function doubtText(
         why:
           doubt.leader === null
             ? "The input describes only the hosts (processes, ports, firewalls). It shows no problem, but does not show who the leader is."
-            : `These ports show no problem. ${doubt.leader} leads, because only a leader listens on the quorum port (2888). The input does not show whether the other servers follow.`,
+            : `The listening ports show no problem. ${doubt.leader} is the leader, because only a leader listens on the quorum port (2888). The input does not show whether the other servers follow.`,
         get: checkStatusOrLogs,
       };
     case "supervisor":
@@ -108,7 +108,7 @@ export function doubtText(
       };
     case "unread":
       return {
-        why: `The configuration shows no problem, but ${list(doubt.files)} ${doubt.files.length === 1 ? "was" : "were"} not recognized, and may show one.`,
+        why: `The configuration shows no problem, but ${list(doubt.files)} ${doubt.files.length === 1 ? "was" : "were"} not recognized, and may contain a problem.`,
         get: "Run zkServer.sh status on each server, or provide the server logs.",
       };
     case "mixed":

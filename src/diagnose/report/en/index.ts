@@ -62,7 +62,7 @@ export const texts = {
       .replace(/\bserver\.-1\b/g, "server.N")
       .replace(/\bS-1\b/g, "the server"),
   /** Messages for a problem that was corrected before the logs end. */
-  past: { what: inPast, effect: servedAfterRestart, fix: "None needed. The problem is already resolved." },
+  past: { what: inPast, effect: servedAfterRestart, fix: "No action is needed. The problem is already resolved." },
   /** Messages for a problem that ended without a visible correction, and so may return. */
   over: {
     effect: (sids: readonly number[]) =>
@@ -79,7 +79,7 @@ export const texts = {
     const weight = [{ error: "Error", warning: "Warning", note: "Note" }[severity], seen].filter(Boolean).join(", ");
     return others.length === 0
       ? weight
-      : `${weight}; ${servers(others)} ${pluralForm(others, "reports", "report")} the same`;
+      : `${weight}; ${servers(others)} ${pluralForm(others, "reports", "report")} the same problem`;
   },
   /** Formats the first and last time of a log message, and its count. */
   seen: (from: string, to: string, count: number) =>

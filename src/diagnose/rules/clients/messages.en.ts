@@ -11,7 +11,7 @@ const longerSessionHint =
   " A session timeout of 15 s or more usually outlasts an election (maxSessionTimeout must allow that value).";
 
 const networkPathFix =
-  "Check the firewalls and security groups between the client and that address. In Kubernetes, also check kube-proxy on the client's node, the NetworkPolicy, and the endpoints of the Service (kubectl get endpoints).";
+  "Check the firewalls and security groups between the client and the address that it connects to. In Kubernetes, also check kube-proxy on the client's node, the NetworkPolicy, and the endpoints of the Service (kubectl get endpoints).";
 
 const noSession = "The client has no session, so it cannot read or write.";
 
@@ -49,25 +49,25 @@ export const clientTlsText = {
     const who = sids.length === 0 ? "the server" : servers(sids);
     if (by === "client" && problem !== "version") {
       if (problem === "time") return `Renew the certificate in ssl.keyStore.location of ${who}, then ${restart(sids)}.`;
-      return `Check the expiry date, host names and issuer of the certificate in ssl.keyStore.location of ${who} (keytool -list -v). Renew the certificate, or add its CA to the trust store of those clients (zookeeper.ssl.trustStore.location).`;
+      return `Check the expiry date, host names and issuer of the certificate in ssl.keyStore.location of ${who} (keytool -list -v). Renew the certificate, or add its CA to the trust store of the rejecting clients (zookeeper.ssl.trustStore.location).`;
     }
     switch (problem) {
       case "time":
         return begins
           ? "Synchronize the clocks of all hosts (NTP). If the clocks are right, reissue the certificate."
-          : "Renew the certificate in the key store of those clients (zookeeper.ssl.keyStore.location), and restart the clients. The servers need no change.";
+          : "Renew the certificate in the key store of the rejected clients (zookeeper.ssl.keyStore.location), and restart the clients. The servers need no change.";
       case "untrusted":
-        return "Add the CA of the clients' certificate to ssl.trustStore.location on all servers, or give those clients a certificate from a trusted CA.";
+        return "Add the CA of the clients' certificate to ssl.trustStore.location on all servers, or give the rejected clients a certificate from a trusted CA.";
       case "name":
         return "Reissue the certificate with the client's host name as a subject alternative name, or remove ssl.clientHostnameVerification from zoo.cfg on all servers.";
       case "missing":
-        return "Give those clients a key store (zookeeper.ssl.keyStore.location). If you do not need client certificates, set ssl.clientAuth=none on all servers.";
+        return "Give the rejected clients a key store (zookeeper.ssl.keyStore.location). If you do not need client certificates, set ssl.clientAuth=none on all servers.";
       case "version":
         return "Compare the Java version, ssl.protocol, ssl.enabledProtocols and ssl.ciphersuites between the servers and the clients (zookeeper.ssl.… on clients).";
       default:
         return reason === null
-          ? 'The reason is in the line "Exception caught", at level WARN, which this log does not have. Enable that level, or check the log of a client. Health checks that only open a connection also cause this error.'
-          : "Compare the key stores and trust stores of those clients (zookeeper.ssl.*) with those of the servers (ssl.*).";
+          ? 'ZooKeeper logs the reason at level WARN, in an "Exception caught" line, but this log has no such line. Enable the level WARN, or check the log of a client. Health checks that only open a connection also cause this error.'
+          : "Compare the key stores and trust stores of the affected clients (zookeeper.ssl.*) with those of the servers (ssl.*).";
     }
   },
 };
@@ -80,31 +80,31 @@ export const messages: Messages<
       const zxids = `The clients have seen zxid ${seen}, but the server is at ${own}.`;
       if (fresh) return `${Servers(sids)} started with empty data, but clients remember the earlier data. ${zxids}`;
       if (begun)
-        return `${Servers(sids)} ${verb(sids, "rejects", "reject")} clients that have seen a new leader start a newer epoch. ${zxids}`;
+        return `${Servers(sids)} ${verb(sids, "rejects", "reject")} clients that have already seen the newer epoch of a new leader. ${zxids}`;
       return alone
-        ? `${servers(sids)} runs standalone, and has different data from the server that its clients used before. ${zxids}`
+        ? `${servers(sids)} runs standalone, and its clients were connected to another server before, which has different data. ${zxids}`
         : `Clients have seen newer data than ${servers(sids)} ${verb(sids, "has", "have")}. ${zxids}`;
     },
     effect: ({ sids, begun, alone, fresh }) =>
       fresh
         ? "The server rejects those clients at every attempt. Other clients are not affected."
         : begun
-          ? `${subject(sids)} ${verb(sids, "has", "have")} no transaction of that epoch yet. Either the server does not follow that leader, or nothing has been written since the election.`
+          ? `${subject(sids)} ${verb(sids, "has", "have")} no transaction from the new epoch yet. Either the server does not follow the new leader, or nothing has been written since the election.`
           : alone
             ? "The server rejects those clients, and never receives the writes of the other servers."
-            : "The server rejects those clients until it reaches that zxid.",
+            : "The server rejects those clients until it has caught up with the zxid that the clients have seen.",
     fix: ({ sids, begun, alone, fresh }) =>
       fresh
-        ? `If you do not need the old data, restart the clients at the addresses in the quoted lines, so that they forget the old zxid (127.0.0.1 is an older process on the same host). Continue only if you need the old data. ${restoreLostData()}`
+        ? `If you do not need the old data, restart the clients, so that they forget the old zxid. The quoted lines show their addresses (127.0.0.1 means an older client process on the server's host). Continue only if you need the old data. ${restoreLostData()}`
         : begun
           ? numberSteps([
               "Find the leader: run echo srvr | nc HOST 2181 for each server.",
-              "Check the leader's log from its election on.",
-              "If nothing changes, restart the leader while the other servers are running. Do not delete any data.",
+              "Read the leader's log, starting at the time when the leader was elected.",
+              "If the clients are still rejected, restart the leader while the other servers are running. Do not delete any data.",
             ])
           : alone
             ? `To keep ${nameServers(sids)} standalone, give each client the address of only one server. Continue only if you want an ensemble. ${joinServers("Write the same server.N lines into zoo.cfg on all servers, and a myid file into each dataDir.")}`
-            : "Check whether data was lost or restored from a backup, or whether the clients used another ensemble before. If that was intended, restart the clients, so that they forget the old zxid.",
+            : "Check whether data was lost or restored from a backup, or whether the clients used another ensemble before. If the change was intended, restart the clients, so that they forget the old zxid.",
   },
   "client-cut-off": {
     what: ({ trouble, servers: called, listens }) => {
@@ -120,10 +120,10 @@ export const messages: Messages<
     fix: ({ listens, trouble }) => {
       if (trouble === "unreached") return networkPathFix;
       if (listens.length > 0)
-        return `Use port ${listens[0]} in the client's connect string. A port that Docker publishes is for other hosts; containers reach each other on the server's own port.`;
+        return `Use port ${listens[0]} in the client's connect string. A port that Docker publishes is for clients on other hosts. A client in a container must use the port that the server itself listens on.`;
       return numberSteps([
-        "Check that the connect string names the server as the client's host knows it. In a container, localhost is the container itself, and a service name resolves only inside its own network.",
-        "If the name is right, check the firewalls, security groups and proxies in between. A proxy's log shows whether the proxy reaches the server.",
+        "Check that the host name in the connect string leads to the server when it is used on the client's host. In a container, localhost is the container itself, and a service name resolves only inside its own network.",
+        "If the host name is right, check the firewalls, security groups and proxies between the client and the server. A proxy's log shows whether the proxy reaches the server.",
       ]);
     },
   },
@@ -161,8 +161,8 @@ export const messages: Messages<
     fix: ({ trouble, speaks, hadSession, expiredMs }) =>
       ({
         "too-long": numberSteps([
-          "Set the system property jute.maxbuffer of the client above that length. Use the same value on the servers.",
-          "Find the znode whose data or list of children is that large.",
+          "On the client, set the system property jute.maxbuffer to more than the length in the error. Use the same value on the servers.",
+          "Find the znode whose data or list of children is large enough to exceed the limit.",
         ]),
         "unknown-user":
           "Compare the Client section of the client's JAAS file (java.security.auth.login.config) with the Server section on the servers. With Kerberos, also check the keytab, the clocks, and that the server's principal is zookeeper/HOST.",
@@ -179,15 +179,15 @@ export const messages: Messages<
         leaderless:
           "Check in the server logs whether too few servers are running, or whether they cannot reach each other.",
         refused:
-          "Check that the server is running, and that its clientPort is that port. If the server has exited, look for the reason in its log.",
+          "Check that the server is running, and that its clientPort is the port that the client uses. If the server has exited, look for the reason in its log.",
         closed: hadSession
-          ? `Check the server's log at that time. The server may have exited or lost its leader.${expiredMs === undefined ? "" : longerSessionHint}`
+          ? `Check the server's log for the time when the client lost its connection. The server may have exited or lost its leader.${expiredMs === undefined ? "" : longerSessionHint}`
           : "Check the server's log. The usual cause is that the server has no leader, and rejects clients until there is one.",
         unreached: networkPathFix,
-        silent: `Check the server's log for long pauses, and check any firewall or load balancer in between.${expiredMs === undefined ? "" : longerSessionHint}`,
+        silent: `Check the server's log for long pauses, and check any firewall or load balancer between the client and the server.${expiredMs === undefined ? "" : longerSessionHint}`,
         unresolved:
           "Correct the client's connect string, or the DNS entry. The name of a container or pod resolves only while it is running, and only inside its own network (check with docker compose ps -a or kubectl get svc,pods).",
-        none: "None needed.",
+        none: "No action is needed.",
       })[trouble],
   },
   "client-refused": {
@@ -200,13 +200,14 @@ export const messages: Messages<
       tls
         ? clientTlsText.fix(sids, tls)
         : plain
-          ? "Point those clients at clientPort, or enable TLS in the clients: zookeeper.client.secure=true, zookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty, and a trust store. Health checks that only open a connection should use clientPort too."
-          : "Give those clients a JAAS file (java.security.auth.login.config) whose Client section has a user that the servers know. If you do not need authentication, remove sessionRequireClientSASLAuth and enforce.auth.enabled on all servers.",
+          ? "Make the rejected clients connect to clientPort, or enable TLS in the clients: zookeeper.client.secure=true, zookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty, and a trust store. Health checks that only open a connection should use clientPort too."
+          : "Give the rejected clients a JAAS file (java.security.auth.login.config) whose Client section has a user that the servers know. If you do not need authentication, remove sessionRequireClientSASLAuth and enforce.auth.enabled on all servers.",
   },
   "too-many-connections": {
     what: ({ sids, clients, limit }) =>
       `${Servers(sids)} ${verb(sids, "refuses", "refuse")} connections from ${list(clients)}: maxClientCnxns allows only ${limit} per address.`,
-    effect: () => "Clients at such an address must connect to another server, or their sessions expire.",
+    effect: () =>
+      "Clients at an address that has reached the limit must connect to another server, or their sessions expire.",
     fix: () =>
       "Check whether a client at that address leaks connections. If all the connections are needed, raise maxClientCnxns in zoo.cfg.",
   },

@@ -43,7 +43,7 @@ export const messages: Messages<
       if (problem === "no-client-port")
         return `Set ${name}=2181. For TLS only, set ZOOKEEPER_SECURE_CLIENT_PORT instead.`;
       if (problem === "no-id")
-        return `Set ${name} on each container to its position in the server list, starting at 1.`;
+        return `On each container, set ${name} to that container's position in the server list, starting at 1.`;
       if (problem === "client-port-suffix")
         return `Remove the semicolon and the client port from each entry of ${name}.`;
       const correction = `Write the list in this format on all containers: ${correctedList(finding)}.`;
@@ -68,7 +68,7 @@ export const messages: Messages<
       `${list(addresses)} ${pluralForm(addresses, "uses a port that is", "use ports that are")} published on the host, but other containers must connect to port ${port}.`,
     effect: () => "Clients in other containers cannot connect.",
     fix: ({ addresses, port }) =>
-      `Use ${list(addresses.map((one) => one.replace(/:\d+$/, `:${port}`)))}. Published ports are only for clients outside the Docker network.`,
+      `In the client's connect string, use ${list(addresses.map((one) => one.replace(/:\d+$/, `:${port}`)))}. Published ports are only for clients outside the Docker network.`,
   },
   "ignored-variable": {
     what: ({ name, wanted, servers }) =>
@@ -114,7 +114,7 @@ export const messages: Messages<
         return `${list(isolated)} ${pluralForm(isolated, "shares", "share")} no Docker network with ${list(hosts)}.`;
       const lines = `The server ${pluralForm(ids, "line", "lines")} of ${servers(ids)} ${pluralForm(ids, "names", "name")} ${list(hosts)}`;
       return self
-        ? `${lines}, which ${contained ? "inside a container means that container itself" : "means the machine that reads the file"}.`
+        ? `${lines}, which ${contained ? "inside a container refers to that container itself" : "on each machine refers to that machine itself"}.`
         : known.length === 0
           ? `${lines}, but containers that are started without --network cannot resolve each other's names.`
           : `${lines}, but no container in the file has such a name. The known names are ${list(known)}.`;
@@ -122,14 +122,14 @@ export const messages: Messages<
     effect: ({ ids, isolated }) => `The other servers cannot reach ${isolated ? list(isolated) : servers(ids)}.`,
     fix: ({ self, contained, known, isolated, hosts }) =>
       isolated
-        ? `Give ${list(isolated)} the same "networks:" as ${list(hosts)}. A service without that key is only in the default network.`
+        ? `Give ${list(isolated)} the same "networks:" as ${list(hosts)}. A service without "networks:" is only in the default network.`
         : !contained
           ? "Use the real address or host name in each server line, on all servers. A server may have 0.0.0.0 only in its own line."
           : known.length === 0
             ? `Put the containers on one network:${numberSteps(["Run docker network create zk.", "Use the container names (--name) in the server lines. Every container can then use the ports 2888 and 3888.", "Start all containers with --network zk."])}`
             : self
               ? "Use the service names in the server lines, or set network_mode: host for all services."
-              : "Use the service name in the server line, or add the listed name to the service as a network alias.",
+              : "Use the service name in the server line, or add the host name from the server line to the service as a network alias.",
   },
   "pods-unnamed": {
     what: ({ why, set, service, wanted, has }) =>
@@ -152,7 +152,7 @@ export const messages: Messages<
       `${Servers(missing)} ${verb(missing, "is", "are")} not running. The StatefulSet ${set} is scaled to ${count}, but the configuration lists more servers.`,
     effect: ({ missing, standing }) => withQuorumState(`${servers(missing)} cannot vote`, standing),
     fix: ({ set, namespace, wanted }) =>
-      `Scale the StatefulSet up: kubectl ${namespace === "" ? "" : `-n ${namespace} `}scale statefulset ${set} --replicas=${wanted}. If an operator or a Helm chart manages the StatefulSet, set the same number there. Do not change the data or the server lines.`,
+      `Scale the StatefulSet up: kubectl ${namespace === "" ? "" : `-n ${namespace} `}scale statefulset ${set} --replicas=${wanted}. If an operator or a Helm chart manages the StatefulSet, set the same number of replicas there. Do not change the data or the server lines.`,
   },
   sidecar: {
     what: () =>

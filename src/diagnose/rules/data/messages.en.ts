@@ -21,7 +21,7 @@ function zxidText(lost: readonly { readonly sid: number; readonly had: string; r
 }
 
 const spreadsIfLeader =
-  "Clients of such a server read different data from other clients. If that server becomes the leader, its data can spread to all servers.";
+  "Clients of the affected server do not see the same data as other clients. If the affected server becomes the leader, its data can spread to all servers.";
 
 export const messages: Messages<
   | "ahead-of-leader"
@@ -37,7 +37,7 @@ export const messages: Messages<
     what: ({ sids }) => `A follower has newer data than leader S${sids[0]}.`,
     effect: () => "The leader rejects that follower.",
     fix: ({ sids }) =>
-      `If you restored data by hand, check that it is the same on all servers. Then force an election:${electNewestData(sids)}`,
+      `If you restored data by hand, check that the restored data is the same on all servers. Then force an election:${electNewestData(sids)}`,
   },
   "data-lost": {
     what: ({ sids, lost }) => `${Servers(sids)} restarted with less data than before: ${zxidText(lost)}.`,
@@ -48,15 +48,15 @@ export const messages: Messages<
     },
     fix: ({ sids, severity, holder }) => {
       const why = `Check whether dataDir of ${nameServers(sids)} is on storage that is lost at a restart.`;
-      if (severity !== "error") return `None needed if the data was removed on purpose. ${why}`;
+      if (severity !== "error") return `No action is needed if the data was removed on purpose. ${why}`;
       return holder === null
         ? `${why} ${restoreLostData()}`
-        : `Do not empty S${holder.sid}. ${why} Rebuild the ensemble from the data of S${holder.sid}. Writes made since the loss will remain only in the copies:${rebuildFrom(holder.sid)}`;
+        : `Do not remove the data of S${holder.sid}. ${why} Rebuild the ensemble from the data of S${holder.sid}. Writes made since the loss will remain only in the backup copies:${rebuildFrom(holder.sid)}`;
     },
   },
   digest: {
     what: ({ sids }) =>
-      `${first(sids)} has different data from its leader after the same transactions: the digests differ.`,
+      `${first(sids)} and its leader have different data after the same transactions: their digests (checksums) differ.`,
     effect: () => spreadsIfLeader,
     fix: ({ sids }) => resyncFromLeader(sids),
   },
@@ -67,7 +67,7 @@ export const messages: Messages<
     fix: ({ sids }) => resyncFromLeader(sids),
   },
   "other-epoch": {
-    what: ({ sids, from }) => `S${from} acknowledges a different epoch from that of leader S${sids[0]}.`,
+    what: ({ sids, from }) => `S${from} acknowledges an epoch that is not the epoch of leader S${sids[0]}.`,
     effect: ({ from }) => `The acknowledgement of S${from} does not count, so the leader may not reach a quorum.`,
     fix: ({ from }) => `First ${restart([from])}. Continue only if the error returns. ${resyncFromLeader([from])}`,
   },
@@ -77,10 +77,10 @@ export const messages: Messages<
     effect: ({ taken }) =>
       taken === "0x0"
         ? "The ensemble has lost all earlier writes."
-        : `The ensemble has lost the writes after zxid ${taken}. A majority of the servers was probably emptied, or restored from an older copy.`,
+        : `The ensemble has lost the writes after zxid ${taken}. A majority of the servers probably had their data removed, or restored from an older copy.`,
     fix: (finding) =>
       finding.isCut
-        ? `The log of ${nameServers(finding.sids)} was truncated, so you need a backup, or a server that has not followed S${finding.leader} yet. Stop such a server now. ${restoreLostData()}`
+        ? `The transaction log of ${nameServers(finding.sids)} was truncated, so you need a backup, or a server that has not followed S${finding.leader} yet. If there is such a server, stop that server now. ${restoreLostData()}`
         : rescueOverwritten(finding),
   },
   "znodes-differ": {
@@ -90,13 +90,13 @@ export const messages: Messages<
     },
     effect: () => spreadsIfLeader,
     fix: ({ sids, hosts }) =>
-      `Query the servers again, because the counts can differ briefly during writes. Continue only if they still differ. ${resyncFromLeader(sids, { hosts })}`,
+      `Query the servers again, because the counts can differ briefly during writes. Continue only if the znode counts still differ. ${resyncFromLeader(sids, { hosts })}`,
   },
   "zxid-rollover": {
     what: ({ sids }) => `Leader S${sids[0]} ran out of zxids in its epoch.`,
     effect: () =>
       "The leader steps down to start a new epoch. This causes a short election every 4,294,967,295 transactions.",
     fix: () =>
-      "None needed. To choose the time of the next such election, restart the leader beforehand, while all other servers are up.",
+      "No action is needed. To choose the time of the next such election, restart the leader before the zxids run out, while all other servers are up.",
   },
 };

@@ -59,14 +59,14 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
   "left-out": {
     what: ({ sids, leader, ms, why }) => {
       const looks = `${first(sids)} has been looking for a leader for ${duration(ms)}`;
-      const led = leader === null ? "the other servers have one" : `S${leader} is the leader`;
+      const led = leader === null ? "the other servers have a leader" : `S${leader} is the leader`;
       switch (why?.is) {
         case "few":
-          return `${looks}. S${leader} was elected, but ${why.followers.length === 0 ? "no server" : `only ${servers(why.followers)}`} reported following S${leader}, which is not a quorum.`;
+          return `${looks}. S${leader} was elected, but ${why.followers.length === 0 ? "no server" : `only ${servers(why.followers)}`} reported following S${leader}, so there is no quorum.`;
         case "leads":
-          return `${first(sids)} has been LEADING without followers for ${duration(ms)}, although ${led} and a quorum agrees.`;
+          return `${first(sids)} has been LEADING without followers for ${duration(ms)}, although ${led} and a quorum agrees on that leader.`;
         case "old-list":
-          return `${looks}, although ${led}. ${first(sids)} still connects to ${servers(why.removed)}, which ${pluralForm(why.removed, "was", "were")} removed.`;
+          return `${looks}, although ${led}. ${first(sids)} still connects to ${servers(why.removed)}, which ${pluralForm(why.removed, "was", "were")} removed from the ensemble.`;
         case "rounds":
           return `${looks}, although ${led}. The other servers report different election rounds (${list(why.rounds.map(({ sid, round }) => `S${sid} ${round}`))}), so their votes do not add up to a quorum.`;
         default:
@@ -85,11 +85,11 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
         case "old-list":
           return `S${sids[0]} has an outdated member list.${numberSteps([`Back up the dynamic configuration file of S${sids[0]}.`, `Copy the server lines from the newest dynamic file of a working server into the dynamic file of S${sids[0]}.`, `Restart S${sids[0]}.`])}`;
         case "few":
-          return `${why.unheard.length === 0 ? "" : `Start ${servers(why.unheard)}, or find out why no votes from ${servers(why.unheard)} arrive. `}The next election should resolve this. A large initLimit delays that election, and 10 is usually enough.`;
+          return `${why.unheard.length === 0 ? "" : `Start ${servers(why.unheard)}, or find out why no votes from ${servers(why.unheard)} arrive. `}The next election should resolve the problem. A large initLimit delays that election; initLimit=10 is usually enough.`;
         case "leads":
-          return `Wait for initLimit ticks. S${sids[0]} then steps down and follows ${leaderName(leader)}. If that does not happen, restart S${sids[0]}.`;
+          return `Wait until initLimit ticks have passed. S${sids[0]} then steps down and follows ${leaderName(leader)}. If that does not happen, restart S${sids[0]}.`;
         case "rounds":
-          return `Restart ${leaderName(leader)} at a quiet time, while all other servers are running. After the election, all servers have the same round. Do not change any data. Releases from 3.4.4 on do not have this bug (ZOOKEEPER-1514).`;
+          return `Restart ${leaderName(leader)} at a quiet time, while all other servers are running. After the election, all servers are in the same election round. Do not change any data. Releases from 3.4.4 on do not have this bug (ZOOKEEPER-1514).`;
         case "waits":
           return `Wait, or restart S${sids[0]}. S${sids[0]} last sent its vote before there was a leader, and will send the next one in ${duration(why.asksInMs)}.`;
         default:
@@ -110,7 +110,7 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
           mute.length === 0
             ? ""
             : `. They are waiting for ${servers(mute)}, which ${pluralForm(mute, "does", "do")} not answer`;
-        return `${Servers(looking)} ${look} without success, although they are enough for a quorum${held}.`;
+        return `${Servers(looking)} ${look} without success, although there are enough of them for a quorum${held}.`;
       }
       const others = voteless?.sids.filter((sid) => !looking.includes(sid)) ?? [];
       const more =
@@ -129,26 +129,26 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
         return `${servers(looking)} ${pluralForm(looking, "serves", "serve")} no clients. Only the logs of the other servers can show whether there is a leader.`;
       return perhaps.length === 0
         ? "There is no leader, so the ensemble serves no clients."
-        : `${servers(looking)} ${pluralForm(looking, "serves", "serve")} no clients. There is no leader, unless ${servers(perhaps)} elected one separately.`;
+        : `${servers(looking)} ${pluralForm(looking, "serves", "serve")} no clients. There is no leader, unless ${servers(perhaps)} elected a leader separately.`;
     },
     fix: ({ looking, missing, support, voteless, unwalled, pinged, open }) => {
       const short = support.need - support.have;
       if (support.of === 1 && missing.length === 0)
-        return "Check that the other servers are running, and that the election port (3888 by default) is open in both directions. For a better diagnosis, add zoo.cfg and the logs of the other servers.";
+        return "Check that the other servers are running, and that the election port (3888 by default) is open in both directions. For a better diagnosis, also provide zoo.cfg and the logs of the other servers.";
       const sids = missing.map(({ sid }) => sid);
       if (support.guessed === "weights" && sids.length > 0)
-        return `Start ${servers(sids)}. The ensemble uses groups or weights, so add zoo.cfg to see which servers are enough.`;
+        return `Start ${servers(sids)}. The ensemble uses groups or weights, so run diagnose again with zoo.cfg to see which servers are enough for a quorum.`;
       if (short <= 0)
         return missing.some(({ why }) => why === "timeout")
           ? `Start ${servers(sids)}, or upgrade to 3.5.8, 3.6.1 or later. Older releases delay all votes while they wait for a server that does not answer. As a workaround, set the system property zookeeper.cnxTimeout=500.`
-          : `Restart ${servers(looking)} one at a time, so that they reconnect and vote again. If that does not help, compare their server lines and versions. If zoo.cfg has groups or weights, add that file to the diagnosis.`;
+          : `Restart ${servers(looking)} one at a time, so that they reconnect and vote again. If that does not help, compare their server lines and versions. If zoo.cfg has groups or weights, run diagnose again with that file.`;
       const isShut = missing.every(({ why }) => why === "timeout" || why === "no-route");
       if (pinged && isShut && !(unwalled && pinged === "all")) return pingHint(sids, pinged, open);
       if (missing.every(({ why }) => why === "no-route")) return noRouteHint(sids, unwalled, open);
       const mute = missing.flatMap(({ sid, why }) => (why === "mute" ? [sid] : []));
       if (mute.length > 0) {
         const others = sids.filter((sid) => !mute.includes(sid));
-        return `${servers(mute)} may have an outdated server list.${numberSteps([others.length === 0 ? "" : `Start ${servers(others)}.`, "Make the server lines equal on all servers.", `Restart ${servers(mute)}${mute.length === 1 ? "" : " one at a time"}.`, `If the lines were already equal, check that ${servers(mute)} can reach the election port of ${servers(looking)}.`])}`;
+        return `${servers(mute)} may have an outdated server list.${numberSteps([others.length === 0 ? "" : `Start ${servers(others)}.`, "Make the server lines identical on all servers.", `Restart ${servers(mute)}${mute.length === 1 ? "" : " one at a time"}.`, `If the lines were already identical, check that ${servers(mute)} can reach the election port of ${servers(looking)}.`])}`;
       }
       const unheard = missing.flatMap(({ sid, why }) => (why === "unheard" ? [sid] : []));
       if (unheard.length > 0) {
@@ -162,7 +162,7 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
           : `Check that ${servers(sids)} ${pluralForm(sids, "is", "are")} up, and that no firewall, security group or route blocks the election and quorum ports.`;
       const some = support.unit === "votes" && short < sids.length ? `at least ${short} of ` : "";
       const isLocal = missing.every(({ why }) => why === "local");
-      const elsewhere = ` ${first(looking)} looks for ${servers(sids)} on its own host. If ${servers(sids)} should run elsewhere, start the program that forwards these ports (a sidecar or stunnel), or put the real addresses in the server lines.`;
+      const elsewhere = ` ${first(looking)} tries to reach ${servers(sids)} at a local address. If ${servers(sids)} should run on another host, start the program that forwards the local ports (a sidecar or stunnel), or put the real addresses in the server lines.`;
       return `Start ${some}${servers(sids)}.${isLocal ? elsewhere : ""}${voteless ? ` ${addVotersFix(voteless)}` : ""}`;
     },
   },
@@ -175,7 +175,7 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
     fix: ({ slowDisks }) =>
       slowDisks.length > 0
         ? `First fix the slow ${pluralForm(slowDisks, "disk", "disks")} of ${servers(slowDisks)}.`
-        : "Check for long GC pauses, packet loss and slow disks at those times.",
+        : "Check for long GC pauses, packet loss and slow disks at the times of the elections.",
   },
   "two-leaders": {
     what: ({ leaders, hosts, both, lists }) => {
@@ -189,8 +189,8 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
       const [odd, ...others] = lists?.sids ?? [];
       const right = leaders.filter((sid) => sid !== odd);
       return lists && odd !== undefined && others.length === 0
-        ? `Stop S${odd} now, before clients write more. The data of ${servers(right)} will be kept. ${resyncFromLeader([odd], { change: `Write the server lines into ${list(lists.files)} as the other servers have them.` })}`
-        : joinServers("Make the server lines, ports included, equal on all servers.");
+        ? `Stop S${odd} now, so that clients write no more data to S${odd}. The steps below keep the data of ${servers(right)}. ${resyncFromLeader([odd], { change: `Replace the server lines in ${list(lists.files)} with the server lines that the other servers use.` })}`
+        : joinServers("Make the server lines identical on all servers, including the ports.");
     },
   },
 };

@@ -19,7 +19,7 @@ interface MishapMessage {
 const inSentence = (who: string) => who.replace(/^A /, "a ");
 
 const repairFix = (sids: readonly number[]) =>
-  `A full disk can truncate files. No action is needed if ${nameServers(sids)} serves. Continue only if ${nameServers(sids)} does not start. ${resyncFromLeader(sids)}`;
+  `A full disk can truncate files. No action is needed if ${nameServers(sids)} serves clients. Continue only if ${nameServers(sids)} does not start. ${resyncFromLeader(sids)}`;
 
 const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
   "members-unwritten": {
@@ -29,9 +29,9 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
   },
   "members-stale": {
     what: (who) => `${who} received a member list that is older than its own`,
-    effect: "A server that restarted with old files counts the quorum by an outdated list.",
+    effect: "A server that restarted with old files calculates the quorum from an outdated member list.",
     fix: (sids) =>
-      `Compare the zoo.cfg.dynamic files of all servers. The newest has the highest number at the end of its name. Keep a copy of the old file of ${nameServers(sids)}, put the newest file in its place, and ${restart(sids)}.`,
+      `Compare the zoo.cfg.dynamic files of all servers. The newest file has the highest number at the end of its name. On ${nameServers(sids)}, back up the old file and replace that file with the newest one. Then ${restart(sids)}.`,
   },
   "epoch-unwritten": {
     what: (who, about) => `${who} cannot write its epoch${about === "" ? "" : ` (${about})`}`,
@@ -80,24 +80,25 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
     what: (_, about) => `The shell cannot read ${about === "" ? "a settings file" : about}`,
     effect: "The server starts without the settings in that file, such as the heap size.",
     fix: (sids) =>
-      `Correct the reported line, or one above it. Quote values that contain spaces, and put no spaces around =. Then ${restart(sids)}.`,
+      `In the settings file, correct the line that the error names, or an earlier line. Quote values that contain spaces, and put no spaces around =. Then ${restart(sids)}.`,
   },
   "keys-unread": {
     what: (who) => `${who} cannot read a key store or trust store`,
     effect:
-      "The server keeps using the keys that it loaded before. TLS connections fail if there are none, or after the next restart.",
-    fix: "Check the path, password, type and permissions of the store that was changed last. Servers use ssl.quorum.keyStore and ssl.quorum.trustStore, and clients use ssl.keyStore and ssl.trustStore. To replace a store safely, write a new file and rename it (mv).",
+      "The server keeps using the keys that it loaded before. TLS connections fail if no keys were loaded, and also after the next restart.",
+    fix: "Check the path, password, type and permissions of the store that was changed last. Connections between servers use ssl.quorum.keyStore and ssl.quorum.trustStore. Client connections use ssl.keyStore and ssl.trustStore. To replace a store safely, write a new file and rename it (mv).",
   },
   "keys-unwatched": {
     what: (who) => `${who} cannot watch its key store or trust store for changes`,
-    effect: "The server keeps using its old certificate, even after that expires.",
+    effect: "The server keeps using its old certificate, even after the certificate expires.",
     fix: (sids) =>
-      `Check that the folder of the stores exists, and that the ZooKeeper user can read it. Then ${restart(sids)}.`,
+      `Check that the folder of the key store and trust store exists, and that the ZooKeeper user can read that folder. Then ${restart(sids)}.`,
   },
   "auth-unloaded": {
     what: (who, about) =>
       `${who} cannot load ${about ? `the authentication provider ${about}` : "an authentication provider"}`,
-    effect: "The server starts without the provider, and rejects clients that use its scheme.",
+    effect:
+      "The server starts without the provider, and rejects clients that use the provider's authentication scheme.",
     fix: `Put the provider's jar and its dependencies in the lib folder of every server, or correct the class name (authProvider.N in zoo.cfg). Then restart the servers ${oneAtATime}.`,
   },
   "auth-refused": {
@@ -122,7 +123,7 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
   "log-short": {
     what: (who) => `The transaction logs of ${inSentence(who)} end before its last snapshot`,
     effect:
-      "Logs were lost or moved, or the server was killed while writing them. Its data may differ from that of the other servers.",
+      "Transaction logs were lost or moved, or the server was killed while writing them. The server's data may differ from that of the other servers.",
     fix: (sids) =>
       `Check that dataLogDir of ${nameServers(sids)} is still the same folder as before. ${resyncFromLeader(sids)}`,
   },
@@ -130,7 +131,7 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
     what: (who) => `${who} never received a transaction that the leader committed`,
     effect: "The server's data may differ from that of the other servers, and its clients may read old values.",
     fix: (sids) =>
-      `${resyncFromLeader(sids)}\nReleases before 3.9.4 keep running after such a gap: upgrade all servers, one at a time.`,
+      `${resyncFromLeader(sids)}\nReleases before 3.9.4 keep running after they miss a transaction, so upgrade all servers, one at a time.`,
   },
   "snapshots-skipped": {
     what: (who) => `${who} is still writing a snapshot when the next one is due`,
@@ -159,12 +160,12 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
     what: (who) => `${who} cannot renew its Kerberos ticket`,
     effect: "Once the ticket expires, SASL authentication to and from this server fails.",
     fix: (sids) =>
-      `Check that the server can reach the KDC (kinit with its keytab), and that their clocks agree. Use a keytab (useKeyTab=true in the JAAS file), not only a ticket cache. Then ${restart(sids)}.`,
+      `Check that the server can reach the KDC (kinit with its keytab), and that the clocks of the server and the KDC agree. Use a keytab (useKeyTab=true in the JAAS file), not only a ticket cache. Then ${restart(sids)}.`,
   },
   "learner-strange": {
     what: (who) => `Something other than a follower connects to the quorum port of ${inSentence(who)}`,
     effect: "The connection is dropped.",
-    fix: "Find out what connects to that port: a health check, a port scanner, or a server of a much older release.",
+    fix: "Find out what connects to the quorum port: a health check, a port scanner, or a server of a much older release.",
   },
 };
 
@@ -185,28 +186,29 @@ export const messages: Messages<"harmless" | "log-copy" | "mishap" | "other-time
       what === "expiry"
         ? "The clients' ephemeral znodes are removed. The server is not affected."
         : what === "early"
-          ? "None, if those peers start later. They then connect by themselves."
+          ? "There is no effect if those peers start later. They then connect by themselves."
           : what === "admin"
             ? "Elections and clients are not affected. Only the HTTP commands are unavailable."
             : "The server and other clients are not affected.",
     fix: ({ what }) =>
       ({
         "hang-up":
-          "None needed. Applications should close their ZooKeeper client before they exit. Health checks that only open the port cause these lines too.",
-        refusal: "None needed, unless a client reports an error.",
+          "No action is needed. Applications should close their ZooKeeper client before they exit. Health checks that only open the port also cause these log lines.",
+        refusal: "No action is needed, unless a client reports an error.",
         expiry:
-          "None needed if these clients have exited. Otherwise, check the clients for long GC pauses and a slow network, or raise their session timeout.",
-        command: "None needed.",
-        early: "None needed if all servers have started since. To check, run zkServer.sh status on each server.",
+          "No action is needed if these clients have exited. Otherwise, check the clients for long GC pauses and a slow network, or raise their session timeout.",
+        command: "No action is needed.",
+        early:
+          "No action is needed if all servers have started by now. To check, run zkServer.sh status on each server.",
         admin:
-          "None needed. To use the AdminServer, set admin.serverPort to a free port. To silence the error, set admin.enableServer=false.",
+          "No action is needed. To use the AdminServer, set admin.serverPort to a free port. To silence the error, set admin.enableServer=false.",
       })[what],
   },
   "log-copy": {
     what: ({ files }) =>
       `${pluralForm(files, "A log was", "Some logs were")} given twice: ${list(files.map(({ file, of }) => `${file} repeats ${of}`))}.`,
     effect: () => "Repeated lines are counted once.",
-    fix: () => "None needed.",
+    fix: () => "No action is needed.",
   },
   mishap: {
     what: ({ sids, what, about, reason }) =>
@@ -219,7 +221,7 @@ export const messages: Messages<"harmless" | "log-copy" | "mishap" | "other-time
   },
   "other-times": {
     what: ({ spans }) =>
-      `The logs have no time in common: ${list(spans.map(({ sid, from, to }) => `S${sid} from ${from} to ${to}`))}.`,
+      `The logs cover periods that do not overlap: ${list(spans.map(({ sid, from, to }) => `S${sid} from ${from} to ${to}`))}.`,
     effect: () => "These logs cannot be compared with each other.",
     fix: () => "Collect the logs of all servers for the same period.",
   },
@@ -229,7 +231,7 @@ export const messages: Messages<"harmless" | "log-copy" | "mishap" | "other-time
     effect: ({ serves }) =>
       serves
         ? "The server kept running, but the operation may have failed."
-        : "This may be why the logs do not show a leader.",
-    fix: () => "Read the stack trace below that line, and search for the error's text.",
+        : "This error may be why the logs do not show a leader.",
+    fix: () => "Read the stack trace below the quoted line, and search for the error's text.",
   },
 };

@@ -21,7 +21,7 @@ import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts
 function saslFix(sids: readonly number[], peer: number | null, reason: string): string {
   if (/clock skew/i.test(reason)) return clockFix;
   return /digest/i.test(reason)
-    ? `In the JAAS file of ${peer === null ? "the rejected server" : `S${peer}`}, the user and password in the QuorumLearner section must match a user_NAME entry in the QuorumServer section of the other servers. Check both directions.`
+    ? `In the JAAS file of ${peer === null ? "the rejected server" : `S${peer}`}, the user and password in the QuorumLearner section must match a user_NAME entry in the QuorumServer section of the other servers. Check this for both directions of the connection.`
     : `Check whether the keytab of ${nameServers(sids)} is out of date (compare klist -kt KEYTAB with kvno PRINCIPAL), and whether the host name matches the principal. Then generate the keytab again.`;
 }
 
@@ -123,10 +123,10 @@ export const messages: Messages<
         ? "The connections are dropped. If they come from a server that uses TLS, the two servers cannot exchange votes."
         : speaks === "ipv6"
           ? "The connections are dropped, so the servers cannot exchange votes."
-          : "The connection is dropped. If it comes from a server with another version or with TLS, that server's votes are lost.",
+          : "The connection is dropped. If it comes from a server that runs another ZooKeeper version or uses TLS, that server's votes are lost.",
     fix: ({ speaks }) => {
       if (speaks === "much-newer")
-        return `Releases from 3.4.6 on understand both formats.${numberSteps([
+        return `Releases from 3.4.6 on understand both the old and the new connection format.${numberSteps([
           "Upgrade all servers to the last 3.4 release, one at a time.",
           "Only then upgrade to 3.5 or later.",
         ])}`;
@@ -136,7 +136,7 @@ export const messages: Messages<
         return "Set multiAddress.enabled=false on the newer servers, until all servers run 3.6 or later.";
       if (speaks === "tls") return sslQuorumFix;
       if (speaks === "http" || speaks === "ssh")
-        return "Find the program that connects to the election port, such as a health check, monitoring or a port scanner. ZooKeeper servers do not use that protocol there.";
+        return "Find the program that connects to the election port, such as a health check, a monitoring tool or a port scanner. ZooKeeper servers do not use that protocol there.";
       return "Find out what connects to the election port. It may be a server with another version, a server that uses TLS, or a port scanner.";
     },
   },
@@ -156,7 +156,7 @@ export const messages: Messages<
       if (port === "client" && speaks === "tls")
         return "Connect to that port without TLS, or set secureClientPort and use that port for TLS.";
       if (speaks === "http")
-        return "Find the browser, health check or monitoring that uses this port. Send HTTP to the AdminServer (port 8080, /commands/ruok) or to the metricsProvider port instead. A load balancer can use a TCP check. Do not change jute.maxbuffer.";
+        return "Find the browser, health check or monitoring tool that uses this port. Send HTTP to the AdminServer (port 8080, /commands/ruok) or to the metricsProvider port instead. A load balancer can use a TCP check. Do not change jute.maxbuffer.";
       return "Find the program that connects to this port: it is not a ZooKeeper client. Do not change jute.maxbuffer.";
     },
   },
@@ -174,7 +174,7 @@ export const messages: Messages<
       const rejected = peer === null ? list(addresses) || "a server" : `S${peer}`;
       const why =
         principal !== null
-          ? `no server line has the host of its principal, ${principal}`
+          ? `no server line has the host name in that server's principal, ${principal}`
           : reason === null
             ? "SASL is required, but that server does not authenticate"
             : `SASL authentication fails (${reason})`;
@@ -201,7 +201,7 @@ export const messages: Messages<
       certificate
         ? certificateText.effect(standing.without, standing)
         : peers.length === 0
-          ? "The other side of these connections cannot reach the server."
+          ? "The programs or servers that open these connections cannot reach the server."
           : isMutual(sids, peers)
             ? standing.support.have < standing.support.need
               ? hearsOnlyItself
@@ -229,8 +229,8 @@ export const messages: Messages<
     effect: () => "The connection is dropped. A follower then cannot synchronize, or a client may lose its session.",
     fix: () =>
       numberSteps([
-        "Set the system property jute.maxbuffer above that length. Use the same value on all servers and clients.",
-        "Find the znode whose data or list of children is that large.",
+        "Set the system property jute.maxbuffer to more than the length of that packet. Use the same value on all servers and clients.",
+        "Find the znode whose data or list of children is large enough to exceed the limit.",
       ]),
   },
 };

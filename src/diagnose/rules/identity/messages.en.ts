@@ -22,7 +22,7 @@ function recreateMyid(sids: readonly number[], correction: string): string {
 /** Returns the steps that add a server by dynamic reconfiguration. */
 function addByReconfig(id: number, file: string): string {
   return numberSteps([
-    `Add server.${id} to the current members in the ${file} that S${id} reads.`,
+    `Add server.${id} to the ${file} that S${id} reads, next to the lines of the current members.`,
     `Start S${id}.`,
     `In zkCli.sh, connected to a current member, run reconfig -add "server.${id}=…".`,
   ]);
@@ -67,7 +67,7 @@ export const messages: Messages<
         return numberSteps([
           "Compare the myid files of all servers (ZOO_MY_ID in containers), and correct any duplicate.",
           "If all ids are unique, the server connects to itself. Check whether another server's host name resolves to this server's address (/etc/hosts, DNS).",
-          "Check whether another server has 0.0.0.0 as its own address. That fails in 3.5.0 to 3.5.7, and in 3.6.0.",
+          "Check whether another server has 0.0.0.0 as its own address. That address does not work in ZooKeeper 3.5.0 to 3.5.7, and in 3.6.0.",
         ]);
       return numberSteps([
         "Correct the myid files (ZOO_MY_ID in containers), so that each id is used once.",
@@ -78,22 +78,22 @@ export const messages: Messages<
   "id-not-read": {
     what: ({ sids, host, file, how }) => {
       const mismatch = `${host === "" ? "A server" : `The server on ${host}`} runs as S${sids[0]}, but its myid file says ${file}`;
-      if (how === "changed") return `${mismatch}. The server has not been restarted since the file changed.`;
+      if (how === "changed") return `${mismatch}. The server has not been restarted since the myid file changed.`;
       return how === "elsewhere"
-        ? `${mismatch}. That file is older than the start, so the server reads another myid file.`
+        ? `${mismatch}. That file was written before the server started, so the server reads another myid file.`
         : `The log is from S${sids[0]}, but the myid file says ${file}.`;
     },
     effect: ({ sids, file, how }) =>
       how === "unknown"
-        ? `Either the file belongs to another server, or the file was changed and the server still runs as S${sids[0]}.`
-        : `The server uses the address and the vote of S${sids[0]}, and no server is S${file}.`,
+        ? `Either the myid file belongs to another server, or the file was changed and the server still runs as S${sids[0]}.`
+        : `The server uses the address and the vote of S${sids[0]}, and no server runs as S${file}.`,
     fix: ({ sids, host, how }) => {
       const where = host === "" ? "" : ` on ${host},`;
       if (how === "changed")
         return `A server reads myid only at startup, so${where} ${restart(sids)}. You do not need to change the file.`;
       return how === "elsewhere"
         ? "Find the zoo.cfg that the server was started with (ps shows its path). Correct the myid file in the dataDir of that zoo.cfg."
-        : `A server reads myid only at startup. If the file belongs to ${nameServers(sids)} and is right, ${restart(sids)}.`;
+        : `A server reads myid only at startup. If the file belongs to ${nameServers(sids)} and has the right id, ${restart(sids)}.`;
     },
   },
   "ids-moved": {
@@ -104,9 +104,9 @@ export const messages: Messages<
     fix: ({ hosts }) =>
       numberSteps([
         `Stop ZooKeeper on ${list(hosts.map(({ host }) => host))}.`,
-        `Write ${list(hosts.map(({ host, wanted }) => `${wanted} into myid on ${host}`))}. Do not remove any data.`,
+        `Correct the myid files: write ${list(hosts.map(({ host, wanted }) => `${wanted} into myid on ${host}`))}. Do not remove any data.`,
         `Start ZooKeeper on ${list(hosts.map(({ host }) => host))} again.`,
-        "If disks or volumes were swapped, bind each one to its own host or pod, so that the problem does not return.",
+        "If disks or volumes were swapped, bind each disk or volume to its own host or pod, so that the problem does not return.",
       ]),
   },
   "myid-missing": {
@@ -137,7 +137,7 @@ export const messages: Messages<
       return variable
         ? recreateMyid(
             sids,
-            `Set ${variable} to the number of the server's own server line. In a pod, the start command can take the number from the end of the host name.`,
+            `Set ${variable} to the N of the server's own server.N line. In a pod, the start command can take the number from the end of the host name.`,
           )
         : "Write the server's id into the first line of myid. Use only digits, with no spaces.";
     },
@@ -150,7 +150,7 @@ export const messages: Messages<
       const myids = `the myid ${pluralForm(ids, "file", "files")} of ${servers(ids)}`;
       if (pods)
         return pods.from === pods.wanted
-          ? `The StatefulSet ${pods.set} has ${pods.count} pods. List all pods (in the server lines, or with --servers), or set replicas: ${listed.length}.`
+          ? `The StatefulSet ${pods.set} has ${pods.count} pods. List all pods (in the server lines, or with --servers), or reduce the StatefulSet to replicas: ${listed.length}.`
           : `The start script gives ${pods.set}-0 the id ${pods.from}, but that pod's line is server.${pods.wanted}. Make the script write the pod's number${pods.wanted === 0 ? "" : ` plus ${pods.wanted}`} into myid.`;
       if (refused)
         return `If the refused reconfiguration was meant to add ${servers(ids)}, fix the cause of the refusal, and run the reconfiguration again. Otherwise correct ${myids}.`;
@@ -159,7 +159,7 @@ export const messages: Messages<
       if (setup)
         return `Correct ${setup.id}, or add the missing ${pluralForm(ids, "server", "servers")} to ${setup.list} in all containers.`;
       if (removed)
-        return `S${id} was a member before, so its myid file is right. If S${id} was removed on purpose, leave S${id} stopped. To add S${id} again without dynamic reconfiguration, write server.${id} into zoo.cfg on every server. With dynamic reconfiguration:${addByReconfig(id, "server list")}`;
+        return `S${id} was a member of the ensemble before, so its myid file is right. If S${id} was removed on purpose, leave S${id} stopped. To add S${id} again without dynamic reconfiguration, write server.${id} into zoo.cfg on every server. With dynamic reconfiguration:${addByReconfig(id, "server list")}`;
       if (dynamic) return `Correct ${myids}. Or, if S${id} is meant to join:${addByReconfig(id, "dynamic file")}`;
       return `Correct ${myids}, or add ${list(ids.map((one) => `server.${one}`))} to zoo.cfg on every server.`;
     },

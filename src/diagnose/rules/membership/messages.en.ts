@@ -36,7 +36,7 @@ export const messages: Messages<
       if (how === "id")
         return `${list(renamed.map(({ host }) => host))} have different ids in ${list(files)} than in the other files: ${list(renamed.map(({ id }) => String(id)))}, not ${list(renamed.map(({ other }) => String(other)))}.`;
       const lines = ids.length > 2 ? `The server lines of ${servers(ids)}` : list(ids.map((id) => `server.${id}`));
-      if (how === "missing") return `${lines} ${pluralForm(ids, "is", "are")} missing in ${list(files)}.`;
+      if (how === "missing") return `${lines} ${pluralForm(ids, "is", "are")} missing from ${list(files)}.`;
       const other =
         how === "role"
           ? pluralForm(ids, "a different role", "different roles")
@@ -52,9 +52,9 @@ export const messages: Messages<
           standing,
         );
       if (how === "missing")
-        return `Servers with those files ignore the votes of ${servers(ids)}, and count the quorum differently.`;
+        return `Servers with those files ignore the votes of ${servers(ids)}, and calculate the quorum differently from the other servers.`;
       if (how === "id")
-        return "A server ignores votes from ids that are not in its list, and does not start if its own id is missing.";
+        return "A server ignores votes from ids that are not in its server list, and does not start if its own id is missing.";
       return how === "role"
         ? "The servers disagree about who counts towards a quorum."
         : `Some servers may connect to ${servers(ids)} at the wrong address.`;
@@ -63,11 +63,11 @@ export const messages: Messages<
       const [one] = renamed;
       if (how === "id")
         return one && right !== undefined
-          ? `Write ${right} in ${list(files)}, to match the other files. Check that the myid file of ${one.host} contains ${one.other}. Then restart the changed servers ${oneAtATime}.`
-          : `Make the server lines equal in all files, and make each myid file match its server line. Then restart the changed servers ${oneAtATime}.`;
+          ? `In ${list(files)}, replace the wrong server line with ${right}, to match the other files. Check that the myid file of ${one.host} contains ${one.other}. Then restart the changed servers ${oneAtATime}.`
+          : `Make the server lines identical in all files, and make each myid file match its server line. Then restart the changed servers ${oneAtATime}.`;
       return right === undefined
-        ? "Make the server lines equal in all files."
-        : `Write ${right} in ${list(files)}, to match the other files. Then ${restart(sids)}. The other servers can keep running.`;
+        ? "Make the server lines identical in all files."
+        : `In ${list(files)}, replace the wrong server line with ${right}, to match the other files. Then ${restart(sids)}. The other servers can keep running.`;
     },
   },
   "members-disagree": {
@@ -84,11 +84,11 @@ export const messages: Messages<
     effect: ({ sids, stranger }) =>
       isRemoved(sids, stranger)
         ? `S${stranger} cannot take part in elections.`
-        : `The votes of S${stranger} do not count, and the servers count the quorum differently. S${stranger} may be unable to join, or there may be two leaders.`,
+        : `The votes of S${stranger} do not count, and the servers calculate the quorum differently. S${stranger} may be unable to join, or there may be two leaders.`,
     fix: ({ sids, stranger }) =>
       isRemoved(sids, stranger)
         ? `If a reconfiguration removed S${stranger} on purpose, stop S${stranger}. Otherwise add S${stranger} again (reconfig -add in zkCli.sh, connected to a working server). Or correct server.${stranger} in the configuration of S${stranger}, including the dynamic file, and restart S${stranger}.`
-        : `Make the server lines equal on all servers, starting with ${servers(sids)}. Then restart the servers ${oneAtATime}.`,
+        : `Make the server lines identical on all servers, starting with ${servers(sids)}. Then restart the servers ${oneAtATime}.`,
   },
   "no-vote": {
     what: ({ sids, leader, observes }) =>
@@ -96,8 +96,8 @@ export const messages: Messages<
     effect: ({ sids }) => `S${sids[0]} serves clients, but does not count in elections or towards a quorum.`,
     fix: ({ sids, isStatic }) =>
       isStatic
-        ? `If S${sids[0]} should vote, add server.${sids[0]} to zoo.cfg on all servers, and restart the servers ${oneAtATime}.`
-        : `If S${sids[0]} was removed, stop S${sids[0]}. To give S${sids[0]} a vote, use reconfig -add in zkCli.sh.`,
+        ? `If you want S${sids[0]} to vote, add server.${sids[0]} to zoo.cfg on all servers, and restart the servers ${oneAtATime}.`
+        : `If S${sids[0]} was removed from the ensemble, stop S${sids[0]}. To give S${sids[0]} a vote, use reconfig -add in zkCli.sh.`,
   },
   "observer-counted": {
     what: ({ sids, leader }) => `${first(sids)} is an observer, but S${leader} counts S${sids[0]} as a voting member.`,
@@ -119,8 +119,8 @@ export const messages: Messages<
       how === "unread"
         ? `To load the new zoo.cfg, ${restart(sids)}. Do not change any data.`
         : how === "dynamic"
-          ? `Remove ${servers(strangers)} in zkCli.sh on a member: reconfig -remove ${strangers.join(",")}. With reconfigEnabled=true, editing zoo.cfg does not remove a member.`
-          : "Upgrade all servers to 3.5.9, 3.6.2 or later, one at a time and the leader last. Older releases keep the old list across restarts (ZOOKEEPER-3829). You do not need to change data or host names.",
+          ? `To remove ${servers(strangers)}, connect zkCli.sh to a current member and run reconfig -remove ${strangers.join(",")}. With reconfigEnabled=true, editing zoo.cfg does not remove a member.`
+          : "Upgrade all servers to 3.5.9, 3.6.2 or later, one at a time and the leader last. Older releases keep the old member list across restarts (ZOOKEEPER-3829). You do not need to change data or host names.",
   },
   "reconfig-refused": {
     what: ({ why, joins, sids }) =>
@@ -133,18 +133,19 @@ export const messages: Messages<
         : `The member list is unchanged${why === "few" ? "" : ", so a server that was being added has no vote"}.`,
     fix: ({ why, joins }) =>
       joins && why === "quorum"
-        ? "Keep all data. Restore a quorum without a reconfiguration: start the missing servers with their old data and the old member list. Or update the operator whose script requests the change. In future, delete one pod at a time, and wait until the new pod is ready."
+        ? "Keep all data. Restore a quorum without a reconfiguration: start the missing servers with their old data and the old member list. Or update the Kubernetes operator whose script requests the reconfiguration. In future, delete one pod at a time, and wait until the new pod is ready."
         : {
             off: `Set reconfigEnabled=true on all servers, or change the server lines on all servers. Then restart the servers ${oneAtATime}.`,
-            few: "Keep at least two voting members. With standaloneEnabled=false, one is enough.",
-            groups: "Pass the complete new list, with reconfig -members or reconfig -file in zkCli.sh.",
+            few: "Keep at least two voting members. With standaloneEnabled=false, one voting member is enough.",
+            groups: "Pass the complete new member list, with reconfig -members or reconfig -file in zkCli.sh.",
             auth: "Run reconfig as the super user (zookeeper.DigestAuthenticationProvider.superDigest), or give the user write permission on /zookeeper/config.",
             quorum:
-              "First find out why the other members are down. A reconfiguration needs a quorum of both the old and the new members. While there is a quorum, remove servers that are permanently gone (reconfig -remove ID). Start new servers as observers, and add them one at a time.",
+              "First find out why the other members are down. A reconfiguration needs a quorum of both the old and the new members. As long as the ensemble has a quorum, remove servers that are permanently gone (reconfig -remove ID). Start new servers as observers, and add them one at a time.",
           }[why],
   },
   "voter-left": {
-    what: ({ sids }) => `Leader S${sids[0]} stepped down, because some of its voters were LOOKING again.`,
+    what: ({ sids }) =>
+      `Leader S${sids[0]} stepped down, because some servers that had voted for it started a new election (LOOKING).`,
     effect: () => "Another election follows.",
     fix: () => "Check whether those servers lost their connections or restarted.",
   },

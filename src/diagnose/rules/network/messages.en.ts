@@ -59,7 +59,7 @@ export const messages: Messages<
       `S${sids[0]} loses its connection to ${servers(peers)} before any vote arrives${count > 1 ? ` (${plural(count, "time")})` : ""}.`,
     effect: ({ sids, peers }) => `S${sids[0]} exchanges no votes with ${servers(peers)}.`,
     fix: () =>
-      "A proxy or sidecar probably accepts the connection, but cannot forward it. Check whether there is one between the servers. With Istio, exclude ports 2888 and 3888, or set quorumListenOnAllIPs=true.",
+      "A proxy or sidecar probably accepts the connection, but cannot forward it. Check whether there is a proxy or sidecar between the servers. With Istio, exclude ports 2888 and 3888 from the sidecar, or set quorumListenOnAllIPs=true.",
   },
   firewalled: {
     what: ({ sids, hosts, ports, callers }) => {
@@ -73,10 +73,10 @@ export const messages: Messages<
     },
     effect: ({ sids, hosts, callers, peers, standing }) =>
       callers.length > 0 && peers.length === 0
-        ? `${serversAndHosts(sids, hosts)} can be elected, but no server can follow, so a new election begins.`
+        ? `${serversAndHosts(sids, hosts)} can be elected leader, but no follower can connect, so a new election begins.`
         : peers.length > 0
           ? withQuorumState(`${servers(peers)} cannot vote`, standing)
-          : "Other servers cannot connect to that host, unless a rule that is not shown allows it.",
+          : "Other servers cannot connect to that host, unless a firewall rule that is not in the input allows the connection.",
     fix: ({ by, ports, open }) =>
       `Open the quorum and election ports on every server: ${openPortsFix(open, by, ports)}.`,
   },
@@ -89,7 +89,7 @@ export const messages: Messages<
           : `${sids.length === 0 ? "A server" : servers(sids)} ${verb(sids, "listens", "listen")} for elections only on the loopback interface: ${list(addresses)}.`,
     effect: ({ unlisted }) =>
       unlisted
-        ? "If the server line uses that name, the server probably listens only on that address, and receives no votes."
+        ? "If the server line uses that host name, the server probably listens only on that address, and receives no votes."
         : "The other servers cannot connect to that address, so their votes do not arrive.",
     fix: ({ sids, reached }) =>
       reached
@@ -113,8 +113,8 @@ export const messages: Messages<
         : "No server is running on that host.",
     fix: ({ isUp }) =>
       isUp
-        ? 'Check that the configuration file has the server lines (zkServer.sh prints its path after "Using config"). Then search the log for a bind error.'
-        : "Start the server. If it exits immediately, add its log (logs/zookeeper-*.out) to the diagnosis.",
+        ? 'Check that the configuration file has the server lines (zkServer.sh prints the path of that file after "Using config"). Then search the log for a bind error.'
+        : "Start the server. If it exits immediately, run diagnose again with its log (logs/zookeeper-*.out).",
   },
   "one-way": {
     what: ({ sids, peers, mutual, silentMs, isHeard }) => {
@@ -134,7 +134,8 @@ export const messages: Messages<
         : "Check whether a firewall or NAT blocks the election port in either direction. To detect dead connections, set tcpKeepAlive=true.",
   },
   "other-address": {
-    what: ({ name, called, own }) => `Other servers connect to ${name} at ${called}, but its address is ${list(own)}.`,
+    what: ({ name, called, own }) =>
+      `Other servers connect to ${name} at ${called}, but the address of ${name} is ${list(own)}.`,
     effect: ({ name }) => `No other server can reach ${name}.`,
     fix: ({ name }) =>
       numberSteps([
@@ -151,7 +152,7 @@ export const messages: Messages<
         ? "Neither side has a quorum, so no client is served until the network is restored."
         : "Only a side with a quorum can elect a leader and serve clients.",
     fix: ({ leader }) =>
-      `Check the network between the two sides (switch, firewall, route)${leader === null ? "" : ". A paused leader would have lost all its followers, not only some"}.`,
+      `Check the network between the two sides (switch, firewall, route)${leader === null ? "" : ". A pause of the leader does not explain this, because a paused leader loses all its followers"}.`,
   },
   unreachable: {
     what: ({ sids, peer, peers, cause, peerRuns, movedTo, port, uncalled }) =>
@@ -184,19 +185,19 @@ export const messages: Messages<
       open,
     }) => {
       if (fronted)
-        return `S${peer} listens on exactly that address, so something in front of S${peer} probably refuses the connection. In Docker Swarm, that is the virtual address of the service: use 0.0.0.0 in each server's own server line, or set quorumListenOnAllIPs=true, or set endpoint_mode: dnsrr. Otherwise, look for a firewall that rejects connections to ${address}.`;
+        return `S${peer} listens on the address that the other servers connect to, so something in front of S${peer} probably refuses the connection. In Docker Swarm, the cause is the virtual address of the service: use 0.0.0.0 in each server's own server line, or set quorumListenOnAllIPs=true, or set endpoint_mode: dnsrr. Otherwise, look for a firewall that rejects connections to ${address}.`;
       if (port !== undefined)
-        return `Compare server.${peer} in all zoo.cfg files. If the other servers all use port ${/\d+$/.exec(address)?.[0]}, correct the line on S${peer}, and restart only S${peer}.`;
+        return `Compare server.${peer} in all zoo.cfg files. If the other servers all use port ${/\d+$/.exec(address)?.[0]}, correct that line on S${peer}, and restart only S${peer}.`;
       if (movedTo !== null && uncalled) {
         const all = [...new Set([...sids, ...uncalled.by])].sort((a, b) => a - b);
         return `Do not change any data.${numberSteps([`On ${servers(all)}, look up the host name of S${peer} (getent hosts NAME).`, "If you get the old address, correct DNS.", `If you get the new address, ${restart(all)}. Java and older ZooKeeper releases cache addresses (networkaddress.cache.ttl).`])}`;
       }
       if (movedTo !== null)
-        return `Check that the name resolves to the new address on ${servers(sids)}, then ${restart(sids)}. Java and older ZooKeeper releases cache addresses (networkaddress.cache.ttl).`;
+        return `Check that the host name resolves to the new address on ${servers(sids)}, then ${restart(sids)}. Java and older ZooKeeper releases cache addresses (networkaddress.cache.ttl).`;
       if (peerRuns && !mayBeRefused(cause) && isMutual(sids, peers))
         return `The network probably drops the connections. Open the election and quorum ports between all servers (${firewallsFor(address)}).`;
       if (peerRuns)
-        return `Open ${address} to the other servers (${firewallsFor(address)}). Check that server.${peer} in zoo.cfg is the address on which S${peer} listens.`;
+        return `Allow the other servers to connect to ${address} (${firewallsFor(address)}). Check that server.${peer} in zoo.cfg is the address on which S${peer} listens.`;
       if (pinged && !mayBeRefused(cause) && !(unwalled && pinged === "all")) return pingHint(peers, pinged, open);
       if (unwalled && !mayBeRefused(cause)) return noFirewallHint(peers);
       if (cause === "no-route") return noRouteHint(peers, unwalled, open);
@@ -204,7 +205,7 @@ export const messages: Messages<
       if (self)
         return `If S${peer} is on another host, correct /etc/hosts on ${servers(sids)}: the name of S${peer} resolves to the local address ${self}. If all servers share one host, start ${servers(peers)}.`;
       return mayBeRefused(cause)
-        ? `Start ${servers(peers)}, or check ${pluralForm(peers, "its log", "their logs")} for the reason for the exit. If S${peer} is running, check that S${peer} listens on ${address}.`
+        ? `Start ${servers(peers)}, or check ${pluralForm(peers, "its log", "their logs")} to see why the process exited. If S${peer} is running, check that S${peer} listens on ${address}.`
         : `Check that ${servers(peers)} ${pluralForm(peers, "is", "are")} up, and that no firewall, network policy or route blocks ${address}.`;
     },
   },
@@ -224,8 +225,8 @@ export const messages: Messages<
       if (hosts.some(isOfPod))
         return numberSteps([
           "Check that those pods exist (kubectl get pods).",
-          "Set publishNotReadyAddresses: true in the headless Service, and podManagementPolicy: Parallel in the StatefulSet. Otherwise a pod's name does not resolve until the pod is ready, which needs a quorum.",
-          "If both are set, check that the name ends with the cluster's domain (/etc/resolv.conf in a pod).",
+          "Set publishNotReadyAddresses: true in the headless Service, and podManagementPolicy: Parallel in the StatefulSet. Otherwise a pod's name does not resolve until the pod is ready, and the pod is not ready until there is a quorum.",
+          "If both settings are already present, check that the host name ends with the cluster's domain (/etc/resolv.conf in a pod).",
         ]);
       const lines = peers.length === 0 ? "the server line" : list(peers.map((peer) => `server.${peer}`));
       const correct = `Correct ${lines} in zoo.cfg on ${servers(sids)}, or ${pluralForm(peers, "its entry", "their entries")} in /etc/hosts or DNS. Any other server with the same line needs the same correction.`;
@@ -241,7 +242,7 @@ export const messages: Messages<
         ? `${Servers(sids)} ${verb(sids, "has", "have")} 0.0.0.0 as ${verb(sids, "its", "their")} own election address.`
         : proven
           ? `${first(sids)} has 0.0.0.0 as its own address, so ${servers(peers)} cannot connect back.`
-          : `${first(sids)} repeatedly drops its connections to ${servers(peers)}, as a server with a lower id must do, but ${servers(peers)} never ${pluralForm(peers, "connects", "connect")} back.`,
+          : `${first(sids)} repeatedly drops its connections to ${servers(peers)}, which is normal for a server with a lower id, but ${servers(peers)} never ${pluralForm(peers, "connects", "connect")} back.`,
     effect: ({ sids, peers }) =>
       peers.length === 0
         ? "In 3.5.0 to 3.5.7 and in 3.6.0, servers with larger ids cannot connect back to that address. Later releases are not affected."
@@ -249,8 +250,8 @@ export const messages: Messages<
     fix: ({ sids, peers, proven }) => {
       const own = `server.${sids.length === 1 ? sids[0] : "N"}`;
       return proven || peers.length === 0
-        ? `Put the real address in ${own} in ${verb(sids, "that", "each")} server's own zoo.cfg, with quorumListenOnAllIPs=true if needed. Or upgrade to 3.5.8, 3.6.1 or later.`
-        : `The logs do not show why.${numberSteps([`Check whether ${servers(peers)} can connect to the election port of S${sids[0]} (firewall, NAT, network policy).`, `In 3.5.0 to 3.5.7 and in 3.6.0, check whether ${own} is 0.0.0.0 in the zoo.cfg of S${sids[0]}. If so, use the real address.`, `If S${sids[0]} has a new address, as a new pod does, ${restart(peers)}.`])}`;
+        ? `In ${verb(sids, "that", "each")} server's own zoo.cfg, replace 0.0.0.0 in ${own} with the real address. Set quorumListenOnAllIPs=true if needed. Or upgrade to 3.5.8, 3.6.1 or later.`
+        : `The logs do not show the cause.${numberSteps([`Check whether ${servers(peers)} can connect to the election port of S${sids[0]} (firewall, NAT, network policy).`, `In 3.5.0 to 3.5.7 and in 3.6.0, check whether ${own} is 0.0.0.0 in the zoo.cfg of S${sids[0]}. If so, use the real address.`, `If S${sids[0]} has a new address, as a new pod does, ${restart(peers)}.`])}`;
     },
   },
 };

@@ -52,7 +52,7 @@ const exitFixes: Readonly<Record<ExitCause, (sids: readonly number[]) => string>
   jars: () => abortFixes.jars,
   "old-java": () => abortFixes["old-java"],
   "out-of-step": (sids) =>
-    `Start ${nameServers(sids)} again, to fetch the missing writes from the leader. Continue only if the same error returns. ${resyncFromLeader(sids)}`,
+    `Start ${nameServers(sids)} again, so that ${nameServers(sids)} can fetch the missing writes from the leader. Continue only if the same error returns. ${resyncFromLeader(sids)}`,
   bug: (sids) =>
     `Restart ${nameServers(sids)}. This is probably a bug in ZooKeeper. If the exception returns, search ZooKeeper's issue tracker for its text, and upgrade to the newest release.`,
 };
@@ -88,7 +88,7 @@ export const messages: Messages<
           : "The server serves no clients, and does not count towards a quorum.",
     fix: ({ sids, said, flaw }) =>
       /^#? ?SIG/.test(said ?? "")
-        ? "The JVM crashed, and hs_err_pid*.log has the details. SIGBUS usually means a full disk, which may be /tmp. Otherwise, update Java."
+        ? "The JVM crashed, and hs_err_pid*.log has the details. SIGBUS usually means that a disk is full, possibly the disk of /tmp. For other crashes, update Java."
         : said === null
           ? "Look for the last error above the quoted line."
           : flaw === null
@@ -128,7 +128,7 @@ export const messages: Messages<
             ? `${Servers(sids)} cannot vote.`
             : by === "itself" && restarts === null
               ? "A server cannot vote while it is down."
-              : "Each time, the server is unavailable until it has started and synchronized again.",
+              : "After each failure, the server is unavailable until it has started and synchronized again.",
     fix: ({ by, unit, pod }) =>
       ({
         pending: `Check the pod's events${pod ? ` (kubectl describe pod ${pod})` : ""}. Common causes are too few nodes for podAntiAffinity, too little memory, an unbound volume claim, or a volume that only another node can use.`,
@@ -142,7 +142,7 @@ export const messages: Messages<
         unit: "Correct the unit (systemctl cat). Its command, user or working directory does not exist, or is not accessible.",
         evicted:
           "Set suitable requests for the pod (memory, ephemeral-storage), put data and logs on a volume, and free up space on the node.",
-        node: "Bring that node back. Only if the node is switched off for good, delete the pod by force (kubectl delete pod --force), so that a new pod can replace it. Keep the volume claim, which holds the data.",
+        node: "Bring the node back online. Only if the node is permanently switched off, delete the pod by force (kubectl delete pod --force), so that a new pod can replace it. Keep the volume claim, which holds the data.",
         memory:
           "Raise the memory limit of the container or host, or keep the heap well below that limit (-Xmx in SERVER_JVMFLAGS, or ZK_SERVER_HEAP).",
         probe:
@@ -151,11 +151,11 @@ export const messages: Messages<
           unit === undefined
             ? `kubectl logs --previous ${pod ?? "POD, or docker logs CONTAINER"}`
             : `journalctl -u ${unit}, or the newest file in the log folder (zookeeper*.out, *.log). If neither has an error, run zkServer.sh start-foreground as the service's user`
-        }. Add that log to the diagnosis.`,
+        }. Run diagnose again with that log.`,
         crashed:
           "Read hs_err_pid*.log in the server's working directory. Common causes are an image for a different CPU, a very old Java on a new kernel, and a full disk. Use a newer image, or update Java.",
         emulated:
-          "Use an image for the host's CPU. The official image (zookeeper) is available for amd64 and arm64. Check platform: in the Compose file, and pull the image again.",
+          'Use an image for the host\'s CPU. The official image (zookeeper) is available for amd64 and arm64. Check the "platform:" key in the Compose file, and pull the image again.',
         uncalled:
           "The last line of the container's output names the command (docker logs CONTAINER, kubectl logs --previous POD). Correct the command or entrypoint. A script must be executable (chmod +x) and have LF line endings.",
         stopped:
@@ -182,7 +182,7 @@ export const messages: Messages<
     fix: ({ reason }) =>
       /memory|reserve/i.test(reason)
         ? "Give the container's host more memory, or reduce that program's heap (KAFKA_HEAP_OPTS for Kafka)."
-        : "Fix the problem that the line names, and start that container again.",
+        : "Fix the problem that the quoted line names, and start that container again.",
   },
   "not-running": {
     what: ({ sids, hosts }) =>
@@ -190,7 +190,7 @@ export const messages: Messages<
     effect: ({ sids, hosts }) =>
       `${pluralForm(Math.max(1, sids.length + hosts.length), "That server", "Those servers")} cannot vote.`,
     fix: () =>
-      "Start the server (zkServer.sh start). If it exits immediately, add its log (logs/zookeeper-*.out) to the diagnosis. Note that jps lists only your own processes, unless you run it as root.",
+      "Start the server (zkServer.sh start). If it exits immediately, run diagnose again with its log (logs/zookeeper-*.out). Note that jps lists only your own processes, unless you run it as root.",
   },
   "open-files": {
     what: ({ sids }) => `${first(sids)} cannot open any more files or connections.`,
@@ -237,7 +237,7 @@ export const messages: Messages<
     fix: ({ sids, until }) =>
       until !== null
         ? `Check whether ${servers(sids)} is up now: echo srvr | nc HOST 2181.`
-        : `Start ${servers(sids)}, or check ${pluralForm(sids, "its log", "their logs")} for the reason for the exit.`,
+        : `Start ${servers(sids)}, or check ${pluralForm(sids, "its log", "their logs")} to see why the process exited.`,
   },
   "stopped-outside": {
     what: ({ sids, starts, withinMs, led }) =>
@@ -248,7 +248,7 @@ export const messages: Messages<
         : "After each restart, the server must synchronize again.",
     fix: ({ mute }) =>
       mute
-        ? "Remove leaderServes=no, or use ruok in health checks. With that setting, a leader answers srvr as if it were not serving, so health checks restart the leader."
+        ? "Remove leaderServes=no, or use ruok in health checks. With leaderServes=no, a leader answers srvr as if it were not serving, so health checks restart the leader."
         : "Check for a failing liveness probe (kubectl describe pod), the OOM killer (exit code 137, dmesg), or a supervisor. If a probe is the cause, give the probe more time.",
   },
   supervised: {
@@ -266,11 +266,11 @@ export const messages: Messages<
     fix: ({ by, problem }) => {
       if (problem === "nameless")
         return joinIfUsed(
-          `Start ${by} with --hostname and a name that the other hosts resolve, then correct its server list.`,
+          `Start ${by} with --hostname NAME, using a name that the other hosts can resolve. Then correct the server list in ${by}.`,
         );
       return problem === "together"
         ? "Restart the servers one at a time, and wait until each reports leader or follower (echo srvr | nc HOST 2181). Note that a configuration change restarts all servers."
-        : `Add ZooKeeper's own log to the diagnosis: ${serverLogLocations[by]}.`;
+        : `Run diagnose again with ZooKeeper's own log: ${serverLogLocations[by]}.`;
     },
   },
   "unit-returns": {

@@ -82,14 +82,14 @@ export const messages: Messages<
       `${servers(sids)} leads, but is not allowed to commit, because its configuration designates another server as the leader.`,
     effect: () => "Clients cannot write or open sessions.",
     fix: ({ sids }) =>
-      `Restart ${servers(sids)} once its own host name resolves. If the members never change, set reconfigEnabled=false.`,
+      `Restart ${servers(sids)} as soon as the host name of ${servers(sids)} resolves. If the members never change, set reconfigEnabled=false.`,
   },
   "cannot-follow": {
     what: ({ sids, leader, cause, reason, address, elsewhere, elected, ports }) =>
       elected
         ? `No elected leader can be followed: ${servers(elected)} ${verb(elected, "was", "were")} elected, but ${pluralForm(elected, "its quorum port", "their quorum ports")}${portsInBrackets(ports)} cannot be reached.`
         : elsewhere
-          ? `${Servers(sids)} cannot follow ${leaderName(leader)} at ${address}. On another host, ${elsewhere.name} is ${elsewhere.address}.`
+          ? `${Servers(sids)} cannot follow ${leaderName(leader)} at ${address}. On another host, the name ${elsewhere.name} has the address ${elsewhere.address}.`
           : `${Servers(sids)} cannot follow ${leaderName(leader)}: ${cause === "other" && reason !== "" ? reason : followProblem(cause, address)}.`,
     effect: ({ sids, observes, elected }) =>
       elected
@@ -99,43 +99,44 @@ export const messages: Messages<
           : `${Servers(sids)} ${verb(sids, "returns", "return")} to LOOKING. If too few followers remain, the leader steps down too.`,
     fix: ({ sids, leader, cause, newer, wildcard, address, reason, elsewhere, elected, ports }) => {
       if (elected)
-        return `Open ${ports?.length ? list(ports.map(String)) : "the quorum port (2888 by default)"} between all servers (firewall, security group, network policy). Check that each server listens on the address in its server line.`;
+        return `Allow connections to ${ports?.length ? list(ports.map(String)) : "the quorum port (2888 by default)"} between all servers (firewall, security group, network policy). Check that each server listens on the address in its server line.`;
       if (elsewhere)
         return `Find the real address of ${elsewhere.name}, and correct /etc/hosts or DNS, starting with ${servers(sids)}. Then ${restart(sids)}.`;
       if (cause === "no-address")
         return wildcard
-          ? `In each server's own zoo.cfg, replace 0.0.0.0 in the server line with the real address, with quorumListenOnAllIPs=true if needed. Then restart the servers ${oneAtATime}.`
+          ? `In each server's own zoo.cfg, replace 0.0.0.0 in the server line with the real address. Set quorumListenOnAllIPs=true if needed. Then restart the servers ${oneAtATime}.`
           : `Upgrade to 3.6.1 or later, because 3.6.0 pings the leader before it connects. As a workaround, allow ICMP, or start with -Dzookeeper.multiAddress.reachabilityCheckEnabled=false. If server.${leader ?? "N"} is 0.0.0.0 in any zoo.cfg, use the real address.`;
       if (cause === "unresolved")
         return `Correct server.${leader ?? "N"} in zoo.cfg on ${servers(sids)}, or its entry in /etc/hosts or DNS.`;
       if (cause === "closed")
-        return `Check the log of ${leaderName(leader)} at those times. If there is no error, a proxy or sidecar probably closes the connection: let the quorum port (2888 by default) bypass the proxy.`;
+        return `Check the log of ${leaderName(leader)} for the times of these failures. If that log has no error, a proxy or sidecar probably closes the connection: let the quorum port (2888 by default) bypass the proxy.`;
       if (cause === "too-long") return "Raise jute.maxbuffer to the same value on all servers.";
       if (cause === "tls")
         return "Use the same sslQuorum setting on all servers, and compare their certificates, host names and trust stores (ssl.quorum.*).";
       if (cause === "gap")
-        return `Check that the other servers are a quorum, then restart ${leaderName(leader)} to reload its transactions from disk. 3.9.3 has a bug that causes such gaps, so upgrade all servers to 3.9.4 or later.`;
+        return `Check that the other servers are a quorum, then restart ${leaderName(leader)} to reload its transactions from disk. ZooKeeper 3.9.3 has a bug that causes missing transactions, so upgrade all servers to 3.9.4 or later.`;
       if (cause === "other" && reason === "")
-        return `The exception below that line is missing from the input. Add the full log of ${servers(sids)}, and the log of ${leaderName(leader)} for the same time.`;
+        return `The exception below the quoted line is missing from the input. Provide the full log of ${servers(sids)}, and the log of ${leaderName(leader)} for the same time.`;
       if (cause === "other")
         return "Fix the problem that the exception names, and check what the leader logged at that time.";
       if (cause === "leader-older" && newer)
         return `The data of ${nameServers(sids)} is newer than that of ${leaderName(leader)}. ${chooseSide(sids)}`;
       if (cause === "unreachable" && anywhere.test(address))
-        return `${address} is a local address on ${servers(sids)}. Put the real address in server.${leader ?? "N"} in zoo.cfg on all servers, including the leader's own file. In 3.5.0 to 3.5.7 and in 3.6.0, a server passes 0.0.0.0 from its own line on to the other servers.`;
+        return `${address} is a local address on ${servers(sids)}. Put the real address in server.${leader ?? "N"} in zoo.cfg on all servers, including the leader's own file. In 3.5.0 to 3.5.7 and in 3.6.0, a server that has 0.0.0.0 in its own line sends that address to the other servers.`;
       if (cause === "unreachable")
-        return `Open ${address === "" ? "the leader's quorum port (2888 by default)" : `${address} to ${servers(sids)} (firewall, security group)`}. Check that the leader and its followers have the same server line for the leader, and resolve its name to the same address.`;
+        return `Open ${address === "" ? "the leader's quorum port (2888 by default)" : `${address} to ${servers(sids)} (firewall, security group)`}. Check that the leader and its followers have the same server line for the leader, and resolve the leader's host name to the same address.`;
       if (cause === "leader-older") return chooseSide(sids);
       return "If the snapshot is large, raise initLimit. Check the leader for a slow disk, a slow network and long GC pauses. If only small packets get through (ping -M do -s 1472), correct the MTU.";
     },
   },
   "follower-returns": {
-    what: ({ sids, follower, count }) => `S${follower} joined leader S${sids[0]} ${count} times, and left again.`,
+    what: ({ sids, follower, count }) =>
+      `S${follower} joined leader S${sids[0]} ${count} times, and disconnected again.`,
     effect: ({ follower }) => `Each time, S${follower} is unavailable until synchronization is complete.`,
     fix: ({ sids, follower, reason }) =>
       reason === undefined
-        ? `Add the log of S${follower} to the diagnosis. That log should show why S${follower} exits or disconnects.`
-        : `${reason === "" ? `Check the exceptions in the log of S${follower}.` : `S${follower} logged: ${reason}.`} Check the log of leader S${sids[0]} at the same times. If there is no error, look for a proxy or firewall between the two servers, and compare their versions.`,
+        ? `Run diagnose again with the log of S${follower}. That log should show why S${follower} exits or disconnects.`
+        : `${reason === "" ? `Check the exceptions in the log of S${follower}.` : `S${follower} logged: ${reason}.`} Check the log of leader S${sids[0]} for the same times. If there is no error in the logs, look for a proxy or firewall between the two servers, and compare their versions.`,
   },
   "follower-silent": {
     what: ({ sids, followers, hosts, ended, late, loading, mutual }) => {
@@ -156,17 +157,17 @@ export const messages: Messages<
       if (mutual)
         return `Check the network between S${sids[0]} and ${whom} for packet loss, or a firewall or VPN that drops connections. You can also raise syncLimit.`;
       return followers.length + hosts.length > 1
-        ? `First check the network between S${sids[0]} and ${whom}. Drops at regular intervals suggest a network policy, firewall or NAT that forgets open connections. Then check whether S${sids[0]} had GC pauses, or the followers were restarted.`
+        ? `First check the network between S${sids[0]} and ${whom}. Disconnections at regular intervals suggest that a network policy, firewall or NAT drops open connections. Then check whether S${sids[0]} had GC pauses, or the followers were restarted.`
         : `Check ${whom} for long pauses (GC, a stopped process), a slow disk or network problems. You can also raise syncLimit.`;
     },
   },
   "leader-lost": {
     what: ({ sids, leader, times: count, together }) =>
-      `${servers(sids)} lost ${leaderName(leader)} ${count} times${together ? ", each time at the same moment, so the leader itself probably failed" : ""}.`,
+      `${servers(sids)} lost the connection to ${leaderName(leader)} ${count} times${together ? ", each time at the same moment, so the leader itself probably failed" : ""}.`,
     effect: () =>
       "Each time, no client is served until a new leader is elected. These logs contain only warnings, so they do not show the new leader.",
     fix: ({ leader, together }) =>
-      `Check whether ${leaderName(leader)} exited or was restarted at those times. ${together ? "Add the leader's log, including that of its previous process (kubectl logs --previous POD, and kubectl describe pod)" : "Set the log level to INFO to see the elections"}.`,
+      `Check whether ${leaderName(leader)} exited or was restarted at those times. ${together ? "Provide the leader's log, including the log from before its restart (kubectl logs --previous POD, and kubectl describe pod)" : "Set the log level to INFO to see the elections"}.`,
   },
   "leader-silent": {
     what: ({ sids, leader, alone: isAlone }) =>
@@ -183,7 +184,7 @@ export const messages: Messages<
   "never-synchronised": {
     what: ({ sids, synced, count, deserted, late }) => {
       if (deserted)
-        return `${first(sids)} was elected, but ${late.length === 0 ? "no server" : `only ${servers(late)}`} followed: ${servers(deserted.by)} switched to S${deserted.to} as the election ended.`;
+        return `${first(sids)} was elected leader, but ${late.length === 0 ? "no server" : `only ${servers(late)}`} connected as a follower. At the end of the election, ${servers(deserted.by)} voted for S${deserted.to} instead.`;
       const known = syncedText(synced);
       return `${first(sids)} was elected${count === 1 ? "" : ` ${count} times`}, but no quorum synchronized within initLimit ticks${known === "" ? "" : `: ${known}`}.`;
     },
@@ -193,9 +194,9 @@ export const messages: Messages<
         : `S${finding.sids[0]} steps down, and a new election begins${neededText(finding)}.`,
     fix: ({ sids, deaf, late, deserted }) =>
       deserted
-        ? "The next election resolves this. To shorten the wait, keep initLimit no larger than a full synchronization needs (usually 10). From 3.6 on, you can also set the system property zookeeper.leader.maxTimeToWaitForEpoch=5000 (in ms)."
+        ? "The next election resolves the problem. To shorten the wait, set initLimit only as high as a full synchronization needs (usually 10). From 3.6 on, you can also set the system property zookeeper.leader.maxTimeToWaitForEpoch=5000 (in ms)."
         : deaf.length > 0
-          ? `First find out why S${sids[0]} receives no votes from ${servers(deaf)}. Without those votes, S${sids[0]} learns of its election too late.`
+          ? `First find out why S${sids[0]} receives no votes from ${servers(deaf)}. Without those votes, S${sids[0]} finds out too late that it was elected.`
           : late.length > 0
             ? `${servers(late)} connected, but did not finish synchronizing in time. Check for a large snapshot, a slow disk or a slow network, and raise initLimit if needed.`
             : "Check whether the quorum port is blocked, or a follower's disk is slow. If the snapshot is large, raise initLimit.",

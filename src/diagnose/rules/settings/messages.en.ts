@@ -38,8 +38,8 @@ function describeRefusal({ problem, key, value, other }: FindingOf<"refused-sett
       ];
     case "client-address":
       return [
-        `${key} is ${value}, but the client ${key === "clientPort" ? "port" : "address"} in the server's own line is ${other}.`,
-        "Use the same client address and port in both places, or remove the part after the semicolon from the server lines.",
+        `${key} is ${value}, but the client ${key === "clientPort" ? "port" : "address"} in the server's own server line is ${other}.`,
+        "Use the same client address and port in the settings and in the server line, or remove the part after the semicolon from the server lines.",
       ];
     case "no-voter":
       return [
@@ -49,7 +49,7 @@ function describeRefusal({ problem, key, value, other }: FindingOf<"refused-sett
     case "one-voter":
       return [
         "The configuration has observers, but only one voting server.",
-        "Use three voting servers. To keep a single one, set standaloneEnabled=false (ZooKeeper 3.5 or later).",
+        "Use three voting servers. To keep a single voting server, set standaloneEnabled=false (ZooKeeper 3.5 or later).",
       ];
     case "several-addresses":
       return [
@@ -65,7 +65,7 @@ function describeRefusal({ problem, key, value, other }: FindingOf<"refused-sett
       return [
         "dataDir is not set.",
         "Set dataDir to the folder that contains the server's myid file.",
-        "If this is the whole file, the server does not start.",
+        "If the input contains the whole configuration file, the server does not start.",
       ];
   }
 }
@@ -109,7 +109,7 @@ export const messages: Messages<
     fix: ({ id, times, free, alone }) => {
       const correction =
         free !== undefined
-          ? `On all servers, change the ${free > id ? "second" : "first"} of these lines to server.${free}. Write ${free} into the myid file of the server in that line.`
+          ? `On all servers, change the ${free > id ? "second" : "first"} of these lines to server.${free}. Write ${free} into the myid file of the server that the changed line names.`
           : `Give each server its own id (server.1, server.2${times > 2 ? ", server.3" : ""}, …), and use the same lines on all servers. Write each server's id into its myid file.`;
       return alone ? joinIfUsed(correction) : correction;
     },
@@ -123,7 +123,8 @@ export const messages: Messages<
   "long-limit": {
     what: ({ key, ticks, ms, keys }) =>
       `${list(keys)} ${pluralForm(keys, "is", "are")} measured in ticks, not in milliseconds: ${key}=${ticks} is ${duration(ms)}.`,
-    effect: () => "If a server hangs or stops responding, the other servers can wait that long before they react.",
+    effect: () =>
+      "If a server hangs or stops responding, the other servers may wait for that whole time before they react.",
     fix: ({ keys }) =>
       `Set ${list(keys.map((key) => `${key}=${usualValues[key]}`))} on all servers. A large data set may need a higher initLimit.`,
   },
@@ -143,7 +144,7 @@ export const messages: Messages<
         : `The server behaves as if ${list(keys)} were not set.`,
     fix: ({ key, keys, read }) =>
       /^[\x21-\x7e]+$/.test(read)
-        ? `Write ${list(keys)} exactly as shown here${read.toLowerCase() === key.toLowerCase() ? ". Keys are case-sensitive" : ""}.`
+        ? `In zoo.cfg, spell ${list(keys)} exactly as shown here${read.toLowerCase() === key.toLowerCase() ? ". Keys are case-sensitive" : ""}.`
         : `Retype the ${pluralForm(keys, "line", "lines")} of ${list(keys)} to remove the invisible characters. Save the file as UTF-8 without a byte-order mark (BOM).`,
   },
   "misread-value": {
@@ -171,13 +172,13 @@ export const messages: Messages<
       comment
         ? "Move each comment to its own line. zoo.cfg does not allow a comment after a value."
         : want === "switch"
-          ? "Write true or false, without quotes."
+          ? "Write the value as true or false, without quotes."
           : want === "port"
             ? "Remove the whitespace next to the ports, including any at the end of a line (sed -i 's/[[:blank:]]*$//' zoo.cfg)."
             : want === "path"
               ? "Write the path without quotes. Use / or \\\\ instead of a single backslash."
               : expandExponent(read)
-                ? `Write the number in full: ${expandExponent(read)}. In Helm values, put large numbers in quotes, or Helm converts them to this notation.`
+                ? `Write the number in full: ${expandExponent(read)}. In Helm values, put large numbers in quotes, or Helm converts them to exponent notation.`
                 : "Write only the value, without a unit or quotes.",
   },
   "refused-setting": {
@@ -192,7 +193,7 @@ export const messages: Messages<
       severity === "error"
         ? `A follower with the shorter tick waits only ${timeoutMs} ms for the leader. A leader with the longer tick pings every ${otherTickMs / 2} ms, so that follower keeps disconnecting.`
         : "Timeouts differ between servers, and the default limits for session timeouts do too.",
-    fix: ({ otherTickMs }) => `Use one value on all servers, such as tickTime=${otherTickMs}.`,
+    fix: ({ otherTickMs }) => `Use the same tickTime on all servers, such as tickTime=${otherTickMs}.`,
   },
   "setting-missing": {
     what: ({ keys }) => `${list(keys)} ${pluralForm(keys, "is", "are")} not set.`,

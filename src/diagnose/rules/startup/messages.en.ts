@@ -28,7 +28,7 @@ function describeChange({ unread, listed, image }: StandAlone): string {
   if (unread?.why === "elsewhere")
     return `Write the server lines into ${unread.read}, or make the start command use ${unread.file}.`;
   if (unread)
-    return `The image writes ${unread.read} only if that file is missing. Copy the old file to a safe place, then remove the file from the volume or mount.`;
+    return `The image writes ${unread.read} only if that file is missing. Copy the existing file to a safe place, then remove the original from the volume or mount.`;
   const hosts = hostsIn(listed);
   if (image?.list)
     return `Give each container its own ${image.id} (1, 2, …), and give all containers the same ${image.list}${hosts.length > 0 ? `: ${listFor(image.id, hosts)}` : ""}.`;
@@ -47,7 +47,7 @@ const standAlone: Messages["stand-alone"] = {
       return `${runs}: the configuration in use is ${unread.read}, but the server lines are in ${unread.file}.`;
     if (unread?.why === "later") return `${runs}: ${unread.read} had no server lines at startup.`;
     if (unread)
-      return `${runs}: the server list from ${unread.file} is not in ${unread.read}, which is the configuration in use.`;
+      return `${runs}: the configuration in use is ${unread.read}, and the server list that is set in ${unread.file} is missing from that configuration.`;
     return `${runs}: there are no server lines in ${all.length > 1 ? "their" : "its"} configuration.`;
   },
   effect: ({ meant, sids, hosts }) => {
@@ -58,7 +58,7 @@ const standAlone: Messages["stand-alone"] = {
   },
   fix: (finding) => {
     const { meant, sids, hosts } = finding;
-    if (!meant) return "None needed if you want a single server.";
+    if (!meant) return "No action is needed if you want a single server.";
     const change = describeChange(finding);
     if (sids.length + hosts.length > 1) return joinServers(change);
     // Offer procedure A first, because it keeps the other servers running if they are already an ensemble.
@@ -73,27 +73,27 @@ const settingFixes: Readonly<Record<SettingProblem, string>> = {
     "Create the file (for example, run cp zoo_sample.cfg zoo.cfg in conf), or start the server with the path of an existing file. In a container, check whether a folder or an old volume that is mounted over conf hides the image's files. If so, remove that mount, or put the file into the mounted folder.",
   template:
     "A template variable was not substituted. Look for the reason in the preceding log lines, and correct zoo.cfg.",
-  port: "Remove whatever follows the port number in that line. Even a trailing space causes this error.",
+  port: "Remove whatever follows the port number in the line that the error names. Even a trailing space causes this error.",
   line: "Write one server.N=host:2888:3888 line per server. Use the same lines on all servers.",
   number:
-    "Find the line with that value, and keep only the number: no unit, bracket or trailing comment. If a start script generates zoo.cfg from container variables, correct the variable.",
+    "Find the line in zoo.cfg that has the value from the error, and keep only the number: no unit, bracket or trailing comment. If a start script generates zoo.cfg from container variables, correct the variable.",
   addresses:
     "Use only one address in each server line, or start all servers with the JVM option -Dzookeeper.multiAddress.enabled=true (all must run 3.6 or later).",
   class:
-    "Add the jar with that class to the lib folder (the full release includes it), or remove that setting from zoo.cfg.",
+    "Add the jar with the missing class to the lib folder (the full release includes the jar), or remove the setting that names the class from zoo.cfg.",
   folder: `Docker creates a folder if the file to be mounted does not exist on the host.${numberSteps([
     "On the host, remove that empty folder (rmdir).",
     "Write the configuration file at the same path.",
     "Create the container again.",
   ])}`,
   unreadable:
-    "Let the user that runs ZooKeeper read that file (chown or chmod; with SELinux, add :z to the volume option).",
+    "Let the user that runs ZooKeeper read the file that the error names (chown or chmod; with SELinux, add :z to the volume option).",
   "service-link":
     "Kubernetes sets variables for each Service, and one of them has the same name as a ZooKeeper setting. Set enableServiceLinks: false for the pods, or rename the Service.",
   dynamic: "Move the server lines to the file that dynamicConfigFile names, or remove dynamicConfigFile from zoo.cfg.",
   voters: "Observers do not vote. Add server lines without :observer, preferably three, on all servers.",
   nobody:
-    "The member list is empty. Copy the server lines from a running server into the file that dynamicConfigFile names (zoo.cfg.dynamic). Under a Kubernetes operator, copy that file to a safe place and then remove the original: the operator's script writes a new one.",
+    "The member list is empty. Copy the server lines from a running server into the file that dynamicConfigFile names (zoo.cfg.dynamic). If a Kubernetes operator manages the servers, copy that file to a safe place and then remove the original: the operator's script writes a new one.",
   other: "Correct zoo.cfg, then start the server again.",
 };
 
@@ -110,11 +110,11 @@ type CannotBind = FindingOf<"cannot-bind">;
 function foreignAddressFix({ sids, address }: CannotBind): string {
   const name = nameServers(sids);
   if (isOfPod(address))
-    return `That address belongs to another pod, or to an earlier instance of this pod.${numberSteps([
+    return `The address in the error belongs to another pod, or to an earlier instance of this pod.${numberSteps([
       `Compare the myid file of ${name} with the pod's number (pod 0 usually has id 1), and correct the file if needed.`,
       `If the file is right, delete the pod of ${name} (keep its volume claim), so that a new pod starts with the new address.`,
     ])}`;
-  return `In a container or behind NAT, set quorumListenOnAllIPs=true. Otherwise write an address of the host into server.${sids[0] ?? "N"} in zoo.cfg. If that line is meant for another host, correct the myid file of ${name} instead.`;
+  return `In a container or behind NAT, set quorumListenOnAllIPs=true. Otherwise, change server.${sids[0] ?? "N"} in zoo.cfg to an address that this host has. If that line is meant for another host, correct the myid file of ${name} instead.`;
 }
 
 const cannotBind: Messages["cannot-bind"] = {
@@ -156,7 +156,7 @@ const cannotBind: Messages["cannot-bind"] = {
       return `A container cannot listen on the host's address. In ${apart.list} of each container, write 0.0.0.0 for the container's own entry (0.0.0.0:2888:3888), and keep the other entries. Or use the host network (network_mode: host, --network host).`;
     if (unset)
       return `${unset} is not set, so every container has id 1.${numberSteps([
-        `Give each container the number of its own server line as its id (-e ${unset}=N).`,
+        `Set the id of each container to the N of its own server.N line (-e ${unset}=N).`,
         "Recreate the containers, keeping the data volumes.",
       ])}`;
     if (serves) return `Use zkServer.sh restart, or the service manager, to ${restart(sids)}.`;
@@ -168,7 +168,7 @@ const cannotBind: Messages["cannot-bind"] = {
         ],
       )}`;
     if (why === "foreign" && sids.length > 1)
-      return "In containers or behind NAT, set quorumListenOnAllIPs=true. If each address does belong to one of the hosts, the myid files are mixed up: each must have the number of its host's server line.";
+      return "In containers or behind NAT, set quorumListenOnAllIPs=true. If the addresses in the server lines are the hosts' real addresses, the myid files are mixed up. Each myid file must contain the N of its own host's server.N line.";
     if (why === "unresolved")
       return `A server resolves its own name only at startup. Once the ${verb(sids, "name resolves", "names resolve")}, ${restart(sids)}. To prevent this problem, set quorumListenOnAllIPs=true, or upgrade to 3.8.4, 3.9.2 or later.${isOfPod(address) ? " If the name never resolves, check whether the cluster uses another domain (see the search line in /etc/resolv.conf of any pod). If so, set clusterDomain for ZooKeeper too (zookeeper.clusterDomain in a parent chart)." : ""}`;
     if (why === "family")
@@ -176,22 +176,22 @@ const cannotBind: Messages["cannot-bind"] = {
     if (why === "denied" && rootPort(address) !== undefined)
       return `Only root may use ports below 1024. Set ${portSettings[port]} in zoo.cfg, or any port from 1024 up, then start ${name} again.`;
     if (why === "denied")
-      return "Use another port, or allow this one. Only root may use ports below 1024. SELinux may deny others (check with ausearch -m avc -ts recent, allow with semanage port), and Windows reserves some (netsh interface ipv4 show excludedportrange protocol=tcp).";
+      return "Use another port, or allow ZooKeeper to use this port. Only root may use ports below 1024. SELinux may deny other ports (check with ausearch -m avc -ts recent, allow with semanage port), and Windows reserves some ports (netsh interface ipv4 show excludedportrange protocol=tcp).";
     if (port === "admin")
-      return "Set another admin.serverPort in zoo.cfg (the default is 8080), or set admin.enableServer=false.";
-    if (port === "metrics") return "Set another metricsProvider.httpPort in zoo.cfg (the default is 7000).";
+      return "Set admin.serverPort in zoo.cfg to a different port (the default is 8080), or set admin.enableServer=false.";
+    if (port === "metrics") return "Set metricsProvider.httpPort in zoo.cfg to a different port (the default is 7000).";
     if (port === "client")
       return numberSteps([
         "Find the process that uses the port (ss -ltnp). It may be a running ZooKeeper, or the one that HBase starts (HQuorumPeer in jps; HBASE_MANAGES_ZK=false turns that off).",
-        "Stop that process, or set another clientPort.",
+        "Stop that process, or set clientPort to a different port.",
         `Start ${name} again.`,
       ]);
     if (why === "other")
       return `A server does not reopen the port by itself, so ${restart(sids)}. If the problem returns, fix the problem that the exception names. If there is no exception and sslQuorum=true is set, check that the Netty jars are installed.`;
     return why === "in-use"
       ? numberSteps([
-          "Find the process that uses the port (ss -ltnp). It may be another server on that host, or one with the same id.",
-          `Resolve the conflict, then ${restart(sids)}.`,
+          "Find the process that uses the port (ss -ltnp). It may be another server on that host, or a server with the same id.",
+          `Resolve the port conflict, then ${restart(sids)}.`,
         ])
       : foreignAddressFix(finding);
   },
@@ -223,7 +223,8 @@ export const messages: Messages<
   "empty-dynamic": {
     what: ({ sids, file }) => `${first(sids)} reads its server lines from ${file}, which is empty.`,
     effect: () => "The server has no member list, and does not start.",
-    fix: ({ sids }) => `Copy the dynamic file from a server that is serving, then start ${nameServers(sids)} again.`,
+    fix: ({ sids }) =>
+      `Copy the dynamic file from a server that is serving clients, then start ${nameServers(sids)} again.`,
   },
   "invalid-config": {
     what: ({ sids, reason, problem }) =>
@@ -271,9 +272,9 @@ export const messages: Messages<
   "stand-alone": standAlone,
   "start-unfinished": {
     what: ({ sids, since }) =>
-      `${first(sids)} probably did not finish starting: its log shows a start at ${timeOf(since)} but no election, while the other logs continue.`,
+      `${first(sids)} probably did not finish starting: its log shows a start at ${timeOf(since)}, but no election afterwards, although the logs of the other servers continue.`,
     effect: () => "The server cannot vote until it has started.",
     fix: ({ sids }) =>
-      `Check whether the process of ${nameServers(sids)} is running. If not, look for the reason in the console output (zookeeper.out, docker logs or journalctl). If so, the server may still be loading its data, or waiting for a disk or DNS (jstack PID).`,
+      `Check whether the process of ${nameServers(sids)} is running. If the process is not running, look for the reason in the console output (zookeeper.out, docker logs or journalctl). If the process is running, the server may still be loading its data, or waiting for a disk or DNS (jstack PID).`,
   },
 };

@@ -18,8 +18,8 @@ const roles: Readonly<Record<string, string>> = {
 /** Returns the fix for a server whose own log does not say why it rejects clients. */
 function notServingFix(name: string, restartedAt: string | undefined): string {
   return restartedAt === undefined
-    ? `These lines do not show why. Check whether ${name} has a leader (echo srvr | nc HOST 2181), and add the logs of the other servers.`
-    : `At ${timeOf(restartedAt)}, ${name} restarted without logging an error. Check whether the process was killed, for example for lack of memory (dmesg), and whether a large snapshot makes the start slow. Add the logs of the other servers.`;
+    ? `These lines do not show the cause. Check whether ${name} has a leader (echo srvr | nc HOST 2181), and provide the logs of the other servers.`
+    : `At ${timeOf(restartedAt)}, ${name} restarted without logging an error. Check whether the process was killed, for example for lack of memory (dmesg), and whether a large snapshot makes the start slow. Provide the logs of the other servers.`;
 }
 
 export const messages: Messages<
@@ -56,8 +56,8 @@ export const messages: Messages<
       `${sids.length === 0 ? "The servers refuse" : `${Servers(sids)} ${verb(sids, "refuses", "refuse")}`} the four-letter ${pluralForm(commands, "word", "words")} ${list(commands)}.`,
     effect: ({ probed }) =>
       probed
-        ? "A liveness probe that uses such a command fails even on a healthy server, so the server is restarted repeatedly."
-        : "Monitoring that uses such a command gets no result, and may report a healthy server as down.",
+        ? "A liveness probe that uses a refused command fails even on a healthy server, so the server is restarted repeatedly."
+        : "Monitoring that uses a refused command gets no result, and may report a healthy server as down.",
     fix: ({ commands, variable }) =>
       variable
         ? `Set ${commandsFor(variable, commands)} ${variable === chartValue ? "in the chart's values, and run helm upgrade" : "in the environment of each server. Then recreate the containers one at a time, keeping their data volumes (docker compose up -d SERVICE, kubectl apply)"}.`
@@ -106,7 +106,7 @@ export const messages: Messages<
     },
     effect: () => "Clients are not routed to a server that is not ready.",
     fix: () =>
-      "The usual cause is that the server has no leader. To find out, provide the logs of all servers: kubectl logs --tail=-1 POD, or docker logs CONTAINER.",
+      "The usual cause is that the server has no leader. To find the cause, provide the logs of all servers: kubectl logs --tail=-1 POD, or docker logs CONTAINER.",
   },
   "not-serving": {
     what: ({ sids, isUp, hosts }) => {
@@ -122,11 +122,11 @@ export const messages: Messages<
       first
         ? notServingFix(nameServers(sids), restartedAt)
         : isUp
-          ? `Check the log of ${nameServers(sids)}. A server reports this if it has no leader, is still starting, or leads with leaderServes=no.`
+          ? `Check the log of ${nameServers(sids)}. A server reports that it is not serving if it has no leader, is still starting, or leads with leaderServes=no.`
           : numberSteps([
               `On ${nameServers(sids)}, check whether jps lists QuorumPeerMain.`,
-              "If so, the server probably has no leader. Check that more than half of the servers are running and can reach each other.",
-              "If not, look for the reason at the end of the log (logs/zookeeper-*.out), or pass that log to diagnose too.",
+              "If jps lists QuorumPeerMain, the server probably has no leader. Check that more than half of the servers are running and can reach each other.",
+              "If jps does not list QuorumPeerMain, look for the reason at the end of the log (logs/zookeeper-*.out), or pass that log to diagnose too.",
             ]),
   },
   probed: {
@@ -136,11 +136,11 @@ export const messages: Messages<
         : `A program connects to the ${list(ports)} ${pluralForm(ports, "port", "ports")} of ${servers(sids)} and disconnects without sending data. This is probably a health check, a load balancer, monitoring or a port scanner.`,
     effect: ({ sids, ports }) =>
       ports.includes("client")
-        ? "Such a connection hangs, so a health check on that port fails until there is a leader."
-        : `Each connection logs an exception. Elections and clients are not affected.${ports.includes("quorum") ? ` Only a leader listens on the quorum port, so ${servers(sids)} led at that time.` : ""}`,
+        ? "Each of these connections hangs, so a health check on the client port fails until there is a leader."
+        : `The server logs an exception for each connection. Elections and clients are not affected.${ports.includes("quorum") ? ` Only a leader listens on the quorum port, so ${servers(sids)} was the leader at that time.` : ""}`,
     fix: ({ ports }) =>
       ports.includes("client")
         ? "This is probably ZOOKEEPER-3988, a bug of the Netty server in 3.6.0 to 3.6.3 and 3.7.0. Upgrade to 3.6.4, 3.7.1 or later. If clients do not use TLS, you can instead set serverCnxnFactory=org.apache.zookeeper.server.NIOServerCnxnFactory."
-        : "None needed. To keep the logs quiet, point the load balancer only at the client port, not at 2888 or 3888. From 3.5, a health check can use the AdminServer: http://HOST:8080/commands/ruok.",
+        : "No action is needed. To keep the logs quiet, point the load balancer only at the client port, not at 2888 or 3888. From 3.5, a health check can use the AdminServer: http://HOST:8080/commands/ruok.",
   },
 };

@@ -55,7 +55,7 @@ const standaloneDatabaseFix = (sids: readonly number[], problem: DatabaseProblem
 };
 
 const trustEmptySnapshotFix = (sids: readonly number[]) =>
-  `If ${nameServers(sids)} was upgraded from 3.4, set snapshot.trust.empty=true (available from 3.5.6), start ${nameServers(sids)}, and skip the steps below. Keep that setting until version-2 has a snapshot.* file: before 3.5.10, 3.6.4 and 3.7.0, a follower may not write one at startup.`;
+  `If ${nameServers(sids)} was upgraded from 3.4, set snapshot.trust.empty=true (available from 3.5.6), start ${nameServers(sids)}, and skip the steps below. Keep that setting until version-2 has a snapshot.* file: before 3.5.10, 3.6.4 and 3.7.0, a follower may not write a snapshot at startup.`;
 
 const diskProblems: Record<Exclude<DiskProblem, "broken">, string> = {
   full: "its disk is full",
@@ -79,22 +79,24 @@ function diskFix({ sids, problem, reason }: FindingOf<"disk-failed">): string {
         `Start ${name}.`,
       ]);
     case "sealed":
-      return "A mounted ConfigMap is read-only, and so is the image with readOnlyRootFilesystem. Mount a writable volume (emptyDir) at that path, or remove the step that writes there.";
+      return "A mounted ConfigMap is read-only. With readOnlyRootFilesystem, the container's own files are read-only too. Mount a writable volume (emptyDir) at the path in the error, or remove the step that writes there.";
     case "denied":
       if (/zookeeper\S*\.(?:out|log)\b/.test(reason))
-        return `Set ZOO_LOG_DIR to a folder that the user that runs ZooKeeper can write to, then start ${name}.`;
+        return `Set ZOO_LOG_DIR to a folder that is writable for the ZooKeeper user, then start ${name}.`;
       return /\.cfg\b|\/conf\//.test(reason)
-        ? `Let the user that runs ZooKeeper write to that file and its folder (chown), or mount a writable volume there. Then start ${name}.`
+        ? `Let the user that runs ZooKeeper write to the file in the error and to its folder (chown), or mount a writable volume there. Then start ${name}.`
         : `Make the user that runs ZooKeeper the owner of dataDir and dataLogDir (chown, or fsGroup in Kubernetes), then start ${name}.`;
     case "unreadable":
-      return `A start as root can leave files that only root may read. Do not remove any data.${numberSteps([
-        "Make the user that runs ZooKeeper the owner of everything in dataDir and dataLogDir (chown -R).",
-        `Start ${name} as that user.`,
-      ])}`;
+      return `If ZooKeeper was once started as root, there can be files that only root may read. Do not remove any data.${numberSteps(
+        [
+          "Make the user that runs ZooKeeper the owner of everything in dataDir and dataLogDir (chown -R).",
+          `Start ${name} as that user.`,
+        ],
+      )}`;
     case "gone":
       return `Find out what removed the folder. For example, the system cleans up /tmp. ${resyncFromLeader(sids, { change: "Set dataDir (and dataLogDir) to a new, empty folder that is not cleaned up, and write the myid file into dataDir." })}`;
     case "relative":
-      return "A relative path depends on the folder from which the server is started. Set dataDir (and dataLogDir) to an absolute path, such as /var/lib/zookeeper, that the user that runs ZooKeeper owns.";
+      return "A relative path depends on the folder from which the server is started. Set dataDir (and dataLogDir) to an absolute path, such as /var/lib/zookeeper. The user that runs ZooKeeper must own that folder.";
     case "broken":
       return `Repair the disk, then start ${name}.`;
   }
@@ -109,15 +111,15 @@ export const messages: Messages<"database" | "disk-failed" | "disk-full" | "no-d
           : `${first(sids)} cannot load its data: ${databaseProblems[problem]}${quotesException.has(problem) && reason !== "" ? ` (${reason})` : ""}.`,
       effect: ({ problem }) =>
         problem === "epoch-large"
-          ? "The server starts, but the next epoch does not fit into a zxid, so a leader that is elected with this server cannot be followed."
+          ? "The server starts, but the next epoch number is too large for a zxid. If this server takes part in electing a leader, no server can follow that leader."
           : "The server does not start.",
       fix: ({ sids, problem, leader, empty, alone }) => {
         const name = nameServers(sids);
         if (empty) return removeEmptyLogs(sids, empty);
         if (problem === "too-long")
-          return `Start ${name} with the system property jute.maxbuffer set above that length (in SERVER_JVMFLAGS). Then set the same value on all servers.`;
+          return `Start ${name} with the system property jute.maxbuffer set to more than the length in the error (in SERVER_JVMFLAGS). Then set the same value on all servers.`;
         if (problem === "newer")
-          return `Start ${name} with the version that wrote the data. Older versions cannot read those transactions.`;
+          return `Start ${name} with the ZooKeeper version that wrote the data. Older versions cannot read the transactions in those files.`;
         if (problem === "mixed-up") return sortDataFiles(sids);
         if (leader !== undefined) return `S${leader} is the leader. ${resyncFromLeader(sids)}`;
         if (alone) return standaloneDatabaseFix(sids, problem);
@@ -138,7 +140,7 @@ export const messages: Messages<"database" | "disk-failed" | "disk-full" | "no-d
           ? "The server cannot stay leader or follower, or cannot acknowledge writes."
           : severity === "warning"
             ? servedAfterRestart
-            : "The server does not serve, and does not count towards a quorum.",
+            : "The server serves no clients, and does not count towards a quorum.",
       fix: diskFix,
     },
     "disk-full": {
@@ -157,7 +159,7 @@ export const messages: Messages<"database" | "disk-failed" | "disk-full" | "no-d
     "slow-disk": {
       what: ({ sids, longestMs, count, lost }) =>
         `The ${pluralForm(sids, "disk", "disks")} of ${servers(sids)} ${pluralForm(sids, "is", "are")} slow: writing the transaction log took ${pluralForm(count, "", "up to ")}${duration(longestMs)}${lost ? `, and leader S${lost.leader} lost its followers at ${timeOf(lost.at)}` : ""}.`,
-      effect: () => "Writes are slow. If one takes longer than syncLimit, followers disconnect.",
+      effect: () => "Writes are slow. If a write takes longer than syncLimit, followers disconnect.",
       fix: () => "Put dataLogDir on a dedicated disk, and check which other processes write to the current disk.",
     },
     standstill: {
@@ -169,8 +171,8 @@ export const messages: Messages<"database" | "disk-failed" | "disk-full" | "no-d
       },
       effect: ({ left }) =>
         left
-          ? "The server neither voted nor served during that time. If the other servers needed its vote, they had no quorum."
-          : "The server may be unavailable for that long after each restart or leader change.",
+          ? "The server neither voted nor served clients during that time. If the other servers needed its vote, they had no quorum."
+          : "The server may be unavailable for a similar time after each restart or leader change.",
       fix: ({ sids }) =>
         `Check the disk (iostat -x), memory, swap and GC pauses of ${nameServers(sids)} at that time. To shorten loading, lower snapCount, and keep fewer or smaller znodes (see zk_znode_count and zk_approximate_data_size in mntr).`,
     },

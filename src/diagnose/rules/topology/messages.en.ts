@@ -24,7 +24,7 @@ export const messages: Messages<
   "even-ensemble": {
     what: ({ participants }) => `The ensemble has an even number of voting servers (${participants}).`,
     effect: ({ participants: n }) =>
-      `A quorum needs ${n / 2 + 1} servers, so only ${n / 2 - 1} may fail. An ensemble of ${n - 1} tolerates as many failures.`,
+      `A quorum needs ${n / 2 + 1} servers, so only ${n / 2 - 1} may fail. An ensemble of ${n - 1} servers tolerates the same number of failures.`,
     fix: ({ participants: n }) => `Use ${n - 1} or ${n + 1} voting servers, or make one server an observer.`,
   },
   groupless: {
@@ -61,7 +61,7 @@ export const messages: Messages<
     fix: ({ lines, port }) =>
       lines
         ? `Use two different ports:${numberSteps([`On all servers, write ${lines.length > 1 ? "each of these lines" : "the line"} as server.N=HOST:${twoPorts(port)}.`, "Open both ports in the firewalls.", `Restart the servers ${oneAtATime}.`])}`
-        : "If the servers are on different hosts, correct the host in the server line. Otherwise, assign a different port to each use.",
+        : "If the servers are on different hosts, correct the host in the server line. Otherwise, change the ports so that each port is used only once.",
   },
   "shared-folder": {
     what: ({ sids, folder }) =>

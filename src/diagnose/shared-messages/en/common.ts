@@ -17,7 +17,8 @@ export const protocolNames: Readonly<Record<ForeignProtocol, string>> = {
 };
 
 /** The sentence that describes the impact of a startup failure, if a restart has resolved the failure. */
-export const servedAfterRestart = "The server was unavailable until it restarted, and served after that.";
+export const servedAfterRestart =
+  "The server was unavailable until it restarted, and served clients after the restart.";
 
 /** Returns the fix for votes that only travel in one direction. */
 export function reconnectFix(from: readonly number[], to: readonly number[]): string {
@@ -82,11 +83,11 @@ function quorumStateText({ without, left, support, elsewhere, leader }: QuorumSt
   }
   const { have, need, of, unit } = support;
   const spare = have - need;
-  const bareQuorum = `${servers(left)} ${pluralForm(left, "is", "are")} a bare quorum`;
+  const bareQuorum = `${servers(left)} ${pluralForm(left, "is", "are")} just enough for a quorum`;
   const stillQuorum = `${servers(left)} still ${pluralForm(left, "has", "have")} a quorum`;
   if (unit === "groups") {
     if (spare < 0)
-      return `Without ${servers(without)}, only ${formatSupport(support)} are available and ${need} are needed, so the ensemble cannot serve clients.`;
+      return `Without ${servers(without)}, only ${formatSupport(support)} are available, but a quorum needs ${need}, so the ensemble cannot serve clients.`;
     return spare === 0 ? `${bareQuorum}.` : `${stillQuorum} of the ${of} groups.`;
   }
   if (spare < 0)
@@ -122,7 +123,7 @@ export const openPortsFix = (
 ) =>
   closed.length > 0 || open.length > 1
     ? openPortCommands[by](closed.length > 0 ? closed : open)
-    : `${openPortCommands[by](open)}; do the same for the quorum port, which is the first port in the server lines`;
+    : `${openPortCommands[by](open)}; also open the quorum port, which is the first port in the server lines`;
 
 /** Returns the fix for unreachable servers, depending on whether their hosts answer a ping. */
 export const pingHint = (sids: readonly number[], pinged: "all" | "none", open?: readonly number[]) =>
@@ -132,13 +133,13 @@ export const pingHint = (sids: readonly number[], pinged: "all" | "none", open?:
 
 /** Returns the fix for unreachable servers whose firewalls are known to be off. */
 export const noFirewallHint = (sids: readonly number[]) =>
-  `The firewall of ${servers(sids)} is off, so the cause is elsewhere. Check that the ${pluralForm(sids, "host answers", "hosts answer")} a ping, and that the address in the quoted line is correct (/etc/hosts). Then check the network in between (security groups, virtual machine networks).`;
+  `The firewall of ${servers(sids)} is off, so the cause is elsewhere. Check that the ${pluralForm(sids, "host answers", "hosts answer")} a ping, and that the address in the quoted line is correct (/etc/hosts). Then check the network between the servers (security groups, virtual machine networks).`;
 
 /** Returns the fix for "no route to host", an error that firewalld also causes when it rejects a connection. */
 export const noRouteHint = (sids: readonly number[], unwalled?: true, open?: readonly number[]) =>
   unwalled
     ? noFirewallHint(sids)
-    : `Check that ${servers(sids)} ${pluralForm(sids, "is", "are")} up. If ping gets an answer, a firewall probably blocks the connection: open the election and quorum ports (${openPortsFix(open)}).`;
+    : `Check that ${servers(sids)} ${pluralForm(sids, "is", "are")} up. If a ping gets an answer, a firewall probably blocks the connection: open the election and quorum ports (${openPortsFix(open)}).`;
 
 /** Lists servers and hosts, as in "S1, S2 and zk3". Returns "a machine" if there are none. */
 export function serversAndHosts(sids: readonly number[], hosts: readonly string[]): string {
@@ -149,7 +150,7 @@ export function serversAndHosts(sids: readonly number[], hosts: readonly string[
 /** The fix for each reason why a server aborts its startup. */
 export const abortFixes: Readonly<Record<AbortProblem, string>> = {
   sources:
-    "Install the binary package, not the source package. Its name ends in -bin.tar.gz (for Kafka, it starts with kafka_2).",
+    "Install the binary package, not the source package. The name of the binary package ends in -bin.tar.gz (for Kafka, it starts with kafka_2).",
   "old-java": "Start the server with a newer Java: set JAVA_HOME, and check with java -version.",
   "no-java": "Install Java, or set JAVA_HOME to the folder of the installed Java.",
   jars: "The class path probably lacks some jars, or has jars of another version. Unpack the whole release (apache-zookeeper-VERSION-bin.tar.gz) into an empty folder, or use the official image.",
@@ -158,7 +159,7 @@ export const abortFixes: Readonly<Record<AbortProblem, string>> = {
   cgroups:
     "This Java is too old for the cgroups of the host. Use an image with a newer Java. As a workaround, set JAVA_TOOL_OPTIONS=-XX:-UseContainerSupport.",
   option:
-    "This version of Java rejects that option. Correct or remove the option (in SERVER_JVMFLAGS, JVMFLAGS, conf/java.env or KAFKA_OPTS).",
+    "This version of Java rejects the JVM option in the quoted line. Correct or remove the option (in SERVER_JVMFLAGS, JVMFLAGS, conf/java.env or KAFKA_OPTS).",
   agent: "Correct the path of the agent (-javaagent) in the JVM options, or remove that option.",
   "agent-port":
     "The port of JMX or of the agent (-javaagent) is in use. Check whether a server is already running. If not, choose another port, or remove the port setting.",
@@ -166,18 +167,19 @@ export const abortFixes: Readonly<Record<AbortProblem, string>> = {
   shell: "The script needs bash. Run the script directly or with bash, not with sh.",
   script:
     "Save the script with Unix line endings (LF, not CRLF) and rebuild the image, or correct the path of the command.",
-  ordinal: "Run the servers as a StatefulSet. The server id comes from the number at the end of the pod name.",
+  ordinal: "Run the servers as a StatefulSet, because the server id comes from the number at the end of the pod name.",
   arguments:
     "Pass only the path of zoo.cfg. With several arguments, ZooKeeper reads the first as a port. On Windows, run zkServer.cmd without arguments: only zkServer.sh accepts start.",
   running:
-    "Check whether that process is a ZooKeeper server (ps -p PID). If not, remove zookeeper_server.pid from dataDir, and start the server again.",
+    "Check whether the process in the quoted line is a ZooKeeper server (ps -p PID). If not, remove zookeeper_server.pid from dataDir, and start the server again.",
   variable:
-    "Set the named variable for the container: under environment in a compose file, under env in a pod, or with docker run -e NAME=VALUE.",
+    'Give the container the variable that the error names. Set the variable under "environment" in a compose file, under "env" in a pod, or with docker run -e NAME=VALUE.',
   netty:
     "Set serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory in zoo.cfg, or remove secureClientPort from zoo.cfg.",
   program:
-    "The start script probably does not match the image: that folder is missing or holds another version. Use a fixed image tag instead of latest, and pull the image again. If you start the server by hand, correct the path.",
-  missing: "Create the named folder (mkdir -p), and make the user that runs ZooKeeper its owner.",
+    "The start script probably does not match the image: the folder in the error is missing or holds another version. Use a fixed image tag instead of latest, and pull the image again. If you start the server by hand, correct the path.",
+  missing:
+    "Create the folder that the error names (mkdir -p). Make the user that runs ZooKeeper the owner of that folder.",
   quotes:
     "Set JAVA_HOME without quotes, to a path without parentheses. For example, write C:\\PROGRA~2\\Java\\jre8 for a Java in C:\\Program Files (x86).",
   output:

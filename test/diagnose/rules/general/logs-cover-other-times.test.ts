@@ -62,7 +62,7 @@ test("a log that continues in another file covers the time of both files", async
     "zk2.log": logOf(2, ...election(2, 0), ...election(2, 5 * hour)),
   };
   const { out } = await run(["diagnose", ...Object.keys(files)], { files });
-  expect(out).not.toContain("no time in common");
+  expect(out).not.toContain("periods that do not overlap");
 });
 
 test("without dates, a log that begins after midnight is not a day behind", async () => {
