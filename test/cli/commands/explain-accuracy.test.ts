@@ -182,7 +182,7 @@ describe("FAQ answers agree with simulations", () => {
     const servers = [1, 2, 3, 4, 5, 6, 7, 8, 9].map((sid) => `{ sid: ${sid}, group: ${Math.ceil(sid / 3)} }`);
     const scenario = `servers: [${servers}]\nsteps: [{ start: [1, 2, 4, 5] }]\n`;
     expect(await told(["simulate", "my.yaml"], scenario)).toContain("S5 becomes the leader");
-    expect(await card("groups")).toContain("with three groups of three, four servers can be enough");
+    expect(await card("groups")).toContain("in three groups of three, four servers can be enough");
   });
 
   test("one lost disk can lose a confirmed write", async () => {
