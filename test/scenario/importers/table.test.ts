@@ -261,5 +261,5 @@ test("a state can have several words, and an unknown state lists the valid ones"
 test("names that do not match the id column get a note", async () => {
   const files = { "a.md": "| 服务器 | myid | zxid |\n|--|--|--|\n| A | 3 | 5 |\n| B | 1 | 5 |\n| zk2 | 2 | 7 |\n" };
   const { err } = await run(["simulate", "a.md"], { files });
-  expect(err).toBe("zk-elect: note: A and B are S3 and S1 here; on a tie, the highest sid wins\n");
+  expect(err).toBe("zk-elect: note: A and B are called S3 and S1 here; on a tie, the highest sid wins\n");
 });

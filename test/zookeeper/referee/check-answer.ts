@@ -142,7 +142,7 @@ export function checkLosses(statements: readonly LossStatement[], line: number, 
  */
 export function checkText(text: string, raw: RawTrace): string[] {
   const line = text.replace(/\s+/g, " ");
-  const waits = [...line.matchAll(/waits? ([\d.]+) (m?s) for a better vote/g)].map(
+  const waits = [...line.matchAll(/has had a quorum for ([\d.]+) (m?s)\b/g)].map(
     ([, n, unit]) => Number(n) * (unit === "s" ? 1000 : 1),
   );
   const { finalizeWait = 200 } = (raw.header.cluster["timing"] ?? {}) as { finalizeWait?: number };

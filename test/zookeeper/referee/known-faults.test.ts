@@ -2,10 +2,12 @@
  * Tests that the checks in this folder detect each bug that the explanation and the captions once had. Each test
  * reintroduces one bug.
  */
+
 import { expect, test } from "vitest";
 import { builtin } from "../../../src/app/protocols/scenarios.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import type { TraceLine } from "../../../src/trace/format/events.ts";
+import { en } from "../../../src/zookeeper/locales/en/explain-short.ts";
 import type { StepStatement } from "../../../src/zookeeper/narration/what-happened-item-types.ts";
 import { argumentsOf, run } from "../../cli/fake-io.ts";
 import { read } from "../../trace/helpers.ts";
@@ -92,8 +94,10 @@ test("the referee catches this fault: the winner of an election is confused with
 });
 
 test("the referee catches this fault: a wait that restarted is given as one long wait", async () => {
+  // The fault uses the program's own sentence, so this test fails if the referee no longer recognizes that sentence.
+  const longWait = { kind: "waited", sid: 5, ms: 541 } as Parameters<typeof en.waited>[0];
   const faults = judge(await slow(1), ({ text }) => ({
-    text: text.replace(/The 200 ms wait .*? so it takes 541 ms/, "They wait 541 ms for a better vote"),
+    text: text.replace(/S\d has a quorum, .*? so it waits 541 ms\./, en.waited(longWait)),
   }));
   expect(faults).toContain("not true that a wait is about as long as finalizeWait");
 });
