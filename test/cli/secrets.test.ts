@@ -1,3 +1,4 @@
+import { gunzipSync } from "node:zlib";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import * as zk from "../../src/index.ts";
@@ -53,11 +54,16 @@ const secrets = fc
   .array(fc.stringMatching(/^[A-Za-z0-9_!%+]{1,40}$/), { minLength: 1, maxLength: 3 })
   .map((words) => words.map((word) => `${marker}${word}`).join(" "));
 
+/** Unpacks the compressed parts of an HTML page. Base64 would hide a secret, and can contain the marker by chance. */
+function unpack(output: string): string {
+  return output.replace(/(?<= data-packed>)[^<]+/g, (packed) => gunzipSync(Buffer.from(packed, "base64")).toString());
+}
+
 async function outputsOf(file: string, command: string, text: string): Promise<string[]> {
   const files = { [file]: text };
   const print = async (...argv: string[]) => {
     const { out, err } = await run(argv.filter(Boolean), { files });
-    return out + err;
+    return unpack(out) + err;
   };
   const outputs: string[] = [];
   for (const flags of formats[command] ?? []) outputs.push(await print(command, file, ...flags.split(" ")));
@@ -89,7 +95,7 @@ test("a password in the details of a trace from an earlier version appears in no
   let printed = "";
   for (const command of ["table", "table --messages", "table -f csv", "explain", "explain --json", "explain -f html"]) {
     const { out, err } = await run([...command.split(" "), "old.ndjson"], { files });
-    printed += out + err;
+    printed += unpack(out) + err;
   }
   expect(printed).not.toContain(marker);
   expect(printed).toContain("token=***");
