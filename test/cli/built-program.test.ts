@@ -40,7 +40,7 @@ describe("the built program", () => {
       2,
       "zk-elect: -:2:19: expect.leader: no server 4; servers are 1 to 3\n",
     ],
-    ["no YAML", "servers: [\n", 2, "zk-elect: -:2:1: a closing ] is missing before this\n"],
+    ["no YAML", "servers: [\n", 2, "zk-elect: -:2:1: a closing ] is missing before this position\n"],
     ["nothing", "", 2, "zk-elect: -: is empty; expected a scenario (JSON, YAML or zoo.cfg)\n"],
   ])("exits with the code for an expectation that is %s", async (_, input, code, err) => {
     const ended = await runProgram(["simulate", "-"], { input });

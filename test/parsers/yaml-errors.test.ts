@@ -10,9 +10,9 @@ test.each([
     "servers: 5\n// who leads\nleader: 3\n",
     '2:1: expected a field and its value, such as leader: 3, found "// who leads"',
   ],
-  ["servers:\n- { sid: 1 zxid: 8 }\n", "2:12: a comma is missing before this"],
-  ["{\nservers: 5\nleader: 3\n}\n", "3:1: a comma is missing before this"],
-  ["servers:\n- { sid: 1, zxid: 8\n- { sid: 2 }\n", "3:1: a closing } is missing before this"],
+  ["servers:\n- { sid: 1 zxid: 8 }\n", "2:12: a comma is missing before this position"],
+  ["{\nservers: 5\nleader: 3\n}\n", "3:1: a comma is missing before this position"],
+  ["servers:\n- { sid: 1, zxid: 8\n- { sid: 2 }\n", "3:1: a closing } is missing before this position"],
   [
     "servers:\n- sid: 1, zxid: 8\n",
     "2:8: several fields on one line; expected one field per line, or { sid: 1, zxid: 8 }",

@@ -72,7 +72,7 @@ test("--quiet hides notes but not errors", async () => {
 
 test("--server without a scenario filters the default example, with a note", async () => {
   expect((await run(["simulate", "--server", "5"])).err).toBe(
-    "zk-elect: note: --server 5 shows S5 in the default example; to define your own ensemble, use --servers\n",
+    "zk-elect: note: --server 5 only shows S5 in the default example; to define your own ensemble, use --servers\n",
   );
   expect((await run(["simulate", "five-server-restart", "--server", "5"])).err).toBe("");
 });
