@@ -46,8 +46,8 @@ export async function readTarEntries(
     if ("target" in next.value) {
       const target = byName.get(keyOf(next.value.target));
       if (!target) continue;
-      // Count each hard link towards the size limit. A link is read like a copy, so many links to one file could
-      // multiply the work without limit.
+      // Count each hard link towards the size limit. Each link is read like a copy of its file, which would
+      // otherwise multiply the work without limit.
       linkedBytes += target.length;
       if (exceedsSizeLimit(linkedBytes, isPipe ? bytes.at : (source.length ?? 0))) {
         await members.return(false);

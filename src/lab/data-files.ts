@@ -2,7 +2,7 @@
 import { concat, int32, int64, utf8, viewOf, withLength } from "./jute-encoding.ts";
 import { setDataType } from "./zookeeper-packets.ts";
 
-/** What a server has on its disk. */
+/** The epochs, snapshot and transaction log on a server's disk. */
 export interface Disk {
   readonly currentEpoch: number;
   readonly acceptedEpoch: number;

@@ -1,4 +1,4 @@
-/** What real servers did in a lab. */
+/** The result of running a scenario on real servers: the leaders and the logs. */
 export interface LabRun {
   /** The leader before the first step, and after each step. The list ends early if the servers did not settle. */
   readonly leaders: readonly (number | null)[];

@@ -5,7 +5,7 @@ import { areSidsKnown, type EnsembleView, isHierarchical } from "./merge-server-
 import { isServing, type ServerReport } from "./query-servers.ts";
 
 export interface SnapshotServer extends Member {
-  /** What this ensemble member reported. Undefined if none of the queried addresses is known to be this member. */
+  /** This ensemble member's status report. Undefined if none of the queried addresses is known to be this member. */
   readonly report: ServerReport | undefined;
   readonly zxid: bigint;
   readonly isDown: boolean;

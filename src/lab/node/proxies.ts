@@ -1,4 +1,4 @@
-/** TCP proxies between the servers. They stand in for a firewall, which would need root. */
+/** TCP proxies between the servers. They block traffic like a firewall, but do not need root. */
 import { connect, createServer, type Server, type Socket } from "node:net";
 import { loopback, type Ports } from "../config-files.ts";
 import { concat } from "../jute-encoding.ts";

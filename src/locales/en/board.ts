@@ -88,12 +88,12 @@ interface Doubt {
 }
 
 function doubtText({ why, empty, isOddStart }: Doubt, count: number): string {
-  const toldOfSuccess = `told that ${pluralForm(count, "it", "they")} succeeded`;
+  const successNotice = `told that ${pluralForm(count, "it", "they")} succeeded`;
   switch (why) {
     case "observer":
-      return `An observer gets only committed writes, so clients were ${toldOfSuccess}: a real ensemble cannot reach this initial state.`;
+      return `An observer gets only committed writes, so clients were ${successNotice}: a real ensemble cannot reach this initial state.`;
     case "quorum":
-      return `A quorum had ${them(count)}, so clients may have been ${toldOfSuccess}.${isOddStart ? " A real ensemble reaches this initial state only through a bug such as ZOOKEEPER-4643." : ""}`;
+      return `A quorum had ${them(count)}, so clients may have been ${successNotice}.${isOddStart ? " A real ensemble reaches this initial state only through a bug such as ZOOKEEPER-4643." : ""}`;
     case "members":
       return `If ${shortServers(empty)}, which had no data, ${pluralForm(empty, "is a new member", "are new members")}, ${pluralForm(count, "it was", "they were")} committed under the old membership, and clients were told so.`;
   }

@@ -21,7 +21,7 @@ export interface DataLoss {
 }
 
 /**
- * Transactions that a server was told to truncate, but still has in a snapshot. `cut` is the zxid that its log was
+ * Transactions that a server removed from its log, but still has in a snapshot. `cut` is the zxid that its log was
  * truncated to.
  */
 export interface TruncationRemnant {

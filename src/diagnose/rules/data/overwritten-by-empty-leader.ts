@@ -37,7 +37,7 @@ function findOverwrittenData({ data, logs }: Facts): FindingOf<"overwritten">[] 
 }
 
 /**
- * Returns whether the leader started an epoch that is no newer than the overwritten data. If so, the servers that
+ * Returns whether the leader started an epoch that is not newer than the overwritten data. If so, the servers that
  * elected the leader had lost that data.
  */
 function reusesEpoch({ had, leader, taken }: OverwrittenData, logs: readonly ServerLog[]): boolean {

@@ -82,7 +82,7 @@ interface Stop {
 }
 
 /**
- * Finds a period in which the supervisor had stopped so many servers that no quorum was left. Returns the log events
+ * Finds a period in which the supervisor had stopped enough servers to break the quorum. Returns the log events
  * that begin and end the period.
  */
 function findQuorumGap(

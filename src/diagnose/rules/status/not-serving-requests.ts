@@ -88,7 +88,7 @@ function findNonServingByStatus(facts: Facts): FindingOf<"not-serving">[] {
 }
 
 /**
- * Returns whether the server is known to be running. The error from `zkServer.sh status` is no proof, because it looks
+ * Returns whether the server is known to be running. The error from `zkServer.sh status` does not prove that: it is
  * the same for a stopped server and for a server without a leader.
  */
 function isRunning({ evidence, host }: StatusResponse, facts: Facts): boolean {
