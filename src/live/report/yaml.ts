@@ -1,3 +1,4 @@
+import { toFlowStyle } from "../../text/yaml-flow-style.ts";
 import { type Snapshot, toScenarioData } from "../ensemble-to-scenario.ts";
 import type { StatusMessages } from "./en/index.ts";
 
@@ -24,11 +25,4 @@ export function renderScenario(snapshot: Snapshot, caveats: readonly string[], m
     ...Object.entries(fields).map(([name, value]) => `${name}: ${toFlowStyle(value)}`),
   ];
   return `${lines.join("\n")}\n`;
-}
-
-function toFlowStyle(value: unknown): string {
-  if (Array.isArray(value)) return `[${value.join(", ")}]`;
-  if (typeof value !== "object" || value === null) return JSON.stringify(value);
-  const fields = Object.entries(value).map(([name, field]) => `${name}: ${toFlowStyle(field)}`);
-  return `{ ${fields.join(", ")} }`;
 }

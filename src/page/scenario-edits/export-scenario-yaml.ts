@@ -2,8 +2,10 @@
  * Writes a cluster as a YAML scenario file. It uses no YAML library, to keep the page small, and writes nested values
  * in flow style (`{ sid: 1 }`).
  */
+
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { serializeCluster } from "../../scenario/normalize/serialize.ts";
+import { toFlowStyle } from "../../text/yaml-flow-style.ts";
 import { readZxid, shortZxid } from "../../zxid.ts";
 import { toCluster } from "./apply-edit.ts";
 
@@ -29,11 +31,4 @@ export function clusterToYaml(cluster: Cluster): string {
         : `${key}: ${toFlowStyle(value)}\n`,
     )
     .join("");
-}
-
-function toFlowStyle(value: unknown): string {
-  if (Array.isArray(value)) return `[${value.map(toFlowStyle).join(", ")}]`;
-  if (typeof value !== "object" || value === null) return JSON.stringify(value);
-  const fields = Object.entries(value).map(([key, field]) => `${key}: ${toFlowStyle(field)}`);
-  return `{ ${fields.join(", ")} }`;
 }
