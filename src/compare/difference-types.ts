@@ -2,7 +2,6 @@ import type { Support } from "../trace/cluster/quorum.ts";
 import type { TwoLeadersUntil } from "./leadership-times.ts";
 import type { Row, Runs } from "./protocol-results.ts";
 
-/** A range of values: the minimum and the maximum. */
 export type Span = readonly [least: number, most: number];
 
 /** A group of protocols that have the same result. `is` holds that result. */
@@ -25,8 +24,8 @@ export type Difference =
       /** True if enough servers are up, but the network ends partitioned and no side has a majority. */
       readonly split: boolean;
       /**
-       * The protocols that end with no leader although some servers still consider themselves leader. Protocols with
-       * the same such servers form one group.
+       * The protocols that end without a real leader while some servers still think they lead. Grouped by the ids of
+       * those servers.
        */
       readonly believing: readonly Group<readonly number[]>[];
       /** The protocols that still have a leader because they use an external ZooKeeper service. */
@@ -45,8 +44,8 @@ export type Difference =
       readonly shorter: Group<Span> | null;
       readonly longer: Group<Span> | null;
       /**
-       * The protocols that use an external ZooKeeper service and never lost their leader, so they waited for no
-       * session.
+       * The protocols that use an external ZooKeeper service but never lost their leader. No session had to expire for
+       * them.
        */
       readonly spared: readonly string[];
     }
@@ -66,9 +65,7 @@ export type Difference =
       readonly unguarded: readonly string[];
       /** The protocols in which, if there are two leaders at once, the other servers reject the older leader. */
       readonly refused: readonly string[];
-      /**
-       * The protocols in which two leaders keep working at once until a later scenario step, or to the end of the run.
-       */
+      /** The protocols in which two leaders both keep working, until a later scenario step or the end of the run. */
       readonly both: readonly string[];
     }
   /** The outcome of uncommitted writes. `outside` lists the protocols that only elect and do not manage data. */
@@ -90,8 +87,8 @@ export type Difference =
       readonly several: readonly Group<readonly number[]>[];
     }
   /**
-   * The protocols differ in how many watches fire. More fire if all servers watch one znode than in Curator's queue.
-   * `groups` groups the protocols by their number of fired watches, highest first.
+   * The number of watches that fired in each protocol, highest first. In Curator, each server watches only one other
+   * server, so few watches fire.
    */
   | { readonly kind: "watches"; readonly groups: readonly Group<number>[] };
 
@@ -108,7 +105,7 @@ export function needsSentence(difference: Difference): difference is NarratedDif
   return !(kindsInTables as readonly string[]).includes(difference.kind);
 }
 
-/** Groups the rows' protocols by the value that `of` returns, in order of first appearance. */
+/** Groups protocols by one of their results, such as the leader. `of` reads that result from a protocol's row. */
 export function groupRows<T>(rows: readonly Row[], of: (row: Row) => T): Group<T>[] {
   const groups = new Map<string, { protocols: string[]; is: T }>();
   for (const row of rows) {

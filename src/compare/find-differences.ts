@@ -71,8 +71,8 @@ function stepsOf({ steps }: TraceCluster): StepAction[] {
 }
 
 /**
- * Whether the cluster begins without a leader and starts its servers in several scenario steps. The protocols' election
- * times cannot be compared in that case. They would include the simulator's idle waiting while too few servers are up.
+ * Whether the servers of a new cluster start in several scenario steps. Election times then include the wait for enough
+ * servers, so they cannot be compared.
  */
 function startsInSeveralSteps(cluster: TraceCluster): boolean {
   return (cluster.leader ?? null) === null && stepsOf(cluster).filter(({ start }) => start !== undefined).length > 1;
@@ -143,8 +143,7 @@ function findTwoLeaders(rows: readonly Row[]): Difference[] {
 }
 
 /**
- * The protocols that cannot reject the actions of a stale leader (no fencing), because those actions carry no term or
- * epoch.
+ * The protocols without fencing: a leader's actions carry no term or epoch, so an outdated leader cannot be rejected.
  */
 const unfencedProtocols = ["znode-race", "curator"];
 
@@ -186,8 +185,8 @@ function compareEligible(rows: readonly Row[]): Difference[] {
 }
 
 /**
- * Checks that a protocol ended with a leader, and that its list of possible winners (`eligible`) includes the winner of
- * every run.
+ * Returns whether every run was won by a server in `eligible`, the list of possible winners. Returns false if there is
+ * no final leader.
  */
 function isEligibleListComplete({ leader, eligible, runs }: Row): boolean {
   if (leader === null) return false;

@@ -4,18 +4,19 @@ import { LeadershipTracker } from "../trace/trackers/leadership-tracker.ts";
 import { ActiveTimeClock } from "../trace/trackers/non-idle-time.ts";
 
 /**
- * Durations in virtual ms, counted from the start of the first server. Idle time at the end of a step is excluded.
+ * Durations in simulated ms, counted from the start of the first server. Idle time at the end of a scenario step is
+ * excluded.
  */
 export interface MeasuredTimes {
   /** Time without a leader. */
   readonly withoutMs: number;
-  /** Time without a leader, counted only after the first leader existed. */
+  /** Time without a leader, not counting the time before the first leader. */
   readonly lostMs: number;
   /** Time with two or more leaders. */
   readonly twoMs: number;
   /**
-   * How long several servers stayed leader at once: until a later scenario step (its number), or to the `end` of the
-   * run. Null if no such period outlasted the step in which it began.
+   * When the period with two leaders ended: in a later scenario step (its number) or at the `end` of the run. Null if
+   * there was no such period, or it began and ended in one step.
    */
   readonly twoUntil: TwoLeadersUntil;
 }
@@ -43,9 +44,9 @@ export class LeadershipTimes {
   #led: boolean;
   #twoMs = 0;
   #twoUntil: TwoLeadersUntil = null;
-  /** Whether there have been several leaders continuously since this step began. */
+  /** Whether there have been several leaders ever since the current scenario step began. */
   #twoBefore = false;
-  /** Number of the current step, starting at 1. */
+  /** Number of the current scenario step, starting at 1. */
   #step = 0;
   #vacant = false;
 
@@ -85,8 +86,8 @@ export class LeadershipTimes {
   }
 
   /**
-   * Records whether there is a leader now, and the scenario step in which a period with several leaders ended. Called
-   * whenever the set of leaders may have changed.
+   * Updates the flags after the set of leaders may have changed. If a period with two leaders has just ended, records
+   * the scenario step.
    */
   #look(): void {
     if (this.#tracker.isVacant) this.#vacant = true;
@@ -101,7 +102,7 @@ export class LeadershipTimes {
     this.#twoBefore = this.#tracker.count > 1;
   }
 
-  /** Adds `ms` to the time without a leader or to the time with several leaders, if either applies now. */
+  /** Counts `ms` of elapsed time, if there is currently no leader or more than one. */
   #pass(ms: number): void {
     if (ms === 0) return;
     if (this.#tracker.isVacant) {

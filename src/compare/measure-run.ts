@@ -4,16 +4,16 @@ import { LeadershipTimes } from "./leadership-times.ts";
 import type { Run } from "./protocol-results.ts";
 import type { Summary } from "./run-summary-type.ts";
 
-/** The fields that every protocol's result line has. */
+/** The fields that the last line of a trace (the result) has in every protocol. */
 export interface RunResult {
   readonly leader: number | null;
   readonly t: number;
-  /** Number of messages sent, if the result line includes it. */
+  /** Number of messages sent, if the protocol reports it. */
   readonly messages?: number;
   readonly servers: readonly { readonly sid: number; readonly state: ServerState }[];
 }
 
-/** The measurements that each protocol supplies itself, in addition to those that `RunMeter` takes. */
+/** The measurements that a protocol computes itself. `RunMeter` computes all other measurements. */
 export type ProtocolMeasurements = Summary & {
   /** The servers that could be elected at the end of the run. */
   readonly eligible: readonly number[];
@@ -34,9 +34,9 @@ export class RunMeter {
   /** Whether there has been a leader at any time. */
   #led: boolean;
   #lostLeader = false;
-  /** The servers that were eligible when this step began. Undefined if there was a leader at that time. */
+  /** The servers that could be elected when the current scenario step began. Undefined if there was a leader then. */
   #ready: readonly number[] | undefined;
-  /** The servers that were eligible the last time there was no leader. */
+  /** The servers that could be elected the last time there was no leader. */
   #eligible: readonly number[] | undefined;
   /** Whether there is currently no leader. */
   #isVacant: boolean;
@@ -62,8 +62,8 @@ export class RunMeter {
   }
 
   add(event: AnyEvent): void {
-    // Leave `message` events out of the time measurement. Runs with further seeds emit no such events, and all runs
-    // must be measured in the same way.
+    // Ignore `message` events when measuring time. With `--runs`, only the first run emits them, and all runs must be
+    // measured alike.
     if (event.type !== "message") this.#times.add(event);
     if (event.type === "send") this.#messages++;
     else if (event.type === "message") {
@@ -108,10 +108,7 @@ export class RunMeter {
     if (Array.isArray(resume)) for (const sid of resume) this.#gone.delete(sid);
   }
 
-  /**
-   * Handles the expiry of server `sid`'s session. Records whether the election had to wait for this expiry. That can be
-   * the case if `sid` is the old leader, or is down or paused.
-   */
+  /** Called when the session of server `sid` expires. Records whether the election had to wait for that. */
   #expires(sid: number): void {
     if (this.#times.leaders.length > 0) return;
     if (sid === this.#holding) this.#waitedForSession = true;
@@ -144,8 +141,8 @@ export class RunMeter {
   }
 
   /**
-   * Returns the servers that could have won the last election. Normally these were recorded at the start of a scenario
-   * step. If that list is missing or lacks the final leader, returns `atEnd`, the list at the end of the run.
+   * Returns the servers that could have won the last election. `atEnd` is the fallback if no recorded list contains the
+   * final leader.
    */
   #eligibleOf(leader: number | null, atEnd: readonly number[]): readonly number[] {
     const known = this.#eligible;

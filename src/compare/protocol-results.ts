@@ -23,13 +23,16 @@ export interface Run extends Summary {
    */
   readonly withoutServiceMs: number | null;
   /**
-   * The scenario step (numbered from 1) that ended an outage from which the cluster could not recover by itself. Such
-   * an outage has no meaningful length. Null if there was no such outage.
+   * The scenario step (from 1) that ended an outage, such as a restart that restored the quorum. The length of that
+   * outage depends only on the scenario. Null if no outage needed a step to end.
    */
   readonly withoutServiceUntil: number | null;
   /** Virtual time with two or more leaders, in ms. Null if this lasted until a later step or to the end. */
   readonly twoLeadersMs: number | null;
-  /** If `twoLeadersMs` is null, the step that ended the overlap of leaders, or `end` if none did. */
+  /**
+   * The scenario step that ended the period with two leaders, or `end` if no step did. Set only if `twoLeadersMs` is
+   * null.
+   */
   readonly twoLeadersUntil: TwoLeadersUntil;
   /** Whether the protocol uses an external ZooKeeper service. */
   readonly service: boolean;
@@ -44,22 +47,22 @@ export interface Run extends Summary {
 /** The measurements that vary between seeds. */
 export interface Numbers {
   /**
-   * Time without a leader, in ms. Null if the run ends without a leader. When runs are sorted, null counts as longer
-   * than any duration.
+   * Time without a leader, in ms. Null if the run ends without a leader. For the median and the worst case, null counts
+   * as infinite.
    */
   readonly withoutLeaderMs: number | null;
   readonly withoutServiceMs: number | null;
   /**
-   * The scenario step that ended an outage, or null. When runs are sorted, such an outage counts as longer than any
-   * measured duration.
+   * The scenario step that ended an outage, or null. For the median and the worst case, that outage counts as longer
+   * than any time in ms.
    */
   readonly withoutServiceUntil: number | null;
   readonly messages: number;
   /** Number of election attempts, or null if the protocol has no such concept. */
   readonly attempts: number | null;
   /**
-   * Time with two or more leaders, in ms. Null if the overlap lasted until a later scenario step or to the end of the
-   * run. When runs are sorted, measured durations come first, then "until a later step", then "to the end".
+   * Time with two or more leaders, in ms. Null if they remained until a later scenario step or the end of the run. For
+   * the median and the worst case, null counts as longer than any time in ms.
    */
   readonly twoLeadersMs: number | null;
   readonly twoLeadersUntil: TwoLeadersUntil;

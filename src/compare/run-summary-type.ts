@@ -8,21 +8,24 @@ export interface Summary {
   /** Number of election attempts, in the protocol's own unit. Null if the protocol has no such concept. */
   readonly attempts: { readonly count: number; readonly unit: "round" | "term" | "attempt" | "turn" } | null;
   /**
-   * The outcome of the writes that were uncommitted when a leader was lost: `kept`, `lost` or `split` (some of each).
-   * `open`: undecided, because the run ends without a leader. `none`: there were no such writes. `outside`: the
-   * protocol only elects and does not manage data. `committed-lost`: committed writes were lost; this overrides the
-   * other values.
+   * What happened to the writes that were uncommitted when a leader was lost.
+   *
+   * - `kept`, `lost`: all were kept, or all were lost.
+   * - `split`: some were kept and some were lost.
+   * - `open`: undecided, because the run ends without a leader.
+   * - `none`: there were no such writes.
+   * - `outside`: the protocol only elects a leader and stores no data.
+   * - `committed-lost`: even committed writes were lost. This overrides the other values.
    */
   readonly write: "kept" | "lost" | "split" | "committed-lost" | "open" | "none" | "outside";
   /**
-   * Time after a failure in which no leader could serve requests, in virtual ms. Null if the run ends that way. Absent
-   * if only the election is simulated. `compare` then uses the time without a leader instead.
+   * Time after a failure in which no leader could serve requests, in simulated ms. Null if the run ends during that
+   * outage. If absent, `compare` uses the time without a leader.
    */
   readonly withoutServiceMs?: number | null;
   /**
-   * The scenario step (numbered from 1) that ended an outage from which the cluster could not recover by itself.
-   * `withoutServiceMs` then covers only the time until the cluster went idle. Null if the outage ended by itself or
-   * never ended.
+   * The scenario step (from 1) that ended an outage, such as a restart that restored the quorum. The idle wait for that
+   * step is not part of `withoutServiceMs`. Null if the outage ended by itself or never ended.
    */
   readonly withoutServiceUntil?: number | null;
 }

@@ -10,12 +10,11 @@ export function median(values: readonly number[]): number {
   return sorted.length % 2 === 1 ? upper : ((sorted[sorted.length / 2 - 1] ?? Number.NaN) + upper) / 2;
 }
 
-/** Maximum number of bars in a histogram. */
 const maxBuckets = 10;
 
 /**
- * Builds a histogram with at most ten buckets of equal width. The width is the smallest sufficient value in the series
- * 1, 2, 5, 10, 20, 50, and so on. Each bucket starts at a multiple of the width. Empty buckets in between are kept.
+ * Builds a histogram with at most ten buckets, including empty ones. All have the same round width, such as 1, 2, 5, 10
+ * or 20.
  *
  * @param values non-negative integers
  */
@@ -92,15 +91,18 @@ export class RunStatistics {
   }
 }
 
-/** A duration in ms. `until` is set if the period lasted until a later step or to the end of the run. */
+/**
+ * The length of a period, such as an outage. `until` is set if it lasted until a later scenario step or the end of the
+ * run.
+ */
 interface Span {
   readonly ms: number | null;
   readonly until: TwoLeadersUntil;
 }
 
 /**
- * Returns the median duration. If either of the two middle durations has no known length, returns the one that sorts
- * last instead of their mean.
+ * Returns the median duration. If the two middle durations cannot be averaged (one has no length in ms), returns the
+ * longer one.
  */
 function medianSpan(all: readonly Span[]): Span {
   const sorted = [...all].sort(shorterFirst);

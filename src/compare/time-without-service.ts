@@ -6,9 +6,11 @@ import type { Summary } from "./run-summary-type.ts";
 
 /** The conditions under which a protocol's leader can serve requests. */
 export interface ServiceRequirements {
-  /** Whether the leader can currently reach the servers or the service that it needs. */
+  /** Whether the leader can currently reach what it needs to work, such as a majority of the servers. */
   isServed(leader: number, reachability: Reachability): boolean;
-  /** Whether a new leader starts serving with this event. If absent, a leader serves as soon as it is elected. */
+  /**
+   * Whether this event makes a new leader ready to serve requests. By default, a leader is ready once it is elected.
+   */
   begins?(event: AnyEvent): boolean;
 }
 

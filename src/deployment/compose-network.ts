@@ -4,10 +4,7 @@ import { fieldsOf } from "../parsers/object-guards.ts";
 import type { ComposeProject, ComposeService } from "./compose-project.ts";
 import type { Variable } from "./env-variables.ts";
 
-/**
- * A misconfigured client setting. It connects to a container by name, but uses the port that is published on the host
- * instead of the container's own port.
- */
+/** A client setting with the wrong port: it names a container, but uses the port published on the Docker host. */
 export interface HostPortConnection {
   /** The address that the client setting uses, for example "zoo2:2182". */
   readonly address: string;
@@ -17,14 +14,14 @@ export interface HostPortConnection {
 }
 
 /**
- * The minimum number of containers with numbered names (zk1, zk2, zk3) that are assumed to form one ensemble. Just two
- * such containers may belong to separate systems.
+ * At least this many containers with numbered names (zk1, zk2, zk3) count as one ensemble. Two may be unrelated
+ * servers.
  */
 const minNumbered = 3;
 
 /**
- * Returns whether the named containers seem intended to form one ensemble. That is assumed if a client setting lists
- * several of them, or if their names are numbered (zk1, zk2, zk3).
+ * Returns whether containers seem to belong to one ensemble: a client setting lists several of them, or their names are
+ * numbered.
  */
 export function looksLikeEnsemble(names: readonly string[], settings: readonly Variable[]): boolean {
   const isList = ({ value }: Variable) => names.filter((name) => findPortsOfHost(value, name).length > 0).length > 1;
@@ -75,17 +72,14 @@ function hostNamesOf({ name, fields: { container_name, hostname, networks } }: C
 }
 
 /**
- * Returns the host names that a Compose service's `extra_hosts`, `links` and `external_links` make resolvable for it.
+ * Returns the extra host names that a Compose service can resolve through `extra_hosts`, `links` and `external_links`.
  */
 function addedHostNamesOf({ fields: { extra_hosts, links, external_links } }: ComposeService): string[] {
   const linked = [...namesIn(links), ...namesIn(external_links)].map((link) => link.replace(/^.*:/, ""));
   return [...namesIn(extra_hosts).map((host) => host.replace(/[:=].*$/, "")), ...linked];
 }
 
-/**
- * Returns the host names of all containers in a Compose project, plus those that the service `own` adds with
- * `extra_hosts` or links.
- */
+/** Returns the names of all containers in a Compose project, plus the `extra_hosts` and links of the service `own`. */
 export function findHostNames({ services }: ComposeProject, own: ComposeService): string[] {
   return [...new Set([...services.flatMap(hostNamesOf), ...addedHostNamesOf(own)])];
 }
@@ -108,7 +102,6 @@ function networksOf({ fields }: ComposeService, project: ComposeProject): string
     const { name, external } = fieldsOf(project.networks[key]);
     return String(name ?? fieldsOf(external)["name"] ?? key);
   });
-  // Treat the networks as unknown if a network name contains a variable or ends in `_default`. Such a name may refer to
-  // this project's default network.
+  // A name such as `${NET}` or `app_default` may mean this project's default network, so the networks are unknown.
   return names.some((name) => name.includes("$") || name.endsWith("_default")) ? undefined : names;
 }

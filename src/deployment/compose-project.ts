@@ -1,6 +1,6 @@
 /**
- * Loads the services of a Compose project as the Compose Specification describes: interpolated, merged, and with their
- * env files.
+ * Loads the services of a Compose project. Expands variables, merges the override file and reads env files, as the
+ * Compose Specification describes.
  */
 
 import { fieldsOf } from "../parsers/object-guards.ts";
@@ -40,7 +40,7 @@ interface Definition {
   readonly environment: ReadonlyMap<string, Variable>;
   readonly line: number;
   readonly imageLine: number | undefined;
-  /** Returns "reset" or "override" if the service's field at `path` has that YAML tag, which turns off merging. */
+  /** Returns the YAML tag of the field at `path`, if it is `!reset` or `!override`. Both tags turn off merging. */
   readonly tagOf: (...path: readonly string[]) => string | undefined;
 }
 
@@ -132,7 +132,9 @@ function mergeDefinitions(base: Definition, override: Definition): Definition {
   return { ...base, fields, environment, imageLine: override.imageLine ?? base.imageLine };
 }
 
-/** Converts the short syntax of a service's `networks` or `env_file` to the long one, so that both can be merged. */
+/**
+ * Converts `networks` from a list to a map, and `env_file` from a string to a list, so that two files can be merged.
+ */
 function normalizeField(key: string, value: unknown): unknown {
   if (key === "networks" && Array.isArray(value)) return Object.fromEntries(value.map((name) => [name, null]));
   return key === "env_file" && typeof value === "string" ? [value] : value;
@@ -149,12 +151,12 @@ function mergeValues(base: unknown, override: unknown): unknown {
 
 const taskSlot = /\{\{ *\.Task\.Slot *\}\}/g;
 
-/** Maximum number of Swarm tasks that are read for one service. */
+/** Maximum number of Docker Swarm replicas that are read for one service. */
 export const maxTasks = 100;
 
 /**
- * Applies a service's env files to its definition. Returns one service, or one service per Swarm replica if the
- * definition uses `{{.Task.Slot}}`.
+ * Builds a service from its definition and env files. If the definition uses `{{.Task.Slot}}`, builds one service per
+ * Swarm replica.
  */
 function toServices(
   name: string,

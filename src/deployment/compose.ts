@@ -39,8 +39,8 @@ export interface ComposeServer extends ContainerServer {
   /** The names of the other containers in the Compose file that share no network with this container. */
   readonly onOtherNetworks?: readonly string[];
   /**
-   * The container's ports that other hosts can reach. Undefined if the ports are unknown, or if the container has its
-   * own IP address.
+   * The ports that the container publishes to other hosts. Undefined if they are unknown, or the container has its own
+   * IP address.
    */
   readonly published: readonly number[] | undefined;
   /** The container port for each host port. */
@@ -49,20 +49,16 @@ export interface ComposeServer extends ContainerServer {
    * Set if something outside the input, such as a mounted file or a start command, may add to the container's settings.
    */
   readonly isOpen?: true;
-  /**
-   * The number of containers that run with this server's variables (its replicas). A Swarm global service counts as 2.
-   */
+  /** The number of replicas of the container. A Swarm global service counts as 2. */
   readonly copies: number;
   /** The ZooKeeper version in the tag of the image. */
   readonly version: ImageVersion | undefined;
   /**
-   * Set if the container seems intended for an ensemble but has no server list. The value is the line number of the
-   * container's definition.
+   * The line that defines the container. Set only if the container seems to belong to an ensemble but has no server
+   * list.
    */
   readonly unlisted?: number;
-  /**
-   * Set if one service or workload starts several replicas of the container, which then all have the same server id.
-   */
+  /** Set if the container has several replicas. All of them then get the same server id. */
   readonly scaled?: Scaled;
   /** Client settings that connect to this container by name, but wrongly use the port published on the host. */
   readonly miscalled?: readonly HostPortConnection[];
@@ -143,7 +139,7 @@ function buildServer(service: ComposeService): ContainerServer {
   const label = task === undefined ? name : `${name}.${task}`;
   const server = buildContainerServer(label, imageOf(service), variables, findOutsideSources(service));
   const hasList = server.settings.some(({ key }) => key.startsWith("server."));
-  // Return no settings if the server id or server list comes from a shell variable whose value is unknown.
+  // An unknown shell variable supplies the server id or server list, so the settings cannot be checked.
   const isHidden = !hasList && hasPlaceholder(variables.get(...serverListVariables, ...serverIdVariables)?.value ?? "");
   if (isHidden) return { ...server, settings: [], myid: undefined, ignored: [] };
   return mountsMyid(service) ? { ...server, myid: undefined } : server;
@@ -159,10 +155,7 @@ function mountsMyid({ fields }: ComposeService): boolean {
   return /\bmyid\b/.test(JSON.stringify(fields["volumes"] ?? ""));
 }
 
-/**
- * Lists the sources of configuration for a Compose service whose effect is unknown: unread env files, mounted files and
- * start commands.
- */
+/** Lists what may change a service's settings in unknown ways: unread env files, mounted files and start commands. */
 function findOutsideSources(service: ComposeService): Unevaluated[] {
   const { name, fields, unreadEnvFiles } = service;
   const sources: Unevaluated[] = unreadEnvFiles.map((file) => ({ kind: "file", name: file }));
@@ -178,10 +171,7 @@ function hasOutsideConfig(service: ComposeService): boolean {
   return findOutsideSources(service).length > 0 || "configs" in fields || mayHoldConfig(fields["volumes"]);
 }
 
-/**
- * Returns whether a service certainly has no server list. This requires a known image, and no variable, mounted file or
- * start command that could supply the list.
- */
+/** Returns whether a service certainly has no server list: its image is known, and nothing could supply a list. */
 function cannotGetServerList(service: ComposeService): boolean {
   const { list } = variablesOfImage(imageOf(service)) ?? {};
   if (list === undefined || hasOutsideConfig(service)) return false;

@@ -17,8 +17,8 @@ const flags = /^(?:-[dhitP]+|--(?:detach|interactive|tty|rm|init|privileged|publ
 const inspectionCommand = /^(?:.*\/)?(?:(?:ba|a|da|z)?sh|cat|ls|env|id|echo|printenv|nc|ping|zkCli\.sh)$/;
 
 /**
- * Finds the ZooKeeper servers that the `docker run` commands in a text start. A server is returned if its command sets
- * an id or a server list, or if the server seems intended for an ensemble.
+ * Finds the ZooKeeper servers in pasted `docker run` commands. Skips servers that show no sign of belonging to an
+ * ensemble, such as an id or a server list.
  */
 export function parseDockerRunCommands(text: string): ComposeServer[] {
   const lines = splitLines(text);
@@ -37,8 +37,8 @@ export function parseDockerRunCommands(text: string): ComposeServer[] {
 }
 
 /**
- * Sets `unlisted` on the servers that have no server list but seem intended for an ensemble, because they have
- * different ids or numbered names.
+ * Marks servers as `unlisted` if their server list seems forgotten. The sign is several servers with different ids or
+ * numbered names.
  */
 function markUnlisted(servers: readonly StartedContainer[]): StartedContainer[] {
   const bare = servers.filter(
@@ -66,7 +66,8 @@ interface Word {
 }
 
 /**
- * Parses one `docker run` command. Returns undefined unless it starts a ZooKeeper server whose variables are known.
+ * Parses one `docker run` command. Returns undefined if it does not start ZooKeeper, or uses shell variables for
+ * ZooKeeper's settings.
  *
  * @param first the number of the first line
  * @param isJoined whether `docker network connect` adds containers to a network later

@@ -6,7 +6,7 @@ export interface Variable {
 }
 
 export class Variables {
-  /** The number of the input line that defines the container. Messages about a variable that is not set point to it. */
+  /** The line number of the container's definition. An error about a missing variable points to this line. */
   readonly top: number;
   readonly #all: ReadonlyMap<string, Variable>;
 
@@ -29,10 +29,7 @@ export class Variables {
   }
 }
 
-/**
- * Returns the unexpanded placeholders in a value, such as `$HOST`, `$(POD_NAME)` or `{{ .Values.id }}`. For a variable,
- * only its name is returned.
- */
+/** Returns the unexpanded placeholders in a value. Example: `$HOST:{{ .port }}` gives `HOST` and `{{ .port }}`. */
 export function findPlaceholders(value: string): string[] {
   return Array.from(value.matchAll(/\$[{(]?(\w*)|\{\{[^{}]*(?:\}\})?/g), ([whole, name]) => name || whole);
 }

@@ -1,4 +1,4 @@
-/** Works out the zoo.cfg and myid that the entry point of an image writes from a container's variables. */
+/** Predicts the zoo.cfg and myid files that a Docker image writes at startup from its environment variables. */
 
 import type { Property } from "../parsers/properties.ts";
 import { findPlaceholders, hasPlaceholder, type Variable, Variables } from "./env-variables.ts";
@@ -14,15 +14,16 @@ export const serverListVariables: readonly string[] = [
   ...new Set(configurableImages.map(({ variables }) => variables.list)),
 ];
 
-/**
- * A source of a container's ZooKeeper settings whose effect is unknown, such as a mounted file that is not part of the
- * input.
- */
+/** Something that may change a container's ZooKeeper settings in an unknown way, such as a mounted file. */
 export interface Unevaluated {
   /**
-   * The kind of source whose effect is unknown. "variable": a variable whose value is set elsewhere. "file": a file
-   * with variables or a server id. "config": a mounted configuration. "image": an unknown image. "script": the
-   * container's start command.
+   * What may change the settings:
+   *
+   * - "variable": a variable whose value is set elsewhere.
+   * - "file": a file with variables or a server id.
+   * - "config": a mounted configuration file.
+   * - "image": an unknown image.
+   * - "script": the container's start command.
    */
   readonly kind: "variable" | "file" | "config" | "image" | "script";
   /** The name of the variable, file or image. For the kinds "config" and "script", this is the container's name. */
@@ -43,7 +44,7 @@ export interface IgnoredVariable {
 
 export type VariableProblem = ListProblem | "no-client-port" | "no-id";
 
-/** A variable that the image requires and that is missing, or whose value the image cannot use. */
+/** An environment variable that is required but missing, or that has an invalid value. */
 export interface BadVariable {
   readonly name: string;
   readonly problem: VariableProblem;
@@ -74,10 +75,10 @@ export interface ContainerServer {
 }
 
 /**
- * Works out the zoo.cfg settings and myid that a container's image writes from its environment variables.
+ * Predicts the zoo.cfg settings and myid that a container's image writes from its environment variables.
  *
- * @param image undefined if only the variables were given; their names then identify the image
- * @param outside files and commands that may add to the variables or replace the configuration
+ * @param image the image name; if undefined, the image is guessed from the names of the variables
+ * @param outside mounted files and start commands that may change the settings
  */
 export function buildContainerServer(
   name: string,
@@ -97,8 +98,7 @@ export function buildContainerServer(
   const isReadable = !isForeign || !entries.some(isMalformed);
   const lines = list && isReadable ? entries.map((entry) => ({ ...entry, line: list.line, column: 1 })) : [];
 
-  // Report missing or ignored variables only if the image is known and no mounted file or start command could change
-  // its settings.
+  // Report missing or ignored variables only for a known image without mounted files or start commands.
   const isClosed = known !== undefined && outside.length === 0;
   const isAsWritten = known !== undefined && outside.every(({ kind }) => kind === "file");
   const ignored = isClosed && idVariable ? findIgnoredVariables(profile, variables) : [];
@@ -130,9 +130,7 @@ export function buildContainerServer(
   };
 }
 
-/**
- * Guesses which known image (Bitnami, Confluent or the official one) a container runs from the names of its variables.
- */
+/** Guesses the image (Bitnami, Confluent or official) from the names of the environment variables. */
 function guessProfile(variables: Variables): ImageProfile {
   if (variables.has(bitnamiImage.variables.id)) return bitnamiImage;
   const isZoo = variables.get(officialImage.variables.id, officialImage.variables.list) !== undefined;
@@ -150,8 +148,8 @@ function namesReadBy({ variables, settings, extraLines, numberedSettings = {} }:
 }
 
 /**
- * Handles variables whose value the image reads from a file, as with `ZOO_SERVERS_FILE`. Replaces each such value with
- * a placeholder, because it is unknown. Returns the new variables and the list of files.
+ * Some images read a variable from a file, as with `ZOO_SERVERS_FILE`. Sets each such variable to a placeholder, and
+ * lists the files.
  */
 function resolveValueFiles(variables: Variables, profile: ImageProfile) {
   const all = new Map<string, Variable>(variables.all.map((one) => [one.name, one]));
@@ -193,8 +191,8 @@ function readSettings(profile: ImageProfile, variables: Variables, areAllKnown: 
 }
 
 /**
- * Returns the zoo.cfg settings that come from an image's general-purpose variables, such as `ZOO_CFG_EXTRA`. They
- * override settings from dedicated variables.
+ * Returns the zoo.cfg settings from general variables such as `ZOO_CFG_EXTRA`. These override specific variables such
+ * as `ZOO_TICK_TIME`.
  */
 function readExtraSettings({ extraLines, extraPrefix, numberedSettings = {} }: ImageProfile, variables: Variables) {
   return variables.all.flatMap(({ name, value, line }): Property[] => {

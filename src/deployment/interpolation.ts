@@ -1,11 +1,11 @@
 /** Replaces variables in the values of a Compose file (Compose Specification, "Interpolation"). */
 
-/** Matches `$$`, `$NAME`, `${NAME}` and `${NAME:-default}`, whose default may contain one more level of braces. */
+/** Matches `$$`, `$NAME`, `${NAME}` and `${NAME:-default}`. The default may itself be `${OTHER}`. */
 const expression = /\$(?:(\$)|([A-Za-z_]\w*)|\{(\w+)(?:(:?)([-+?])((?:[^{}]|\{[^{}]*\})*))?\})/g;
 
 /**
- * The maximum length of a value after variable expansion. Past this length, variables stay unexpanded. Variables that
- * refer to each other could otherwise double in size with each line.
+ * Variable expansion stops when a value reaches this length. Without a limit, lines such as `B=$A$A` could double the
+ * size again and again.
  */
 const maxLength = 100_000;
 
@@ -15,8 +15,7 @@ const maxLength = 100_000;
  */
 export function interpolate(text: string, known: ReadonlyMap<string, string>): string {
   let length = text.length;
-  // Treat a value that is only `${NAME:-}` as `${NAME}`: an empty default is useless, so the value must come from the
-  // shell.
+  // A value that is only `${NAME:-}` is meant to come from the shell, so ignore its empty default.
   const required = text.replace(/^(\$\{\w+):?-\}$/, "$1}");
   return required.replace(expression, (_, dollar, bare, braced, colon, operator, argument = "") => {
     if (dollar) return "$";

@@ -10,17 +10,14 @@ export interface ImageVariables {
   /** The name of the image's variable for the server list, such as ZOO_SERVERS. */
   readonly list: string;
   /**
-   * The name of the variable that allows four-letter commands, such as `mntr`. If the image has no such variable, this
-   * is the variable for JVM options.
+   * The variable with which the user enables four-letter commands, such as `mntr`. In some images, it is the variable
+   * for JVM options.
    */
   readonly commands: string;
 }
 
 export interface ImageProfile {
-  /**
-   * Matches the names under which the image is published. A copy under another name does not match, because its entry
-   * point may differ.
-   */
+  /** Matches the image's published names. Renamed copies do not match, because their start script may differ. */
   readonly image: RegExp;
   readonly variables: ImageVariables;
   /** The format in which the image expects its server list variable. See `parse-server-list-variable.ts`. */
@@ -37,19 +34,19 @@ export interface ImageProfile {
    */
   readonly extraLines?: string;
   /**
-   * The prefix of variables that set any zoo.cfg setting, such as `ZOO_CFG_`. An underscore in the rest of the name
-   * stands for a dot.
+   * The prefix of variables that can set any zoo.cfg setting. Example: with `ZOO_CFG_`, the variable `ZOO_CFG_a_b` sets
+   * `a.b`.
    */
   readonly extraPrefix?: string;
   /**
-   * For settings such as `group`, the variable whose semicolon-separated values become `group.1`, `group.2` and so on.
+   * The variables for numbered settings. Example: `ZOOKEEPER_GROUPS=1:2;3:4` becomes `group.1=1:2` and `group.2=3:4`.
    */
   readonly numberedSettings?: Readonly<Record<string, string>>;
   /** Whether the image reads the value of a variable `NAME` from the file that `NAME_FILE` points to. */
   readonly readsValuesFromFiles?: true;
   /**
-   * True if the container exits when the client port is missing, or when there is a server list but no server id. In
-   * images without this flag, the id defaults to 1.
+   * True if the container needs a client port to start, and also a server id if it has a server list. Other images
+   * default to id 1.
    */
   readonly requiresIdAndPort?: true;
   /**

@@ -12,7 +12,10 @@ type Path = readonly (string | number)[];
 
 export interface KubernetesObject {
   readonly fields: Fields;
-  /** Returns the line of the value at `path`, or of one of its keys. */
+  /**
+   * Returns the line number of the YAML value at `path`. If `key` is given, returns the line of that key within the
+   * value.
+   */
   lineOf(path: Path, key?: string): number;
 }
 
@@ -92,8 +95,8 @@ export function extractContainers(
 }
 
 /**
- * Reports whether something other than its variables, such as a start command, may change a Kubernetes container's
- * settings. Returns one item of kind "script" if so, and otherwise an empty list.
+ * Returns one "script" item if a start command, volume or similar may change the container's settings in an unknown
+ * way.
  */
 export function findOutsideSources(name: string, { isScripted, isOpen }: Container): Unevaluated[] {
   return isScripted || isOpen ? [{ kind: "script", name }] : [];

@@ -15,8 +15,8 @@ import {
 import { parseImageVersion, variablesOfImage } from "./look-up-image.ts";
 
 /**
- * Returns the ZooKeeper servers in Kubernetes manifests. A server is included only if its id is known, or if it
- * certainly has no server list.
+ * Returns the ZooKeeper servers in Kubernetes manifests that can be checked: those with a known id or without any
+ * server list.
  */
 export async function readManifest(text: string): Promise<ComposeServer[]> {
   const objects = await parseKubernetesObjects(text);
@@ -51,10 +51,7 @@ function serversOf(object: KubernetesObject, isWanted: (one: Container) => boole
     });
 }
 
-/**
- * Returns whether a container certainly has no server list. This requires a known image, and no variable, volume or
- * start command that could supply the list.
- */
+/** Returns whether a container certainly has no server list: its image is known, and nothing could supply a list. */
 function cannotGetServerList({ image, variables, isScripted, isOpen }: Container): boolean {
   return (
     !isScripted &&

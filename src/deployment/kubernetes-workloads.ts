@@ -35,11 +35,12 @@ export interface StatefulSet {
   /** Set if the server id variable takes its value from a pod field that is not a number, such as the pod name. */
   readonly wrongId: { readonly field: string; readonly text: string; readonly line: number } | undefined;
   readonly line: number;
-  /** The number of pods, the ordinal of the first one, and the line of `replicas`. */
-  readonly pods: { readonly count: number; readonly start: number; readonly line: number };
   /**
-   * Set if a start script computes the server id from the pod's ordinal. `from` is the id of the pod with ordinal 0.
+   * `count` is the number of pods, `start` is the first pod's number (0 in `zk-0`), and `line` is the line of
+   * `replicas`.
    */
+  readonly pods: { readonly count: number; readonly start: number; readonly line: number };
+  /** Set if a start script computes the server id from the number in the pod's name. `from` is the id of pod 0. */
   readonly numbered: { readonly from: number; readonly line: number } | undefined;
 }
 
@@ -69,8 +70,7 @@ export async function readWorkloads(text: string): Promise<KubernetesWorkloads> 
   if (!kinds.test(text)) return { sets: [], services: [] };
   const found = (await parseKubernetesObjects(text.replace(commandLine, ""))).map(readWorkload);
   const sets = found.flatMap((one) => one.sets);
-  // Look for the script that sets the server id only if there is one StatefulSet. With several, it is unclear which one
-  // it belongs to.
+  // With several StatefulSets, it is unclear which one runs the script that sets the server id.
   const numbered = sets.length === 1 ? findIdOffset(text) : undefined;
   return { sets: sets.map((set) => ({ ...set, numbered })), services: found.flatMap(({ services }) => services) };
 }

@@ -12,10 +12,7 @@ export function variablesOfImage(image: string): ImageVariables | undefined {
   return findImageProfile(image)?.variables;
 }
 
-/**
- * Returns the known image that reads its server id from the variable `id`, such as ZOO_MY_ID. The findings of
- * `diagnose` identify an image by that variable.
- */
+/** Finds an image by the name of its server id variable. Example: ZOO_SERVER_ID gives Bitnami's image. */
 export function findProfileByIdVariable(id: string | undefined): ImageProfile | undefined {
   return id ? imageProfiles.find(({ variables }) => variables.id === id) : undefined;
 }
@@ -23,8 +20,10 @@ export function findProfileByIdVariable(id: string | undefined): ImageProfile | 
 const settingsInFixes = ["tickTime", "initLimit", "syncLimit", "maxClientCnxns", "quorumListenOnAllIPs"];
 
 /**
- * Maps zoo.cfg settings to the environment variables that set them in an image. It covers the settings that `diagnose`
- * may suggest changing. `id` is the image's server id variable, such as ZOO_MY_ID.
+ * Returns an image's environment variable for each setting that `diagnose` may suggest changing, such as ZOO_TICK_TIME
+ * for `tickTime`.
+ *
+ * @param id the image's server id variable, such as ZOO_MY_ID
  */
 export function imageSettingsFor(id: string): Readonly<Record<string, string>> | undefined {
   const profile = findProfileByIdVariable(id);

@@ -3,8 +3,8 @@
 import { fieldsOf } from "../parsers/object-guards.ts";
 
 /**
- * Returns whether any volume may contain ZooKeeper's configuration. This includes a volume that the image itself fills
- * at its first start.
+ * Returns whether any volume may contain ZooKeeper's configuration, even one that the image generated at an earlier
+ * start.
  */
 export function mayHoldConfig(volumes: unknown): boolean {
   return /zoo\.cfg|\/conf\b|\.properties/.test(JSON.stringify(volumes ?? ""));

@@ -15,8 +15,8 @@ export type ListProblem = "list-format" | "bare-addresses" | "client-port-suffix
 
 interface ServerList {
   /**
-   * The `server.N` settings that the user intended, even if the image cannot use the list. Empty if they depend on a
-   * variable whose value is unknown.
+   * The `server.N` settings that the user intended, even if the list has a wrong format. Empty if the list has unknown
+   * variables.
    */
   readonly entries: readonly ListEntry[];
   readonly problem: ListProblem | undefined;

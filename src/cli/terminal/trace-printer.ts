@@ -11,7 +11,6 @@ import { resolveStyle, type TraceOutputOptions } from "../options/output-options
 import type { CommandContext } from "./command-context.ts";
 import { exitCode } from "./report-error.ts";
 
-/** The destination to which a trace printer writes its text. */
 interface Target {
   write(text: string): unknown;
 }
@@ -73,10 +72,7 @@ export async function createPagePrinter(
   };
 }
 
-/**
- * Throws an InputError if an option that applies only to text tables, such as `--messages`, is combined with a picture
- * format.
- */
+/** Rejects the options that work only for text tables, such as `--messages`. Called for picture formats. */
 function checkPicture(format: string, { messages, rounds, server, phases }: Partial<TraceOutputOptions>): void {
   const others = { "--messages": messages, "--rounds": rounds, "--server": server, "--phases": phases };
   const given = Object.entries(others).filter(([, value]) => value !== undefined);

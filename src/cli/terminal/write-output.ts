@@ -14,9 +14,7 @@ export class Output {
   readonly #file: OutputFile | undefined;
   readonly #name: string | undefined;
   #gathered = "";
-  /**
-   * The terminal on which long output is shown in a pager. Undefined if paging is off, or once output has been flushed.
-   */
+  /** The terminal for the pager. Undefined if paging is off or some output has already been written. */
   #terminal: Terminal | undefined;
 
   /**
@@ -54,7 +52,7 @@ export class Output {
     this.flush();
   }
 
-  /** Moves the output file into place after a successful run. */
+  /** Gives the temporary output file its final name, after a successful run. */
   commit(): void {
     this.#guard(() => this.#file?.commit());
   }

@@ -18,8 +18,7 @@ export async function findCompletions(words: readonly string[], program: Command
 async function candidates(before: readonly string[], begun: string, program: Command): Promise<readonly string[]> {
   const names = program.commands.map((command) => command.name());
   const command = program.commands.find((one) => one.name() === before.find((word) => names.includes(word)));
-  // If no command has been typed yet, consider the options of all commands, because global options can precede the
-  // command.
+  // Global options may come before the command. So until a command is typed, consider the options of all commands.
   const options = command?.options ?? [program, ...program.commands].flatMap((one) => one.options);
   const option = options.find((one) => [one.long, one.short].includes(before.at(-1)));
   if (option && !option.isBoolean() && option.required) return valuesOf(option, begun);

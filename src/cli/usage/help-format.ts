@@ -51,10 +51,10 @@ function optionText(option: Option, own: CommandHelp | undefined, texts: HelpMes
   return extra.length > 0 ? text + texts.extra(extra) : text;
 }
 
-/** Line width of the examples in the help and of the suggested commands below an election. */
+/** Line width of the example commands, both in the help and below an election table. */
 const columns = 80;
 
-/** Formats one command per line. Its note follows on the same line, or on the next if it does not fit. */
+/** Formats example commands, one per line. Each command's note is beside it, or below it if the line is too long. */
 export function formatExamples(examples: readonly Example[]): string {
   const fits = (width: number) => examples.every(([, note]) => width + 4 + widthOf(note) <= columns);
   const width = Math.max(0, ...examples.map(([command]) => command.length).filter(fits));

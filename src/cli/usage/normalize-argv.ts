@@ -16,8 +16,8 @@ function joinColorValues(words: readonly string[]): readonly string[] {
 }
 
 /**
- * Translates git-style `--color` and `--no-pager` to environment variables or `--no-color`. Other arguments pass
- * through.
+ * Supports git's options `--color` and `--no-pager`. Returns the arguments and environment variables that replace
+ * `word`.
  */
 function translateGitStyleOption(word: string): { readonly words: readonly string[]; readonly env?: Io["env"] } {
   if (word === "--no-pager") return { words: [], env: { ZK_ELECT_PAGER: "" } };
@@ -27,19 +27,17 @@ function translateGitStyleOption(word: string): { readonly words: readonly strin
   return when === "always" ? { words: [], env: { FORCE_COLOR: "1" } } : { words: [] };
 }
 
-/**
- * Returns how many arguments a global option occupies, including its value, or 0 if the word is not a global option.
- */
+/** Returns how many arguments a global option takes up: 2 for `--lang en`, 1 for `--ascii`, 0 for any other word. */
 function globalOptionLength(word: string): number {
   if (word === "--lang") return 2;
   return word.startsWith("--lang=") || word === "--no-color" || word === "--ascii" ? 1 : 0;
 }
 
 /**
- * Moves the command in front of any global options, as in `zk-elect --lang zh-CN simulate`. Global options without a
- * command show the help.
+ * Moves the command before the global options: `--lang en simulate` becomes `simulate --lang en`. If there are only
+ * global options, the command is `help`.
  *
- * @returns the new arguments, whether `--quiet` was given, and the environment variables that replace removed options
+ * @returns the new arguments, whether `--quiet` was given, and environment variables for options such as `--no-pager`
  */
 export function moveCommandFirst(typed: readonly string[]): {
   readonly argv: readonly string[];
@@ -79,10 +77,7 @@ const ignorableOptions: readonly string[] = ["--ascii", "--no-color"];
 /** Other common ways to ask for the version. */
 const versionWords: readonly string[] = ["-v", "version"];
 
-/**
- * Rewrites option aliases, such as `--rounds` for `--round` or `--csv` for `--format csv`, to the command's own
- * options.
- */
+/** Replaces option aliases with the real options. Example: `--csv` becomes `--format csv`. */
 export function resolveOptionAliases(argv: readonly string[], { commands }: Command): readonly string[] {
   const [first = ""] = argv;
   if (argv.length === 1 && versionWords.includes(first)) return ["--version"];

@@ -18,8 +18,7 @@ export async function addCommandSuggestion(error: unknown, argv: readonly string
   const words = end === -1 ? argv : argv.slice(0, end);
   const known = addSuggestion(error, argv, io);
   const isUnknown = error instanceof CommanderError && error.code === "commander.unknownCommand";
-  // Look for a matching command only after an "unknown command" error. For one or two words, a "did you mean"
-  // suggestion takes precedence.
+  // Keep a "did you mean" suggestion if the user typed only one or two words. Longer input is probably a question.
   if (!isUnknown || (known !== error && words.length < 3)) return known;
   const command = await findCommandFor(words, io);
   if (!command) return known;

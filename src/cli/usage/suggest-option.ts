@@ -58,10 +58,7 @@ function detectFileAsFormat({ faults }: InputError, argv: readonly string[], io:
   return file !== undefined && isFile(file, io) ? suggestFileArgument(file, argv) : undefined;
 }
 
-/**
- * The options that take a comma-separated list. Each pair has a pattern for the option's name and a pattern for one
- * list item.
- */
+/** Patterns for the options that take a comma-separated list, and for one item of that list. */
 const listOptions: readonly (readonly [option: RegExp, value: RegExp])[] = [
   [
     /^--(?:servers?|zxid|epoch|observers|down|start|fail|restart|pause|resume|wipe|partition)$/,
@@ -132,8 +129,8 @@ function suggestForUsageError(error: CommanderError, argv: readonly string[], io
 }
 
 /**
- * Scenario fields that users may wrongly type as options (`--weight`), each with a built-in scenario that shows how to
- * use the field.
+ * Scenario fields that users mistake for options, such as `--weight`. `example` is a built-in scenario that uses the
+ * field.
  */
 const scenarioOnlyFields: Readonly<Record<string, readonly [field: string, example: string]>> = {
   title: ["title", "late-joiner"],

@@ -31,8 +31,8 @@ export function isBlockedByRefusedReconfig(sids: readonly number[], other: Findi
 }
 
 /**
- * Returns whether the finding `other` shows an address mismatch between two groups of servers. Either the servers in
- * `sids` have wrong addresses for `peers`, or `peers` have wrong addresses for themselves.
+ * Returns whether the finding `other` says that a zoo.cfg has wrong addresses for `peers`. The file may belong to the
+ * servers in `sids`, or to the peers themselves.
  */
 export function hasOtherAddress(sids: readonly number[], peers: readonly number[], other: Finding): boolean {
   if (other.kind !== "members-differ" || other.how !== "address" || other.sids.length === 0) return false;
@@ -41,8 +41,8 @@ export function hasOtherAddress(sids: readonly number[], peers: readonly number[
 }
 
 /**
- * Returns whether the finding `other` shows an address mismatch for every server in `sids`. A mismatch means that the
- * server's own zoo.cfg and its peers' files give the server different addresses.
+ * Returns whether, according to the finding `other`, each server in `sids` disagrees with its peers about its own
+ * address.
  */
 export function listenAtOtherAddress(sids: readonly number[], other: Finding): boolean {
   if (other.kind !== "members-differ" || other.how !== "address") return false;
@@ -68,8 +68,8 @@ export function isSoonAfter({ last }: Finding, { first }: Finding): boolean {
 }
 
 /**
- * Returns whether a `one-way` finding only repeats a `left-out` finding. That is so if both are about the same server,
- * and the server receives no votes from its leader.
+ * Returns whether two findings report the same fault: a server gets no votes from the leader (`one-way`), so it cannot
+ * join (`left-out`).
  */
 export function isLeftOut(silence: Finding, other: Finding): boolean {
   return (
@@ -82,10 +82,7 @@ export function isLeftOut(silence: Finding, other: Finding): boolean {
   );
 }
 
-/**
- * Returns whether a `one-way` finding only repeats a `no-quorum` finding. That is so if both report that no votes
- * arrive from the same peers.
- */
+/** Returns whether a `no-quorum` finding already lists all the silent peers that a `one-way` finding reports. */
 export function isReportedWithElection(silence: Finding, election: Finding): boolean {
   if (silence.kind !== "one-way" || silence.mutual || election.kind !== "no-quorum") return false;
   const unheard = election.missing.flatMap(({ sid, why }) => (why === "unheard" ? [sid] : []));
@@ -98,10 +95,7 @@ export function isSameServer(one: Finding, other: Finding): boolean {
   return one.first !== null && one.first.file === other.first?.file;
 }
 
-/**
- * Returns whether the finding `other` reports two leaders, and one of those leaders has a different server list from
- * its peers.
- */
+/** Returns whether the finding `other` reports two leaders that a difference in the server lists can explain. */
 export function hasSecondMemberList({ sids }: FindingOf<"members-differ">, other: Finding): boolean {
   if (other.kind !== "two-leaders") return false;
   return sids.length === 0 || sids.some((sid) => other.leaders.includes(sid));

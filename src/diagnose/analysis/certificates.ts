@@ -1,4 +1,4 @@
-/** Finds certificates that servers do not accept from each other. */
+/** Finds TLS certificates that one server rejects when another server presents them. */
 
 import { type Facts, singleOccurrence } from "../ensemble-state/ensemble-state.ts";
 import type { ServerLog } from "../evidence/server-log/server-log.ts";
@@ -13,7 +13,7 @@ export function isCertificateProblem(problem: TlsProblem): boolean {
   return certificateProblems.has(problem);
 }
 
-/** One server's rejection of another's certificate. */
+/** A case in which one server rejected the TLS certificate of another server. */
 export interface Refusal {
   readonly problem: TlsProblem;
   /** The id of the server whose certificate was rejected, or null if unknown. */
@@ -41,8 +41,8 @@ export function findCertificateRefusals({ sid, tls }: ServerLog): Refusal[] {
 }
 
 /**
- * Returns why a server cannot load its own key store or trust store, or null if `cause` is another error. `cause` is
- * the outermost exception; the reason is taken from the "Caused by" lines of the same log.
+ * Returns why a server cannot load its key store or trust store. Prefers the reason in a "Caused by" line of the log.
+ * Returns null if the exception `cause` is about something else.
  */
 export function describeKeyStoreError(cause: string, stream: number, { tallies }: Facts): string | null {
   if (!isKeyStoreError(cause)) return null;

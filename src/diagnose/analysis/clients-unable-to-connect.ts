@@ -13,8 +13,8 @@ export function isCutOffFromHealthyServers(
   facts: Facts,
   reported: readonly Finding[],
 ): boolean {
-  // A server accepts TCP connections even without a leader. So a wrong port or a connection timeout is a client
-  // problem, whether or not a leader exists.
+  // A server accepts TCP connections even without a leader. So a missing leader cannot explain a wrong port or a
+  // connection timeout.
   const shouldConnect =
     findUnusedPorts(client, loggedClientPorts(facts)).length > 0 || client.trouble === "unreached" || isServed(facts);
   return areAllNotes(reported) && neverConnected(client, facts) && shouldConnect;
@@ -61,7 +61,7 @@ function isAfter(line: Evidence, bound: Evidence): boolean {
 }
 
 /**
- * The longest time that a healthy follower may lag behind its leader, in ms. If a server rejects a client for longer
- * than this, the server is not just lagging: it lacks data that the client has seen.
+ * The longest time that a healthy follower may lag behind its leader, in ms. A server that rejects a client for longer
+ * is missing data that the client has seen.
  */
 export const maxLagMs = 60_000;

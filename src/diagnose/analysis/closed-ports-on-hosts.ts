@@ -69,8 +69,8 @@ export function checkListeningPorts(facts: Facts): Finding[] {
 const anyAddress = /^(?:0\.0\.0\.0|\*|\[?::\]?)$/;
 
 /**
- * Detects a server that listens on the wrong address of its host. Returns the addresses that other servers would use,
- * or an empty list if there is no such problem.
+ * Detects a server that listens on the wrong IP address of its host. Returns the addresses on which it should listen,
+ * or an empty list.
  */
 function findExternalAddresses(
   { host }: PortListing,
@@ -89,15 +89,14 @@ function findExternalAddresses(
       mayBeRefused(cause) && sids.includes(sid) ? (ipv4Of(address) ?? []) : [],
     ),
   );
-  // The host's IP addresses may have changed. Report a mismatch only if the host still has the addresses that its peers
-  // tried.
+  // The peers may have tried an old IP address. Report the problem only if the host still has that address.
   const isOwn = called.every((address) => outer.includes(address));
   return isOwn && !called.some((address) => places.includes(address)) ? [...new Set(called)] : [];
 }
 
 /**
- * Returns whether several ZooKeeper servers seem to run on one host. The sign is a second loopback listener on a port
- * similar to the election port, such as 3889 or 13888.
+ * Returns whether several ZooKeeper servers seem to run on one host. Example: besides election port 3888, port 3889 or
+ * 13888 is open on localhost.
  */
 function hostsSeveralServers({ listeners }: PortListing, [first = 0]: readonly number[]): boolean {
   const isNear = (port: number) => port !== first && (Math.abs(port - first) < 10 || port % 10_000 === first % 10_000);
@@ -109,8 +108,8 @@ function rowsAt({ listeners }: PortListing, ports: readonly number[]): Evidence[
 }
 
 /**
- * Returns the leader's host, based on open ports: only a leader listens on the quorum port. Returns null unless there
- * are several port listings and exactly one host has that port open.
+ * Returns the host that listens on the quorum port, which only a leader does. Returns null if that host is not unique,
+ * or the input has only one list of open ports.
  */
 export function findLeaderByOpenPort(facts: Facts): string | null {
   const { listings } = facts.machines;

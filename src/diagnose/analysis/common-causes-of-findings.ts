@@ -6,7 +6,7 @@ import type { Finding } from "../model/finding.ts";
 import { type FindingOf, includesAll } from "../model/finding-helpers.ts";
 import { isSoonAfter, occurredOnce } from "./cause-effect-predicates.ts";
 
-/** Returns whether the finding `cause` is about at least one server of the finding `effect`. */
+/** Returns whether two findings have a server in common. */
 export function sharesServer(effect: Finding, cause: Finding, { involves }: CauseContext): boolean {
   return involves(cause, effect.sids);
 }

@@ -7,8 +7,8 @@ import type { Finding } from "../model/finding.ts";
 import { isLoopbackHost } from "../parse/local-addresses.ts";
 
 /**
- * Calls `check` for each configuration file. The callback also gets the id of the server that reads the file, as a list
- * that is empty if the id is unknown.
+ * Calls `check` for each configuration file. Its `sids` argument holds the id of the file's server, or is empty if that
+ * is unknown.
  */
 export function checkEachConfig<F>(
   { configs, myids }: Facts,
@@ -91,15 +91,14 @@ export function settingsByHost(key: string, { configs, myids }: Facts) {
     const owner = findConfigOwner(config, myids, configs);
     const host = owner === undefined ? onlyHost(config) : config.servers.get(owner)?.endpoints[0]?.host;
     const setting = config.settings.get(key);
-    // In an ensemble with several hosts, `localhost` means a different machine in each file, so such a server is
-    // skipped.
+    // Skip `localhost` if the file also names other hosts. It then means a different machine in each server's file.
     const isOwn = host !== undefined && isLoopbackHost(host) && onlyHost(config) === undefined;
     if (host === undefined || isWildcard(host) || isOwn || !setting) return [];
     return [{ owner, host, value: setting.value, evidence: setting.evidence, config }];
   });
 }
 
-/** Returns the host name if all server lines have the same one, or else undefined. */
+/** Returns the host name that all `server.N` lines share, or undefined if they have different hosts. */
 function onlyHost({ servers }: ConfigFile): string | undefined {
   const hosts = new Set([...servers.values()].flatMap(({ endpoints }) => endpoints.map(({ host }) => host)));
   return servers.size > 1 && hosts.size === 1 ? [...hosts][0] : undefined;
@@ -112,8 +111,8 @@ export function isEnsembleConfig({ settings, servers }: ConfigFile): boolean {
 }
 
 /**
- * Returns whether the server is known to be older than a version such as "3.7". The version comes from the tag of the
- * image, from a path, or from the logs if all of them agree.
+ * Returns whether the server is known to be older than `version`, such as "3.7". Uses the image tag, a version in a
+ * path, or the logs.
  */
 export function isReleaseBefore(version: string, { image, file, settings }: ConfigFile, facts: Facts): boolean {
   const inPath = /zookeeper-(3\.\d+)\.\d/.exec(`${file} ${settings.get("dataDir")?.value}`)?.[1];
@@ -123,7 +122,7 @@ export function isReleaseBefore(version: string, { image, file, settings }: Conf
   return versions.length > 0 && versions.every((one) => rank(one) < rank(version));
 }
 
-/** Returns the ZooKeeper version, such as "3.8", that each log last printed in its startup lines. */
+/** Returns the ZooKeeper version, such as "3.8", from the latest start in each log. */
 function findLoggedVersions({ logTails, logsWithoutElections }: Facts): string[] {
   return [...logTails, ...logsWithoutElections].flatMap(
     ({ tail }) => [...tail.text.matchAll(/Server environment:zookeeper\.version=(\d+\.\d+)/g)].at(-1)?.[1] ?? [],

@@ -37,8 +37,8 @@ export function findLastingFailures(facts: Facts): FailedConnection[] {
     [...log.unreachable].map(([peer, unreachable]): FailedConnection => ({ log, peer, ...unreachable })),
   );
   const lasting = failed.filter((one) => !isCertificateRefusal(one) && isLasting(one, facts, missing));
-  // Include other servers that failed to resolve the same host name only briefly. They stopped retrying when they found
-  // a leader, but their configuration is still wrong.
+  // If a host name keeps failing to resolve, also report the servers where it failed only briefly. They have the same
+  // problem, but stopped retrying once they found a leader.
   const hasSameBadName = (one: FailedConnection) =>
     one.cause === "unresolved" &&
     lasting.some(({ cause, peer, address }) => cause === "unresolved" && peer === one.peer && address === one.address);
@@ -70,8 +70,10 @@ export function firewallHints(
 }
 
 /**
- * Detects a connection to the right host but the wrong port. `called` is the address that was tried. Returns the port
- * on which the peer really listens, and the log line that shows that port.
+ * Detects a connection to the right host but the wrong port. Returns the peer's real port, with the log line that shows
+ * it.
+ *
+ * @param called the address that was tried
  */
 function findMismatchedPort(
   peer: number,
@@ -115,12 +117,11 @@ function isCertificateRefusal({ log, peer, cause }: FailedConnection): boolean {
 }
 
 /**
- * Groups failed connections so that each group becomes one finding. Failures can be grouped by the connecting servers,
- * or by the servers at both ends. The method that gives fewer groups is used.
+ * Groups similar connection failures, so that each group becomes one finding. Example: S1 and S2 both time out on S3.
  */
 function groupByCause(failed: readonly FailedConnection[], facts: Facts): [FailedConnection, ...FailedConnection[]][] {
-  // Builds a grouping key for the kind of failure. For a TLS failure the peer must be running, so the key omits the
-  // peer's state.
+  // Returns a key that is equal for similar failures. A TLS error implies a running peer, so its key ignores whether
+  // the peer runs.
   const how = ({ log, peer, cause, address, seen }: FailedConnection) =>
     `${isKeyStoreError(seen.first.text) ? "store" : cause} ${cause !== "tls" && isPeerRunning(log, peer, facts)} ${findChangedAddress(peer, address, facts)}`;
   const whoTries = (peer: number) => sidsOf(failed.filter((one) => one.peer === peer).map(({ log }) => log));
@@ -133,8 +134,8 @@ function groupByCause(failed: readonly FailedConnection[], facts: Facts): [Faile
 const networkCauses: ReadonlySet<string> = new Set(["no-route", "timeout", "unresolved"]);
 
 /**
- * Returns whether a failed connection is worth reporting. Typically the failures lasted longer than a normal startup,
- * or the user pasted a short excerpt to show them.
+ * Returns whether a failed connection is worth reporting. Brief failures are normal at startup, so they count only in a
+ * short pasted excerpt.
  */
 function isLasting({ log, peer, seen, cause }: FailedConnection, facts: Facts, missing: ReadonlySet<number>): boolean {
   // Skip a peer that was removed from the ensemble.
@@ -142,22 +143,24 @@ function isLasting({ log, peer, seen, cause }: FailedConnection, facts: Facts, m
   // The peer answers status commands now, so it only refused connections because it had not started yet.
   if (mayBeRefused(cause) && currentResponses(facts).some(({ sid }) => sid === peer)) return false;
   const lasted = (seen.last.ms ?? 0) - firstAttemptMs({ seen, cause });
-  // A later vote in this log has no readable sender. That vote may be from this peer, so the peer may be back.
+  // The log has a later vote whose sender is unknown. It may be from the unreachable peer, which would then be back.
   const isUnsure = log.heardUnknownMs > (seen.last.ms ?? 0);
   const away = isUnsure ? 0 : (log.last.ms ?? 0) - (seen.first.ms ?? 0);
   if (cause === "tls") return true;
   const isBlocked = (one: ServerLog) => isFragment(one) && networkCauses.has(one.unreachable.get(log.sid)?.cause ?? "");
-  // "Connection refused" is normal during startup. Report a brief refusal only if every log is a short excerpt in which
-  // no leader is elected.
+  // A user who pastes a short excerpt probably wants to show this error. But "Connection refused" is normal at startup,
+  // so it counts only if all logs are excerpts without a leader.
   const isSelected = mayBeRefused(cause)
     ? facts.logs.every((one) => isFragment(one) && !Number.isFinite(one.foundMs))
     : isFragment(log);
-  // If the input includes the peer's log, that log must also be a short excerpt and show a network failure in the
-  // opposite direction.
+  // If the peer has a log too, the peer was running. Trust the excerpt then only if the peer's log shows a network
+  // failure as well.
   const isCut =
     isSelected && !facts.logs.some((one) => one.sid === peer && !(networkCauses.has(cause) && isBlocked(one)));
-  // Report an unresolved host name in three cases: the log is a short excerpt, the lookup failed at least three times,
-  // or the peer is missing from a stalled election.
+  // Report an unresolved host name if one of these is true:
+  // - The log is a short excerpt.
+  // - The lookup failed at least three times.
+  // - An election is stuck, and this peer is missing from it.
   if (cause === "unresolved") return isCut || seen.count >= 3 || missing.has(peer);
   const runs = isPeerRunning(log, peer, facts);
   // The `no-quorum` finding already lists the missing peers that are not running.
@@ -171,7 +174,7 @@ function isLasting({ log, peer, seen, cause }: FailedConnection, facts: Facts, m
   return isCut || isLastWord || lasted >= graceMs || away >= minAbsenceMs;
 }
 
-/** Returns whether a server logged a line, or another server received its vote, after `ms` (ms since 1970). */
+/** Returns whether server `sid` was running after the time `ms` (ms since 1970): it logged a line or sent a vote. */
 function isBack(sid: number, ms: number, { logs }: Facts): boolean {
   return logs.some((log) => (log.sid === sid ? !log.exit && log.until > ms : (log.heard.get(sid)?.last ?? ms) > ms));
 }
@@ -207,8 +210,8 @@ function toConnectionFinding(group: readonly [FailedConnection, ...FailedConnect
   const standing = facts.members.standing(peers);
   if (cause === "unresolved") {
     const hosts = [...new Set(group.map((one) => hostNameOf(one.address)))];
-    // Blame the DNS server only if the host names contain a dot and are not Kubernetes names. In a container network,
-    // any stopped container causes the same DNS error.
+    // In a container network, a stopped container causes the same DNS error. So blame the DNS server only for full
+    // domain names outside Kubernetes.
     const unanswered =
       hosts.every((host) => /\./.test(host) && !/\.svc\b/.test(host)) &&
       seen.every(({ last }) => dnsTimeout.test(last.text));
@@ -234,8 +237,8 @@ function toConnectionFinding(group: readonly [FailedConnection, ...FailedConnect
   const { have, need, guessed } = standing.support;
   const isShortRefusal = ({ log, seen }: FailedConnection) =>
     mayBeRefused(cause) && !log.service.quorumLost && log.until - (seen.first.ms ?? 0) < graceMs;
-  // A few seconds of refused connections may be a normal startup, so they are only a warning unless the log also shows
-  // a lost quorum.
+  // A few seconds of refused connections may be a normal startup. They are only a warning, unless a leader lost its
+  // quorum.
   const severity = (have < need && !guessed && !group.every(isShortRefusal)) || runs ? "error" : "warning";
   const moved = findChangedAddress(peer, address, facts);
   const detail = {
@@ -260,8 +263,8 @@ function toConnectionFinding(group: readonly [FailedConnection, ...FailedConnect
 }
 
 /**
- * Reports host names that do not resolve, based on a warning that ZooKeeper 3.4 to 3.6 logs. The warning must occur
- * three times. Once is enough in a short excerpt or at the end of a log.
+ * Reports the warnings of ZooKeeper 3.4 to 3.6 about unresolved host names. A warning counts if it occurs three times,
+ * or is in a short excerpt or at the end of a log.
  */
 export function findUnresolvedHosts(facts: Facts, reported: readonly FailedConnection[]): FindingOf<"unresolved">[] {
   const { tallies, members, logs } = facts;

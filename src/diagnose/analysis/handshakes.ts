@@ -17,8 +17,8 @@ export function kerberosReason(cause: string): string | null {
 }
 
 /**
- * Turns errors about a packet's length into findings: `other-protocol` if the four length bytes are really the start of
- * HTTP, TLS or other text, and otherwise `too-long`.
+ * Reports errors about a packet's length as `too-long`. If the four length bytes are really the start of HTTP, TLS or
+ * text, reports `other-protocol` instead.
  */
 export function classifyPacketLengths({ tallies }: Facts): Finding[] {
   const all = tallies.of("too-long", "len-error").map((tally) => {
@@ -34,8 +34,8 @@ export function classifyPacketLengths({ tallies }: Facts): Finding[] {
     ...groupBy(foreign, ({ speaks, tally }) => `${speaks} ${tally.signature}`).map((group) => {
       const tallies = group.map(({ tally }) => tally);
       const clients = [...new Set(tallies.flatMap(({ args }) => args["client"] ?? []))];
-      // Report a single packet that looks like text only as a note. It may be the remainder of a normal client packet
-      // that was interrupted when the server lost its leader.
+      // A single packet that looks like text is only a note. It may be the rest of a client request that a leader
+      // change interrupted.
       const isStray = group[0].speaks === "text" && tallies.every(({ count }) => count === 1) && tallies.length === 1;
       return findingFromLogs(isStray ? "note" : "warning", sidsOf(tallies), tallies, {
         kind: "other-protocol",

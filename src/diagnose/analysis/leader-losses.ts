@@ -16,8 +16,8 @@ export function quorumSize({ members }: Facts): number {
 }
 
 /**
- * Reports leaders and followers that lost contact: as `partition` if the leader kept some followers and lost others,
- * and otherwise as `leader-silent` and `quorum-lost`.
+ * Reports leaders and followers that lost contact. A leader that kept some followers gives a `partition` finding. Other
+ * cases give `leader-silent` and `quorum-lost`.
  */
 export function findLeaderLosses(facts: Facts): Finding[] {
   const need = quorumSize(facts);
@@ -78,8 +78,8 @@ function isNear({ last }: Occurrence, other: Occurrence): boolean {
 }
 
 /**
- * Fills in which leader a follower lost, if the follower's log does not say. If exactly one other server lost its
- * quorum at that time, that server is assumed to be the leader.
+ * Guesses which leader a follower lost, if its log does not say. The guess is the only server that lost its quorum at
+ * that time.
  */
 function inferLeader(one: SilentLeader, lost: readonly LostQuorum[]): SilentLeader {
   const [only, ...others] = lost.filter(
@@ -114,10 +114,7 @@ function toLeaderSilentFinding(
   return [isAlone ? { ...finding, count: Math.max(...silent.map(({ count }) => count)) } : finding];
 }
 
-/**
- * Returns the leader that the entries agree on, ignoring null values. Returns null if they name no leader or different
- * leaders.
- */
+/** Returns the one leader that the items of `all` name. Returns null if they name none or several. */
 export function commonLeaderOf(all: readonly { readonly leader: number | null }[]): number | null {
   const leaders = new Set(all.flatMap(({ leader }) => leader ?? []));
   const [leader = null] = leaders;

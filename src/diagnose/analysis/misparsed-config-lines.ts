@@ -75,7 +75,8 @@ interface Mistake {
 /** Returns one finding per type of mistake, because the same mistake often occurs on several lines. */
 function groupMistakes(mistakes: readonly Mistake[]): Finding[] {
   return groupBy(mistakes, ({ what }) => `${what.kind} ${mistakeType(what)}`).map((group) => {
-    // Choose the mistake to show. Prefer one that stops the server from starting; a wrong path does not.
+    // Choose the mistake to show. Prefer any other mistake to a wrong path, because a wrong path does not stop the
+    // server.
     const { key, what } = group.find((one) => !("want" in one.what && one.what.want === "path")) ?? group[0];
     const keys = [...new Set(group.map((one) => one.key))];
     const evidence = group.map((one) => one.evidence);
@@ -138,8 +139,11 @@ function findSpaceNextToPort(
 }
 
 /**
- * Returns whether whitespace next to a port is probably harmless: the server is 3.4, the file was copied from a
- * terminal, or servers have run. Returns false if a log shows a server rejecting an address.
+ * Returns whether a space next to a port in a `server.N` line is probably harmless. Any of these is enough, unless a
+ * log shows a rejected address:
+ * - The server is version 3.4.
+ * - The file was copied from a terminal.
+ * - Logs show that servers have run.
  */
 function toleratesWhitespace({ file, settings, shown }: ConfigFile, { tallies, logs }: Facts): boolean {
   if (tallies.of("invalid-config").some(({ first, cause }) => /Address unresolved: /.test(`${first.text} ${cause}`)))

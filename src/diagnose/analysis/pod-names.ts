@@ -111,8 +111,8 @@ function findLabelLine(of: ManifestFile, key: string, from: number): Evidence {
 }
 
 /**
- * Returns the manifest files in which a StatefulSet can be checked, because its Service is also in the input. Omits
- * files that already count as ZooKeeper configurations.
+ * Returns the manifest files with a StatefulSet whose Service is also in the input. Omits files that are already in
+ * `configs`.
  */
 export function findCheckableManifests(objects: readonly ManifestFile[], configs: readonly ConfigFile[]): Set<string> {
   const services = objects.flatMap((one) => one.services);

@@ -18,8 +18,8 @@ import { fullTextOf, notInPeerList } from "./startup-failures.ts";
 import { findDetachedDiskError, toDatabaseFinding, toDiskFinding } from "./storage-failures.ts";
 
 /**
- * Matches exceptions that may not come from a ZooKeeper server: connection errors, client errors and exceptions of
- * other libraries.
+ * Matches exceptions that any program might throw, not only a ZooKeeper server. Examples are connection errors and
+ * client errors.
  */
 const unrelatedExceptions =
   /\b(?:Connect|Socket\w*|NoRouteToHost|EOF|Keeper|Interrupted|ClosedChannel)Exception\b|KeeperErrorCode|^(?!javax?\.|sun\.|org\.apache\.(?:zookeeper|jute)\.|org\.eclipse\.jetty\.|io\.(?:netty|prometheus)\.)/;
@@ -35,7 +35,10 @@ export function classifyStackTraces(facts: Facts): Finding[] {
     .map(({ evidence }) => exitFindingFromException(evidence, evidence.text, facts));
 }
 
-/** Returns the stream numbers of the logs that show a known startup failure, such as a missing myid file. */
+/**
+ * Returns the logs that show a known startup failure, such as a missing myid file. Each log is identified by its
+ * `stream` number.
+ */
 function streamsWithStartupFinding({ tallies }: Facts): Set<number> {
   const byMain = tallies.of("aborted").filter((tally) => notInPeerList.test(fullTextOf(tally)));
   const known = tallies.of("myid-missing", "myid-not-number", "database", "not-in-list", "cannot-listen");
@@ -43,8 +46,8 @@ function streamsWithStartupFinding({ tallies }: Facts): Set<number> {
 }
 
 /**
- * Restarts at least this many ms apart suggest that a liveness probe or watchdog stops the server. Faster restarts
- * suggest a crash loop.
+ * Restarts at least this many ms apart suggest that a liveness probe or watchdog kills the server. Faster restarts
+ * suggest crashes.
  */
 const minProbeIntervalMs = 20_000;
 
@@ -59,16 +62,16 @@ const bugExceptions =
 /** A script's error for a configuration file that it cannot find. */
 const missingConfig = /(?<![^\s'"‘])([^\s'"‘]+\.(?:cfg|properties))['"’]?: No such file or directory$/;
 
-/** The types of exit that a missing zoo.cfg can cause, in the start script or in the server. */
+/** The error messages with which a start script or server may exit if zoo.cfg is missing. */
 const missingConfigExits: ReadonlySet<string> = new Set(["script-failed", "invalid-config"]);
 
-/** The types of exit that this module skips, because other rules always report them. */
+/** The exit messages that other rules always report, so this module skips them. */
 const startupExits: ReadonlySet<string> = new Set(["database", "not-in-list", "listener-left"]);
 
-/** The types of exit that give no specific reason. They are skipped if the same log shows a known startup failure. */
+/** Exit messages that give no specific reason. They are not reported if the log also shows a known startup failure. */
 const genericExits: ReadonlySet<string> = new Set(["invalid-config", "aborted", ""]);
 
-/** The types of exit whose log message has no reason. The reason is in the exception below the message. */
+/** Exit messages whose reason is in the exception below the message. */
 const exitsWithoutReason: ReadonlySet<string> = new Set(["cannot-go-on", "aborted"]);
 
 export function classifyExits(facts: Facts): Finding[] {
@@ -239,10 +242,7 @@ function isOutOfMemory(reason: string): boolean {
   return /OutOfMemoryError|insufficient memory|Could not reserve enough space|pthread_create failed/.test(reason);
 }
 
-/**
- * Returns the likely reason for an unexplained exit. If a log ends with several errors close together, the first of
- * them is used.
- */
+/** Returns the likely reason for an unexplained exit: the first of the errors with which the log ends. */
 function lastErrorOf(
   { stream }: Pick<ProcessTracker, "stream">,
   { logs }: Facts,

@@ -1,4 +1,4 @@
-/** Finds the servers that are already reported as absent, so that a second rule does not report them again. */
+/** Finds the servers that are already reported as down or unreachable, so that no other rule reports them again. */
 
 import type { EarlierFindings } from "../engine/rule.ts";
 import type { Finding } from "../model/finding.ts";

@@ -1,4 +1,4 @@
-/** Finds running servers that do not hear each other's votes. */
+/** Finds running servers that do not receive each other's votes. */
 
 import { defaultTiming } from "../../scenario/model/defaults.ts";
 import { sortUnique } from "../../trace/cluster/sids.ts";
@@ -26,8 +26,8 @@ import type { Occurrence } from "../model/repeated-log-message.ts";
 export const minDropped = 3;
 
 /**
- * Returns whether a server dropped its connection to a peer so often that the peer evidently never connects back. That
- * takes three drops, or two drops at least `graceMs` apart.
+ * Returns whether a peer never connects back, judging by how often a server closed its connection to that peer. Three
+ * times is enough, or twice if `graceMs` apart.
  */
 function isOften(dropped: Occurrence | undefined): dropped is Occurrence {
   if (!dropped) return false;
@@ -58,7 +58,7 @@ function findPartition(pairs: readonly Silence[], facts: Facts): Finding[] {
   return [findingFromLogs("error", sides.flat(), seen, { kind: "partition", leader: null, groups: sides, halved })];
 }
 
-/** Merges findings in which the same server receives no votes from different peers. */
+/** Merges findings about one server. Example: "S1 gets no votes from S2" and "S1 gets no votes from S3". */
 function mergePeers(group: readonly [Silence, ...Silence[]]): Silence {
   const [first] = group;
   if (group.length === 1) return first;
@@ -117,21 +117,20 @@ function findSilentPairs(facts: Facts): Silence[] {
 }
 
 /**
- * Returns the period in which a running peer sent no vote to a LOOKING server. Returns undefined if normal waits
- * explain the silence, or the peer may have been down.
+ * Returns the longest period in which a running peer sent no vote to a LOOKING server. Returns undefined if the peer
+ * may just have been waiting or down.
  */
 function findSilence(peer: number, log: ServerLog, looking: LookingPeriod, facts: Facts): TimeSpan | undefined {
   const silence = longestSilence(looking, peer);
   const { from, to } = silence;
-  // A server can only drop a connection that was established, so dropped connections prove that the peer is running.
+  // A server can only close a connection that was open. So repeated closing proves that the peer is running.
   const isDropped = isOften(looking.dropped.get(peer)) && !log.unreachable.has(peer);
   if (peer === log.sid || to - from < graceMs) return undefined;
   if (!isDropped && !wasRunningDuring(silence, peer, log, facts)) return undefined;
-  // Check whether the silence came before the peer's first vote. If so, any long silence is a fault. After a vote, the
-  // peer may just be waiting for its notification timeout.
+  // A long wait for a peer's first vote is always a fault. Later gaps may be the peer's normal wait between votes.
   const isFirst = (looking.heard.get(peer) ?? to) >= to;
-  // A peer that already has a leader sends a vote only as a reply. In that case, the silence may also last as long as
-  // this server's own timeout.
+  // A peer that already has a leader only replies to votes. So it also stays silent while the LOOKING server waits to
+  // resend.
   const waitMs = Math.max(longestRetryMs(peer, facts), looking.answered.has(peer) ? looking.longestWaitMs : 0);
   return isFirst || to - from > waitMs + graceMs / 10 ? silence : undefined;
 }
@@ -142,7 +141,8 @@ function findSilence(peer: number, log: ServerLog, looking: LookingPeriod, facts
  */
 function longestRetryMs(sid: number, { logs }: Facts): number {
   const own = logs.filter((log) => log.sid === sid);
-  // The notification timeout doubles each time. If no timeout is logged, use the length of the whole LOOKING period.
+  // The wait between votes doubles each time. If the log shows no wait, assume that it is as long as the LOOKING
+  // period.
   const waits = own.flatMap(({ longest, looking }) =>
     [longest, looking].map((one) =>
       one ? Math.max(longestSendGapMs(one), one.timeouts ? 2 * one.longestWaitMs : lookingDurationMs(one)) : 0,

@@ -38,7 +38,7 @@ const electionMs = 1000;
 /** Servers that start together find each other and agree within this time, in ms. */
 const startupElectionMs = 5000;
 
-/** The longest normal gap between the log lines of a LOOKING server, in ms, apart from its waits for votes. */
+/** Extra time, in ms, that a LOOKING server may go without logging, on top of its wait for votes. */
 const quietMs = 2000;
 
 /**
@@ -80,8 +80,7 @@ export function findStalledElections(facts: Facts): Finding[] {
   const strangers = looking.filter(({ sid }) => isVoteless(sid, facts));
   const [first, ...rest] = [voters, observers, strangers].find(({ length }) => length > 0) ?? [];
   const found = first && toNoQuorumFinding([first, ...rest], current, facts);
-  // If the servers needed for a quorum have only just started, the election may still succeed. Report nothing in that
-  // case.
+  // Report nothing if a quorum has only just come together, because the election may still succeed.
   const isNew = found && hasQuorum(found) && quorumPresentMs(searching, found.looking, facts) < startupElectionMs;
   return found && !isNew && !isCompletedByNewcomers(found, current, facts) ? [found] : [];
 }
@@ -99,7 +98,7 @@ function isNewlyStarted({ start, until, round, heard, length = Number.POSITIVE_I
   return until - (start.ms ?? Number.NEGATIVE_INFINITY) < graceMs && length > maxFragmentLines;
 }
 
-/** Returns whether the LOOKING servers would be a quorum together with servers that have only just started. */
+/** Returns whether newly started servers will give the LOOKING servers a quorum. */
 function isCompletedByNewcomers(
   { looking }: NoQuorum,
   current: readonly ServerLog[],
@@ -111,7 +110,7 @@ function isCompletedByNewcomers(
   return have >= need && current.some((log) => isNew(log) && !looking.includes(log.sid));
 }
 
-/** Returns how long a quorum of the servers in `sids` has been taking part in the election, in ms. */
+/** Returns for how many ms enough servers for a quorum have been in the election. */
 function quorumPresentMs(searching: readonly ServerLog[], sids: readonly number[], { members }: Facts): number {
   const cameAt = (sid: number) =>
     searching.find((log) => log.sid === sid)?.looking?.since.ms ??
@@ -125,10 +124,7 @@ function quorumPresentMs(searching: readonly ServerLog[], sids: readonly number[
   return until - (full ?? until);
 }
 
-/**
- * Returns whether a server has both of these problems: it cannot reach a peer, and its status is "not serving" or not
- * ready.
- */
+/** Returns whether a server both fails to reach a peer and reports the status "not serving" or "not ready". */
 function reportsNotServing({ sid, unreachable }: ServerLog, { answers, logs }: Facts): boolean {
   const isOwn = (asked: number | undefined) => asked === sid || (asked === undefined && logs.length === 1);
   const isIdle = ({ mode }: StatusResponse) => mode === "not-serving" || mode === "unready";
@@ -145,15 +141,15 @@ function toNoQuorumFinding(
   const looking = sids.length === 0 ? sortUnique(sidsOf(voters)) : sids;
   const missing = members.participants
     .filter((sid) => !sids.includes(sid))
-    // Blame a loopback address only if a single voter takes part in the election. If several do, they may share a host
-    // or use a local proxy.
+    // If several servers exchange votes, a `localhost` address may be correct: they may share a host or use a proxy. So
+    // blame such an address only if one server is alone.
     .map((sid) => ({
       sid,
       why: sids.length === 1 && isLocal(sid, voters) ? "local" : whyMissing(sid, voters, current),
     }));
   const support = members.supportOf(sids);
-  // Quote the line where each server started LOOKING. For a server that is no longer LOOKING, use its longest earlier
-  // LOOKING period.
+  // Quote the line where each server started LOOKING. If it is no longer LOOKING, quote the start of its longest
+  // election.
   const seen = voters.flatMap(({ looking, longest }) => {
     const own = looking ?? longest;
     return own ? [singleOccurrence(own.since)] : [];
@@ -172,7 +168,7 @@ function toNoQuorumFinding(
   const voteless = strangers.length === 0 ? {} : { voteless: { sids: strangers, isStatic } };
   const detail = { kind: "no-quorum", looking, missing, support, ms, perhaps, ...voteless } as const;
   const finding = findingFromLogs("error", looking, [...refused, ...waits, ...seen], detail);
-  // Quote only one line about the removed servers.
+  // Quote only one log line about the servers that are missing from the member list.
   const said = unlisted.slice(0, 1).map(({ record }) => evidenceOf(record));
   const evidence = [...finding.evidence.slice(0, 2), ...said, ...finding.evidence.slice(2)].slice(0, 4);
   return { ...finding, evidence, count: refused.reduce((sum, { count }) => sum + count, 0) || finding.count };
@@ -199,8 +195,8 @@ function reachesEnd({ until, looking }: ServerLog, endMs: number): boolean {
 }
 
 /**
- * Returns the log lines about failed or dropped connections to the missing servers. The result starts with one line
- * from each LOOKING server.
+ * Returns the log lines about failed or dropped connections to the missing servers. Each server's first line comes
+ * before any second lines.
  */
 function failedConnectionsTo(voters: readonly ServerLog[], missing: NoQuorum["missing"]): Occurrence[] {
   const all = voters.map(({ unreachable, looking }) =>
@@ -220,7 +216,10 @@ function findPresentVoters(looking: readonly ServerLog[], { members }: Facts): n
   return members.participants.filter((sid) => present.has(sid));
 }
 
-/** Returns the leader that peers report to the LOOKING servers, unless that leader is down or LOOKING itself. */
+/**
+ * Returns the leader that other servers name in their replies to the LOOKING servers. Ignores a leader that is down or
+ * LOOKING.
+ */
 function findAnnouncedLeader(looking: readonly ServerLog[], facts: Facts): number | undefined {
   const leads = (sid: number) => !isServerGone(sid, facts) && !looking.some((log) => log.sid === sid);
   return looking.flatMap(({ reportedLeader }) => reportedLeader ?? []).find(leads);
@@ -244,8 +243,8 @@ function whyMissing(sid: number, looking: readonly ServerLog[], logs: readonly S
 }
 
 /**
- * Returns whether votes seem to travel in one direction only. The server `sid` received a vote from a LOOKING server,
- * but the sender stayed LOOKING long afterwards.
+ * Returns whether votes seem to travel one way only: server `sid` received a vote, but the sender stayed LOOKING long
+ * afterwards.
  */
 function hearsLookingServers(sid: number, looking: readonly ServerLog[], logs: readonly ServerLog[]): boolean {
   const own = logs.find((log) => log.sid === sid);
@@ -274,7 +273,6 @@ function toLeftOutFinding(log: ServerLog, leader: number | null, facts: Facts): 
 /** Returns whether a server considers itself elected but never got a quorum, while a different leader has a quorum. */
 function leadsWithoutQuorum({ sid, service, foundMs, until, last }: ServerLog, facts: Facts): boolean {
   const { leader, isSeen } = determineLeadership(facts);
-  // Require evidence that a different leader has a quorum, and a known time for this server's election.
   if (service.isDone || !isSeen || leader === sid || !Number.isFinite(foundMs)) return false;
   const terms = facts.logs.flatMap((log) => (log.sid === leader ? (log.service.terms.at(-1)?.from.ms ?? []) : []));
   const isOfSame = (log: ServerLog) => log.until === facts.endMs && log.last.file === last.file;
@@ -291,8 +289,9 @@ function toIdleLeaderFinding({ sid, last, foundMs }: ServerLog, leader: number |
 }
 
 /**
- * Explains why a server cannot join the leader, based on the votes that the server received. Either the votes for the
- * leader have different election rounds, or there are too few of them. Returns undefined in other cases.
+ * Explains why a server cannot join the leader, if the received votes show it. There are two possible reasons:
+ * - The votes for the leader are from different election rounds.
+ * - Too few votes for the leader arrived.
  */
 function explainByVotes(
   { sid: own, looking }: ServerLog,
@@ -312,8 +311,8 @@ function explainByVotes(
 }
 
 /**
- * Returns the cause "waits" if a server has not joined the leader only because it is waiting to resend its vote. The
- * server's last vote was sent before the leader was elected.
+ * Detects a server that last sent its vote before the leader was elected. It has not joined only because it is waiting
+ * to resend the vote.
  */
 function explainByWait(
   { looking }: ServerLog,
@@ -332,9 +331,10 @@ function explainByWait(
 const minTimeouts = 2;
 
 /**
- * Detects a quorum of running servers that cannot elect a stable leader because connections to another peer time out.
- * Returns the logs of the running servers. Up to 3.5.7 and in 3.6.0, a server sends no votes while it is connecting
- * (ZOOKEEPER-2164).
+ * Detects an election that is stuck because connections to one peer time out, although a quorum is running. Returns the
+ * logs of the running servers.
+ *
+ * Up to 3.5.7 and in 3.6.0, a server sends no votes while it is connecting (ZOOKEEPER-2164).
  */
 function findServersStalledByPeer(current: readonly ServerLog[], facts: Facts): ServerLog[] {
   const { members } = facts;

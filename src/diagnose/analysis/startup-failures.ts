@@ -14,8 +14,8 @@ import { decodeAsLatin1 } from "../parse/java-properties-quirks.ts";
 import { findDetachedDiskError, toDatabaseFinding, toDiskFinding } from "./storage-failures.ts";
 
 /**
- * Finds logs written by two simultaneous processes with the same server id. A clock that was set back looks similar, so
- * more evidence is needed: a "port in use" error, or a long overlap in which no peer's vote arrives.
+ * Finds logs to which two processes with the same server id wrote at once. A clock change can look the same. So the log
+ * must also show "port in use", or a long period without votes.
  */
 export function findTwinsInOneLog({ lives, tallies, logs }: Facts): ProcessTracker[] {
   const taken = tallies.of("cannot-listen").filter(({ cause }) => classifyBindError(cause) === "in-use");
@@ -91,13 +91,13 @@ function toMyidFinding(tally: FailureCount, facts: Facts): Finding {
     return findingFromLogs("error", [sid], [tally], {
       ...{ kind: "myid-missing", cut: pathWithoutBackslashes.test(fullTextOf(tally)) },
       ...(/^(?:\/var)?\/tmp\//.test(args["path"] ?? "") && { swept: true }),
-      // Mention the container's id variable only if the server and the Docker image use different folders for myid.
+      // If the server looks for myid in an unusual folder, the Docker image wrote the file elsewhere. Mention the
+      // image's id variable then.
       ...(args["path"] && !imageDataDirs.test(args["path"]) && idVariableOf(sid, facts)),
     });
   // For an empty myid file, the logged id is the string "null".
   const said = String(args["id"]);
-  // If the rejected id looks like a valid number, the file must begin with a byte order mark that is invisible in the
-  // log.
+  // The server rejected an id that looks like a valid number. So the file must start with an invisible byte order mark.
   const id = /^\ufeff?\d{1,18}$/.test(said) ? decodeAsLatin1(`\ufeff${said.replace("\ufeff", "")}`) : said;
   return findingFromLogs("error", [sid], [tally], {
     ...{ kind: "myid-not-number", found: id === "null" ? "" : id, ...idVariableOf(sid, facts) },
@@ -106,7 +106,7 @@ function toMyidFinding(tally: FailureCount, facts: Facts): Finding {
 
 export function findLoadFailures(facts: Facts): Finding[] {
   const { tallies } = facts;
-  // Report a gap in the transaction log only if the same server log has no error about loading the database.
+  // A gap in the transaction log needs no finding of its own if the server also failed to load its database.
   const reported = new Set(tallies.of("database", "aborted", "cannot-go-on").map(({ stream }) => stream));
   const gaps = tallies.of("log-gap").filter(({ stream }) => !reported.has(stream));
   return [...tallies.of("database"), ...gaps].map((tally) => {

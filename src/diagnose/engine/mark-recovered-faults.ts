@@ -22,7 +22,7 @@ export function markRestarted(findings: readonly Finding[], facts: Facts, rules:
 const servingMode = /^(?:leader|follower|observer|standalone)$/;
 
 export function markByLaterStatus(findings: readonly Finding[], { answers }: Facts, rules: RuleSet): Finding[] {
-  // A status response without a host name may be from another server, so it counts only if it says "standalone".
+  // A status response without a host name may be from any server of an ensemble. Trust it only for a standalone server.
   const serving = answers.filter(({ mode, host }) => servingMode.test(mode) && (host !== "" || mode === "standalone"));
   return findings.map((finding) => {
     if (finding.severity === "note" || !rules.recoversBy(finding, "later-status")) return finding;
@@ -47,10 +47,7 @@ export function markServingAtEnd(findings: readonly Finding[], facts: Facts, rul
   });
 }
 
-/**
- * The number of healthy status responses needed to treat the whole ensemble as recovered. It applies to findings that
- * name no server.
- */
+/** A fault that names no server counts as over once this many servers report a healthy status. */
 const smallestEnsemble = 3;
 
 export function markByClosingStatus(findings: readonly Finding[], facts: Facts, rules: RuleSet): Finding[] {

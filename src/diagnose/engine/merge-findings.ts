@@ -8,8 +8,8 @@ import { ofKind } from "../model/finding-helpers.ts";
 import type { RuleSet } from "./rule-set.ts";
 
 /**
- * Merges a finding from a log with findings from files that show the same fault. If the log shows that the fault is
- * over, the findings stay separate, because the file may have changed since.
+ * Merges findings if a log and a file, such as zoo.cfg, show the same fault. Faults that are over are not merged,
+ * because the file may have changed since.
  */
 export function mergeLogsWithFiles(findings: readonly Finding[], rules: RuleSet): Finding[] {
   const inFiles = findings.filter(({ first, severity }) => first === null && severity === "error");
@@ -24,8 +24,7 @@ export function mergeLogsWithFiles(findings: readonly Finding[], rules: RuleSet)
     for (const one of same) absorbed.add(one);
     const sids = sortUnique(new Set([logged, ...same].flatMap((one) => one.sids)));
     const evidence = [...same.flatMap((one) => one.evidence).slice(0, 3), ...logged.evidence].slice(0, 4);
-    // Start from the findings from files, so that their extra fields are kept, such as the names of empty transaction
-    // logs.
+    // Keep the fields that only the findings from files have, such as the names of empty transaction logs.
     const parts: readonly object[] = [...same, logged, { sids, evidence }];
     return Object.assign({}, ...parts) as Finding;
   });
@@ -64,7 +63,7 @@ export function mergeRepeats(findings: readonly Finding[], rules: RuleSet): Find
     if (group.length === 1) return first;
     const sids = sortUnique(group.flatMap((one) => one.sids));
     const evidence = firstNewLines(group).slice(0, 4);
-    // If the findings are about several servers, take the count and the last line from the first finding only.
+    // Add up the counts only for a single server. For several servers, use the first finding's count and last line.
     const logged = sids.length > 1 ? first.count : group.reduce((sum, one) => sum + one.count, 0);
     const count = first.first ? logged : group.length;
     const last = sids.length > 1 ? first.last : (group.at(-1)?.last ?? null);
@@ -75,8 +74,8 @@ export function mergeRepeats(findings: readonly Finding[], rules: RuleSet): Find
 }
 
 /**
- * Returns a key that is equal for findings that should be reported as one. Findings from logs get distinct keys unless
- * their rule is tagged "ensemble-wide".
+ * Returns a key that is equal for findings that should be merged. Findings from different log lines are merged only if
+ * tagged "ensemble-wide".
  */
 function repeatKey(finding: Finding, rules: RuleSet): string {
   const { sids, evidence, count, first, last, ...detail } = finding;

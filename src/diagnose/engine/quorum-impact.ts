@@ -6,8 +6,8 @@ import type { Finding } from "../model/finding.ts";
 import type { RuleSet } from "./rule-set.ts";
 
 /**
- * Recomputes the quorum state (`standing`) of each finding. The new state counts every server that any finding reports
- * as absent.
+ * Updates each finding's `standing`, which says whether a quorum remains. It now counts the missing servers of all
+ * findings together.
  */
 export function addQuorumImpact(findings: readonly Finding[], facts: Facts, rules: RuleSet): Finding[] {
   const { leader, isSeen, following } = determineLeadership(facts);
@@ -21,11 +21,11 @@ export function addQuorumImpact(findings: readonly Finding[], facts: Facts, rule
   const reported = new Set(findings.flatMap(rules.absent));
   const absent = participants.filter((sid) => reported.has(sid));
   const withoutAbsent = stateWithout(absent);
-  // Do not count a server as gone if it leads or follows. Only its election port may be unreachable.
+  // A server that leads or follows is not down, even if its election port is unreachable.
   const withoutGone = stateWithout(absent.filter((sid) => !serves(sid)));
   const onlyServing = stateWithout(participants.filter((sid) => !serves(sid)));
   const reachesNoQuorum = withoutAbsent.elsewhere.length > 0 && withoutAbsent.support.have < withoutAbsent.support.need;
-  // If a server cannot reach peers that are leading or following, count that server as missing, not the peers.
+  // If a server cannot reach peers that work normally, that server is the missing one.
   const isIsolated = (finding: Finding) =>
     !reachesNoQuorum && finding.kind === "unreachable" && finding.peers.every(serves) && !finding.sids.some(serves);
   return findings.map((finding) => {

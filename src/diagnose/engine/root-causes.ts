@@ -4,8 +4,8 @@
  */
 
 /**
- * Returns whether a finding is a symptom of one or more of the candidates. The list may contain the finding itself,
- * which must be ignored.
+ * Returns whether any of the candidates causes `finding`. If `finding` is itself a candidate, the function must ignore
+ * it.
  */
 type FollowsFrom<T> = (finding: T, candidates: readonly T[]) => boolean;
 
@@ -38,7 +38,7 @@ export function findRootCauses<T>(
     roots.add(one);
     covered = withConsequences([...covered, one]);
   }
-  // The loop above may have chosen a finding as a root although a root chosen later explains it. Remove such roots.
+  // Remove each root cause that turned out to be a symptom of a root cause chosen later.
   for (const one of added.slice(0, -1)) {
     roots.delete(one);
     if (withConsequences(roots).size < covered.size) roots.add(one);

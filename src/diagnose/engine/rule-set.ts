@@ -53,9 +53,9 @@ export class RuleSet {
 
   /** Returns the servers that a finding says are gone or unreachable. */
   readonly absent = (finding: Finding): readonly number[] => {
-    // A note does not make a server absent, except `server-down`, which reports a server that is still down.
+    // Notes do not count, except `server-down`: that note reports a server that is still down.
     if (finding.severity === "note" && finding.kind !== "server-down") return [];
-    // A "process-down" finding has the severity "warning" if the server has recovered, so only errors count as absent.
+    // Only errors count. A warning means that the server is running again.
     if (this.hasTag(finding, "process-down")) return finding.severity === "error" ? finding.sids : [];
     return this.of(finding).servers?.absent?.(finding) ?? [];
   };

@@ -45,13 +45,13 @@ export type Tag =
    */
   | "server-trait"
   /**
-   * The fault often affects all servers, which share an image or a chart. Equal findings from several logs are reported
+   * The fault often affects all servers, because they use the same Docker image or Helm chart. It is reported only
    * once.
    */
   | "ensemble-wide"
   /**
-   * The finding's heading names only the first affected server. The report lists the remaining servers below the
-   * heading. The tag "ensemble-wide" gives the same layout.
+   * The finding's heading names only the first affected server, and the other servers are listed below it. The tag
+   * "ensemble-wide" does this too.
    */
   | "names-first-server";
 
@@ -96,36 +96,37 @@ export interface CauseContext {
   /** Returns whether a finding is about any of these servers. */
   readonly involves: (finding: Finding, sids: readonly number[]) => boolean;
   readonly absent: (finding: Finding) => readonly number[];
-  /** Returns true if the finding `other` is itself explained by further findings. */
+  /** Returns whether the finding `other` is itself a symptom of some other finding. */
   readonly isExplained: (other: Finding) => boolean;
 }
 
 export interface CauseCondition<Effect, By> {
   /** A sentence that says how one problem leads to the other. Shown in docs/findings.md. */
   readonly because: string;
-  /** If set, only a finding with severity "error" can explain the other finding. A warning cannot. */
+  /** If set, only an error counts as a cause. A warning does not. */
   readonly errorsOnly?: true;
   /**
    * Returns whether the finding `cause` explains the finding `effect`. By default, any finding of the right kind does.
    */
   readonly when?: (effect: Effect, cause: By, context: CauseContext) => boolean;
   /**
-   * Returns the servers that each need their own explanation. The report omits the finding `effect` only if other
-   * findings explain the problem of every returned server. Without this callback, one explaining finding is sufficient.
+   * Use this if `effect` is about several servers, each with its own cause. Returns those servers. `effect` is hidden
+   * only if all of them have a cause. By default, one cause is enough.
    */
   readonly forAll?: (effect: Effect) => readonly number[];
   /** Returns the servers whose problem `cause` explains. Used together with `forAll`. Default: `cause.sids`. */
   readonly covers?: (effect: Effect, cause: By, context: CauseContext) => readonly number[];
 }
 
-/** Describes which other findings can explain a finding: those of one `kind`, or of any kind or tag in `anyOf`. */
+/**
+ * A possible cause of a finding. It names the causing finding by its `kind`, or by a list of kinds and tags (`anyOf`).
+ */
 export type Cause<Effect> =
   | { [K in Kind]: { readonly kind: K } & CauseCondition<Effect, FindingOf<K>> }[Kind]
   | ({ readonly kind?: undefined; readonly anyOf: readonly (Kind | Tag)[] | "all" } & CauseCondition<Effect, Finding>);
 
 /**
- * Declares which kinds of finding are symptoms of a rule's finding. This is the reverse of `causedBy`, and avoids
- * repeating one cause in many rules.
+ * Lists the kinds of finding that a rule's finding can cause. One such entry replaces a `causedBy` entry in many rules.
  */
 export interface Consequence<By> {
   readonly kinds: readonly Kind[];
@@ -143,16 +144,17 @@ export interface Rule<K extends Kind = Kind, F = FindingOf<K>> {
   /** The inputs in which the fault can show. Shown in docs/findings.md. */
   readonly needs: readonly Source[];
   /**
-   * Whether the finding is observed or inferred. An inferred finding must be worded with "probably" or "check whether",
-   * and is listed after observed causes.
+   * Whether the input shows the fault directly (observed) or only suggests it (inferred). The message of an inferred
+   * finding must say "probably" or "check whether".
    */
   readonly basis: PerFinding<F, Basis>;
-  /** Whether the finding is based on log lines being absent. Such a finding is dropped if a log has gaps. */
+  /** Whether the rule draws conclusions from missing log lines. Its findings are dropped if a log has gaps. */
   readonly needsWholeLog?: PerFinding<F, boolean>;
   /**
-   * Delays a rule that needs the findings of other rules. A "dependent" rule runs after the ordinary rules. A "late"
-   * rule runs after the findings that others explain have been removed from the report. So a late rule's findings
-   * cannot remove any other finding.
+   * Delays a rule that needs the findings of other rules.
+   *
+   * - "dependent": runs after the ordinary rules.
+   * - "late": runs after symptoms have been removed from the report, so its findings cannot hide other findings.
    */
   readonly stage?: "dependent" | "late";
   readonly check: (facts: Facts, earlier: EarlierFindings) => readonly F[];
@@ -163,8 +165,8 @@ export interface Rule<K extends Kind = Kind, F = FindingOf<K>> {
    */
   readonly rank?: PerFinding<F, Rank>;
   /**
-   * Groups rules for sorting. Within a group, findings that otherwise tie are sorted by configuration file instead of
-   * by rule.
+   * Rules with the same `fileGroup` have their findings listed file by file instead of rule by rule. This only breaks
+   * ties in the report's order.
    */
   readonly fileGroup?: "values" | "ensemble";
   readonly tags?: readonly Tag[];
@@ -175,8 +177,7 @@ export interface Rule<K extends Kind = Kind, F = FindingOf<K>> {
     /** Servers that are gone or unreachable. Default: none, or `sids` for an error tagged "process-down". */
     readonly absent?: (finding: F) => readonly number[];
     /**
-     * Returns the servers that are cut off: they are down, they are unreachable, or their votes do not arrive. Default:
-     * the result of `absent`.
+     * Returns the servers that are down or unreachable, or whose votes do not arrive. Default: the result of `absent`.
      */
     readonly cutOff?: (finding: F) => readonly number[];
     /**
@@ -195,26 +196,19 @@ export interface Rule<K extends Kind = Kind, F = FindingOf<K>> {
    * become part of another one.
    */
   readonly merge?: (finding: F, ofSameKind: readonly F[], facts: Facts) => F | undefined;
-  /**
-   * Fields to ignore when findings from several configuration files are compared, so that the same mistake is reported
-   * once.
-   */
+  /** Fields whose values differ from file to file. Findings that differ only in these fields are merged into one. */
   readonly perFileFields?: readonly string[];
   /**
-   * Returns the finding with details added from other input or other findings. This callback runs before the findings
-   * that others explain are removed from the report.
+   * Adds details to a finding, from the input or from other findings. Runs before symptoms are removed from the report.
    */
   readonly enrich?: (finding: F, facts: Facts, all: readonly Finding[]) => F;
   /** Returns true to prevent `other` from being treated as a cause of `finding`. */
   readonly ignoresAsCause?: (finding: F, other: Finding) => boolean;
-  /**
-   * Returns the finding with details added from `explained`. These are the findings that the report omits because
-   * another finding explains them.
-   */
+  /** Adds details to a finding from `explained`, the symptoms that were removed from the report. */
   readonly absorb?: (finding: F, explained: readonly Finding[], facts: Facts) => F;
   /**
-   * Called for a finding whose servers all lead or follow when the logs end. Returns true to drop the finding. By
-   * default, such a finding is kept as a note.
+   * Returns true if a fault that is over needs no mention at all. By default, its finding stays in the report as a
+   * note.
    */
   readonly isNormalOnceOver?: (finding: F, facts: Facts) => boolean;
   /**

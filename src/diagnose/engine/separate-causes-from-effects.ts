@@ -61,10 +61,7 @@ function hasCause(effect: Finding, candidates: readonly Finding[], leader: numbe
   return others.some(explainsEffect) || causedBy.some((cause) => causeApplies(cause, effect, context, rules));
 }
 
-/**
- * Returns whether another finding explains `effect` in the way that `cause` describes. `cause` is one entry of a rule's
- * `causedBy` list.
- */
+/** Checks one entry of a rule's `causedBy` list. Returns whether a matching finding exists and explains `effect`. */
 function causeApplies(cause: Cause<Finding>, effect: Finding, context: CauseContext, rules: RuleSet): boolean {
   // The cast is safe, because `isCandidateFor` passes on only findings of the kind that the callbacks expect.
   const { errorsOnly, when, forAll, covers } = cause as CauseCondition<Finding, Finding>;

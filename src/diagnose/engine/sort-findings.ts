@@ -20,7 +20,7 @@ export function reportOrder(findings: readonly Finding[], rules: RuleSet): (a: F
     const rank = finding.severity === "error" ? rules.rank(finding) : undefined;
     return rank === "first" ? 0 : rank === "urgent" ? 1 : 2;
   };
-  // Sort a refused reconfiguration among the errors if it left a server outside the ensemble.
+  // A refused reconfiguration is sorted like an error if a server is missing from the member list.
   const hasOutsider = findings.some(({ kind }) => kind === "not-in-list" || kind === "members-disagree");
   const weight = ({ kind, severity }: Finding) =>
     severityOrder.indexOf(hasOutsider && kind === "reconfig-refused" ? "error" : severity);
@@ -29,9 +29,7 @@ export function reportOrder(findings: readonly Finding[], rules: RuleSet): (a: F
   return (a, b) => urgency(a) - urgency(b) || weight(a) - weight(b) || depth(a) - depth(b) || time(a) - time(b);
 }
 
-/**
- * Moves each inferred finding after the last observed cause that involves the same servers. Keeps the order otherwise.
- */
+/** Reorders the findings so that, for each server, proven causes come before findings that are only inferred. */
 export function putObservedCausesFirst(sorted: readonly Finding[], rules: RuleSet): Finding[] {
   const isObservedCause = (finding: Finding) =>
     // A warning about a configuration file describes a risk, so it does not count as a cause.
@@ -49,8 +47,8 @@ export function putObservedCausesFirst(sorted: readonly Finding[], rules: RuleSe
 }
 
 /**
- * Returns a comparator that sorts findings in the order of their rules in `rules/index.ts`. Rules with the same
- * `fileGroup` are sorted by configuration file first.
+ * Returns a comparator that sorts findings in the order of `rules/index.ts`. Within a `fileGroup` of rules, it sorts by
+ * configuration file first.
  */
 export function registryOrder({ configs }: Facts, rules: RuleSet): (a: Finding, b: Finding) => number {
   const position = (finding: Finding) => rules.all.indexOf(rules.of(finding));

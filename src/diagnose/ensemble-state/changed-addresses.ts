@@ -13,8 +13,9 @@ export function lastListenLine(sid: number, { tallies }: Pick<Facts, "tallies">)
 }
 
 /**
- * Detects an outdated IP address. `called` is the address that another server tried for `peer`. If the peer listens
- * under the same host name but a different IP address, returns the peer's address; otherwise null.
+ * Returns the new address of `peer` if its host name now has a different IP address, or else null.
+ *
+ * @param called the address that another server tried
  */
 export function findChangedAddress(peer: number, called: string, facts: Pick<Facts, "tallies">): string | null {
   const latest = lastListenLine(peer, facts)?.args["address"] ?? "";

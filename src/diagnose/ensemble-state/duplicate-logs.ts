@@ -31,7 +31,7 @@ const minSharedLines = 5;
 /** Finds logs that repeat another log of the same server. The shorter one counts as the copy. */
 export function findDuplicateLogs(logs: readonly ServerLog[]): { copy: ServerLog; of: ServerLog }[] {
   const kept: ServerLog[] = [];
-  /** Maps each line to the positions in `kept` of the logs that contain it, to find possible originals quickly. */
+  /** For each log line, the indexes in `kept` of the logs that contain it. This makes the search for copies fast. */
   const byLine = new Map<string, number[]>();
   const bySize = [...logs].sort((a, b) => b.records - a.records);
   return bySize.flatMap((copy) => {
@@ -54,8 +54,7 @@ export function findDuplicateLogs(logs: readonly ServerLog[]): { copy: ServerLog
 function isCopy(one: ServerLog, other: ServerLog): boolean {
   if (one.sid !== other.sid) return false;
   if (areInterleaved(one, other)) return false;
-  // With whole-second timestamps, two different servers can log some identical lines. In that case, a copy must match
-  // in all lines.
+  // If timestamps have no milliseconds, two servers can log some identical lines. A copy must then match in all lines.
   if (!hasSubsecondPrecision(one.first.at ?? "")) return [...one.lines].every((line) => other.lines.has(line));
   if (one.first.at === other.first.at && one.first.text === other.first.text) return true;
   let common = 0;
@@ -63,7 +62,7 @@ function isCopy(one: ServerLog, other: ServerLog): boolean {
   return common >= Math.min(minSharedLines, one.lines.size);
 }
 
-/** Returns whether the lines of both logs are interleaved in one file, as those of two containers are. */
+/** Returns whether two logs are mixed in one file, as in the output of two containers. */
 function areInterleaved(one: ServerLog, other: ServerLog): boolean {
   const isOne = one.first.file === other.first.file;
   return isOne && one.first.line < other.last.line && other.first.line < one.last.line;

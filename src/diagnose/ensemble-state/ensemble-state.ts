@@ -37,9 +37,9 @@ export interface Facts extends Observations {
   readonly tallies: FailureCounts;
   /** The zxids that each server logged, by sid. */
   readonly data: ReadonlyMap<number, ZxidTracker>;
-  /** Logs that repeat another one, with their originals. The copies are not in `logs`. */
+  /** Logs that are copies of another log, each with its original. The copies are not in `logs`. */
   readonly copies: readonly { readonly copy: ServerLog; readonly of: ServerLog }[];
-  /** Server ids that were guessed from file names, where the guess gave the same id to different servers. */
+  /** Server ids that were wrongly guessed from file names: the same id was guessed for different servers. */
   readonly misnamed: ReadonlySet<number>;
   /** Servers whose id was only guessed from the name of a file, host or container. */
   readonly assumed: readonly Assumed[];
@@ -77,8 +77,8 @@ export interface Facts extends Observations {
 }
 
 /**
- * Returns whether the input lacks direct evidence about any server: no logs, status responses, configurations or data
- * files. The input may still contain output of host commands.
+ * Returns whether the input has no logs, status responses, configurations or data files. It may still have other
+ * command output, such as `netstat`.
  */
 export function hasNoServerEvidence({
   logs,
@@ -97,8 +97,8 @@ export function hasNoServerEvidence({
 }
 
 /**
- * The two sides of a network partition detect it at most this many ms apart. The value is a generous estimate of the
- * `syncLimit` timeout.
+ * The maximum time, in ms, between the moments at which the two sides of a partition notice it. This is a generous
+ * estimate of the `syncLimit` timeout.
  */
 export const partitionWindowMs = 60_000;
 /** The time that starting servers may need to find each other, in ms. Shorter connection problems are normal. */
@@ -128,7 +128,6 @@ export function findingFromLogs<D extends Detail>(
   return { severity, sids: [...new Set(known)], evidence, first, last, count, ...detail };
 }
 
-/** Removes evidence that repeats the same file and line number. */
 function distinct(lines: readonly Evidence[]): Evidence[] {
   return [...new Map(lines.map((line) => [`${line.file}:${line.line}`, line])).values()];
 }
@@ -151,7 +150,6 @@ export function findingFromFiles<D extends Detail>(
   };
 }
 
-/** Returns an `Occurrence` for a line that was seen once. */
 export function singleOccurrence(evidence: Evidence): Occurrence {
   return { first: evidence, last: evidence, count: 1 };
 }

@@ -16,7 +16,10 @@ import { findServerAbsence, wasLookingWhileUnreachable } from "./find-down-serve
 /** How far the clocks of servers may differ, in ms. */
 const slackMs = 60_000;
 
-/** A server that has failed to follow this many times counts as a follower only once it has synchronized. */
+/**
+ * After this many failed attempts to join a leader, the FOLLOWING state no longer proves that a server follows. It must
+ * also have synchronized.
+ */
 const manyFailures = 2;
 
 /**
@@ -99,8 +102,8 @@ function isCutOff(log: ServerLog, peer: number, logs: readonly ServerLog[]): boo
 }
 
 /**
- * Returns whether connections also timed out in the opposite direction: from the second log's server to the first,
- * while the first was running.
+ * Returns whether the timeouts go both ways: the server of `own` also timed out when it connected to the running server
+ * `sid`.
  */
 function isMutual({ sid, first, until }: ServerLog, own: ServerLog): boolean {
   const back = own.unreachable.get(sid);
@@ -109,8 +112,8 @@ function isMutual({ sid, first, until }: ServerLog, own: ServerLog): boolean {
 }
 
 /**
- * Returns whether two servers were on opposite sides of a partition. The first server stayed synchronized with the
- * leader, while the second server's connection to that leader timed out.
+ * Returns whether two servers were on opposite sides of a partition: the first stayed with the leader, and the second
+ * lost the leader.
  */
 function wasPartitionedFrom({ sid, looking }: ServerLog, { service }: ServerLog, logs: readonly ServerLog[]): boolean {
   const { leaderSilent: silent } = service;
@@ -121,15 +124,16 @@ function wasPartitionedFrom({ sid, looking }: ServerLog, { service }: ServerLog,
 }
 
 /**
- * Returns the status responses that come after all log lines in a single input file. Returns an empty list unless those
- * responses show a healthy ensemble.
+ * Returns the status responses that the user pasted below the logs, in the same file. The list is empty unless they
+ * show a healthy ensemble.
  */
 export function closingResponses({ logs, answers }: Pick<Facts, "logs" | "answers">): readonly StatusResponse[] {
   const [first] = logs;
   if (!first || logs.some(({ last }) => last.file !== first.last.file)) return [];
   const line = Math.max(...logs.map(({ last }) => last.line));
   const below = answers.filter(({ evidence }) => evidence.file === first.last.file && evidence.line > line);
-  // If the log lines may come from a different server than the responses, also require a response from a follower.
+  // The logs and the status responses may be from different servers. In that case, "leader" alone is not enough: a
+  // follower must respond too.
   const isOwn = logs.every((log) => below.some(({ since }) => since !== undefined && log.first.line >= since));
   return showOneLeader(below) && (isOwn || below.some(({ mode }) => mode === "follower")) ? below : [];
 }
@@ -141,8 +145,8 @@ function showOneLeader(answers: readonly StatusResponse[]): boolean {
 }
 
 /**
- * Returns the status responses that describe the current state. Responses are ignored if a log shows a server that is
- * down or stuck LOOKING, unless they were pasted after the logs.
+ * Returns the status responses that are still up to date. A response may be outdated if a log shows a server down or
+ * stuck in an election.
  */
 export function currentResponses(facts: Pick<Facts, "logs" | "answers" | "members">): readonly StatusResponse[] {
   const { logs, answers } = facts;
@@ -154,8 +158,8 @@ export function currentResponses(facts: Pick<Facts, "logs" | "answers" | "member
 }
 
 /**
- * Handles an input where every log is from a LOOKING server, but other servers report "leader" or "follower" to a
- * status command. Returns those status responses, or an empty list if the logs show that they are outdated.
+ * Returns the status responses of working servers, in case the input has logs only from LOOKING servers. The list is
+ * empty if the responses seem outdated.
  */
 export function responsesOfServingPeers(facts: Pick<Facts, "logs" | "answers" | "members">): readonly StatusResponse[] {
   const { logs, answers, members } = facts;
@@ -178,15 +182,15 @@ export function responsesOfServingPeers(facts: Pick<Facts, "logs" | "answers" | 
 }
 
 /**
- * Returns whether a server seems stuck in an election. Its log must end in LOOKING, and that state must have lasted
- * long or the server must have no status response.
+ * Returns whether a server seems stuck in an election: its log ends in LOOKING. A short LOOKING period does not count
+ * if the server has a status response.
  */
 function isSearching({ sid, looking }: ServerLog, answers: readonly StatusResponse[]): boolean {
   return looking !== undefined && (lookingDurationMs(looking) >= graceMs || !areAnswering([sid], answers));
 }
 
 /**
- * Returns whether a server has lost a peer. An unreachable peer counts as lost if it voted earlier or has no status
+ * Returns whether a server cannot reach a peer that seems to be down: the peer voted earlier, or has no status
  * response. Other failed connections are normal during startup.
  */
 function hasLostPeers({ unreachable, heard }: ServerLog, answers: readonly StatusResponse[]): boolean {
@@ -205,8 +209,8 @@ function hasFollowers({ sid, service }: ServerLog, facts: Facts): boolean {
 }
 
 /**
- * Returns the peers that already supported the same leader when this follower joined. The follower must have created a
- * client session since joining, as proof that the leader has a quorum. Otherwise the list is empty.
+ * Returns the other followers of the same leader, as one follower's log shows them. The list is empty unless that
+ * follower has since served a client, which proves a quorum.
  */
 function findFellowFollowers({ sid, service, together, foundMs, servedMs }: ServerLog): number[] {
   if (servedMs <= foundMs || !service.isDone) return [];
@@ -241,10 +245,10 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
     .filter((log) => log.state === "LEADING" && hasFollowers(log, facts) && !isServerGone(log.sid, facts))
     .filter((log) => !isDeposed(log, current) && !hasSuccessor(log, current, facts))
     .sort((a, b) => b.until - a.until)[0];
-  // Ignore followers whose logs end before this leader's term began, with a margin for clock differences.
+  // Ignore followers whose logs end before the current leader took over. Allow for clock differences.
   const sinceMs = (leading?.service.terms.at(-1)?.from.ms ?? Number.NEGATIVE_INFINITY) - slackMs;
-  // Count a server as a follower if it has synchronized. If the leader's log shows a quorum, also count a server that
-  // only reached the FOLLOWING state, unless it repeatedly failed to follow.
+  // A server counts as a follower once it has synchronized. If the leader is known to have a quorum, the FOLLOWING
+  // state is enough, unless the server keeps failing to join.
   const followers = current.filter(
     ({ sid, state, service, until }) =>
       (state === "FOLLOWING" || state === "OBSERVING") &&
@@ -262,8 +266,8 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
   const own = followers.filter(
     (log) => log.sid !== led && (leading ? !endsUnderEarlierLeader(log, leading) : log.service.leader === led),
   );
-  // Some logs end before the leader's term began. Count such a server as a follower if the leader logged that the
-  // server connected.
+  // A server's log may end before the current leader took over. It still counts as a follower if the leader logged its
+  // connection.
   const beginsMs = leading?.service.terms.at(-1)?.from.ms ?? Number.NEGATIVE_INFINITY;
   const come = current
     .filter(({ sid, until, exit }) => sid !== led && !exit && until < beginsMs && leading?.service.present.has(sid))
@@ -308,8 +312,7 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
   return {
     leader: isShown ? led : null,
     elected: isShown ? null : findElectedServer(current, facts),
-    // The leader counts as confirmed if at least one follower is known, or if the leader logged a quorum without naming
-    // the members.
+    // The leader is confirmed if a follower is known, or if its log reports a quorum but names no followers.
     isSeen: isShown && (following.length > 0 || named.length === 0) && !isLosingQuorum(leading, facts),
     following,
     missing: isShown ? missing : [],
@@ -319,15 +322,15 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
 }
 
 /**
- * Returns whether a server voted after a leader's last term began. It compares epochs instead of timestamps, because
- * the clocks of the two servers may differ.
+ * Returns whether a server voted after `leader` last became leader. Compares epochs, because the clocks of two servers
+ * may differ.
  */
 function votedAfterTermBegan({ votedEpoch }: ServerLog, leader: ServerLog): boolean {
   const epoch = leader.service.terms.at(-1)?.epoch;
   return epoch !== undefined && votedEpoch !== undefined && votedEpoch >= epoch;
 }
 
-/** Returns whether another running server won an election after this leader's last term began. */
+/** Returns whether another running server was elected after `leader`. */
 function hasSuccessor(leader: ServerLog, logs: readonly ServerLog[], facts: Facts): boolean {
   return logs.some(
     (log) =>
@@ -353,8 +356,8 @@ function isLosingQuorum(leading: ServerLog | undefined, facts: Facts): boolean {
 }
 
 /**
- * Returns whether the logs would reveal that the server `sid` has stopped. That is so if a peer has a connection to the
- * server, or if no log ends later than the server's own.
+ * Returns whether the logs would show it if server `sid` had stopped. They would if a peer is connected to the server,
+ * or the server's log is the last to end.
  */
 function wouldExitBeNoticed(sid: number, current: readonly ServerLog[]): boolean {
   const others = current.filter((log) => log.sid !== sid);
@@ -367,8 +370,8 @@ function wouldExitBeNoticed(sid: number, current: readonly ServerLog[]): boolean
 }
 
 /**
- * Returns whether a leader's log contradicts the log of `follower`. The first argument is the log of the server that
- * `follower` names as its leader. There is a contradiction if that server is FOLLOWING or has restarted since.
+ * Returns whether `follower` names a leader that no longer leads. The first argument is that leader's log, which then
+ * shows FOLLOWING or a restart.
  */
 function contradictsFollower({ sid, state, start, isStarting, until }: ServerLog, follower: ServerLog): boolean {
   const startedMs = (isStarting ? until : start?.ms) ?? Number.NEGATIVE_INFINITY;
@@ -382,12 +385,10 @@ function contradictsFollower({ sid, state, start, isStarting, until }: ServerLog
  */
 export function isDeposed({ sid, foundMs }: ServerLog, logs: readonly ServerLog[]): boolean {
   return logs.some(({ service: { leaderSilent, terms }, start }) => {
-    // If a follower's log starts after the election, it does not name the leader. Assume that the follower timed out on
-    // this leader.
+    // A log that starts after the election does not name the leader. Assume that the lost leader was server `sid`.
     const leftMs =
       (leaderSilent && (leaderSilent.leader ?? sid) === sid && leaderSilent.last.ms) || Number.NEGATIVE_INFINITY;
-    // Ignore a follower that restarted after the timeout, because it may now lead a second ensemble with another server
-    // list.
+    // Ignore a follower that restarted after it lost the leader. It may now lead a different ensemble.
     return leftMs > Math.max(foundMs, start?.ms ?? foundMs) && (terms.at(-1)?.from.ms ?? leftMs) > leftMs;
   });
 }
@@ -413,8 +414,8 @@ function isJoining({ sid, state, service, foundMs }: ServerLog, facts: Facts): b
 }
 
 /**
- * Returns whether a follower's log is too old to prove that the follower belongs to the current leader. Either the log
- * ends under an earlier leader, or the current leader lost the follower after the log ends.
+ * Returns whether a follower's log is outdated. It is if it ends under an earlier leader, or before the current leader
+ * lost this follower.
  */
 function endsUnderEarlierLeader({ sid, service, until }: ServerLog, leading: ServerLog): boolean {
   const { present, terms, departed } = leading.service;
@@ -444,8 +445,8 @@ function hasQuorum({ members }: Facts, sids: readonly number[]): boolean {
 }
 
 /**
- * Checks whether the servers in `sids` might form a quorum of their own. Servers known to be LOOKING or down are
- * excluded. Returns the remaining servers if they are enough for a quorum, and otherwise an empty list.
+ * Returns the servers in `sids` that may have formed their own quorum, or an empty list if they are too few. Servers
+ * that are LOOKING or down do not count.
  */
 export function serversPossiblyServingElsewhere(sids: readonly number[], facts: Facts): number[] {
   const silent = sids.filter((sid) => !facts.logs.some((log) => log.sid === sid && (log.looking || log.exit)));

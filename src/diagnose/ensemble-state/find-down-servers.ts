@@ -12,17 +12,14 @@ export interface ServerAbsence {
   /** The first line that shows the server missing, or undefined if the server never appears in the logs. */
   readonly since: Evidence | undefined;
   /**
-   * The last line that shows the server as missing. Set only if the server may have returned afterwards without any log
-   * showing it.
+   * The last line that shows the server as missing. Set only if the logs are too sparse to show whether the server came
+   * back.
    */
   readonly until: Evidence | undefined;
   readonly seen: readonly Occurrence[];
 }
 
-/**
- * If a server keeps logging for this many ms while its peers cannot reach it, the problem is the network and the server
- * is not down.
- */
+/** A server that keeps logging for this many ms while it is unreachable is not down. The network is at fault. */
 const unreachedMs = 10_000;
 
 /**
@@ -34,8 +31,8 @@ export function wasLookingWhileUnreachable({ looking, exit, until }: ServerLog, 
 }
 
 /**
- * Returns the evidence that a server stopped or never ran, or undefined if there is none. The evidence is peers' failed
- * connections to the server, or connections that broke when the server's log ended.
+ * Returns the log lines that show a server to be down, or undefined if there are none. These are its peers' failed or
+ * broken connections.
  */
 export function findServerAbsence(
   sid: number,
@@ -52,14 +49,14 @@ export function findServerAbsence(
     .sort((a, b) => a.last - b.last)
     .at(-1);
   const refused = others.flatMap(({ unreachable }) => unreachable.get(sid)?.seen ?? []);
-  // Broken connections count only if the server logs at level INFO. At level WARN, a running server may log nothing for
-  // hours.
+  // A log that stops when connections break suggests a crash, but only at level INFO. At level WARN, a running server
+  // may log nothing for hours.
   const broken = last?.isFull ? others.flatMap(({ broken: lost }) => lost.get(sid) ?? []) : [];
   // The last time at which the server was known to be running. Earlier failed connections are ignored.
   const upMs = Math.max(last?.foundMs ?? lastMs, lastMs - slackMs);
   const isOver = (one: Occurrence) => (one.last.ms ?? 0) < upMs;
-  // Also use the leader's lines about disconnected followers. These are the only evidence if the server has no log, or
-  // if a reconfiguration has closed the election connections.
+  // The leader also logs when a follower disconnects. That is the only evidence if the follower has no log, or a
+  // reconfiguration closed the election connections.
   const departed = others.flatMap(({ service, isFull }) =>
     (last?.isFull ?? isFull) ? (service.departed.get(sid) ?? []) : [],
   );
@@ -69,16 +66,16 @@ export function findServerAbsence(
   if (last && refused.some((one) => wasLookingWhileUnreachable(last, one))) return undefined;
   const sinceMs = Math.max(lastMs, heard?.last ?? lastMs);
   const fromMs = Number.isFinite(sinceMs) ? sinceMs : (seen[0]?.first.ms ?? endMs);
-  // The server is not reported if it has only just disappeared, or if it voted after its last connection broke.
+  // Do not report a server that has only just disappeared, or that has voted again since.
   if (endMs - fromMs < minSurvivalMs || seen.every((one) => (one.last.ms ?? 0) < (heard?.last ?? 0))) return undefined;
   const inOrder = seen.sort((a, b) => (a.first.ms ?? 0) - (b.first.ms ?? 0));
   const missed = latestOf(inOrder);
-  // If all other logs are at level WARN and the failures stopped before the end, the server may have returned
-  // unnoticed.
+  // Logs at level WARN do not show when a server comes back. So if the connection errors stop early, the server may be
+  // running again.
   const isUnsure = !others.some(({ isFull }) => isFull) && endMs - (missed?.ms ?? 0) >= minSurvivalMs;
   const [first] = inOrder;
-  // If the server logged anything after the first failure, it was running again at that point. Use the last failure as
-  // the start of the absence.
+  // If the server logged anything after the first failed connection, it was not yet down for good. Count from the last
+  // failed connection instead.
   const missedFrom = first && (first.first.ms ?? 0) < lastMs ? first.last : first?.first;
   const since = last || heard || isUnsure ? missedFrom : undefined;
   return { since, until: isUnsure ? missed : undefined, seen: inOrder };

@@ -22,8 +22,8 @@ export function groupLogsByEnsemble(logs: readonly ServerLog[]): string[][] | un
   const pairs = findDuplicateServerLogs(logs);
   const splits = candidateGroupKeys(logs.map(({ first }) => first.file)).flatMap((way) => {
     const nameOf = ({ first }: ServerLog) => way(first.file);
-    // Find pairs of file groups that use several of the same server ids at the same time. A single shared id may just
-    // be a wrong myid.
+    // Two groups of files are different ensembles if they use several of the same server ids at once. One shared id may
+    // just be a wrong myid.
     const clashes = groupBy(pairs, (pair) => JSON.stringify(pair.map(nameOf).sort())).filter(
       (group) => new Set(group.map(([{ sid }]) => sid)).size > 1,
     );
@@ -37,8 +37,8 @@ export function groupLogsByEnsemble(logs: readonly ServerLog[]): string[][] | un
 }
 
 /**
- * Splits logs into groups of servers that never mention each other. Returns undefined unless every group has a leader,
- * because the groups may otherwise be one partitioned ensemble.
+ * Splits logs into groups of servers that never mention each other. Returns undefined if a group has no leader, because
+ * that may be one ensemble with a partition.
  */
 function findUnconnectedGroups(logs: readonly ServerLog[]): string[][] | undefined {
   if (!logs.every(({ hasElectionStart }) => hasElectionStart)) return undefined;
@@ -72,8 +72,8 @@ export function groupRecordsByEnsemble(records: readonly LogRecord[]): string[][
 }
 
 /**
- * Returns the part of a log's name that all logs of one ensemble share: the name without numbers and without rotation
- * or gzip suffixes.
+ * Returns the part of a file name that the logs of one ensemble share. Example: `kafka-zk2.log.1.gz` gives
+ * `kafka-zk.log`.
  */
 export function ensembleKeyOf(file: string): string {
   return rolledLogStem(file)
@@ -82,8 +82,8 @@ export function ensembleKeyOf(file: string): string {
 }
 
 /**
- * Returns the possible ways to group files into ensembles: by each part of the path, and by the name without its
- * numbers.
+ * Returns several functions that may tell ensembles apart by file name. Each uses one part of the path, or the name
+ * without numbers.
  */
 function candidateGroupKeys(files: readonly string[]): GroupKey[] {
   const most = Math.max(...files.map((file) => splitFileName(file).length));
@@ -123,7 +123,7 @@ function summarize(logs: readonly ServerLog[]): Summary {
 /** Returns whether any two groups of logs have a server id in common, but different members or addresses. */
 function haveOtherMembers(sets: readonly (readonly ServerLog[])[]): boolean {
   if (sets.length < 2) return false;
-  // Merge groups that differ only in time before comparing all pairs, because rolled logs can give one group per day.
+  // Daily log files can give one group per day. Merge such groups first, so that there are fewer pairs to compare.
   const alike = groupBy(sets.map(summarize), ({ sids, hosts, members }) => JSON.stringify([sids, [...hosts], members]));
   const kinds = alike.map((group) => ({
     ...group[0],
@@ -140,10 +140,7 @@ function areDifferentEnsembles(one: Summary, other: Summary): boolean {
   return known.length > 1 && known.every(([sid, host]) => other.hosts.get(sid) !== host);
 }
 
-/**
- * A running server may log nothing for this many ms. Logs are from separate periods only if the gap between them is
- * longer.
- */
+/** A gap of more than this many ms separates two periods of logging. A shorter gap may just be a quiet server. */
 const quietMs = 600_000;
 
 /** Returns whether two groups of logs have different members and do not overlap in time. */

@@ -42,7 +42,7 @@ export class Members {
   }
 }
 
-/** The evidence about members in the logs, which is used if no configuration lists them. */
+/** What the logs say about the ensemble's members. Used if no configuration lists them. */
 interface LoggedMembership {
   /** The members in the `server.N` lines that servers print in their logs, by id. */
   readonly echoed: ReadonlyMap<number, Member>;
@@ -60,8 +60,10 @@ export function findLatestMemberList(configs: readonly ConfigFile[]): ConfigFile
 }
 
 /**
- * Determines the members from a configuration, or else from the server lines in logs, or else from every id that
- * appears in logs.
+ * Determines the members of the ensemble from the first of these sources that exists:
+ * 1. A configuration file.
+ * 2. The `server.N` lines that servers print in their logs.
+ * 3. All server ids that appear in the logs.
  */
 export function determineMembers(
   list: ConfigFile | undefined,
@@ -79,7 +81,7 @@ export function determineMembers(
   const removed = new Set([...outsiders.map(({ sid }) => sid), ...logs.flatMap(({ uncalled }) => uncalled)]);
   // Keep observers even if no server tried to contact them, because servers only contact voters in an election.
   const seen = [...named].filter((sid) => !removed.has(sid) || lists.roleOf(sid) === "observer");
-  // The member list counts as complete only if a log has the start of an election and at least three servers are named.
+  // Trust the member list only if it has at least three servers and a log shows the start of an election.
   const isSure = named.size > 2 && logs.some(({ hasElectionStart }) => hasElectionStart);
   const inferred = isSure || isWeighted ? unsaid : ["role"];
   const observes = (sid: number) => logs.some((log) => log.sid === sid && log.observes);

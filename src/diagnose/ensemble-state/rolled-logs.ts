@@ -1,11 +1,11 @@
-/** Joins logs that were rolled while their server ran, such as `zookeeper.log.1` and `zookeeper.log`. */
+/** Joins the files of a rotated (rolled) log, such as `zookeeper.log.1` and `zookeeper.log`. */
 
 import type { LogRecord } from "../../logs/model/record.ts";
 import { isBeforeStart } from "../../logs/patterns/startup-errors.ts";
 import { outOfOrderMs } from "../../logs/time/monotonic-clock.ts";
 import type { ServerLog } from "../evidence/server-log/server-log.ts";
 
-/** Returns a log's name without the number or date of a rolled file, and without `.gz`. */
+/** Removes the suffixes that log rotation adds to a file name. Example: `zookeeper.log.1.gz` gives `zookeeper.log`. */
 export function rolledLogStem(file: string): string {
   return file
     .replace(/\.gz$/, "")
@@ -13,13 +13,14 @@ export function rolledLogStem(file: string): string {
     .replace(/[-_.]\d{4}-?\d\d-?\d\d(?:[-_.]\d+)*(?=\.(?:log|out)$)/, "");
 }
 
-/** Returns whether a record is one of the first that a server process writes. */
+/** Returns whether a log record is one that a server writes while it starts. */
 export function beginsProcess({ entry }: LogRecord): boolean {
   return entry.kind === "start" || isBeforeStart(entry);
 }
 
 /**
- * Returns whether a file that begins with `record` is the next rolled file of this log, written by the same process.
+ * Returns whether a file continues this log after a log rotation, without a restart. `record` is the file's first
+ * record.
  */
 export function continuesLog({ sid, first, last, until, exit }: ServerLog, record: LogRecord): boolean {
   const { file, ms } = record;
@@ -29,8 +30,8 @@ export function continuesLog({ sid, first, last, until, exit }: ServerLog, recor
 }
 
 /**
- * Returns whether a record only repeats the state from the previous rolled log file, and so should be skipped. The
- * parser infers such records from the first votes in a file.
+ * Returns whether a record only repeats the server's state after a log rotation. The parser adds such a record at the
+ * start of each file, based on the first votes.
  */
 export function repeatsPreviousFile({ entry, file }: LogRecord, { state, first }: ServerLog): boolean {
   if (entry.kind === "state") return entry.isInferred === true && entry.state === state;

@@ -33,8 +33,8 @@ export function collectServerNames(facts: Facts): ServerName[] {
 }
 
 /**
- * Returns the numbering scheme of a name, as a key. For example, "zk-0" for server 1 gives "zk-# 1": the name pattern,
- * and the id minus the number in the name.
+ * Returns a key for how a name relates to a server id. Example: "zk-0" for server 1 and "zk-1" for server 2 both give
+ * "zk-# 1" (id = number + 1).
  */
 function numberingOf(name: string, sid: number): string {
   const number = sidFromName(name, false);

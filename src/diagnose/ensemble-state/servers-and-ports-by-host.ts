@@ -8,7 +8,7 @@ import { portOf, stripPort } from "../parse/socket-address.ts";
 import type { Facts } from "./ensemble-state.ts";
 import { determineLeadership } from "./final-leader-and-followers.ts";
 
-/** The largest number in a host name that is taken as a server id without other evidence. */
+/** A host name such as "zk3" is assumed to contain the server id only if its number is at most this. */
 const maxSidInName = 9;
 
 /** Returns the servers on a host, from configurations or logs, or else from the host's name. */
@@ -39,8 +39,8 @@ function isAt({ endpoints }: ConfigServer, host: string): boolean {
 }
 
 /**
- * Returns the non-default election ports of the servers in `sids`, taken from failed connections in the logs. An empty
- * `sids` means all servers. Returns an empty list if any connection used the default port 3888.
+ * Returns the election ports of the servers in `sids` (all servers if empty), taken from failed connections. Returns an
+ * empty list if one of them is the default, 3888.
  */
 function calledPorts(sids: readonly number[], { logs }: Facts): number[] {
   const called = logs.flatMap(({ unreachable }) =>

@@ -20,7 +20,7 @@ const roles: ReadonlySet<StatusMode> = new Set<StatusMode>([
 /** Matches cloud host names such as `ip-10-0-0-3`. */
 const cloudName = /^ip-(\d+)-(\d+)-(\d+)-(\d+)(?:\.|$)/;
 
-/** Returns a cloud host's address, or any other host's name without its domain. */
+/** Normalizes a host name: `zk1.example.com` becomes `zk1`, and `ip-10-0-0-3` becomes `10.0.0.3`. */
 function normalizeHost(host: string): string {
   const parts = cloudName.exec(host)?.slice(1);
   if (parts) return parts.join(".");
@@ -28,8 +28,8 @@ function normalizeHost(host: string): string {
 }
 
 /**
- * The ways to name the host of a status response; "here" means the local host. Two different names of the same style
- * are treated as different servers.
+ * The ways in which a status command can name its host; "here" means the local host. Two host names are two servers,
+ * but a name and an address may be one.
  */
 const namingStyles = ["name", "address", "container", "here"] as const;
 
@@ -40,7 +40,7 @@ function namingStyleOf({ host }: StatusResponse): (typeof namingStyles)[number] 
   return /^(?=.*\d)[\da-f]{12}$/.test(name) ? "container" : "name";
 }
 
-/** The status responses of one server that report the same mode. */
+/** Repeated status responses from one server, all with the same mode, such as "follower". */
 type Server = [StatusResponse, ...StatusResponse[]];
 
 /** Groups status responses by host and mode. Responses without a host are grouped only if they have the same port. */
@@ -76,7 +76,7 @@ export function mergeHostAliases(
       ? undefined
       : known.some(({ address }) => address === normalizeHost(other.host));
   };
-  /** Maps each duplicate response to the response of the same server that it is merged into. */
+  /** Maps each duplicate status response to the response that is kept for its server. */
   const aliases = new Map<StatusResponse, StatusResponse>();
   for (const [first, ...again] of own) if (first.host !== "") for (const one of again) aliases.set(one, first);
   for (const way of others) {
@@ -86,8 +86,8 @@ export function mergeHostAliases(
       const [answer] = server;
       const twin = [...free].find((one) => {
         if (one.mode !== answer.mode || !isSameEpoch(one, answer)) return false;
-        // If the host names cannot be compared, guess. Treat the responses as one server if both say "leader", or if
-        // both naming styles report the same set of modes.
+        // If the hosts cannot be compared, guess. Two "leader" responses are one server. Other responses match if the
+        // user seems to have queried the same servers twice, such as by name and by address.
         return isSame(one, answer) ?? (isWhole || answer.mode === "leader");
       });
       if (!twin) continue;
@@ -102,7 +102,7 @@ export function mergeHostAliases(
   });
 }
 
-/** Fills in the fields that one response lacks from the other. */
+/** Merges two status responses of one server. `other` fills in the fields that `answer` lacks. */
 function mergeResponses(answer: StatusResponse, other: StatusResponse, sid: number | undefined): StatusResponse {
   const isLater = other.evidence.file === answer.evidence.file && other.evidence.line > answer.evidence.line;
   // Quote the later response, because the earlier response may be outdated.
@@ -126,17 +126,14 @@ function modesOf(servers: readonly Server[]): string {
     .join();
 }
 
-/**
- * Returns true if the zxids of two status responses have the same epoch. Also returns true if either response has no
- * zxid.
- */
+/** Returns whether two status responses have the same epoch in their zxids. A missing zxid matches any epoch. */
 function isSameEpoch({ zxid }: StatusResponse, other: StatusResponse): boolean {
   return zxid === null || other.zxid === null || epochOf(BigInt(zxid)) === epochOf(BigInt(other.zxid));
 }
 
 /**
- * Changes a "not serving" response to "leader" if `leaderServes=no` is set and all other voters respond as followers.
- * With that setting, the leader itself responds "not serving".
+ * With `leaderServes=no`, the leader responds "not serving". Changes that response to "leader" if all other voters
+ * respond as followers.
  */
 export function identifyNonServingLeader(
   answers: readonly StatusResponse[],

@@ -5,8 +5,8 @@
 import type { ClientTrouble } from "../../model/findings/clients.ts";
 
 /**
- * Matches a client's error about an oversized response (ClientCnxnSocket.readLength). The captured number is the
- * length, or the first four bytes of another protocol.
+ * Matches a client's error about an oversized response (ClientCnxnSocket.readLength), and captures the length. If the
+ * reply was HTTP or similar, that number is really its first four bytes.
  */
 export const packetTooLongPattern = /Packet len ?(-?\d+) is out of range/;
 export const connectionSuspendedPattern = /State change: (?:SUSPENDED|LOST)/;

@@ -24,10 +24,7 @@ export interface ClientLog {
   readonly trouble: ClientTrouble;
   /** The addresses of the servers that the client connects to, as written in the client's log. */
   readonly servers: readonly string[];
-  /**
-   * The protocol of the reply that the client received, such as HTTP. Null unless the reply was in a protocol other
-   * than ZooKeeper's.
-   */
+  /** The protocol of the reply, such as HTTP, if the client reached something other than ZooKeeper. Otherwise null. */
   readonly speaks: ForeignProtocol | null;
   /** Whether the client had a session when the problem occurred. */
   readonly hadSession: boolean;
@@ -56,8 +53,8 @@ const established =
   /session establishment complete on server|State change: (?:RE)?CONNECTED|Zookeeper connection established|\bAuthenticated: id=\d/i;
 
 /**
- * Matches text that only servers and their start scripts log, such as server class names or a numeric myid. Clients
- * since 3.5 also log a myid, but its value is a server address.
+ * Matches text that only servers and their start scripts log, such as `[myid:1]`. Clients since 3.5 log `myid` too, but
+ * with an address instead of a number.
  */
 const serverMarker =
   /\[myid[:=]\d+\]|Welcome to the Bitnami zookeeper container|\*\* Starting ZooKeeper(?: setup)? \*\*|zookeeper\.server\b|\b(?:QuorumPeer|NIOServerCnxn|ZooKeeperServer|SessionTrackerImpl)\b/;
@@ -112,7 +109,7 @@ export function readClientLog(file: string, text: string, isWhole: boolean): Cli
   const servers = new Set(lines.flatMap((line) => parseServer(line) ?? []));
   const pause = findLongestPause(lines);
   const { trouble, at } = pause ? { trouble: "paused" as const, at: pause.at } : findTrouble(lines);
-  // The time of an exception is in the message above it.
+  // An exception has no timestamp, so use the one of the log message above it.
   const time = lines.slice(Math.max(0, at - nearLines), at + 1).flatMap((line) => findTimestamps(line).slice(0, 1));
   const message = (lines[at] ?? "").trim();
   const speaks = detectProtocol(packetTooLongPattern.exec(message)?.[1] ?? "", 4) ?? null;
