@@ -67,10 +67,7 @@ function runnerOf({ applyChanges }: ExplainTools): Runner {
   return { change: applyChanges, run: simulateAndExplain };
 }
 
-/**
- * Rejects invalid option combinations. `--why-not` and `--what-if` cannot be combined with each other, or with
- * `--server`, `--round`, `--brief` or `--source`.
- */
+/** Throws if `--why-not` and `--what-if` are used together, or with `--server`, `--round`, `--brief` or `--source`. */
 function checkOptions({ whyNot, whatIf, server, round, brief, source }: ExplainOptions): void {
   const asked = whyNot === undefined ? "--what-if" : "--why-not";
   const others = { "--what-if": whyNot === undefined ? undefined : whatIf, "--server": server, "--round": round };

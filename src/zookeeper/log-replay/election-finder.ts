@@ -12,24 +12,17 @@ import { type AnnotatedRecord, Segmenter, type SegmentSink } from "./segments/sp
 import type { Divergence } from "./server/log-vs-algorithm-mismatch.ts";
 import type { ElectionTimeouts } from "./server/replay-context.ts";
 
-/**
- * Receives the events replayed from real logs. The logs are split into consecutive segments of at most one election
- * each.
- */
+/** Receives the events found in real logs, one segment at a time. A segment is a period with at most one election. */
 export interface ElectionListener {
-  /** Called at the start of a log segment (a stretch with at most one election), with the state of every server. */
+  /** Called before the events of each election, with the state of every server. */
   begin(before: Snapshot): void;
   /** Called for each event with the log record that it comes from. `event.t` is in ms since 1970. */
   event(event: TraceEvent, record: LogRecord): void;
-  /**
-   * Called at the end of a log segment (a stretch with at most one election). `summary` is undefined if it had no
-   * election.
-   */
+  /** Called after the events of each election. `summary` is undefined if these events contained no election. */
   end(summary: ElectionSummary | undefined, after: Snapshot): void;
   divergence(divergence: Divergence): void;
   /**
-   * Called while following live logs, when there are no new lines and no election is in progress. `summary` describes
-   * the latest election. More events may come later.
+   * Called when live logs have no new lines and no election is in progress. `summary` describes the latest election.
    */
   pause?(summary: ElectionSummary | undefined): void;
 }
@@ -103,7 +96,7 @@ export class ElectionFinder implements SegmentSink {
   }
 }
 
-/** Converts a member into a trace server that has only the fields needed to compute quorums. */
+/** Converts an ensemble member to a `TraceServer` for counting quorums. Its zxid and epochs are set to 0. */
 function emptyServer({ inferred: _, ...member }: Member): TraceServer {
   return { ...member, zxid: 0n, epoch: 0, electionEpoch: 0 };
 }

@@ -10,7 +10,7 @@ export class ElectionSummarizer {
   readonly #left = new Set<number>();
   /** The servers whose own logs show that they won this election and are still leading. */
   readonly #leading = new Set<number>();
-  /** The servers that became followers in this election. Reported if the logs do not show which leader they chose. */
+  /** The servers that became followers in this election. The summary lists them if the logs do not name the leader. */
   readonly #newFollowers = new Set<number>();
   #start: LogPoint | undefined;
   #end: LogPoint | undefined;
@@ -95,8 +95,7 @@ export class ElectionSummarizer {
   #outcome(): ElectionSummary["outcome"] {
     const elected = this.#elected;
     if (elected && elected.sid !== elected.leader && elected.leader === this.#before) {
-      // A late server can reach a quorum with leftover votes from the existing leader's election. Report that as
-      // joining the leader, not as a new election.
+      // A slow server can reach a quorum with old votes for the current leader. That is a join, not a new election.
       const sids = [elected, ...this.#joined].map(({ sid }) => sid);
       return { kind: "joined", leader: elected.leader, sids: sortUnique(sids) };
     }

@@ -16,7 +16,6 @@ export interface Snapshot {
   readonly members: readonly Member[];
 }
 
-/** The ensemble's state before any log record has been read: no servers and no members. */
 export const emptySnapshot: Snapshot = { servers: [], members: [] };
 
 /** Background information about the ensemble and its logs, for the trace header. */
@@ -31,10 +30,7 @@ export interface EnsembleInfo extends Ensemble {
   readonly timing: Readonly<Record<string, number>>;
 }
 
-/**
- * Removes irrelevant servers from the `before` and `after` snapshots. A server is irrelevant if it is not a member, is
- * down, and has no events.
- */
+/** Removes servers that play no part from both snapshots: non-members that are down and have no events. */
 export function dropIdleNonMembers(
   before: Snapshot,
   after: Snapshot,
@@ -51,7 +47,7 @@ export function dropIdleNonMembers(
   return [only(before), only(after)];
 }
 
-/** Builds the header of a trace from logs. It describes the ensemble before the first event. */
+/** Builds the first line of a trace made from logs. It describes the ensemble before the first event. */
 export function buildLogTraceHeader(known: EnsembleInfo, before: Snapshot, events: readonly TraceEvent[]): Header {
   const leader = before.servers.find(({ state }) => state === "LEADING")?.sid;
   const cluster: TraceCluster = {
@@ -74,19 +70,17 @@ function server(
   const was = before.servers.find(({ sid }) => sid === member.sid);
   const initial = events.find((event) => event.type === "vote" && event.sid === member.sid && event.by === "initial");
   const first = initial?.type === "vote" && initial.vote.leader !== null ? initial : undefined;
-  // The server's zxid and epochs are known only from its initial vote or from an earlier election.
+  // The logs show a server's zxid and epochs only in its votes. Without a vote, they are unknown.
   const unknown = first === undefined && (was === undefined || was.leader === null);
   const own = events.filter(
     (event) => ("sid" in event && event.sid === member.sid) || (event.type === "receive" && event.from === member.sid),
   );
-  // A server whose state never appears in the logs may still have been running. Its DOWN state counts as known only if
-  // a connection to it was refused.
+  // A server that never appears in the logs may still be running. Only a refused connection proves that it is down.
   const isUnseen = unknown && (was?.state ?? "DOWN") === "DOWN" && !own.some(({ type }) => type === "state");
   const isStateKnown = isKnown(member.sid) && !(isUnseen && (own.length > 0 || !wasRefused(member.sid)));
   const missing = [
     ...(inferred ? ["role"] : []),
-    // Mark the weight as a guess if the server's group is unknown. A weight counts only within a group, and groups
-    // appear only in configuration files.
+    // A weight counts only within a group, and logs do not show groups. Without a group, mark the weight as a guess.
     ...(member.weight !== undefined && member.group === undefined ? ["weight"] : []),
     ...(unknown ? ["zxid", "epoch", "electionEpoch"] : []),
     ...(isStateKnown ? [] : ["state"]),
@@ -107,7 +101,7 @@ function server(
   };
 }
 
-/** Builds the result line of a trace from logs. */
+/** Builds the last line of a trace made from logs: the final leader and each server's state. */
 export function buildLogTraceResult(known: EnsembleInfo, after: Snapshot, events: EventCounts, t: number): ResultEvent {
   const { servers, members } = after;
   const leading = servers.filter(({ state }) => state === "LEADING");

@@ -1,15 +1,13 @@
 import type { LogRecord } from "../../logs/model/record.ts";
 import type { Ballot, ReplayContext } from "./server/replay-context.ts";
 
-/** The maximum time that a LOOKING server is assumed to need to join an existing leader, in ms. */
+/** A LOOKING server is assumed to join an existing leader within this many ms. */
 const joinsWithinMs = 1000;
 
-/**
- * One server's attempt to join the existing leader, as seen in other servers' logs. The server's own log is missing.
- */
+/** A server with a missing log is trying to join the existing leader. This holds what other servers logged about it. */
 interface JoinAttempt {
   readonly ballot: Ballot;
-  /** The vote that the servers which already have a leader send in reply to the LOOKING server. */
+  /** The vote for the existing leader, which the LOOKING server gets as a reply. */
   readonly told: Ballot;
   readonly firstMs: number;
   readonly lastMs: number;
@@ -18,10 +16,7 @@ interface JoinAttempt {
   readonly record: LogRecord;
 }
 
-/**
- * Infers when a server with a missing log joined the leader. The sign is that other servers stop receiving its LOOKING
- * votes.
- */
+/** Infers when a server with a missing log joined the leader: at that time, its LOOKING votes stop arriving. */
 export class InferredJoins {
   readonly #context: ReplayContext;
   readonly #attempts = new Map<number, JoinAttempt>();
@@ -31,9 +26,9 @@ export class InferredJoins {
   }
 
   /**
-   * Records a LOOKING notification from a server without a log.
+   * Records a LOOKING notification from a server whose log is missing.
    *
-   * @param told the vote of the receiver, which already has a leader
+   * @param told the reply that the server gets: a vote for the existing leader
    */
   look(sid: number, ballot: Ballot, told: Ballot, t: number, record: LogRecord): void {
     const { firstMs, lastMs } = this.#attempts.get(sid) ?? { firstMs: t, lastMs: t };
@@ -46,8 +41,8 @@ export class InferredJoins {
   }
 
   /**
-   * Marks servers as having joined the leader if their LOOKING votes have stopped by `now`. A server that is still
-   * LOOKING would have resent its vote within twice its previous interval.
+   * Assumes that a server has joined the leader once it stops sending LOOKING votes. The gap between resent votes
+   * doubles each time, so a longer silence means that the server has stopped.
    */
   settle(now: number): void {
     for (const [sid, look] of this.#attempts) {
@@ -57,10 +52,7 @@ export class InferredJoins {
     }
   }
 
-  /**
-   * Emits inferred events in which a LOOKING server joins the existing leader. Does nothing if no attempt to join was
-   * recorded.
-   */
+  /** Emits the events in which server `sid` joins the existing leader, if that server was trying to join. */
   found(sid: number): void {
     const look = this.#attempts.get(sid);
     if (!look) return;

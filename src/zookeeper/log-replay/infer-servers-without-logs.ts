@@ -28,10 +28,7 @@ export class InferredServers {
     return this.#last.get(sid);
   }
 
-  /**
-   * Handles a notification from a server whose own log is missing. Emits inferred events if its state or vote has
-   * changed.
-   */
+  /** Updates the state and vote of a server whose log is missing, from a notification that it sent. */
   hear(sid: number, ballot: Ballot, state: PeerState, t: number, record: LogRecord): void {
     const last = this.#last.get(sid);
     if (last && last.electionEpoch > ballot.electionEpoch && state === "LOOKING") return;
@@ -51,9 +48,9 @@ export class InferredServers {
   }
 
   /**
-   * Handles a LOOKING notification from a server with a missing log, sent to a server that already has a leader.
+   * Handles a server with a missing log that is LOOKING while the others already have a leader.
    *
-   * @param told the receiver's vote
+   * @param told the reply that the server gets: a vote for the existing leader
    */
   look(sid: number, ballot: Ballot, look: InferredLooking, told: Ballot, t: number, record: LogRecord): void {
     const { electionEpoch, vote } = ballot;
@@ -66,17 +63,14 @@ export class InferredServers {
     if (vote.leader !== null) this.#cast(sid, ballot, was, t, record);
   }
 
-  /**
-   * Emits inferred events for the servers that must have joined the leader by `now`. Applies only to servers with
-   * missing logs.
-   */
+  /** Emits a join for each server with a missing log that has stopped sending LOOKING votes by `now`. */
   settle(now: number): void {
     this.#joins.settle(now);
   }
 
   /**
-   * Updates the servers with missing logs after another server logs a decision. The chosen leader becomes LEADING, and
-   * the servers that voted for it become FOLLOWING.
+   * Applies an election result to the servers whose logs are missing. The winner becomes LEADING, and its voters become
+   * FOLLOWING.
    */
   follow({ vote: { leader }, electionEpoch }: Ballot, t: number, record: LogRecord): void {
     if (leader === null) return;

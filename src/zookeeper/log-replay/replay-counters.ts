@@ -4,8 +4,8 @@ import type { ElectionListener } from "./election-finder.ts";
 import type { Divergence } from "./server/log-vs-algorithm-mismatch.ts";
 
 /**
- * Counts the notifications, votes and decisions in the elections that the user selected from real logs. Also collects
- * the points where the logs disagree with the election algorithm.
+ * Counts the notifications, votes and decisions in real logs, and collects mismatches with the election algorithm.
+ * Covers only the elections that the user selected.
  */
 export class ReplayTally implements ElectionListener {
   /** The elections in the logs that the user selected. `all` is the total number of elections found. */
@@ -22,17 +22,16 @@ export class ReplayTally implements ElectionListener {
   unknown = 0;
   readonly #wanted: (election: ElectionSummary) => boolean;
   readonly #onElection: (election: ElectionSummary) => void;
-  /** True once the reader has caught up with live logs. From then on, each election is reported as soon as it ends. */
+  /** True once all existing lines of live logs have been read. From then on, each election is reported as it ends. */
   #isLive = false;
   #last = 0;
   /**
-   * The sids of the servers whose latest decision cannot be checked against the algorithm. Such a decision is not
-   * counted.
+   * The servers whose latest choice of leader cannot be checked against the algorithm, and is therefore not counted.
    */
   readonly #uncheckable = new Set<number>();
   #now = { notifications: 0, votes: 0, decisions: 0, divergences: [] as Divergence[] };
 
-  /** @param told a callback for live logs, which receives each selected election as soon as the election ends */
+  /** @param told called with each selected election as soon as it ends; used only for live logs */
   constructor(wanted: (election: ElectionSummary) => boolean, told: (election: ElectionSummary) => void = () => {}) {
     this.#wanted = wanted;
     this.#onElection = told;

@@ -16,8 +16,8 @@ import { CastVoteRegistry, type ElectionTimeouts, type ReplayContext } from "./s
 import { Replica } from "./server/replayed-server.ts";
 
 /**
- * The maximum delay that the replay adds to a received vote, in ms. Clocks differ between servers, so the logs may show
- * a vote being received before it was sent.
+ * The largest clock difference between servers that the replay corrects, in ms. Such a difference can make a vote seem
+ * to arrive before it was sent.
  */
 const maxReorderMs = 1000;
 
@@ -40,27 +40,24 @@ export interface ReplayListener {
 }
 
 /**
- * Converts log records into trace events. It feeds the inputs in each server's log to that server's own election state
- * machine, and orders the resulting events so that causes precede effects.
+ * Converts log records into trace events, by running each server's logged inputs through the election algorithm. Events
+ * are ordered so that causes come before effects.
  */
 export class Replay {
-  /** Every server that is ever a member, with its current role. */
+  /** All past, present and future members of the ensemble, each with its current role. */
   #members: readonly Member[];
   /** Membership changes, keyed by the log record at which they take effect. */
   readonly #changes: ReadonlyMap<LogRecord, Membership>;
   readonly #departures: ReadonlyMap<LogRecord, number>;
   readonly #context: ReplayContext;
   readonly #inferred: InferredServers;
-  /**
-   * The replayed state of each server process, keyed by sid. If a second process logs the same sid, its key is a string
-   * such as "3 1".
-   */
+  /** The replay of each server process, by sid. If two processes both claim sid 3, the second has the key "3 1". */
   readonly #replicas = new Map<number | string, Replica>();
   readonly #logged: ReadonlySet<number>;
   readonly #listener: ReplayListener;
-  /** The buffered events of the current batch of records. They are emitted in time order at the end of the batch. */
+  /** Events that are waiting to be sorted by time and emitted. */
   #events: { readonly t: number; readonly event: TraceEvent; readonly record: LogRecord }[] = [];
-  /** The records in the current batch in which a server logs that it is LEADING. */
+  /** The log records in which a server says that it is LEADING, among the records now being replayed. */
   #leads: readonly AnnotatedRecord[] = [];
   /** The time of the last emitted event. Later events are never given an earlier time. */
   #floor = Number.NEGATIVE_INFINITY;
@@ -136,8 +133,8 @@ export class Replay {
   }
 
   /**
-   * Returns the time at which to replay a log record. The time is never before the server's previous record. For a
-   * received vote, it is never before the sender cast the vote.
+   * Returns a log record's time, moved later if needed. A server's time must not go backwards, and a vote must not
+   * arrive before it was cast.
    */
   #timeOf({ record: { sid, entry }, ms }: TimedRecord, replica: Replica): number {
     const last = Math.max(ms, this.#floor, this.#last.get(replica) ?? ms);
@@ -161,8 +158,8 @@ export class Replay {
   }
 
   /**
-   * Handles a change of leader by reconfiguration, without an election: the old leader has left the ensemble, and all
-   * other servers follow `leader`.
+   * Makes the servers follow `leader`, which took over without an election when a reconfiguration removed the old
+   * leader.
    */
   #handOver(leader: number, t: number, record: LogRecord): void {
     for (const [sid, state] of this.states) {
@@ -172,8 +169,8 @@ export class Replay {
   }
 
   /**
-   * Finds a leader other than server `sid`. Prefers the last server that logged LEADING no later than one second after
-   * `ms`. Otherwise returns a server that is currently LEADING.
+   * Returns the leader at about time `ms`, ignoring server `sid`. A server that logs LEADING up to 1 s later also
+   * counts.
    */
   #leaderBesides(sid: number, ms: number): number | undefined {
     const said = this.#leads.findLast(({ record, ms: at }) => record.sid !== sid && at <= ms + maxReorderMs);
@@ -241,8 +238,8 @@ export class Replay {
   }
 
   /**
-   * Picks the server whose log record is replayed next, normally the one with the earliest record. A record of a
-   * received vote waits until the sender has cast that vote, unless all servers are waiting.
+   * Picks the server whose next log record is the earliest. If possible, skips a server that is about to receive a vote
+   * that has not been cast yet.
    */
   #next<T extends { replica: Replica; ahead: Lookahead }>(all: readonly T[]): T | undefined {
     const first = earliest(all);
@@ -250,7 +247,7 @@ export class Replay {
     return earliest(all.filter(({ ahead: { head } }) => head && this.#isReady(head, all))) ?? first;
   }
 
-  /** Checks that a record can be replayed: a received vote must first have been cast in the sender's log. */
+  /** Returns false if the log record shows a vote arriving that its sender has not cast yet in the replay. */
   #isReady(
     { record: { sid, entry }, ms }: TimedRecord,
     all: readonly { replica: Replica; ahead: Lookahead }[],
@@ -267,8 +264,8 @@ export class Replay {
       const answer = verifier.indexOf(sid) === undefined && casts.hasDecidedOn(entry.from, ballot.vote.leader);
       return answer || casts.hasCast(entry.from, ballot);
     }
-    // A FOLLOWING or LEADING notification is ready once its sender has decided. The sender may be in a new election by
-    // now.
+    // A FOLLOWING or LEADING notification can be replayed once its sender has chosen a leader. The sender may be
+    // LOOKING again by now.
     return this.states.get(entry.from) !== "LOOKING" || casts.hasDecided(entry.from, ballot);
   }
 

@@ -17,10 +17,7 @@ import type { Divergence } from "./server/log-vs-algorithm-mismatch.ts";
 /** Decides which of the elections in the logs are shown. Null means the latest elections. */
 export type ElectionFilter = ((election: ElectionSummary) => boolean) | null;
 
-/**
- * The maximum number of elections in the default output. That output shows the last election of a leader, and any later
- * joins.
- */
+/** The maximum number of elections shown by default. A server that joins the existing leader counts as an election. */
 const maxSegments = 50;
 
 /** An event and the log record that it comes from. */
@@ -45,7 +42,7 @@ export class SelectedElections implements ElectionListener {
   readonly #wanted: ElectionFilter;
   readonly #diverged: (divergence: Divergence) => void;
   #kept: Segment[] = [];
-  /** The most recent segment of the logs. Its events are shown if no election is selected. */
+  /** The last period of the logs, with at most one election. It is shown if no election is selected. */
   #last: Segment | undefined;
   #before: Snapshot = emptySnapshot;
   #events: SourcedEvent[] = [];
@@ -94,9 +91,9 @@ export class SelectedElections implements ElectionListener {
   }
 
   /**
-   * Returns the events of the elections selected so far, including the current, unfinished election.
+   * Returns the events of the elections selected so far, including the election in progress.
    *
-   * @param summary the summary of the unfinished election
+   * @param summary describes the election in progress
    */
   soFar(summary: ElectionSummary | undefined): { readonly before: Snapshot; readonly events: readonly SourcedEvent[] } {
     const kept = summary?.outcome.kind === "elected" ? [] : this.#kept;
@@ -139,7 +136,7 @@ export class AllElections implements ElectionListener {
   readonly #diverged: (divergence: Divergence) => void;
   readonly #counts: EventCounts = { notifications: 0, rounds: new Map() };
   #before: Snapshot = emptySnapshot;
-  /** Events buffered until the first election ends, because the header needs them. Null after the header is written. */
+  /** Events held back until the first election ends, because the trace header is built from them. Null afterwards. */
   #early: SourcedEvent[] | null = [];
   #start = 0;
   #end = 0;
@@ -179,7 +176,6 @@ export class AllElections implements ElectionListener {
     if (this.#early) this.#begin(this.#early);
   }
 
-  /** Writes the rest of the trace. */
   finish(): void {
     if (this.#early) this.#begin(this.#early);
     this.#write(buildLogTraceResult(this.#ensemble, this.#after, this.#counts, this.#end));

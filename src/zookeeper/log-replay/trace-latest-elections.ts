@@ -7,8 +7,8 @@ import { AllElections, SelectedElections } from "./selected-elections.ts";
 import type { Divergence } from "./server/log-vs-algorithm-mismatch.ts";
 
 /**
- * Writes a trace of the latest elections in the logs. For complete logs, the trace is written at the end. For live
- * logs, the trace starts once no new lines arrive, and later events are streamed.
+ * Writes a trace of the latest elections in the logs. With live logs, it starts writing after reading the existing
+ * lines, then streams new events.
  */
 export class LiveElections implements ElectionListener {
   readonly #ensemble: EnsembleInfo;
@@ -60,7 +60,6 @@ export class LiveElections implements ElectionListener {
     }
   }
 
-  /** Writes the rest of the trace. */
   finish(): void {
     if (this.#all) this.#all.finish();
     else for (const line of this.#last.lines(this.#ensemble)) this.#write(line);

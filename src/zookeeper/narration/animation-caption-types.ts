@@ -1,4 +1,4 @@
-/** One caption of the animation on the HTML page, as data that is not yet translated into text. */
+/** One caption of the HTML page's animation, as data. The text is generated from it later. */
 
 import type { Support } from "../../trace/cluster/quorum.ts";
 import type { Vote } from "../../trace/format/events.ts";
@@ -20,10 +20,7 @@ export type CaptionClaim =
     }
   /** A caption that says which voting servers are LOOKING. */
   | { readonly kind: "looking"; readonly sids: readonly number[]; readonly support: Support }
-  /**
-   * Each of these servers casts its first vote, for itself ("own-votes"), or sends that vote to the other servers
-   * ("sent").
-   */
+  /** "own-votes": each of these servers votes for itself. "sent": each sends its vote to the others. */
   | { readonly kind: "own-votes" | "sent"; readonly sids: readonly number[] }
   | { readonly kind: "taken"; readonly sids: readonly number[]; readonly vote: Vote; readonly rule: VoteRule }
   /**
@@ -38,8 +35,8 @@ export type CaptionClaim =
   /** These servers hold the same vote, and are a quorum. */
   | { readonly kind: "majority"; readonly sids: readonly number[]; readonly vote: Vote; readonly support: Support }
   /**
-   * How many ms the leader waited between reaching a quorum and deciding. `isRestarted` is true if incoming messages
-   * made the wait longer than usual.
+   * The leader waited `ms` between reaching a quorum and deciding. `isRestarted` is true if new messages prolonged the
+   * wait.
    */
   | { readonly kind: "waited"; readonly sid: number; readonly ms: number; readonly isRestarted: boolean }
   /** A server is LEADING. `followers` are FOLLOWING it, and `rivals` are LEADING at the same time. */
@@ -50,5 +47,5 @@ export type CaptionClaim =
       readonly rivals: readonly number[];
     };
 
-/** A caption with the trace lines that prove it. The caption describes the state just after the last of those lines. */
+/** A caption and the trace lines that prove it. It describes the moment after the last of those lines. */
 export type CaptionStatement = CaptionClaim & Proven;

@@ -11,8 +11,8 @@ import type { StepClaim } from "./what-happened-item-types.ts";
 const sameElectionMs = 1000;
 
 /**
- * Returns the `decide` event that shows how a leader was elected. If the leader's log is missing, a follower's decision
- * from about the same time is used. Returns undefined if the trace shows no votes for the leader.
+ * Returns the `decide` event in which a leader won, or undefined if the trace shows no votes for it. If the leader's
+ * log is missing, uses a follower's event instead.
  */
 export function findElectingDecision(term: LeaderTerm, { view }: Timeline): Occurrence<DecideEvent> | undefined {
   const { sid, began, decision } = term;
@@ -26,7 +26,7 @@ export function findElectingDecision(term: LeaderTerm, { view }: Timeline): Occu
 /**
  * Describes how a leader was elected: its voters, its quorum and its followers.
  *
- * @param moment an event index; the followers are listed as they were just before that event
+ * @param moment the index of the trace event before which the followers are counted
  */
 export function describeElection(
   decision: Occurrence<DecideEvent>,
@@ -42,16 +42,15 @@ export function describeElection(
     return now.kind === "follows" && now.leader !== null && now.leader !== leader;
   });
   const support = supportOf(timeline.view.clusterAt(decision.index), voters);
-  // Only a simulation can show that a supporter changed its vote before the decision. In real logs, clock differences
-  // make the order uncertain.
+  // Only a simulation shows the exact order of events. In real logs, the servers' clocks differ.
   const isOrdered = timeline.view.trace.header.source === "simulation";
   const followers = timeline.followersAt(leader, moment);
   return { kind: "elected", leader, via, voters, support, outdated: isOrdered ? outdated : [], followers };
 }
 
 /**
- * Returns how long a leader waited between reaching a quorum and its own decision. Returns undefined if the trace does
- * not show that, or if a scenario step in between may have paused the leader.
+ * Returns how long a leader waited between reaching a quorum and deciding. Returns undefined if that is unknown, or if
+ * a scenario step (such as a pause) came in between.
  */
 export function findWait({ event, index, line }: Occurrence<DecideEvent>, timeline: Timeline) {
   const { sid, leader, via, t } = event;

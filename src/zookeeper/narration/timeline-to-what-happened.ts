@@ -32,18 +32,15 @@ class StepNarrator {
   readonly #view: ZooKeeperView;
   readonly #changes: VoteChanges;
   /**
-   * Finds a leader's term by event index. Each term has two keys: the event in which the server became LEADING, and the
-   * event in which it started serving.
+   * Each leader's period of leadership, stored under two event indexes: when it became LEADING and when it began
+   * serving.
    */
   readonly #terms = new Map<number, LeaderTerm>();
   readonly #overlaps: ReadonlyMap<number, LeaderOverlap>;
-  /** Maps each sid to the latest `tally` event for that server's current vote. */
+  /** Each server's latest count of supporters for its current vote, by sid. */
   readonly #tallies = new Map<number, Occurrence<TallyEvent>>();
   readonly #quorums = new Map<number, Occurrence<TallyEvent>>();
-  /**
-   * Maps each LOOKING server that has not voted yet to its item in the "What happened" list. Its first vote is added
-   * there.
-   */
+  /** The "S1 is LOOKING" item of each server that has not voted yet, by sid. Its first vote is added to that item. */
   readonly #looking = new Map<number, Draft<"looking">>();
   /** The servers that change their state anywhere in the trace. */
   readonly #changed: ReadonlySet<number>;
@@ -79,7 +76,7 @@ class StepNarrator {
   }
 
   #add(event: TraceEvent, index: number, segment: ZooKeeperSegment): void {
-    // Handle votes before building the position object, to save allocations. A large election has half a million votes.
+    // Handle votes first, without allocating any objects here: a large election has half a million votes.
     if (event.type === "vote") {
       this.#vote(event, index);
       return;
@@ -104,8 +101,8 @@ class StepNarrator {
   }
 
   /**
-   * Adds an item about one server to the "What happened" list. If a recent item says the same about other servers, adds
-   * the server to that item instead.
+   * Adds an item about one server to the "What happened" list, or merges it with a matching recent item. Example: "S1
+   * is down" and "S2 is down" become one item.
    */
   #stateTogether<Claim extends Extract<StepClaim, { sids: unknown }>>(
     claim: Claim,
@@ -210,31 +207,30 @@ class StepNarrator {
     }
     if (!observes && (this.#isAboutToLead(here, segment) || this.#addFollower(here))) return;
     const isCounted = here.event.supporters.length > 0;
-    // Report the chosen leader's state only if the trace has `state` events for that leader. Otherwise the state is
-    // unknown.
+    // The leader's state is known only if the trace has `state` events for that server.
     const isShown = this.#changed.has(leader);
     const leaderState = isShown ? this.#timeline.stateAt(leader, here.index) : undefined;
     this.#stateTogether({ kind: "follows", sids: [sid], leader, leaderState, observes, isCounted }, here);
   }
 
   /**
-   * Checks whether a follower's chosen leader becomes LEADING within the next 100 ms. If so, the follower is mentioned
-   * together with that election, and gets no separate item in the "What happened" list.
+   * Checks whether a follower's chosen leader becomes LEADING within 100 ms. The follower is then listed with that
+   * election instead of separately.
    */
   #isAboutToLead({ event: { sid, leader, t }, index }: Occurrence<DecideEvent>, { to }: ZooKeeperSegment): boolean {
     const term = this.#timeline.terms.find((one) => one.sid === leader && one.began && one.began.index > index);
     if (!term?.began || term.began.index >= to || term.began.event.t - t > togetherMs) return false;
     const isFollowing = this.#timeline.leaderOf(sid, term.began.index) === leader;
     if (!isFollowing || !findElectingDecision(term, this.#timeline)) return false;
-    // List the pending vote changes now, before the follower's state change discards its pending vote. For a large
-    // ensemble, do this only once instead of once per follower.
+    // List the buffered vote changes now, because the follower's state change would discard its own. In a large
+    // ensemble, do this only for the first follower.
     if (!this.#isLarge || this.#list.statements.at(-1)?.kind !== "vote-changed") this.#changes.flush(this.#list);
     return true;
   }
 
   /**
-   * Adds a follower to the last item of the "What happened" list, if that item is the election of the follower's
-   * leader. Returns true on success.
+   * If the "What happened" list ends with the election of this follower's leader, adds the follower there and returns
+   * true.
    */
   #addFollower({ event, line }: Occurrence<DecideEvent>): boolean {
     if (this.#isLarge) this.#changes.reset(event.sid);
@@ -301,7 +297,6 @@ class StepNarrator {
   }
 }
 
-/** Returns an item of the "What happened" list with its servers and trace lines in ascending order. */
 function sortServers(statement: StepStatement): StepStatement {
   const sorted = { ...statement, events: sortUnique(statement.events) };
   if (sorted.kind === "elected") return { ...sorted, followers: sortUnique(sorted.followers) };

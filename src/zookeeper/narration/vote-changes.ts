@@ -6,23 +6,17 @@ import type { ZooKeeperView } from "../../trace/view/typed-zookeeper-trace.ts";
 import type { VoteRule } from "./what-happened-item-types.ts";
 import type { StatementList } from "./what-happened-list-builder.ts";
 
-/**
- * Maximum number of different vote changes listed in a row. If there are more, all but the last are summarized in one
- * item.
- */
+/** The maximum number of consecutive vote changes to list. A longer series becomes a summary plus the last change. */
 const maxGroups = 5;
 
-/**
- * Buffers vote changes for the explanation's "What happened" list. When the buffer is flushed, only each server's
- * latest vote is listed.
- */
+/** Buffers vote changes for the "What happened" list, so that only each server's latest vote is listed. */
 export class VoteChanges {
   readonly #view: ZooKeeperView;
-  /** Maps each sid to the event index of that server's latest vote, until the explanation mentions the vote. */
+  /** The event index of each server's latest vote that has not been listed yet, by sid. */
   readonly #pending = new Map<number, number>();
-  /** Maps each sid to that server's last vote that the explanation has mentioned. */
+  /** Each server's vote as last shown in the "What happened" list, by sid. */
   readonly #stated = new Map<number, Vote>();
-  /** The servers that switched to a newer election since the explanation last mentioned their vote. */
+  /** The servers that have moved to a higher electionEpoch since their vote was last listed. */
   readonly #moved = new Set<number>();
 
   constructor(view: ZooKeeperView) {
@@ -37,7 +31,7 @@ export class VoteChanges {
   /**
    * Discards a server's buffered vote change.
    *
-   * @param vote the server's vote that the explanation has just mentioned; omit it if the server no longer has a vote
+   * @param vote the server's vote that was just listed; omit it if the server no longer has a vote
    */
   reset(sid: number, vote?: Vote): void {
     this.#pending.delete(sid);

@@ -8,8 +8,8 @@ import type { Outage } from "../../trace/trackers/outages.ts";
 import type { Proven } from "../explanation-types/trace-line-evidence.ts";
 
 /**
- * Why a server changed its vote. The value is the field in which the new vote is better, or "restart" if a newer
- * election replaced the vote with a worse one.
+ * Why a server changed its vote: the field in which the new vote is better. "restart" means that a new election made
+ * the server go back to a worse vote.
  */
 export type VoteRule = "peerEpoch" | "zxid" | "sid" | "restart";
 
@@ -31,24 +31,23 @@ export type StepClaim =
       readonly silent: readonly number[];
     }
   | { readonly kind: "quorum-size"; readonly support: Support }
-  /** Servers have changed their vote to `vote`. Votes that they held only briefly on the way are left out. */
+  /** Servers have changed their vote to `vote`. Intermediate votes are left out. */
   | {
       readonly kind: "vote-changed";
       readonly sids: readonly number[];
       readonly vote: Vote;
       /** The servers' previous votes, as last mentioned in the explanation. Empty if none was mentioned. */
       readonly was: readonly Vote[];
-      /**
-       * The rule by which the new vote replaced the previous vote. Undefined if there was no previous vote, or if both
-       * are equal.
-       */
+      /** Why the new vote replaced the previous one. Undefined for a first or unchanged vote. */
       readonly rule: VoteRule | undefined;
-      /** The electionEpoch of a newer election, if joining that election made the servers change their vote. */
+      /**
+       * Set if the servers changed their vote because they joined a newer election: the electionEpoch of that election.
+       */
       readonly newerElection: number | undefined;
     }
-  /** A summary item for many different vote changes, used when there are too many to list one by one. */
+  /** A summary of vote changes that are too many to list. */
   | { readonly kind: "votes-changed"; readonly sids: readonly number[] }
-  /** A server had counted a quorum for `candidate`, and a better vote arrived after it had waited `ms`. */
+  /** A server had a quorum for `candidate`, but a better vote arrived `ms` later, before the server decided. */
   | { readonly kind: "wait-broken"; readonly sid: number; readonly candidate: number; readonly ms: number }
   /** How many ms a server waited between reaching a quorum and deciding. */
   | { readonly kind: "waited"; readonly sid: number; readonly ms: number }
@@ -62,11 +61,8 @@ export type StepClaim =
       readonly via: "quorum" | "joined";
       readonly voters: readonly number[];
       readonly support: Support;
-      /**
-       * The servers whose votes were counted for the leader, although they had already switched to another candidate.
-       */
+      /** The servers that had already changed their vote when their old vote for the leader was counted. */
       readonly outdated: readonly number[];
-      /** The servers that are FOLLOWING the newly elected leader right after its election. */
       readonly followers: readonly number[];
     }
   /**
@@ -78,12 +74,12 @@ export type StepClaim =
       readonly leader: number;
       readonly leaderState: ServerState | undefined;
       readonly observes: boolean;
-      /** True if the trace shows the votes on which these servers based their choice of leader. */
+      /** True if the trace shows which votes these servers counted. */
       readonly isCounted: boolean;
     }
   /** Servers learn of an existing leader, and follow or observe it without an election. */
   | { readonly kind: "joins"; readonly sids: readonly number[]; readonly leader: number; readonly observes: boolean }
-  /** A leader starts to serve. If no leader served before, `afterMs` is the time since the election began. */
+  /** A leader starts to serve. For the cluster's first leader, `afterMs` is the time since the election began. */
   | { readonly kind: "serves"; readonly leader: number; readonly afterMs: number | undefined }
   /** An outage ends. `isResumed` is true if it ended because the paused leader resumed, without a new election. */
   | { readonly kind: "outage"; readonly outage: Outage; readonly isResumed: boolean }
@@ -92,7 +88,7 @@ export type StepClaim =
    * Servers are still LOOKING at the end of a scenario step. `support` is the highest vote count that any of them has.
    */
   | { readonly kind: "no-quorum"; readonly sids: readonly number[]; readonly support: Support }
-  /** Servers go down. This item is not used for crashes that a `fail` step of the scenario already describes. */
+  /** Servers go down, other than by a `fail` step of the scenario. */
   | {
       readonly kind: "down";
       readonly sids: readonly number[];
@@ -122,10 +118,10 @@ export interface TwoLeadersClaim {
 
 export type StepStatement = StepClaim &
   Proven & {
-    /** The time of the first trace event that this "What happened" item describes, in ms. */
+    /** When the item's first event happened, in ms. */
     readonly t: number;
-    /** The log timestamp of the first event that this "What happened" item describes. Undefined for a simulation. */
+    /** The log timestamp of the item's first event. Undefined for a simulation. */
     readonly at: string | undefined;
-    /** The 1-based number of the scenario step that this "What happened" item belongs to, or 0 in a trace from logs. */
+    /** The 1-based number of the scenario step, or 0 in a trace from logs. */
     readonly step: number;
   };

@@ -13,10 +13,7 @@ export type Draft<Kind extends StepClaim["kind"] = StepClaim["kind"]> = Writable
   Extract<StepStatement, { kind: Kind }>
 >;
 
-/**
- * Builds the "What happened" list for one scenario step. Items are added only at the end, so the order of events is
- * kept.
- */
+/** Builds the "What happened" list for one scenario step, in the order of events. */
 export class StatementList {
   readonly statements: StepStatement[] = [];
   readonly #step: number;
@@ -38,8 +35,8 @@ export class StatementList {
   }
 
   /**
-   * Finds a recent item of the "What happened" list into which a server's new event can be merged. The search goes
-   * backwards. It stops at an item of another kind, or one that already mentions the server.
+   * Finds a recent item of the "What happened" list that this server's event can be merged into. Never looks back past
+   * an item of another kind or about this server.
    */
   findOpen<Kind extends StepClaim["kind"]>(
     kind: Kind,

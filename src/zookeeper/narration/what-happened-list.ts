@@ -8,13 +8,10 @@ export function describeWhatHappened(timeline: Timeline): StepStatement[] {
   return addQuorumSize(dropRepetitions(narrateSteps(timeline)), timeline);
 }
 
-/** The length above which the explanation's "What happened" list omits the voting details of earlier elections. */
+/** If the "What happened" list has more items than this, only its last election is shown in detail. */
 const maxDetailed = 24;
 
-/**
- * Shortens a long "What happened" list by leaving out the voting details before the last election. Earlier results
- * stay.
- */
+/** Shortens a long "What happened" list: for all elections but the last, keeps the result and drops the votes. */
 export function shortenEarlierSteps(statements: readonly StepStatement[]): readonly StepStatement[] {
   const last = statements.findLast(({ kind }) => kind === "elected")?.step ?? 0;
   if (statements.length <= maxDetailed) return statements;
@@ -37,8 +34,8 @@ const detailKinds: ReadonlySet<StepStatement["kind"]> = new Set([
 ] as const);
 
 /**
- * Removes duplicate items from the "What happened" list in scenario steps that loop. A step loops if it never ends, or
- * if a server keeps joining and leaving a leader.
+ * Removes repeated items from the "What happened" list if a scenario step loops. Example: a server keeps joining and
+ * leaving a leader.
  */
 function dropRepetitions(statements: readonly StepStatement[]): StepStatement[] {
   const isLoop = (one: StepStatement) =>

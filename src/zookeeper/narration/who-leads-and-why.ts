@@ -17,12 +17,11 @@ export type AnswerClaim =
       readonly voters: readonly number[];
       readonly support: Support;
       readonly hasQuorum: boolean;
-      /** True if a second server is also LEADING, and the logs do not show that either one has a quorum. */
+      /** True if two servers are LEADING, and the logs show a quorum for neither. */
       readonly isContested: boolean;
     }
   /**
-   * Says why the leader won. `by` is the deciding vote field. `tied` lists the servers that had the same epoch and zxid
-   * as the winner.
+   * Why the leader won. `by` is the vote field that decided. `tied` lists the servers with the winner's epoch and zxid.
    */
   | {
       readonly kind: "won-by";
@@ -41,13 +40,17 @@ export type AnswerClaim =
     }
   | TwoLeadersClaim
   /**
-   * The trace does not show who leads. The reason is a truncated trace ("cut"), logs that end during the election
-   * ("open"), logs without votes ("no-votes"), or something else ("not-shown").
+   * The trace does not show who leads.
+   * - "cut": the trace is truncated
+   * - "open": the logs end during the election
+   * - "no-votes": the logs contain no votes
+   * - "not-shown": any other reason
    */
   | { readonly kind: "leader-unknown"; readonly why: "cut" | "open" | "no-votes" | "not-shown" }
   /**
-   * There is no leader. With "too-few", not enough voters are running, and `support` counts the running voters. With
-   * "split", no vote has a quorum, and `support` counts the supporters of the strongest vote.
+   * There is no leader.
+   * - "too-few": too few voters are running; `support` counts them
+   * - "split": no vote has a quorum; `support` counts the most popular vote
    */
   | { readonly kind: "no-leader"; readonly why: "too-few" | "split"; readonly support: Support }
   | { readonly kind: "no-leader"; readonly why: "other" }
@@ -62,14 +65,13 @@ export type AnswerClaim =
 export type AnswerStatement = AnswerClaim & Proven;
 
 /**
- * A decision is overdue this many ms after a quorum agrees. Real servers decide within finalizeWait, which is 200 ms,
- * unless better votes keep coming.
+ * Servers that have had a quorum for this many ms should have decided. Normally they wait only 200 ms (finalizeWait).
  */
 const overdueMs = 2000;
 
 /**
- * Returns the opening lines of the short explanation: who leads and why, or why no server does. Also reports servers
- * that were LEADING at the same time. That report comes first if they still are at the end.
+ * Returns the opening lines of the short explanation: who leads and why, or why no server does. Also reports two
+ * leaders at once, and puts that first if both still lead.
  */
 export function describeAnswer(answer: Answer, timeline: Timeline): AnswerStatement[] {
   const { events } = answer;
@@ -81,8 +83,7 @@ export function describeAnswer(answer: Answer, timeline: Timeline): AnswerStatem
 }
 
 /**
- * Reports servers that were LEADING at the same time earlier in the trace. If this happened to different groups of
- * servers, only the group with the longest total time is reported.
+ * Reports past periods in which several servers were LEADING at once. Names only the servers that overlapped longest.
  */
 function summarizeEndedOverlaps({ overlaps }: Timeline): AnswerStatement[] {
   const totals = new Map<string, TwoLeadersClaim & Proven>();
@@ -99,7 +100,7 @@ function summarizeEndedOverlaps({ overlaps }: Timeline): AnswerStatement[] {
   return [...totals.values()].sort((a, b) => b.ms - a.ms).slice(0, 1);
 }
 
-/** Returns the decision by which the final leader was elected. */
+/** Returns the `decide` event that elected the final leader. */
 export function findWinningDecision(answer: Answer, { view }: Timeline) {
   return answer.kind === "elected" ? view.ofType("decide").find(({ line }) => answer.events.includes(line)) : undefined;
 }
@@ -135,7 +136,7 @@ function describeNoLeader(
   const { view, outcome, end } = timeline;
   const { header, result } = view.trace;
   if (!result) return [{ kind: "leader-unknown", why: "cut" }];
-  // Check whether the logs contain no real vote. An observer's vote names no leader, so it does not count.
+  // Check whether the logs contain no votes, apart from observers' votes, which name no leader.
   if (header.source === "log" && view.ofType("vote").every(({ event }) => event.vote.leader === null)) {
     return [{ kind: "leader-unknown", why: "no-votes" }, ...describeLastStates(timeline)];
   }

@@ -29,18 +29,17 @@ export interface LossReason {
     /** The server is still LOOKING at the end of the trace. */
     | "looking";
   /**
-   * A vote field in which the losing server was higher than the winner. The field did not matter, because a field with
-   * higher priority decided the comparison.
+   * A vote field in which this server beat the winner, yet still lost. Example: it has a higher sid but an older zxid.
    */
   readonly ahead: "zxid" | "sid" | undefined;
   /** The field in which the server's vote was better than the winner's. Set only if the vote arrived too late. */
   readonly better: "peerEpoch" | "zxid" | "sid" | undefined;
   /**
-   * The latency of the server's link to the leader, in ms. Set only if the server's vote arrived too late over a link
-   * with its own latency setting.
+   * The latency from the server to the leader, in ms. Set only if that link has its own latency and the vote came too
+   * late.
    */
   readonly latency: Loss["latency"] | undefined;
-  /** True if the server voted before the winner became LOOKING, and its vote still reached the winner too late. */
+  /** True if the server's vote came too late, although it was cast before the winner became LOOKING. */
   readonly isEarly: boolean;
   /**
    * The number of voters on the server's side of a partition, and the number needed. Set only if that side has no
@@ -56,7 +55,7 @@ export interface LossStatement extends LossReason, Proven {
   readonly winner: Vote | null;
 }
 
-/** The reasons for losing an election that take precedence over being cut off by a network partition. */
+/** If a server lost for one of these reasons, report that reason even if the server was also cut off by a partition. */
 const unable: ReadonlySet<LossReason["criterion"]> = new Set(["observer", "member", "weight", "down"]);
 
 export function describeLosses(
@@ -88,7 +87,7 @@ export function describeLosses(
 }
 
 /**
- * Works out why a server lost the election, using the server's state at the time of the election.
+ * Works out why a server lost the election.
  *
  * @param moment the index of the trace event in which the leader was elected
  */
@@ -127,8 +126,8 @@ function findCriterion(
 
 function findBetterField(own: Vote, winner: Vote): LossReason["better"] {
   const field = firstDifference(own, winner);
-  // A zxid from a later epoch does not make the server's vote better. The winner's vote dates from before that epoch,
-  // so the newer writes came from the winner itself.
+  // If the server's zxid is from a later epoch than the winning vote, the server got those writes from the winner. They
+  // do not make its vote better.
   const isSince = field === "zxid" && epochOf(winner.zxid) < epochOf(own.zxid);
   return field === "equal" || isSince || !isBetterVote(own, winner) ? undefined : field;
 }

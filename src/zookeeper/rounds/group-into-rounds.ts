@@ -1,9 +1,6 @@
 import type { Round, Row } from "./round-log-types.ts";
 
-/**
- * Groups the vote table rows of all servers by election round. All rounds after the last vote change are merged into
- * one, since servers only count votes in them.
- */
+/** Groups the servers' vote table rows by round. The final rounds, in which no vote changes, are merged into one. */
 export function groupIntoRounds(rows: Row[]): Round[] {
   const lastCast = Math.max(0, ...rows.filter((row) => row.cast).map((row) => row.round));
   const rounds = new Map<number, Row[]>();
@@ -22,10 +19,7 @@ export function groupIntoRounds(rows: Row[]): Round[] {
     }));
 }
 
-/**
- * Merges the vote table rows of several rounds, given in time order, into one row per server. The input is not
- * modified.
- */
+/** Merges each server's vote table rows into a single new row. The rows must be in time order. */
 export function mergeRows(rows: readonly Row[]): Row[] {
   const merged: Row[] = [];
   for (const { castBefore, heard, reached, ...row } of rows) {

@@ -4,8 +4,8 @@ import { compareZxids, firstOfEpoch } from "../../zxid.ts";
 import { ZxidSet } from "./zxid-set.ts";
 
 /**
- * Returns the zxids on each server's disk when the trace begins. If a server has a `log` field, its disk holds those
- * entries and the snapshot before them. Otherwise the disk holds everything up to the server's zxid.
+ * Returns the zxids on each server's disk when the trace begins. By default, that is everything up to its last zxid. If
+ * the scenario lists its `log`, it is that log and the snapshot before it.
  */
 export function buildInitialDisks({ servers }: TraceCluster): Map<number, ZxidSet> {
   return new Map(servers.map((server) => [server.sid, diskBefore(server)]));
@@ -31,7 +31,7 @@ function runs(zxids: readonly bigint[]): ZxidRange[] {
   return found;
 }
 
-/** Returns the zxid ranges that some servers have when the trace begins, but that are not known to be committed. */
+/** Returns the zxid ranges that are on some disk when the trace begins, but may be uncommitted. */
 export function findInitialUncommitted(cluster: TraceCluster, disks: ReadonlyMap<number, ZxidSet>): ZxidRange[] {
   const parts = splitIntoSharedRanges(disks);
   const known = findInitialCommitPoint(cluster, disks, parts);
@@ -39,15 +39,14 @@ export function findInitialUncommitted(cluster: TraceCluster, disks: ReadonlyMap
 }
 
 /**
- * Splits the transactions on all servers' disks into zxid ranges, so that each server has either all or none of a
- * range.
+ * Splits all zxids into ranges that each server has either completely or not at all. Example: disks with 1-5 and 1-8
+ * give 1-5 and 6-8.
  */
 function splitIntoSharedRanges(disks: ReadonlyMap<number, ZxidSet>): ZxidRange[] {
   const ranges = [...disks.values()].flatMap((disk) => disk.ranges);
   const ends = [...new Set(ranges.flatMap(([first, last]) => [first - 1n, last]))].sort(compareZxids);
   return ends.slice(1).flatMap((last, at): ZxidRange[] => {
-    // Keep the range within one epoch, starting at counter 1 or later. Counter 0 is not a transaction, and the number
-    // of transactions in the previous epoch is unknown.
+    // Do not let a range reach back into the previous epoch, whose length is unknown. An epoch starts at counter 1.
     const least = firstOfEpoch(last);
     const before = (ends[at] ?? 0n) + 1n;
     return before > last || least > last ? [] : [[before < least ? least : before, last]];
@@ -55,8 +54,10 @@ function splitIntoSharedRanges(disks: ReadonlyMap<number, ZxidSet>): ZxidRange[]
 }
 
 /**
- * Returns the last zxid that is committed when the trace begins. The scenario can state this zxid. Otherwise it is the
- * last zxid that a quorum has or, if there is no initial leader, that all voters have.
+ * Returns the last committed zxid at the start of the trace. It is, in order of preference:
+ * - the zxid that the scenario gives as `committed`
+ * - the last zxid that a quorum has, if the scenario starts with a leader
+ * - the last zxid that all voters have
  */
 export function findInitialCommitPoint(
   cluster: TraceCluster,
@@ -73,16 +74,15 @@ export function findInitialCommitPoint(
 }
 
 /**
- * The reason why a write from before the trace may have been confirmed to a client, although no commit is known.
+ * A write made before the trace began may have been committed, although the trace shows no commit. The evidence:
  * - `quorum`: a quorum had the write
  * - `observer`: an observer had the write, and observers receive only committed writes
- * - `members`: the write had a quorum if empty servers are not counted; they may have been added later
+ * - `members`: a quorum of the non-empty servers had the write; the empty ones may have been added later
  */
 export type PossibleConfirmation = "quorum" | "observer" | "members";
 
 /**
- * Returns the reason why a write from before the trace may have been confirmed to a client, or undefined if that is
- * impossible.
+ * Looks for evidence that a write was committed before the trace began, such as a quorum having it.
  *
  * @param had the servers that have the write when the trace begins
  */

@@ -15,8 +15,8 @@ export interface AttemptMember {
 }
 
 /**
- * One attempt of an elected leader to synchronize followers and start serving (Zab discovery and synchronization). If
- * the leader is already serving, `members` has only the followers that join it.
+ * An elected leader's attempt to synchronize its followers and start serving. Also used for followers that join a
+ * leader that already serves.
  */
 export interface LeaderAttempt {
   readonly leader: number;
@@ -24,10 +24,7 @@ export interface LeaderAttempt {
   readonly members: AttemptMember[];
 }
 
-/**
- * Groups the Zab events of one scenario step or election into attempts, in time order. An attempt is one leader's try
- * at establishing a new epoch.
- */
+/** Groups the Zab events of one scenario step or election by leader. A leader that tries twice gets two groups. */
 export function findLeaderAttempts({ phases, epochs, refusals }: Section): LeaderAttempt[] {
   const attempts: LeaderAttempt[] = [];
   for (const event of phases) {
@@ -46,9 +43,9 @@ export function findLeaderAttempts({ phases, epochs, refusals }: Section): Leade
 }
 
 /**
- * Returns the record of a server's Zab phases under this leader, creating the record if needed.
+ * Returns a server's progress through the Zab phases under this leader, creating the entry if needed.
  *
- * @param begins true if the server is entering discovery; a second discovery under the same leader starts a new attempt
+ * @param begins true if the server is entering discovery; doing so a second time starts a new attempt
  */
 function memberOf(attempts: LeaderAttempt[], leader: number, sid: number, begins: boolean): AttemptMember {
   const known = attempts.findLast((attempt) => attempt.leader === leader && (begins || has(attempt, sid)));
@@ -59,8 +56,7 @@ function memberOf(attempts: LeaderAttempt[], leader: number, sid: number, begins
 }
 
 /**
- * Returns the record of a server's Zab phases under this leader. If there are several, returns the one active at time
- * `t`.
+ * Returns a server's progress through the Zab phases, in the attempt to join this leader that was running at time `t`.
  */
 function memberAt(attempts: LeaderAttempt[], leader: number, sid: number, t: number): AttemptMember {
   const members = attempts

@@ -24,12 +24,11 @@ interface NumberedSection {
 }
 
 /**
- * Groups trace events into sections and voting rounds for the vote tables. A section is one scenario step or election.
- * For a large ensemble, most events are dropped, so memory does not grow with the length of the trace.
+ * Groups trace events for the vote tables: first by scenario step or election, then by round. For a large ensemble,
+ * drops most events to limit memory use.
  */
 export class RoundLogBuilder {
   readonly #header: Header;
-  /** The cluster with its current membership. */
   #cluster: TraceCluster;
   readonly #condensed: boolean;
   readonly #onDiscard: OnDiscard | undefined;
@@ -37,8 +36,8 @@ export class RoundLogBuilder {
   readonly #progress = new Map<number, ServerProgress>();
   readonly #sections: Section[] = [];
   /**
-   * Maps each sid to the output section (one scenario step or election) that shows that server's Zab events. This is
-   * the section in which the server, or else its leader, entered discovery. A later election does not change it.
+   * The output section (a scenario step or election) that shows each server's Zab events, by sid. The events stay in
+   * the section where discovery began, even if another election starts meanwhile.
    */
   readonly #homes = new Map<number, NumberedSection>();
   /** The sids of the leaders that are serving. */
@@ -58,7 +57,7 @@ export class RoundLogBuilder {
     this.#section = this.#newSection(0, undefined);
   }
 
-  /** The current state of all transactions that were not known to be committed when the trace began. */
+  /** The transactions and their current outcomes, except those already committed when the trace began. */
   get batches(): readonly Batch[] {
     return this.#history.batches();
   }
@@ -113,15 +112,11 @@ export class RoundLogBuilder {
         if (line.repeats !== undefined) this.#section.repeats = line.repeats;
         break;
     }
-    // Update the transaction history last. If this event opened a new output section, its changes belong to the new
-    // section.
+    // Track transactions last: if this event begins a new scenario step or election, its changes belong there.
     this.#history.add(line);
   }
 
-  /**
-   * Finishes reading the trace, and returns all of its events grouped by scenario step or election, and by round of
-   * votes.
-   */
+  /** Returns the whole trace, grouped by scenario step or election and then by round. */
   finish(result: ResultEvent): RoundLog {
     return { header: this.#header, sections: this.close(result.t), batches: this.batches, result };
   }
@@ -156,15 +151,18 @@ export class RoundLogBuilder {
   }
 
   /**
-   * Chooses the output section for the Zab events of a server that enters discovery. The events go with the leader's
-   * events, unless the leader is already serving. Then they go in the current section.
+   * Decides under which election a server's Zab events are shown: normally under its leader's election. If the leader
+   * already serves, they are shown under the current one.
    */
   #begin(sid: number, leader: number): void {
     const there = sid === leader || this.#served.has(leader) ? undefined : this.#homes.get(leader);
     this.#homes.set(sid, there ?? { section: this.#section, number: this.#opened });
   }
 
-  /** Moves a server's future Zab events to its leader's output section, if the leader's section is the later one. */
+  /**
+   * If the leader's Zab events are shown under a later election than this server's, shows the server's next events
+   * there too.
+   */
   #follow(sid: number, leader: number): void {
     const [own, there] = [this.#homes.get(sid), this.#homes.get(leader)];
     if (there && own && there.number > own.number) this.#homes.set(sid, there);
@@ -210,15 +208,15 @@ export class RoundLogBuilder {
   }
 
   /**
-   * Returns true if a server that already decided in the current election is LOOKING again. This is checked only for
-   * real logs, where elections can overlap.
+   * Checks whether a server is LOOKING again after deciding in the current election. Only for real logs, where
+   * elections can overlap.
    */
   #looksAgain({ sid }: StateEvent): boolean {
     if (this.#header.source !== "log") return false;
     return this.#section.decisions.some((decision) => decision.sid === sid);
   }
 
-  /** Starts a new output section when a leader crashes. Crashes from just before are moved into the new section. */
+  /** Starts a new section of the output at a leader's crash. Other servers that crashed just before move to it too. */
   #openCrash(event: StateEvent): void {
     const { crashed, decisions } = this.#section;
     const since = Math.max(event.t - simultaneousCrashMs, ...decisions.map(({ t }) => t));
@@ -243,7 +241,7 @@ export class RoundLogBuilder {
     section.proposals = this.#looking().map((server) => server.proposal);
     section.standings = this.#history.standings;
     if (!section.step && section.looking.length === 0) {
-      // Leave a stretch of the trace out of the output if it has neither a scenario step nor an election.
+      // This part of the trace has no scenario step and no election, so do not show it.
       for (const [sid, home] of this.#homes) if (home.section === section) this.#homes.delete(sid);
       return;
     }

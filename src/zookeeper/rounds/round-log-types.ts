@@ -24,15 +24,15 @@ import type { LogPosition } from "./zxid-and-epoch-tracker.ts";
 export interface ReceivedVote {
   readonly event: ReceiveEvent;
   /**
-   * The vote that the receiver compared with the notification. This is normally the receiver's current vote. If the
-   * notification had a newer electionEpoch, it is the receiver's initial vote.
+   * The receiver's vote that the notification had to beat. This is its current vote, or its initial vote if the
+   * notification had a newer electionEpoch.
    */
   readonly against: Vote | null;
 }
 
 /**
- * One row of a vote table: what one server did in one round of an election. A delayed notification appears in the round
- * in which it arrived, not the round in which it was sent.
+ * One row of a vote table: what one server did in one round. A delayed notification appears in the round in which it
+ * arrived.
  */
 export interface Row {
   readonly sid: number;
@@ -43,18 +43,18 @@ export interface Row {
   holds: Vote | null;
   /** The last vote that the server cast in this round, if any. */
   cast: VoteEvent | undefined;
-  /** The server's earlier votes in this round, in order. Empty for a large ensemble. */
+  /** The votes that the server cast in this round before its last one. Empty for a large ensemble. */
   readonly castBefore: VoteEvent[];
   /**
-   * The notifications that the server handled in this round, in order. A large ensemble keeps only the last
-   * notification that made the server change its vote or join a leader.
+   * The notifications that the server handled in this round, in order. For a large ensemble, only the last one that
+   * changed its vote or made it join a leader.
    */
   readonly heard: ReceivedVote[];
   /** The number of notifications from other servers that the server handled. */
   heardCount: number;
   /** The count of supporters of the server's vote at the end of the round. */
   tally: TallyEvent | undefined;
-  /** The `tally` events in this round at which the server's vote gained a quorum. */
+  /** The moments in this round at which the server counted enough supporters to reach a quorum. */
   readonly reached: TallyEvent[];
 }
 
@@ -67,10 +67,9 @@ export interface Round {
   readonly casts: boolean;
 }
 
-/** The range of the timeouts that expired while one server waited for notifications. */
+/** The shortest and longest time that one server waited for notifications before timing out, in ms. */
 interface Waits {
   readonly sid: number;
-  /** The shortest timeout that expired while the server waited for notifications, in ms. `most` is the longest. */
   least: number;
   most: number;
 }
@@ -106,18 +105,15 @@ export interface Section {
   readonly decisions: DecideEvent[];
   readonly phases: PhaseEvent[];
   /**
-   * The events in which a leader started serving clients during this section of the trace. The leader's discovery and
-   * synchronization may be in an earlier section.
+   * The events in which a leader started serving clients. That leader may have been elected in an earlier scenario
+   * step.
    */
   readonly serving: PhaseEvent[];
   readonly epochs: EpochEvent[];
   readonly refusals: RefuseEvent[];
   readonly written: (ProposeEvent | LoggedEvent)[];
   readonly commits: CommitEvent[];
-  /**
-   * The transactions that were proposed, logged, committed, discarded or lost during this scenario step or election,
-   * with their outcome at its end.
-   */
+  /** The transactions whose status changed during this scenario step or election, for example by being committed. */
   batches: readonly Batch[];
   /** Each server's last zxid and epochs at the end of this scenario step or election, by sid. */
   standings: ReadonlyMap<number, LogPosition>;
@@ -131,7 +127,7 @@ export interface Section {
 export interface RoundLog {
   readonly header: Header;
   readonly sections: Section[];
-  /** The final state of all transactions that were not known to be committed when the trace began. */
+  /** The transactions and their final outcomes, except those already committed when the trace began. */
   readonly batches: readonly Batch[];
   readonly result: ResultEvent;
 }

@@ -1,10 +1,7 @@
 import type { ReceiveEvent, ServerState, TallyEvent, Vote, VoteEvent } from "../../trace/format/events.ts";
 import type { Proposal, Row } from "./round-log-types.ts";
 
-/**
- * A callback for each vote or notification that is dropped from the vote tables. Tables for a large ensemble keep only
- * one of each per server and round.
- */
+/** Called for each vote or notification that is dropped to keep the vote tables of a large ensemble small. */
 export type OnDiscard = (event: VoteEvent | ReceiveEvent) => void;
 
 /** Tracks one server's election state while a trace is read, and builds its rows of the vote tables, one per round. */
@@ -21,7 +18,7 @@ export class ServerProgress {
   #rows: Row[] = [];
   /** The voting rounds in which the server has voted during the current scenario step or election. */
   readonly #castRounds = new Set<number>();
-  /** The voting round under which the server's latest vote is shown. */
+  /** The round of the vote table that shows the server's latest vote. */
   #castIn = 1;
 
   readonly #onDiscard: OnDiscard | undefined;
@@ -45,7 +42,7 @@ export class ServerProgress {
     return rows;
   }
 
-  /** Clears the server's vote, tally and received notifications when it crashes or starts a new election. */
+  /** Clears the server's vote, its count of supporters and its notifications. Called on a crash or a new election. */
   begin(electionEpoch: number): void {
     this.#electionEpoch = electionEpoch;
     this.#vote = null;
@@ -86,10 +83,7 @@ export class ServerProgress {
     if (reached) row.reached.push(event);
   }
 
-  /**
-   * Checks whether a notification is worth showing. A resent copy of the sender's previous notification is not, unless
-   * it had an effect.
-   */
+  /** Checks whether a notification is worth showing: it differs from the sender's last one, or it had an effect. */
   isNews(event: ReceiveEvent): boolean {
     const before = this.#last.get(event.from);
     this.#last.set(event.from, event);
@@ -114,10 +108,10 @@ export class ServerProgress {
   }
 
   /**
-   * Returns the voting round under which a received notification is shown:
-   * - normally, the round after the one in which the sender cast the vote;
-   * - round 2, if the vote was cast during an earlier scenario step;
-   * - the round after the receiver's latest vote, if the sender has already decided.
+   * Returns the round of the vote table that shows a received notification:
+   * - normally, the round after the sender cast the vote
+   * - round 2, if the vote was cast in an earlier scenario step
+   * - the round after the receiver's latest vote, if the sender has already decided
    */
   #roundOf(event: ReceiveEvent, ofThisSection: boolean): number {
     const casts = event.outcome === "adopted" || (event.by === "electionEpoch" && event.rule !== undefined);

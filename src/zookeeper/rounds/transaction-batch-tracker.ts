@@ -2,10 +2,7 @@ import type { CommitEvent, PhaseEvent, ProposeEvent, ZxidRange } from "../../tra
 import { epochOf } from "../../zxid.ts";
 import type { Batch } from "./transaction-batch.ts";
 
-/**
- * A range of transactions that were proposed together, and what has happened to them so far. The mutable form of
- * `Batch`.
- */
+/** The mutable form of `Batch`: transactions that were proposed together, and their outcome so far. */
 interface Entry {
   first: bigint;
   last: bigint;
@@ -27,7 +24,7 @@ export class Batches {
   readonly #open = new Set<Entry>();
   #changed = new Set<Entry>();
 
-  /** @param before the zxid ranges that predate the trace and are not known to be committed */
+  /** @param before the zxid ranges that may be uncommitted when the trace begins */
   constructor(before: readonly ZxidRange[]) {
     for (const range of before) this.propose(range, undefined, undefined);
     this.#changed.clear();
@@ -79,8 +76,8 @@ export class Batches {
   }
 
   /**
-   * Resolves uncommitted transactions when a leader starts serving. Transactions in the leader's log become committed.
-   * Transactions from earlier epochs that the leader lacks are lost.
+   * Decides the fate of uncommitted transactions when a leader starts serving. Those that the leader has are committed.
+   * The rest are lost if they are from an earlier epoch.
    */
   settle(event: PhaseEvent, epoch: number, has: (range: ZxidRange) => boolean): void {
     for (const entry of this.#open) {
@@ -91,8 +88,8 @@ export class Batches {
   }
 
   /**
-   * Marks committed transactions as lost if the new leader lacks them. The search runs from newest to oldest. It stops
-   * at the first batch that the leader has, because the leader then has all older batches too.
+   * Marks committed transactions as lost if the new leader lacks them. Searches backwards and stops at the first one
+   * that the leader has, since it then has all older ones.
    */
   #undo(event: PhaseEvent, epoch: number, has: (range: ZxidRange) => boolean): void {
     for (let at = this.#entries.length - 1; at >= 0; at--) {
@@ -111,7 +108,7 @@ export class Batches {
     this.#changed.add(entry);
   }
 
-  /** Returns the batches of transactions within a zxid range, after splitting any that cross its boundaries. */
+  /** Returns the batches of transactions inside a zxid range. First splits any batch that is only partly inside. */
   #within([first, last]: ZxidRange): Entry[] {
     this.#cut(first - 1n);
     this.#cut(last);
@@ -125,7 +122,7 @@ export class Batches {
     return found;
   }
 
-  /** Splits the batch of transactions that contains this zxid in two, so that the first half ends at the zxid. */
+  /** Splits a batch of transactions after this zxid. Example: cutting 1-5 at 3 gives 1-3 and 4-5. */
   #cut(zxid: bigint): void {
     const at = this.#indexAfter(zxid);
     const entry = this.#entries[at - 1];

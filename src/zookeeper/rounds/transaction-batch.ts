@@ -2,7 +2,6 @@ import type { CommitEvent, PhaseEvent, ProposeEvent, ZxidRange } from "../../tra
 
 /** A range of transactions that were proposed together and have had the same outcome so far. */
 export interface Batch {
-  /** The first and last zxid of the batch. */
   readonly range: ZxidRange;
   /**
    * The proposal event. Undefined if the transactions predate the trace, or if the trace does not show their proposal.

@@ -18,11 +18,11 @@ import type { Batch } from "./transaction-batch.ts";
 import { Batches } from "./transaction-batch-tracker.ts";
 import { rangeOf, toValidRanges, ZxidSet } from "./zxid-set.ts";
 
-/** A server's last zxid and its two epochs at some point in a trace. */
+/** A server's last zxid, acceptedEpoch and currentEpoch at some point in a trace. */
 export interface LogPosition {
   /**
-   * The server's last zxid. Right after an election it can be the new epoch with counter 0, on the leader and on
-   * servers that received its snapshot.
+   * The server's last zxid. After an election, it can be the start of the new epoch, such as 0x200000000. That happens
+   * on the leader and after a SNAP.
    */
   readonly lastZxid: bigint;
   readonly acceptedEpoch: number;
@@ -50,7 +50,7 @@ export class HistoryTracker {
   readonly #trees = new Map<number, ZxidSet>();
   readonly #standings: Map<number, LogPosition>;
   readonly #batches: Batches;
-  /** The synchronization event of each learner that has not yet written the received data to disk. */
+  /** The synchronization event of each learner that has not yet written the leader's data to disk, by sid. */
   readonly #pending = new Map<number, PhaseEvent>();
   /** The event in which the leader with the highest epoch so far began to serve. */
   #latest: PhaseEvent | undefined = undefined;
@@ -108,7 +108,7 @@ export class HistoryTracker {
     return this.#shown;
   }
 
-  /** The committed transactions that were lost, in the order in which leaders began to serve without them. */
+  /** The transactions that were committed and later lost, in the order of their loss. */
   get committedLosses(): readonly CommittedLoss[] {
     return this.#losses;
   }
@@ -143,7 +143,6 @@ export class HistoryTracker {
     this.#shown = undefined;
   }
 
-  /** Records that a server's disk was replaced with an empty one. */
   #wipe(sid: number): void {
     const last = this.#committedUpTo;
     if (last > 0n && this.#disk(sid).has([last, last])) this.#wiped.push(sid);
@@ -155,8 +154,8 @@ export class HistoryTracker {
   /** Cancels a server's pending synchronization when it crashes or starts a new election. */
   #cancelSync({ sid, to, zxid }: StateEvent): void {
     if (to !== "LOOKING" && to !== "DOWN") return;
-    // The event has a zxid only if the server stopped in the middle of synchronization. The server's disk then holds
-    // the leader's data up to that zxid.
+    // A zxid in the event means that the server crashed while synchronizing. It had saved the leader's data up to that
+    // zxid.
     if (zxid !== undefined) {
       this.#completeSync(sid);
       this.#disks.set(sid, this.#disk(sid).upTo(zxid));
@@ -165,7 +164,7 @@ export class HistoryTracker {
     this.#pending.delete(sid);
   }
 
-  /** Corrects a server's last zxid from its initial vote, which is more reliable than what earlier events implied. */
+  /** Sets a server's last zxid from its initial vote, which is more reliable than earlier events. */
   #voted({ sid, by, vote: { leader, zxid } }: VoteEvent): void {
     if (by !== "initial" || leader !== sid) return;
     this.#note(sid, { lastZxid: zxid });
@@ -265,10 +264,7 @@ export class HistoryTracker {
     if (epoch >= (this.#latest?.detail.epoch ?? 0)) this.#latest = event;
   }
 
-  /**
-   * Records that a new leader has committed everything in its log, and notes any previously committed transactions it
-   * lacks.
-   */
+  /** Commits everything in a new leader's log. Committed transactions that the leader lacks are recorded as lost. */
   #moveCommitPoint(event: PhaseEvent, disk: ZxidSet): void {
     const last = this.#committedUpTo;
     const own = disk.ranges.at(-1)?.[1] ?? 0n;
@@ -276,8 +272,7 @@ export class HistoryTracker {
       const first = epochOf(own) === epochOf(last) ? own + 1n : firstOfEpoch(last);
       const wiped = this.#wiped.filter((sid) => !this.#disk(sid).has([last, last]));
       if (wiped.length > 0) this.#losses.push({ event, range: [first, last], wiped: sortUnique(wiped) });
-      // No disk was wiped. Record the loss here only if the transactions predate the trace, because `Batches` records
-      // the loss of newer ones.
+      // `Batches` already records lost transactions that were committed during the trace. Record only older ones here.
       else if (last <= this.#committedAtFirst) this.#losses.push({ event, range: [first, last], wiped: [] });
     }
     this.#committedUpTo = own;
@@ -310,8 +305,8 @@ export class HistoryTracker {
     if (range[0] > range[1]) return;
     const shown = this.#batches.commit(range, event);
     if (shown) return;
-    // The trace does not show these transactions being proposed. Record them now, for the servers that the commit event
-    // lists.
+    // The trace shows the commit but not the proposal. Add the transactions to the logs of the servers that
+    // acknowledged.
     this.#batches.propose(range, undefined, undefined);
     this.#batches.commit(range, event);
     for (const sid of event.servers) {

@@ -1,7 +1,7 @@
 import type { ZxidRange } from "../../trace/format/events.ts";
 import { firstOfEpoch } from "../../zxid.ts";
 
-/** A set of zxids, stored as ranges. Its size depends on the number of epochs and gaps, not of transactions. */
+/** A set of zxids, stored as ranges so that consecutive zxids need no extra memory. */
 export class ZxidSet {
   /** Sorted ranges that neither overlap nor touch. */
   #ranges: ZxidRange[];
@@ -15,7 +15,6 @@ export class ZxidSet {
     return this.#ranges;
   }
 
-  /** Returns true if the set contains the whole range. */
   has([first, last]: ZxidRange): boolean {
     return (this.#ranges.findLast(([start]) => start <= first)?.[1] ?? -1n) >= last;
   }
@@ -57,7 +56,7 @@ export function toValidRanges(ranges: readonly ZxidRange[] = []): ZxidRange[] {
   return ranges.filter(([first, last]) => first !== undefined && last !== undefined && first <= last);
 }
 
-/** Returns the range of `count` transactions that ends at `last`, limited to the epoch of `last`. */
+/** Returns the last `count` zxids up to `last`, as a range. The range never reaches into an earlier epoch. */
 export function rangeOf(last: bigint, count: number): ZxidRange {
   const least = firstOfEpoch(last);
   const first = last - BigInt(count) + 1n;

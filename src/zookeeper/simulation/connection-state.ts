@@ -25,10 +25,7 @@ export interface LeaderSide extends ConnectionSide {
 
 /** The connection state of a server that has decided to lead or to follow. */
 export interface Leadership {
-  /**
-   * The virtual time at which the server decided to lead or to follow, in ms. For a leader, the time is updated
-   * whenever a new Zab stage begins.
-   */
+  /** When the server decided to lead or follow, in virtual ms. A leader resets it at each new Zab stage. */
   since: number;
   /** If this server is a learner, its end of the connection to the leader. Null until it has connected. */
   leader: LeaderSide | null;
@@ -44,7 +41,6 @@ export interface Leadership {
   leaving: StateReason | undefined;
 }
 
-/** Creates the connection state of a server that decided to lead or to follow at virtual time `since`, in ms. */
 export function newLeadership(since: number): Leadership {
   return {
     since,

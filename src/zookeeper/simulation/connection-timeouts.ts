@@ -9,8 +9,8 @@ const connectPauseMs = 100;
 const never = Number.POSITIVE_INFINITY;
 
 /**
- * Computes the timeouts between a leader and its learners: initLimit ticks until they serve, and syncLimit ticks
- * afterwards. If Zab is not simulated, the initLimit timeouts do not apply.
+ * Computes the timeouts between a leader and its learners: initLimit ticks while they synchronize, then syncLimit
+ * ticks. Without Zab, only syncLimit applies.
  */
 export class TickLimits {
   readonly #tickMs: number;
@@ -35,17 +35,14 @@ export class TickLimits {
   }
 
   /**
-   * Returns how long a learner tolerates silence from its leader, in ms. Returns Infinity for a learner that is not
-   * serving yet, because `syncUntil` applies instead.
+   * Returns how long a serving learner tolerates silence from its leader, in ms. Infinity while it still synchronizes:
+   * see `syncUntil`.
    */
   silenceOfLeader(learner: Node): number {
     return servesAlready(learner) ? this.#syncMs : never;
   }
 
-  /**
-   * Returns the time by which a learner that is still synchronizing must receive the leader's next packet (Learner's
-   * socket timeouts).
-   */
+  /** Returns when a synchronizing learner gives up waiting for the leader's next packet (Learner's socket timeouts). */
   syncUntil(node: Node, { heardAt }: LeaderSide): number {
     if (servesAlready(node)) return never;
     return heardAt + (node.learner?.stage === "newleader" ? this.#syncMs : this.#initMs);
@@ -58,14 +55,14 @@ export class TickLimits {
     return since + triesMs;
   }
 
-  /** Returns the virtual time at which a new leader gives up if no quorum has completed its current handshake stage. */
+  /** Returns when a new leader gives up waiting for a quorum of followers to answer, in virtual ms. */
   quorumUntil({ since }: Leadership): number {
     return this.#simulatesZab ? since + this.#initMs : never;
   }
 
   /**
-   * Returns the virtual time in ms of a serving leader's next quorum check. It checks once per tick, counted from when
-   * it began serving (Leader.lead).
+   * Returns when a serving leader next checks that it has a quorum, in virtual ms. It checks once per tick
+   * (Leader.lead).
    *
    * @param from the earliest time to return
    */
@@ -74,9 +71,8 @@ export class TickLimits {
   }
 
   /**
-   * Returns the deadline for acknowledging a proposal that is sent now, in virtual ms. The leader disconnects a late
-   * learner at the first ping after syncLimit ticks. There are two pings per tick (LearnerHandler.ping,
-   * SyncLimitCheck).
+   * Returns when the leader will disconnect a learner that does not acknowledge a proposal sent now, in virtual ms. The
+   * leader checks for syncLimit at each ping, twice per tick (LearnerHandler.ping, SyncLimitCheck).
    */
   ackUntil({ since }: Leadership, now: number): number {
     const pingMs = this.#tickMs / 2;

@@ -10,8 +10,8 @@ import { killProcess, type Node } from "./simulated-server.ts";
 import type { TraceReporter } from "./trace-reporter.ts";
 
 /**
- * The base limit on notifications and timeouts in one scenario step. The limit is high so that long waits can be
- * simulated. The total limit adds `inputsPerPair` for each pair of servers.
+ * One scenario step may handle this many notifications and timeouts, plus `inputsPerPair` per pair of servers. The
+ * limit is high to allow long waits.
  */
 export const inputsPerStep = 2_000_000;
 export const inputsPerPair = 50;
@@ -41,17 +41,16 @@ export class Processes {
   lastNews = 0;
   #inputs = 0;
   /**
-   * Counts the state changes that could affect an election. The cluster is stable once all LOOKING servers have resent
-   * their votes without changing this count.
+   * Counts the state changes that could affect an election. If all LOOKING servers resend their votes and the count
+   * stays the same, nothing more will happen.
    */
   #changes = 0;
-  /** The value that `#changes` had when each server last timed out, indexed by server. */
+  /** The number of state changes (`#changes`) at each server's last timeout, by server index. */
   readonly #sentAgainAt: number[];
-  /** The last notification received, by receiver and then by sender's sid. Recorded only on a lossy network. */
+  /** The last notification that each server received from each sender. Recorded only on a lossy network. */
   readonly #lastReceived = new Map<Node, Map<number, Notification>>();
   readonly #rounds = new Map<number, number>();
 
-  /** @param onDecided called when a server has decided on a leader */
   constructor(
     nodes: readonly Node[],
     network: Network,
@@ -162,8 +161,8 @@ export class Processes {
   }
 
   /**
-   * Checks whether the server's resend timeout has reached its maximum. Such a timeout must fire before a message that
-   * arrives in the same ms. Otherwise two servers could keep postponing each other's timeouts forever.
+   * Checks whether the server's resend timeout has grown to its maximum. It must then fire before a message that
+   * arrives in the same ms. Otherwise two servers could keep resetting each other's timers forever.
    */
   #hasMaxTimeout({ fle }: Node): boolean {
     return fle !== null && !fle.finalizing && fle.notTimeout === fle.self.maxNotificationInterval;
@@ -240,7 +239,10 @@ export class Processes {
     }
   }
 
-  /** Fires a server's election timeout. Without a quorum, the server resends its vote if `delivered` is true. */
+  /**
+   * Fires a server's election timeout. If it has no quorum and `delivered` says that a send queue is empty, it resends
+   * its vote.
+   */
   timeOut(node: Node, delivered = this.#network.haveDelivered(node.index)): void {
     node.pollUntil = Number.POSITIVE_INFINITY;
     this.#sentAgainAt[node.index] = this.#changes;

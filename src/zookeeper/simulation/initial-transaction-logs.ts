@@ -4,8 +4,8 @@ import { type History, loadDatabase } from "../zab/history.ts";
 import { appendToLog, emptyLog, logAfter, logUpTo, type TransactionLog, type ZxidRun } from "../zab/transaction-log.ts";
 
 /**
- * Builds each server's initial transactions and epochs, keyed by sid. By default, all servers share one transaction
- * history, and each has it up to its own zxid. A server's `log` field adds its own transactions after the shared ones.
+ * Builds each server's initial transactions and epochs, by sid. All servers share one history, each up to its own zxid.
+ * The scenario can give a server extra transactions in its `log` field.
  */
 export function buildInitialHistories({ servers, commitLogCount }: Cluster): Map<number, History> {
   const common = commonHistory(servers);
@@ -43,18 +43,17 @@ function historyOf(server: Disk, common: TransactionLog, commitLogCount: number)
 }
 
 /**
- * Infers the zxid of a server's last snapshot, for scenarios that give none. If the server has a `log` field, the
- * snapshot ends just before that log. A last zxid with counter 0 also implies a snapshot.
+ * Guesses the zxid of a server's last snapshot, if the scenario gives none:
+ * - just before the server's `log`, if the scenario lists one
+ * - the server's last zxid, if its counter is 0
+ * - otherwise 0
  */
 function impliedSnapshot(server: Disk): bigint {
   if (server.log) return beforeLog(server);
   return counterOf(server.zxid) === 0 ? server.zxid : 0n;
 }
 
-/**
- * Returns the zxid just before the first transaction that the scenario lists in the server's `log`, or 0 if there is
- * none.
- */
+/** Returns the zxid just before the first entry of the server's `log`, or 0 if it has no entries. */
 function beforeLog({ log = [] }: Disk): bigint {
   const [first = 1n] = log;
   return first - 1n;

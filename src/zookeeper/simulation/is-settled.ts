@@ -5,9 +5,11 @@ import type { Network } from "./network.ts";
 import type { Node } from "./simulated-server.ts";
 
 /**
- * Checks whether the election can make no more progress, assuming that nothing is in flight. This holds if no decision
- * is pending and every LOOKING server has resent its vote since the last change. On a lossy network, each LOOKING
- * server must also have exchanged its latest notification with every server it can reach.
+ * Checks whether the election can make no more progress. Assumes that no notification is in flight. All of these must
+ * hold:
+ * - No server is about to decide.
+ * - Every LOOKING server has resent its vote since the last state change.
+ * - On a lossy network, every LOOKING server has exchanged its latest vote with all servers that it can reach.
  */
 export function isSettled(
   nodes: readonly Node[],
@@ -41,7 +43,7 @@ export function isSettled(
 /** Returns the notification that `sender` would send to `node` now, or undefined if it would send none. */
 function newestFor(node: Node, sender: Node): Notification | undefined {
   if (!sender.fle) return undefined;
-  // An observer that is not LOOKING receives nothing, because servers only reply to an observer's own notifications.
+  // Servers send to an observer only in reply, and an observer asks only while it is LOOKING.
   if (node.voter === undefined && node.fle?.peerState !== "LOOKING") return undefined;
   if (node.voter === undefined) return sender.voter === undefined ? undefined : observerReply(sender.fle);
   if (sender.fle.peerState === "LOOKING") return proposalNotification(sender.fle);

@@ -27,9 +27,8 @@ export interface EnsembleEvents {
 }
 
 /**
- * Manages the connections between leaders and learners after an election, and their timeouts. A closed connection is
- * detected at once, and a silent one after syncLimit ticks. A leader reacts at its next quorum check. `ZabRunner`
- * handles the packets.
+ * Manages the connections between leaders and learners, and their timeouts. Servers notice a closed connection at once,
+ * and a silent one after syncLimit ticks. `ZabRunner` handles the packets.
  */
 export class Ensemble {
   readonly #nodes: readonly Node[];
@@ -46,8 +45,8 @@ export class Ensemble {
   /** True if a leader has just disconnected a learner, and the learner has not reacted yet. */
   #hasDropped = false;
   /**
-   * The first zxid whose packets are held back until the next scenario step, or null. Set if a scenario step delivers a
-   * write to only some servers.
+   * Packets about this zxid or later are held back until the next scenario step. This simulates a write that reaches
+   * only some servers.
    */
   #heldFrom: bigint | null = null;
 
@@ -122,8 +121,7 @@ export class Ensemble {
           changed = true;
         }
       }
-      // Check all servers again if a leader dropped a learner, because that learner may have been checked before the
-      // drop.
+      // If a leader disconnected a learner, loop again so that the learner can react.
       if (this.#hasDropped) changed = true;
       this.#hasDropped = false;
       for (const node of this.#nodes) if (this.#tryAttach(node)) changed = true;
@@ -173,8 +171,8 @@ export class Ensemble {
   }
 
   /**
-   * Returns the virtual time of the next acknowledgement timeout, in ms. At that time the leader disconnects a learner.
-   * Such a timeout exists only while a scenario step holds acknowledgements back, and it does not prolong the step.
+   * Returns when a leader will next disconnect a learner for not acknowledging a proposal, in virtual ms. Only
+   * acknowledgements that the scenario holds back can be late. The scenario step does not wait for this timeout.
    */
   nextAckLimit(): number {
     let next = Number.POSITIVE_INFINITY;
@@ -200,8 +198,7 @@ export class Ensemble {
   }
 
   /**
-   * Sends `count` client writes to the leader. If no leader has a quorum, the writes go to a leader that has lost its
-   * quorum without noticing yet.
+   * Sends `count` client writes to the leader. If no leader has a quorum, uses one that still believes that it has.
    *
    * @param reach the servers that receive the proposals before the next step; by default, all reachable ones
    */
@@ -226,8 +223,8 @@ export class Ensemble {
   }
 
   /**
-   * Simulates a write that reaches only some servers. Proposals from zxid `from` onwards go only to the servers in
-   * `reach`, and to learners that are still synchronizing. All acknowledgements of those proposals are held back.
+   * Simulates a write that reaches only the servers in `reach`, by holding back packets from zxid `from` onwards.
+   * Learners that are still synchronizing get the write too. The leader gets no acknowledgements.
    */
   #hold(leader: Node, from: bigint, reach: readonly number[]): void {
     this.#heldFrom = from;
@@ -274,7 +271,6 @@ export class Ensemble {
     return this.#cut(node, other) || !this.#carries(other.index, node.index);
   }
 
-  /** Returns the learners whose replies still reach the leader. */
   #reachableLearners(leader: Node, leadership: Leadership): Node[] {
     return [...leadership.learners.keys()].filter((learner) => !this.#cannotReply(leader, learner));
   }
@@ -351,8 +347,8 @@ export class Ensemble {
   }
 
   /**
-   * Checks whether `node` receives nothing from `other`. For a leader, a cut in either direction has that effect,
-   * because learners only send replies. For a learner, only the direction from the leader matters.
+   * Checks whether `node` receives nothing from `other`. Learners only send replies, so a leader hears nothing if
+   * either direction is cut.
    */
   #isSilent(node: Node, other: Node): boolean {
     if (node.fle?.peerState === "LEADING") return this.#cannotReply(node, other);
@@ -360,8 +356,8 @@ export class Ensemble {
   }
 
   /**
-   * Checks whether a learner's failed connection attempt is refused at once, instead of timing out. The attempt is
-   * refused if the chosen leader is reachable.
+   * Checks whether a learner can reach its chosen leader. If so, a failed connection is refused at once instead of
+   * timing out.
    */
   #isRefused(node: Node): boolean {
     const leader = this.#chosenLeader(node);

@@ -4,8 +4,8 @@ import type { Node } from "./simulated-server.ts";
 /** How many times the cluster's state must repeat at equal intervals before it counts as a livelock. */
 const minRepeats = 3;
 /**
- * How many times the cluster's state must repeat to count as a livelock if the network has random latency or loss.
- * Intervals then vary, and the cycle may eventually break.
+ * On a network with random latency or loss, a state must repeat this many times to count as a livelock. The number is
+ * high because the cycle may still end by chance.
  */
 const minRandomRepeats = 50;
 
@@ -20,8 +20,7 @@ interface ClusterSample {
 
 interface Clock {
   /**
-   * Identifies a group of comparable counters, such as "epoch 0". It consists of the counter's kind ("election" or
-   * "epoch") and the number of the server's network partition.
+   * Says which counters can be compared with each other. Example: "epoch 0" means the epochs in network partition 0.
    */
   readonly scale: string;
   readonly value: number;
@@ -30,10 +29,7 @@ interface Clock {
 interface Sighting {
   readonly clocks: readonly Clock[];
   readonly t: number;
-  /**
-   * The virtual time at which the cluster was first seen in this state. `times` is how often the state has repeated
-   * since.
-   */
+  /** When the cluster was first seen in this state, in virtual ms. */
   readonly first: number;
   readonly times: number;
   readonly interval: number;
@@ -43,9 +39,9 @@ interface Sighting {
  * Detects a livelock: a simulation that would repeat the same elections forever. For example, a partly cut-off server
  * may choose a leader that cannot lead, time out, and choose it again. Real servers do the same.
  *
- * The detector samples the cluster whenever a server abandons its leader, and looks for repeated samples. Two samples
- * match if all votes, states and remaining timeouts are equal. Logical clocks and epochs may grow between samples (see
- * `haveGrownAlike`). Vote resend timeouts are ignored, because they keep doubling.
+ * Whenever a server abandons its leader, the detector compares all votes, states and remaining timeouts with earlier
+ * ones. Epochs and logical clocks may have grown (see `haveGrownAlike`). Vote resend timeouts are ignored, because they
+ * keep doubling.
  */
 export class LivelockDetector {
   readonly #nodes: readonly Node[];
@@ -72,10 +68,7 @@ export class LivelockDetector {
     this.#minRandomMs = minRandomMs;
   }
 
-  /**
-   * Samples the cluster's state after a server abandons its leader. Returns the length of the cycle in ms if a livelock
-   * is detected, or else undefined.
-   */
+  /** Checks for a livelock after a server abandons its leader. Returns the length of one cycle in ms, or undefined. */
   look(now: number): number | undefined {
     const { text, clocks } = this.#sample(now);
     const before = this.#seen.get(text);
@@ -116,9 +109,8 @@ export class LivelockDetector {
 }
 
 /**
- * Checks whether the servers' logical clocks and epochs grew without changing their order. Within each group of
- * comparable counters, the growing counters must all grow by the same amount. No unchanged counter may be higher than a
- * growing one.
+ * Checks whether logical clocks and epochs grew evenly and kept their order. Example: [1, 3, 4] may become [1, 5, 6],
+ * but not [1, 5, 7] or [2, 3, 4].
  */
 function haveGrownAlike(before: readonly Clock[], after: readonly Clock[]): boolean {
   const scales = new Map<string, { growth: number; least: number; resting: number }>();
@@ -136,7 +128,7 @@ function haveGrownAlike(before: readonly Clock[], after: readonly Clock[]): bool
   return [...scales.values()].every(({ least, resting }) => resting <= least);
 }
 
-/** Maps each running server to the number of its connected component in the network. */
+/** Numbers the groups of running servers that can reach each other, and returns each server's group number. */
 function findComponents(nodes: readonly Node[], connected: (a: Node, b: Node) => boolean): Map<Node, number> {
   const parts = new Map<Node, number>();
   const running = nodes.filter(({ fle, paused }) => fle && !paused);

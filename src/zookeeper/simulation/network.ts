@@ -103,7 +103,7 @@ export class Network {
     this.#drop((from, to) => from === server || to === server);
   }
 
-  /** Pauses a server with its connections open. Any resends after a reconnection are delayed until it resumes. */
+  /** Pauses a server without closing its connections. It sends nothing until it resumes. */
   pause(server: number): void {
     this.#paused[server] = true;
   }
@@ -138,7 +138,7 @@ export class Network {
     });
   }
 
-  /** Applies a new topology and reconnects the servers that it makes reachable again. */
+  /** Changes which servers can reach each other, and opens the connections that have become possible. */
   #change(groups: ReadonlySet<number>[] | null, links: Links | null): void {
     const [oldGroups, oldLinks] = [this.#groups, this.#links];
     this.#groups = groups;
@@ -170,7 +170,6 @@ export class Network {
     if (notification && !this.#hasQueued(from, to)) this.queue(from, to, notification);
   }
 
-  /** Checks whether server `from` has a notification waiting to be sent to server `to`. */
   #hasQueued(from: number, to: number): boolean {
     const queued = this.#queued[from];
     if (!queued) return false;
@@ -223,7 +222,9 @@ export class Network {
     }
   }
 
-  /** Sends a broadcast. On links with fixed latency, copies that arrive at the same time share one delivery. */
+  /**
+   * Sends a notification to all other voters. Copies that arrive at the same time share one `Delivery` where possible.
+   */
   #sendToVoters(
     now: number,
     from: number,

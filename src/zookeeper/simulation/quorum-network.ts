@@ -13,7 +13,7 @@ interface Stream {
   readonly channel: Channel;
   /** Packets that the receiver has not read yet because it is paused or unreachable. */
   readonly waiting: Packet[];
-  /** If set, the stream is blocked at the first packet about this zxid or a later one, until the next scenario step. */
+  /** If set, delivery stops at the first packet about this zxid or a later one, until the next scenario step. */
   heldFrom: bigint | null;
 }
 
@@ -33,10 +33,7 @@ interface Transit {
   readonly packet: Packet;
 }
 
-/**
- * A constant XORed into the scenario's seed to give the leader-learner connections their own random numbers. Simulating
- * Zab then does not affect the election's random numbers.
- */
+/** XORed into the scenario's seed, so that Zab has its own random numbers and does not change the election's. */
 const seedOfQuorumNetwork = 0x5ab;
 
 /** Simulates the connections between leaders and learners, and the packets in flight on them. */

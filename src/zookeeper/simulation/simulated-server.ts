@@ -35,8 +35,7 @@ export interface Node {
   /** The virtual time in ms at which the wait for a notification times out. Infinity if the server is not waiting. */
   pollUntil: number;
   /**
-   * The vote on which the server last decided. Unlike `fle.current`, its peerEpoch is not raised when a new epoch
-   * begins.
+   * The server's final vote in its last election. Unlike `fle.current`, it keeps its peerEpoch when a new epoch begins.
    */
   decided: { readonly vote: Vote; readonly electionEpoch: number } | null;
 }
@@ -91,10 +90,7 @@ export function killProcess(node: Node): void {
   node.pollUntil = Number.POSITIVE_INFINITY;
 }
 
-/**
- * Returns a server's vote for the simulation result: its proposal if it is LOOKING, or else its last decided vote. A
- * server that has neither gets a vote with a null leader.
- */
+/** Returns a server's current vote, or its final vote if it is not LOOKING. If it has neither, the leader is null. */
 export function reportedVote(node: Node): { vote: Vote; electionEpoch: number } {
   if (node.fle?.peerState === "LOOKING") return { vote: node.fle.proposal, electionEpoch: node.fle.logicalClock };
   if (node.decided) return node.decided;

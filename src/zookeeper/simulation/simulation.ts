@@ -18,13 +18,10 @@ import { Network } from "./network.ts";
 import { type Node, newNode, reportedVote, startProcess } from "./simulated-server.ts";
 import { TraceReporter } from "./trace-reporter.ts";
 
-/**
- * The average number of times that each server may abandon a leader in one scenario step before livelock detection
- * starts.
- */
+/** Livelock detection starts after this many abandoned leaders per server, on average, in one scenario step. */
 const electionsBeforeSampling = 1;
 
-/** The parts of a running simulation that `check` needs to schedule an election itself. */
+/** The simulation's internals, exposed so that the `check` command can choose the order of messages and timeouts. */
 export interface SimulationParts {
   readonly nodes: readonly Node[];
   readonly network: Network;
@@ -47,8 +44,8 @@ export class Simulation {
   readonly #processes: Processes;
   #ensembleNeedsUpdate = false;
   /**
-   * True once a server has reached the synchronization point at which the scenario crashes it. The current scenario
-   * step then ends early, so that the next step can perform the crash.
+   * True once a server has reached the point in its synchronization where the next scenario step crashes it. The
+   * current step then ends early.
    */
   #reachedCrashPoint = false;
   /** How many times servers have abandoned their chosen leader in the current scenario step. */
@@ -119,8 +116,8 @@ export class Simulation {
   }
 
   /**
-   * Returns a scenario step as it should appear in the trace. A `fail` step loses its `at` field if the server never
-   * reached that point of synchronization.
+   * Returns a scenario step as the trace should show it. If a crash was planned `at` a point that was never reached,
+   * omits `at`.
    */
   #effectiveStep(step: Step): Step {
     const { action } = step;
@@ -128,13 +125,12 @@ export class Simulation {
     return { ...step, action: { kind: "fail", sids: action.sids } };
   }
 
-  /** Sets the synchronization point at which servers must stop, if the next scenario step is going to crash them. */
+  /** If the next scenario step crashes servers during synchronization, tells those servers where to stop. */
   #setCrashPoint(next: Action | undefined, at: CrashPoint | undefined): void {
     if (next?.kind !== "fail") return;
     for (const sid of next.sids) this.#node(sid).failsAt = at ?? null;
   }
 
-  /** Builds the final result of the simulation. */
   result(): ResultEvent {
     const leader = this.#ensemble.leader()?.sid ?? null;
     const { expect } = this.#cluster;
@@ -189,8 +185,8 @@ export class Simulation {
   }
 
   /**
-   * Performs a scenario step's action, and releases the packets that the previous step held back. A fault such as a
-   * crash comes first, so that the held packets can be lost.
+   * Performs a scenario step's action, and releases the packets that the previous step held back. A crash or partition
+   * happens before the release, so it can destroy those packets.
    */
   #begin(action: Action): void {
     if (action.kind !== "write") {
@@ -249,7 +245,7 @@ export class Simulation {
   }
 
   #start(node: Node, reason: "start" | "restart"): void {
-    // The server may still be running if the step that stopped it was a command for another protocol. Crash it now.
+    // The server is still running if the scenario stopped it with another protocol's command. Crash it first.
     if (node.fle) this.#crash(node);
     const { zxid, currentEpoch } = node.history;
     if (this.#cluster.until === "established" && epochOf(zxid) > currentEpoch) {
@@ -270,7 +266,7 @@ export class Simulation {
   }
 
   #wipe(node: Node): void {
-    // The server may still be running if the step that stopped it was a command for another protocol. Crash it now.
+    // The server is still running if the scenario stopped it with another protocol's command. Crash it first.
     if (node.fle) this.#crash(node);
     node.history = emptyHistory(this.#cluster.commitLogCount);
     node.decided = null;
@@ -374,7 +370,7 @@ export class Simulation {
     this.#clock.now = Math.max(this.#clock.now, until);
   }
 
-  /** Advances virtual time until only vote resend timeouts remain or a livelock is detected. */
+  /** Advances virtual time until the servers would only resend their votes, or until a livelock is detected. */
   #settle(): void {
     let recurrence: LivelockDetector | undefined;
     let repeats: number | undefined;

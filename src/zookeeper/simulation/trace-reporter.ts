@@ -32,7 +32,6 @@ export class TraceReporter {
     this.#emit = emit;
   }
 
-  /** Emits a ready-made trace event. */
   event(event: TraceEvent): void {
     this.#emit(event);
   }
@@ -61,10 +60,10 @@ export class TraceReporter {
   }
 
   /**
-   * Emits the trace events for the effects of one election step.
+   * Emits trace events for what the election state machine did in response to one input.
    *
-   * @param before the server's state before the step
-   * @param notification the step's input, if it was a notification
+   * @param before the server's state before the input
+   * @param notification the input, if it was a notification
    */
   effects(
     t: number,

@@ -35,7 +35,7 @@ export interface ZabCallbacks {
   linkTo(leader: Node, learner: number): Link | undefined;
   /** Returns the learner's link to its leader. */
   linkFrom(learner: Node): Link | undefined;
-  /** Closes the connection to a learner that is ahead of the leader. */
+  /** Disconnects a learner that has newer data than the leader. */
   refuse(leader: Node, learner: number): void;
   /** Makes the server start a new election after the current input has been handled. */
   leave(node: Node, reason: StateReason): void;
@@ -55,8 +55,8 @@ export class ZabRunner {
   readonly #report: TraceReporter | undefined;
   readonly #callbacks: ZabCallbacks;
   /**
-   * Each leader's commits that are not in the trace yet. They are written once all acknowledgements of the same ms have
-   * arrived.
+   * Each leader's commits that are not in the trace yet. They are held so that acknowledgements from the same ms are
+   * included.
    */
   readonly #pendingCommits = new Map<Node, { count: number; zxid: bigint; servers: readonly number[] }>();
 

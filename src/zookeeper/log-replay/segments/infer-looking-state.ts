@@ -5,22 +5,16 @@ const maxLateVoteMs = 1000;
 /** A LOOKING server resends its vote within this time, in ms: maxNotificationInterval plus a margin for delivery. */
 const maxResendIntervalMs = 65_000;
 
-/**
- * Says whether a LOOKING notification is a server's first attempt to find the existing leader, or a resend. Used for
- * servers with missing logs.
- */
+/** Whether a server with a missing log is asking for the existing leader for the first time, or again. */
 export type InferredLooking = "first" | "again";
 
 /**
- * Detects that a server whose log is missing is LOOKING while the rest of the ensemble already has a leader. That
- * server has restarted or lost contact with the leader, so its votes do not belong to the previous election.
+ * Detects a server with a missing log that is LOOKING while the others have a leader. Such a server has restarted or
+ * lost the leader. Its votes are not late votes from the last election.
  */
 export class InferredLookingTracker {
   readonly #logged: ReadonlySet<number>;
-  /**
-   * Maps each sid to the time at which that server found a leader. The value is Infinity while the server has no
-   * leader.
-   */
+  /** The time at which each server found its leader, by sid. Infinity while the server has none. */
   readonly #decided = new Map<number, number>();
   /** The time of each server's last attempt to find the existing leader, by sid. */
   readonly #looked = new Map<number, number>();
@@ -31,8 +25,8 @@ export class InferredLookingTracker {
   }
 
   /**
-   * Processes the next log record. Returns "first" or "again" if the record shows a server with a missing log looking
-   * for the existing leader. Otherwise returns undefined.
+   * Checks whether a log record shows a server with a missing log asking for the existing leader. Returns "first" or
+   * "again" if so.
    */
   take({ record: { sid, entry }, ms, claimant, died }: TimedRecord): InferredLooking | undefined {
     if (died) for (const gone of died) this.#looked.delete(gone);

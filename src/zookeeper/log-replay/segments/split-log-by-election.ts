@@ -1,17 +1,14 @@
 import type { TimedRecord } from "../../../logs/timeline/timed-record.ts";
 import { type InferredLooking, InferredLookingTracker } from "./infer-looking-state.ts";
 
-/** Maximum number of log records per batch between elections. During an election, `maxElectionBatchSize` applies instead. */
+/** Maximum number of log records to buffer while no election is in progress. */
 const maxIdleBatchSize = 1000;
 const maxElectionBatchSize = 50_000;
 
 /** If two servers become LOOKING within this many ms, they are assumed to have lost the same leader. */
 const sameLeaderLossMs = 1000;
 
-/**
- * A log record with one annotation. `heard` is set if the record shows a server with a missing log looking for the
- * existing leader.
- */
+/** A log record. `heard` is set if it shows a server with a missing log asking for the existing leader. */
 export interface AnnotatedRecord extends TimedRecord {
   readonly heard?: InferredLooking;
 }
@@ -20,13 +17,13 @@ export interface AnnotatedRecord extends TimedRecord {
 export interface SegmentSink {
   /** Receives the next batch of log records, in chronological order. A long election may arrive in several batches. */
   piece(records: readonly AnnotatedRecord[]): void;
-  /** Ends the current segment of log records. The next records belong to a new election. */
+  /** Signals that the next log records belong to a new election. */
   cut(): void;
 }
 
 /**
- * Splits the merged records of all servers into segments of one election each. A segment begins when a server starts an
- * election or loses its leader while no other server is LOOKING.
+ * Splits the merged log records of all servers by election. A new election begins when a server starts LOOKING or loses
+ * its leader, unless one is already in progress.
  */
 export class Segmenter {
   readonly #sink: SegmentSink;
@@ -36,8 +33,7 @@ export class Segmenter {
   readonly #known = new Set<number>();
   readonly #heard: InferredLookingTracker;
   /**
-   * The time of the LOOKING notification that began the current segment, if it came from a server with a missing log.
-   * Otherwise -Infinity.
+   * The time of the current election's first vote, if it came from a server with a missing log. Otherwise -Infinity.
    */
   #heardMs = Number.NEGATIVE_INFINITY;
   #leader: number | undefined;
@@ -61,8 +57,7 @@ export class Segmenter {
         this.#sink.cut();
       }
       this.#heardMs = opens ? Number.NEGATIVE_INFINITY : timed.ms;
-      // A LOOKING notification from a server with a missing log does not count as an election in progress. That server
-      // is assumed to join the existing leader.
+      // If only a server with a missing log is LOOKING, no election is in progress. It will join the existing leader.
       this.#isOpen = opens;
     }
     this.#trackLooking(timed);
@@ -86,8 +81,8 @@ export class Segmenter {
     if (entry.kind === "look" || entry.kind === "left") return true;
     if (entry.kind === "exit" && sid === this.#leader) return true;
     if (entry.kind === "notification") return entry.myState === "LOOKING" && !this.#known.has(sid);
-    // The leader's death starts an election. The exception is a death inferred from a startup line: all servers were
-    // stopped, so the election begins only when a server becomes LOOKING.
+    // The leader's death starts an election, unless only a startup line reveals that death. In that case all servers
+    // were stopped, and none is LOOKING yet.
     return entry.kind !== "start" && this.#leader !== undefined && died?.includes(this.#leader) === true;
   }
 
@@ -116,7 +111,6 @@ export class Segmenter {
   }
 }
 
-/** Checks whether a log record is needed for replaying elections. */
 function isReplayed({ record: { entry }, died }: TimedRecord): boolean {
   switch (entry.kind) {
     case "broken":

@@ -9,12 +9,9 @@ import type { ReplayContext } from "./replay-context.ts";
 
 /** Emits one replayed server's trace events, each with the log record that it comes from. */
 export class ServerReporter {
-  /** The log record that is being replayed, which the emitted events cite. Null before the first record. */
+  /** The log record that is being replayed. Each emitted event refers to it. Null before the first record. */
   at: LogRecord | null = null;
-  /**
-   * True if another process has already logged this server's sid. Only the `receive` events of such a duplicate are
-   * emitted.
-   */
+  /** True if this process uses the same sid as an earlier process. It then emits only `receive` events. */
   readonly silent: boolean;
   readonly #sid: number;
   readonly #context: ReplayContext;
@@ -38,7 +35,7 @@ export class ServerReporter {
     else if (event.type === "receive") this.#context.emit({ ...event, claimed: true }, this.at);
   }
 
-  /** Emits the trace events for the effects of one election step. */
+  /** Emits trace events for what the election state machine did in response to one input. */
   effects(
     t: number,
     node: ReportedServer,

@@ -29,14 +29,14 @@ export class PhaseReporter {
     this.#inTree = undefined;
   }
 
-  /** Records the zxid to which the leader synchronizes the server, for the next `phase` events. */
+  /** Remembers the zxid up to which the leader synchronizes the server. Later `phase` events include it. */
   sync(zxid: bigint | null): void {
     this.#zxid = zxid ?? undefined;
   }
 
   /**
-   * Records that the server reloaded its snapshot, as it does after truncating its log. Transactions in the snapshot
-   * beyond the end of the log stay in the data tree (ZKDatabase.truncateLog, ZOOKEEPER-1549).
+   * Records that the server reloaded its snapshot after a TRUNC. The snapshot can bring truncated transactions back
+   * into the data tree (ZKDatabase.truncateLog, ZOOKEEPER-1549).
    *
    * @param zxid the last zxid in the reloaded tree
    */

@@ -2,8 +2,8 @@ import { sameVote } from "../../election/vote.ts";
 import type { Ballot } from "./replay-context.ts";
 
 /**
- * The votes that the algorithm predicts for a server, but that its log has not shown yet. A server's own votes appear
- * in its log because it sends each vote to itself.
+ * The votes that a server should log next, according to the election algorithm. A server logs its own votes because it
+ * also sends them to itself.
  */
 export class ExpectedVotes {
   #due: { readonly ballot: Ballot; optional: boolean }[] = [];
@@ -12,7 +12,8 @@ export class ExpectedVotes {
   /**
    * Expects a vote to appear in the server's log.
    *
-   * @param optional true if the vote may not have been sent: after a timeout, a server may only reconnect
+   * @param optional true if the vote may be absent, for example because a timeout caused a reconnect instead of a
+   * resend
    */
   add(ballot: Ballot, optional: boolean): void {
     this.#due.push({ ballot, optional });
@@ -32,9 +33,9 @@ export class ExpectedVotes {
   }
 
   /**
-   * Matches a logged vote against the expected votes.
+   * Checks a logged vote against the votes that the algorithm predicted.
    *
-   * @returns undefined on a match; on a mismatch, the expected vote, or null if no vote was expected
+   * @returns undefined if it matches; otherwise the predicted vote, or null if none was predicted
    */
   found(ballot: Ballot): Ballot | null | undefined {
     const at = this.#due.findIndex((each) => same(each.ballot, ballot));

@@ -4,7 +4,7 @@ import type { Ballot } from "./replay-context.ts";
 
 type Notification = Extract<Entry, { kind: "notification" }>;
 
-/** A cursor over one server's log records that can look ahead within the current batch. */
+/** A cursor over a batch of one server's log records. It can also peek at later records. */
 export class Lookahead {
   readonly #records: readonly AnnotatedRecord[];
   #at = 0;
@@ -87,7 +87,6 @@ function isOwn(entry: Notification, sid: number): boolean {
   return entry.from === sid && entry.state === "LOOKING";
 }
 
-/** Extracts the vote and its electionEpoch from a logged notification. */
 export function ballotOf({ vote: logged }: Pick<Notification, "vote">): Ballot {
   const { leader, zxid, peerEpoch, electionEpoch } = logged;
   return { vote: { leader, zxid, peerEpoch }, electionEpoch };

@@ -8,10 +8,10 @@ import type { Ballot } from "./replay-context.ts";
 export type DecidedEffect = Extract<ElectionEffect, { kind: "decided" }>;
 
 /**
- * Builds the decision that a server's log shows, when the replayed algorithm did not reach that decision.
+ * Works out which leader a server chose, if its log shows a decision that the replay did not predict.
  *
- * The leader is normally the server's last vote. A follower whose last vote was for itself gets the leader from `told`
- * instead, or else from `leading`.
+ * Normally this is the server that it last voted for. A follower cannot follow itself, so `told` and then `leading`
+ * serve as fallbacks.
  *
  * @param told the last vote received from a FOLLOWING or LEADING server during the election
  * @param leading the server whose own log says that it leads, if any
@@ -44,10 +44,7 @@ export function inferLoggedDecision(
   };
 }
 
-/**
- * Returns recvset with the server's own vote added. A server always counts its own vote, even if its log does not show
- * that.
- */
+/** Returns recvset plus the server's own vote. A server always counts its own vote, even if the log omits it. */
 function withOwn(sid: number, { self, recvset, logicalClock, round }: ServerState, vote: Vote): VoteSet {
   const [own, leader] = [self.verifier.indexOf(sid), self.verifier.indexOf(vote.leader ?? -1)];
   if (own === undefined || leader === undefined) return recvset;

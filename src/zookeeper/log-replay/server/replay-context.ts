@@ -7,11 +7,9 @@ import type { Divergence } from "./log-vs-algorithm-mismatch.ts";
 
 /** The state and callbacks shared by all servers while their logs are replayed through the election algorithm. */
 export interface ReplayContext {
-  /** The quorum verifier for the current membership. */
   verifier: QuorumVerifier;
   /**
-   * Returns the quorum verifier that a server uses, and whether the server votes. A server outside the current member
-   * list is assumed to count itself as a voter.
+   * Returns the quorum rules that a server uses, and whether it votes. A non-member is assumed to think that it votes.
    */
   electorateOf(sid: number): Pick<ServerConfig, "verifier" | "votes">;
   readonly timing: ElectionTimeouts;
@@ -23,9 +21,7 @@ export interface ReplayContext {
   /** Called when a server has decided on a leader. */
   decided(ballot: Ballot, t: number, record: LogRecord): void;
   /**
-   * Returns a leader other than `sid`, or undefined if there is none.
-   *
-   * @param ms the time of the query; a server that logs LEADING shortly afterwards also counts
+   * Returns the leader at about time `ms`, ignoring server `sid`. A server that logs LEADING shortly after also counts.
    */
   leaderBesides(sid: number, ms: number): number | undefined;
   /** Called when a server becomes the leader through a reconfiguration, without an election. */
@@ -49,7 +45,7 @@ export interface Ballot {
 
 const maxKept = 64;
 
-/** A vote that a server cast, with its voting round and the time at which it was first cast, in ms since 1970. */
+/** A vote that a server cast. `t` is when it was first cast, in ms since 1970. */
 interface Cast extends Ballot {
   readonly round: number;
   readonly t: number;
@@ -59,10 +55,7 @@ interface Cast extends Ballot {
 class Ballots {
   /** Each server's recent votes, oldest first, by sid. */
   readonly bySid = new Map<number, Cast[]>();
-  /**
-   * If true, votes are matched only by leader and electionEpoch. Decided votes need this, because their peerEpoch rises
-   * later.
-   */
+  /** If true, comparisons ignore a vote's zxid and peerEpoch. The winning vote's peerEpoch rises after the election. */
   readonly #isByLeader: boolean;
 
   constructor(isByLeader: boolean) {
@@ -75,7 +68,7 @@ class Ballots {
     if (casts.length >= maxKept) casts.splice(0, maxKept / 2);
     const at = this.#placeIn(casts, ballot);
     const known = at < 0 ? undefined : casts.splice(at, 1)[0];
-    // Keep the original time of a resent vote, because a receiver may have got the first copy.
+    // A resent vote keeps the time when it was first sent, because a receiver may have got that first copy.
     casts.push(known?.round === round ? known : { vote: ballot.vote, electionEpoch: ballot.electionEpoch, round, t });
   }
 
@@ -108,9 +101,7 @@ export class CastVoteRegistry {
     this.#decided.put(sid, ballot, round, t);
   }
 
-  /**
-   * Returns the earliest time at which server `from` can have sent this vote, or undefined if its log does not show it.
-   */
+  /** Returns when server `from` first cast this vote, or undefined if its log does not show the vote. */
   timeOf(from: number, ballot: Ballot, state: PeerState): number | undefined {
     return (state === "LOOKING" ? this.#cast : this.#decided).get(from, ballot)?.t;
   }
@@ -119,7 +110,7 @@ export class CastVoteRegistry {
     return this.#cast.get(sid, ballot) !== undefined;
   }
 
-  /** Checks whether the server has made a decision with the same leader and electionEpoch as `ballot`. */
+  /** Checks whether the server has chosen the leader that `ballot` names, in the same electionEpoch. */
   hasDecided(sid: number, ballot: Ballot): boolean {
     return this.#decided.get(sid, ballot) !== undefined;
   }
@@ -129,17 +120,13 @@ export class CastVoteRegistry {
     return this.#decided.bySid.get(sid)?.some(({ vote }) => vote.leader === leader) === true;
   }
 
-  /**
-   * Returns the voting round in which server `from` cast this vote. If the logs do not show the vote being cast,
-   * returns the lowest possible round.
-   */
+  /** Returns the round in which server `from` cast this vote, or the lowest possible round if the logs omit that. */
   roundOf(from: number, ballot: Ballot): number {
     return this.#cast.get(from, ballot)?.round ?? this.#leastRound(from, ballot);
   }
 
   /**
-   * Returns the voting round of the vote on which server `from` decided. If the logs do not show the decision, returns
-   * the lowest possible round.
+   * Returns the round in which server `from` cast its final vote, or the lowest possible round if the logs omit that.
    */
   roundOfDecision(from: number, ballot: Ballot): number {
     return this.#decided.get(from, ballot)?.round ?? this.#leastRound(from, ballot);

@@ -23,8 +23,8 @@ import { findLeaveReason } from "./why-server-left-role.ts";
 type LoggedNotification = Extract<Entry, { kind: "notification" }>;
 
 /**
- * Replays one server's log. It feeds the logged inputs to the election state machine, emits the resulting events, and
- * checks them against the votes and decisions in the log.
+ * Runs the inputs from one server's log through the election algorithm, and emits the resulting events. Reports any
+ * logged vote or decision that the algorithm does not predict.
  */
 export class Replica {
   readonly sid: number;
@@ -32,8 +32,7 @@ export class Replica {
   /** The FastLeaderElection state, or null while nothing is known about the process. */
   fle: ServerState | null = null;
   /**
-   * The vote on which the server last decided. Unlike `fle.current`, its peerEpoch is not raised when a new epoch
-   * begins.
+   * The server's final vote in its last election. Unlike `fle.current`, it keeps its peerEpoch when a new epoch begins.
    */
   decided: Ballot | null = null;
   currentEpoch: number | undefined;
@@ -47,10 +46,7 @@ export class Replica {
   #clockKnown = false;
   /** True while the server is in an election (FastLeaderElection.lookForLeader). */
   #looking = false;
-  /**
-   * Set if the replayed election algorithm has joined an existing leader, but the server's log has not confirmed it
-   * yet.
-   */
+  /** Set while the algorithm says that the server has joined an existing leader, but the log does not show that yet. */
   #joined: DecidedEffect | null = null;
   /** The reason for the next election, if the server has just stopped leading or following. */
   #leaving: { readonly reason: StateReason; readonly detail: string } | null = null;
@@ -59,12 +55,12 @@ export class Replica {
   /** Notifications received before the election began and queued for it (FastLeaderElection.recvqueue). */
   #early: TimedRecord[] = [];
   /**
-   * A notification that interrupted finalizeWait and was put back in the receive queue. `behind` is the number of
-   * notifications to handle before it.
+   * A better vote that interrupted finalizeWait and went back into the receive queue, with `behind` notifications ahead
+   * of it.
    */
   #requeued: { readonly record: LogRecord; behind: number } | null = null;
   readonly #answered = new AnsweredVotes();
-  /** The time at which the server last handled a notification in the replayed election, in ms since 1970. */
+  /** When the server last handled a notification, in ms since 1970. */
   #heardMs = Number.NEGATIVE_INFINITY;
   /** When the server last began to wait for a notification, in ms since 1970. */
   #waitingSinceMs = 0;
@@ -79,22 +75,16 @@ export class Replica {
   /** The ZooKeeper release, detected from the format of the logged notifications. */
   #release: LoggedNotification["release"] = "3.6.0";
   /**
-   * Records whether this election's FOLLOWING and LEADING notifications had a version field. The set holds both true
-   * and false during a rolling upgrade.
+   * Whether the FOLLOWING and LEADING notifications of this election had a version field. In a rolling upgrade, only
+   * some do, so the set has both values.
    */
   readonly #versioned = new Set<boolean>();
   #isMixed = false;
   #logsPhases = false;
-  /**
-   * True once the log shows the leader synchronizing this server. Used only for releases that do not log their Zab
-   * phases.
-   */
+  /** True once the leader has synchronized this server. Needed only for releases that do not log Zab phases. */
   #isSynchronized = false;
 
-  /**
-   * @param silent true if this process duplicates the sid of an earlier process; a duplicate emits only `receive`
-   * events
-   */
+  /** @param silent true if an earlier process uses the same sid; this one then emits only `receive` events */
   constructor(sid: number, context: ReplayContext, silent: boolean) {
     this.sid = sid;
     this.#context = context;
@@ -176,7 +166,7 @@ export class Replica {
     return this.#release !== "3.6.0" && !this.#logsPhases;
   }
 
-  /** Marks the server's process as DOWN, and cites the log record that shows it. */
+  /** Marks the server as DOWN. `record` is the log record that proves it. */
   die(ms: number, record: LogRecord, reason: StateReason): void {
     this.#flushEarly();
     this.#reporter.at = record;
@@ -222,8 +212,7 @@ export class Replica {
     this.#requeued = null;
     this.#waitingSinceMs = ms;
     this.#isTimeoutOverdue = false;
-    // Detect an election that was caused by a process start. The evidence is a logged start, an earlier shutdown, or an
-    // electionEpoch of 1.
+    // Check whether the process has just started: it logged a start, it ran earlier, or its electionEpoch is 1.
     const isStart = from === "DOWN" && (hasStarted || this.decided !== null || initial?.electionEpoch === 1);
     const { reason, detail } = this.#leaving ?? { reason: isStart ? this.#startReason() : "left", detail: "" };
     this.#leaving = null;
@@ -250,8 +239,8 @@ export class Replica {
     if (entry.from === this.sid && entry.state === "LOOKING") this.#checkVote(timed, entry);
     if (entry.myState !== "LOOKING") {
       if (this.#looking && ahead.looksStill()) {
-        // This line says that the server was not LOOKING, although an election has begun. The notification arrived just
-        // before the election and was logged late. The server only replied to it.
+        // This notification arrived just before the election but was logged during it. The server replied without
+        // counting it.
         this.#answered.add(entry, timed);
         this.#answer(timed.ms, entry);
         return;
@@ -265,7 +254,6 @@ export class Replica {
     } else this.#handleInElection(timed, entry, ahead);
   }
 
-  /** Handles a notification that the server logged while it was in an election. */
   #handleInElection(timed: TimedRecord, entry: LoggedNotification, ahead: Lookahead): void {
     const requeued = this.#requeued;
     if (this.#joined || this.#hasDecided(entry, ahead)) this.#ignore(timed, entry);
@@ -293,8 +281,8 @@ export class Replica {
   }
 
   /**
-   * Checks whether a better vote arrived just after finalizeWait ended. The log shows this if the server decides
-   * without adopting the vote.
+   * Checks whether a better vote came too late, just after finalizeWait ended. The server then decides without adopting
+   * it.
    */
   #hasDecided({ vote, state }: LoggedNotification, ahead: Lookahead): boolean {
     if (!this.fle || state !== "LOOKING") return false;
@@ -302,10 +290,9 @@ export class Replica {
   }
 
   /**
-   * Detects the ZooKeeper release from a notification's log format, and selects that release's rules for counting
-   * votes.
+   * Selects the vote counting rules of the ZooKeeper release that logged this notification.
    *
-   * During a rolling upgrade, only some notifications have a version field. Votes then match if they name the same
+   * In a rolling upgrade, only some notifications have a version field. Votes then count as equal if they name the same
    * leader (Vote.equals).
    */
   #learnRules({ release, state, unversioned }: LoggedNotification): void {
@@ -339,7 +326,7 @@ export class Replica {
   }
 
   /**
-   * Emits the `receive` event for a server that is not LOOKING. Such a server replies only if the sender is LOOKING.
+   * Emits the `receive` event for a server that is not LOOKING. It replies to a LOOKING sender and ignores any other.
    */
   #answer(ms: number, entry: LoggedNotification): void {
     const replied = entry.state === "LOOKING";
@@ -362,8 +349,8 @@ export class Replica {
       const proposal = proposalNotification(this.fle);
       const isNewer = notification && before.logicalClock < proposal.electionEpoch;
       if (isNewer && this.self.votes && !sameVote(before.proposal, proposal.vote)) {
-        // Allow one extra vote in the log: the old proposal with the new logical clock. lookForLeader updates the clock
-        // before the proposal, and WorkerReceiver.run may send a reply in between.
+        // The log may show the server's old vote with the new electionEpoch. lookForLeader updates the epoch first, and
+        // WorkerReceiver.run may send a reply before the vote is updated.
         this.#votes.add({ vote: before.proposal, electionEpoch: proposal.electionEpoch }, true);
       }
       if (!this.#reporter.silent) this.#context.casts.cast(this.sid, proposal, proposal.round, ms);
@@ -372,8 +359,8 @@ export class Replica {
   }
 
   /**
-   * Counts a received vote that was logged just before the election began, if the server then adopted that vote. This
-   * is a race in FastLeaderElection.WorkerReceiver.run, which logs a notification before it checks the server's state.
+   * Counts a vote that arrived just before the election, if the server turns out to have adopted it. WorkerReceiver.run
+   * logs a notification before it checks the server's state, so an election can begin in between.
    */
   #countLateVote(own: Ballot, ms: number): void {
     const before = this.fle;
@@ -409,9 +396,7 @@ export class Replica {
     if (this.#looking && !this.#joined) this.#correctVote(ms, ballot);
   }
 
-  /**
-   * Replaces the vote that the election algorithm predicted with the vote in the log, so that the replay can continue.
-   */
+  /** Switches the replayed server to the vote that its log shows, so that the replay can continue after a mismatch. */
   #correctVote(t: number, { vote, electionEpoch }: Ballot): void {
     const before = this.fle;
     if (!before) return;
@@ -424,8 +409,8 @@ export class Replica {
 
   #timeOut(next: number, ms: number): void {
     if (!this.fle || !this.#looking || this.#joined) return;
-    // Detect a timeout that was logged late, after the server reached a quorum. This is not a mismatch: the timeout
-    // fired first, but another thread logged the votes sooner. On a busy machine, the delay can be long.
+    // A timeout can fire before the server has a quorum, but be logged afterwards. That is not a mismatch: another
+    // thread logged the votes first. On a busy machine, the delay can be long.
     const isLate = this.fle.finalizing && (this.#isTimeoutOverdue || ms - this.#heardMs < this.self.finalizeWait);
     this.#waitingSinceMs = ms;
     this.#isTimeoutOverdue = false;
@@ -459,8 +444,8 @@ export class Replica {
   }
 
   /**
-   * Handles a change to LEADING or FOLLOWING that happens without an election. A leader that a reconfiguration removes
-   * names its successor directly (QuorumPeer.updateServerState).
+   * Handles a change to LEADING or FOLLOWING without an election. If a reconfiguration removes the leader, that leader
+   * names its successor (QuorumPeer.updateServerState).
    */
   #handOver(ms: number, state: PeerState): void {
     const before = this.fle;
@@ -493,7 +478,7 @@ export class Replica {
   }
 
   /**
-   * Reports the notifications queued for the next election as ignored. Called when that election does not appear in the
+   * Reports queued notifications as ignored. Called if the election that they were waiting for never appears in the
    * log.
    */
   #flushEarly(): void {
@@ -513,8 +498,8 @@ export class Replica {
   }
 
   /**
-   * Handles a log line in which the server leaves LOOKING. Reports a mismatch if the election algorithm predicted
-   * another state.
+   * Handles a log line in which the server leaves LOOKING. Reports a mismatch if the algorithm did not predict its new
+   * state.
    */
   #decide(ms: number, state: PeerState): void {
     const before = this.fle;
@@ -571,8 +556,8 @@ export class Replica {
   }
 
   /**
-   * Infers that this server starts serving when its leader logs that it has a quorum. Applies only to a synchronized
-   * server whose release does not log Zab phases.
+   * Marks this follower as serving when its leader logs that it has a quorum. Needed only for releases that do not log
+   * Zab phases.
    */
   established(leader: number, ms: number, record: LogRecord): void {
     const follows = this.#isSynchronized && !this.#looking && this.fle?.current.vote.leader === leader;
@@ -595,7 +580,6 @@ export class Replica {
   }
 }
 
-/** Converts a vote to the form used in reports of mismatches between a log and the election algorithm. */
 function voteAct({ vote, electionEpoch }: Ballot): Extract<Act, { kind: "vote" }> {
   return { kind: "vote", vote, electionEpoch };
 }

@@ -1,16 +1,16 @@
 /**
- * Infers the order in which a server handled its notifications, where that differs from the order in its log.
+ * Detects notifications that a server handled later than its log suggests.
  *
- * If a better vote interrupts finalizeWait, ZooKeeper puts it back at the end of the receive queue (`recvqueue.put` in
- * lookForLeader). Notifications already in the queue are then handled first. Their number is not logged, so it is
- * inferred from the server's next votes.
+ * If a better vote interrupts finalizeWait, ZooKeeper moves that vote to the end of the receive queue (`recvqueue.put`
+ * in lookForLeader). The log does not say how many notifications were ahead of it, but the server's next votes reveal
+ * that.
  */
 import { stepElection } from "../../election/fast-leader-election.ts";
 import type { Notification } from "../../election/notification.ts";
 import type { ServerState } from "../../election/server-state.ts";
 import { compareVotes, sameVote, type Vote } from "../../election/vote.ts";
 
-/** Returns whether a vote is better than the proposal of a server that is in finalizeWait. */
+/** Checks whether a received vote interrupts finalizeWait, because it beats the server's own vote. */
 export function endsFinalizeWait({ finalizing, proposal, self }: ServerState, vote: Vote): boolean {
   if (!finalizing || vote.leader === null) return false;
   const index = self.verifier.indexOf(vote.leader);
@@ -18,10 +18,10 @@ export function endsFinalizeWait({ finalizing, proposal, self }: ServerState, vo
 }
 
 /**
- * Returns how many notifications the server handled before a requeued notification. The result is the smallest number
- * that explains the server's logged votes, or 0 if no number does.
+ * Counts the notifications that were ahead of `requeued` in the receive queue. Tries 0, 1, 2, … until the algorithm
+ * casts the same votes as the log shows. Returns 0 if no count fits.
  *
- * @param later the notifications that the server logged afterwards in the same election, including its own votes
+ * @param later the notifications logged after `requeued` in the same election, including the server's own votes
  */
 export function countOvertaking(server: ServerState, requeued: Notification, later: readonly Notification[]): number {
   const isNewOwnVote = ({ from, state, electionEpoch, vote }: Notification) =>
@@ -41,8 +41,8 @@ export function countOvertaking(server: ServerState, requeued: Notification, lat
 }
 
 /**
- * Checks whether handling `inputs` in this order makes the server cast exactly the `logged` votes. Each vote must be
- * cast before its own log line is reached.
+ * Checks whether the server would cast exactly the `logged` votes if it handled `inputs` in this order. The server must
+ * cast each vote before receiving its own copy of it.
  */
 function castsVotes(server: ServerState, inputs: readonly Notification[], logged: readonly Notification[]): boolean {
   let state = server;

@@ -7,12 +7,12 @@ import type { Ballot } from "./replay-context.ts";
 type NotificationEntry = Extract<Entry, { kind: "notification" }>;
 
 const maxKept = 8;
-/** The longest expected gap between two related log lines of one server, in ms. */
+/** The longest expected time between the log lines for receiving a vote and for adopting it, in ms. */
 const maxLogLineGapMs = 1000;
 
 /**
- * Remembers recent votes that a server logged while it was not LOOKING. A server normally does not count such votes. If
- * an election starts at that moment, however, the server may still adopt one.
+ * Remembers the last few votes that a server received while it was not LOOKING. It may still adopt one of them if an
+ * election starts at that moment.
  */
 export class AnsweredVotes {
   #kept: readonly { readonly heard: NotificationEntry; readonly ms: number }[] = [];
@@ -21,10 +21,7 @@ export class AnsweredVotes {
     if (heard.state === "LOOKING") this.#kept = [...this.#kept.slice(1 - maxKept), { heard, ms }];
   }
 
-  /**
-   * Finds the recently received vote that the server must have adopted, because it equals the server's new vote.
-   * Removes that vote from the list and returns it.
-   */
+  /** Removes and returns the recently received vote that equals `own`, the server's new vote. */
   take(own: Ballot, ms: number): NotificationEntry | undefined {
     const late = this.#kept.find(({ heard, ms: heardMs }) => {
       const { vote, electionEpoch } = ballotOf(heard);

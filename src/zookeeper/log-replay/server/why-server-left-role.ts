@@ -8,7 +8,7 @@ type Left = Extract<Entry, { kind: "left" }>;
  * Leader.lead and Leader.shutdown).
  *
  * @param cause the exception logged with the entry
- * @param served true if the leader ever had a quorum, which the message "Forcing shutdown" does not reveal
+ * @param served true if the leader ever had a quorum; the log says "Forcing shutdown" either way
  */
 export function findLeaveReason({ role, reason }: Left, cause: string, served: boolean): StateReason {
   if (role === "LEADING") {

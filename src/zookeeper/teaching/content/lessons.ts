@@ -6,12 +6,12 @@ import type { ScenarioFlags } from "../../../scenario/flags/parse-flags.ts";
 import type { Mistake, Question } from "../questions/question.ts";
 import type { MythId } from "./myths.ts";
 
-/** A source of questions for a lesson: an election with the kinds of question to ask about it, or a misconception. */
+/** What a lesson asks about: an election, with the kinds of question to ask, or a misconception. */
 export type LessonQuiz =
   | {
       readonly election: string | ScenarioFlags;
       readonly kinds: readonly Question["kind"][];
-      /** If set, the lesson asks only questions in which one wrong choice is based on this mistake. */
+      /** If set, only questions that offer this mistake as a wrong answer are asked. */
       readonly mistake?: Mistake;
     }
   | { readonly myth: MythId };
@@ -22,9 +22,7 @@ interface Lesson {
   /** The command that the lesson suggests for more detail. */
   readonly more: string;
   readonly asks: readonly LessonQuiz[];
-  /**
-   * The position of the right choice in each question, as one letter per question. For example, "cb" means c, then b.
-   */
+  /** The letter of the right answer to each question. Example: "cb" means c for the first and b for the second. */
   readonly answers: string;
 }
 

@@ -5,9 +5,8 @@
 import type { JavaBranch } from "../../explain/look-for-leader-branches.ts";
 
 interface Step {
-  /** The label printed for the step. */
   readonly name: string;
-  /** The Java classes and members that the step mentions. Looking up any of them finds the step. */
+  /** The Java classes and members that the step mentions. Users can look the step up by any of them. */
   readonly java: readonly string[];
 }
 

@@ -5,7 +5,7 @@
 interface Term {
   /** Synonyms of the term. */
   readonly names: readonly string[];
-  /** Search keywords that are not synonyms, such as parts or related ideas. Several terms may share a keyword. */
+  /** Search keywords that are related but not synonyms, such as "snapshot" for SNAP. Several terms may share one. */
   readonly found?: readonly string[];
   /** The Java classes or members that implement the term. */
   readonly java?: readonly string[];
@@ -341,7 +341,6 @@ export const terms = {
 
 export type TermId = keyof typeof terms;
 
-/** Returns the language-independent data of a glossary term. */
 export function termOf(id: TermId): Term {
   return terms[id];
 }
@@ -375,7 +374,7 @@ export function extractCandidateNames(phrase: string): string[] {
 /** The maximum length of a term's name, in words or Chinese characters. */
 const maxNameLength = 8;
 
-/** Returns every slice of two or more adjacent items, longest first. No slice is longer than `maxNameLength`. */
+/** Returns all slices of 2 to `maxNameLength` items, longest first. Example: a, b, c gives abc, ab and bc. */
 function adjacentRuns(all: readonly string[]): string[][] {
   const longest = Math.min(all.length, maxNameLength);
   return Array.from({ length: Math.max(0, longest - 1) }, (_, shorter) => longest - shorter).flatMap((length) =>

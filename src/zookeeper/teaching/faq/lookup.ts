@@ -84,21 +84,17 @@ function findAnswerPage(question: string, words: readonly Token[], language: Lan
   const listed = appendRelatedEntries(page, words, language);
   if (!counting) return markAsBestMatch(listed, language);
   const computed = prependQuorumAnswers(counts, listed, language);
-  // If the question has an unknown word, it may be about something else. Add a notice that the answer is only the
-  // closest match.
+  // An unknown word may change the meaning of the question, so label the answer as only the closest match.
   return words.some(({ means }) => means.size === 0) ? markAsClosestMatch(computed, language) : computed;
 }
 
-/**
- * Returns the FAQ answer that corrects the misconception with this id. Users get such ids from the related entries
- * listed below an answer.
- */
+/** Returns the FAQ page for a misconception's id, such as "half-survives". */
 function findPageForEntryId(id: string, language: Language): FaqPage | undefined {
   const found = faqAnswers.find(({ entry }) => "myth" in entry && entry.myth === id);
   return found && buildPageForEntry(found.entry, language);
 }
 
-/** Lists the names (`called`) and search keywords (`found`) of all rules, terms and Java members, each with its id. */
+/** Returns [word, id] pairs for all rules, terms and Java members: names in `called`, search keywords in `found`. */
 function listAllNames(language: Language) {
   const [rules, terms] = [listRuleNames(rulesMessagesOf(language)), listTermNames(languages.map(glossaryMessagesOf))];
   const javaNames = sourceTourNames.map((name) => [memberOf(name), name] as const);
@@ -117,8 +113,8 @@ function listQuestionWords() {
 }
 
 /**
- * Returns the FAQ answer for the first glossary name found inside a phrase. The phrase must look like code, or consist
- * only of known names.
+ * Returns the FAQ page for the first glossary name inside a phrase such as `Leader.lead()`. The phrase must look like
+ * code, or consist only of known names.
  */
 function findPageForNameIn(phrase: string, words: readonly Token[], language: Language): FaqPage | undefined {
   const isQuestion = words.some(({ means }) => [...means].some((one) => Object.hasOwn(en, one)));

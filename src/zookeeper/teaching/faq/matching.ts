@@ -17,14 +17,14 @@ const neutralMeanings: readonly Meaning[] = ["filler", "how", "what", "needs", "
 
 /** Word categories that may appear in a request for a definition, such as "what is a zxid". */
 const definitionMeanings: readonly Aspect[] = ["filler", "how", "what", "needs", "and", "acts", "purpose", "differ"];
-/** Glossary terms that are too common to identify the subject of a question. The most common group comes first. */
+/** Terms such as "server" that are too common to show what a question is about. The most common group comes first. */
 const generalTerms: readonly (readonly string[])[] = [
   ["server", "ensemble"],
   ["leader", "follower", "election", "vote", "Zab"],
   ["state", "role"],
 ];
 
-/** A parsed question pattern, as lists of word categories. A question matches if it has a word from each inner list. */
+/** A parsed question pattern. Example: [["why", "purpose"], ["majority"]] means (why or purpose) and majority. */
 type Parts = readonly (readonly string[])[];
 
 /**
@@ -45,7 +45,7 @@ function findBestEntry(
   return best?.entry;
 }
 
-/** Returns the FAQ entry that covers every word of the question, or undefined if there is none. */
+/** Returns the FAQ entry that matches a question exactly, with no word left over, or undefined. */
 export function findFaqEntry(words: readonly Token[]): FaqEntry | undefined {
   if (words.some(({ means }) => means.size === 0)) return undefined;
   const best = findBestEntry(words, (parts, besides) =>
@@ -55,8 +55,8 @@ export function findFaqEntry(words: readonly Token[]): FaqEntry | undefined {
 }
 
 /**
- * Ranks the FAQ entries by relevance to a question, best first. An entry scores for a pattern that matches completely,
- * and for each rare word that it shares with the question.
+ * Ranks the FAQ entries for a question, best first. An entry scores if one of its patterns matches, and for each rare
+ * word that it shares with the question.
  */
 export function rankFaqEntries(question: readonly Token[]): FaqEntry[] {
   const words = withoutNumerals(question);
@@ -90,7 +90,7 @@ function parsePattern(pattern: string): Parts {
   return pattern.split(" ").map((part) => part.split("|"));
 }
 
-/** The ids of the FAQ entries that may follow a computed answer, such as how many of 7 servers may fail. */
+/** The FAQ entries that may be printed below a calculation such as "3 of 7 servers may fail". */
 const quorumEntryIds: readonly string[] = ["service", "odd", "majority", "two-at-least", "half-survives"];
 const quorumMeanings: readonly Meaning[] = ["howMany", "majority", "fails", "works", "acts", "needs", "tally", "least"];
 
@@ -115,8 +115,8 @@ export function findQuorumFaqEntry(
 }
 
 /**
- * Finds the closest entry for a question that has no exact answer: the best partial match, or else the terms that the
- * question names. Returns undefined if the phrase is not a question or names no term.
+ * Finds an FAQ entry for a question that has no exact match. Returns the best partial match, or else the glossary terms
+ * in the question, or else undefined.
  */
 export function findClosestFaqEntry(words: readonly Token[]): FaqEntry | undefined {
   if (!words.some((word) => canMean(word, questionMeanings))) return undefined;
@@ -125,7 +125,7 @@ export function findClosestFaqEntry(words: readonly Token[]): FaqEntry | undefin
   return best ?? (terms.length > 0 ? { terms: terms.slice(0, maxTerms) } : undefined);
 }
 
-/** Word categories that are so specific that one such word identifies the subject of a question. */
+/** Word categories that alone show what a question is about, such as `paxos`. */
 const specificMeanings = "firstStart ties sites grows speed consistent sequence paxos odd leadsNow uncommitted".split(
   " ",
 );
@@ -161,8 +161,8 @@ function findDefinitionEntry(words: readonly Token[]): FaqEntry | undefined {
 }
 
 /**
- * Returns the words that name the subject of a phrase. Specific terms take precedence over general ones such as
- * "server".
+ * Returns the glossary terms that a phrase is about. Ignores general terms such as "server" if it has more specific
+ * ones.
  */
 export function findSubjectTerms(words: readonly Token[]): readonly Token[] {
   const named = words.filter(({ means }) => termsAmong(means).length > 0);

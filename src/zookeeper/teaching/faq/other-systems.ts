@@ -1,7 +1,4 @@
-/**
- * Another system that elects a leader, such as Kafka. A question that names such a system is answered from that
- * system's glossary terms, not from ZooKeeper's FAQ.
- */
+/** Another system that elects a leader, such as Kafka. Questions about it are answered from its glossary terms. */
 import type { FaqMessages } from "../../locales/en/faq.ts";
 import type { TermId } from "../content/terms.ts";
 import type { FaqEntry, QuestionId } from "./question-patterns.ts";
@@ -15,10 +12,7 @@ export interface OtherSystem {
   readonly elects: readonly TermId[];
   /** The FAQ question that compares the system with ZooKeeper. */
   readonly differs?: QuestionId;
-  /**
-   * Maps each of this system's glossary terms to extra search words. For Kafka, for example, "replica" finds the term
-   * ISR.
-   */
+  /** Extra search words for each of this system's glossary terms. Example: for Kafka, "replica" finds the term ISR. */
   readonly terms: Partial<Record<TermId, readonly string[]>>;
 }
 
@@ -56,8 +50,8 @@ const systems: readonly OtherSystem[] = [
 ];
 
 /**
- * The word categories that a question about another system may contain. A question on any other topic, such as duration
- * or data loss, gets no exact answer.
+ * The topics on which questions about other systems, such as Kafka, get an exact answer. Data loss, for example, is not
+ * one.
  */
 const coveredMeanings: readonly (keyof FaqMessages | TermId)[] = [
   ...(["filler", "what", "how", "why", "when", "who", "differ", "and", "purpose", "needs", "acts"] as const),
@@ -69,7 +63,6 @@ const coveredMeanings: readonly (keyof FaqMessages | TermId)[] = [
 const uncoveredSystems =
   /\b(?:redis|sentinel|nacos|eureka|hbase|hadoop|hdfs|namenode|yarn|spark|flink|storm|solr|mongo(?:db)?|mysql|mariadb|galera|postgres(?:ql)?|patroni|cassandra|rocketmq|rabbitmq|activemq|pulsar|nats|dubbo|kubernetes|k8s|vault|nomad|cockroach(?:db)?|tidb|tikv|clickhouse|doris|chubby|ceph|akka|hazelcast|ignite|bookkeeper)\b/i;
 
-/** Checks whether a phrase names a system that the glossary does not cover. */
 export function isAboutUncoveredSystem(phrase: string): boolean {
   return uncoveredSystems.test(phrase);
 }
@@ -79,7 +72,7 @@ export function isOtherSystem(name: string): boolean {
   return systems.some(({ names }) => names.includes(name.trim().toLowerCase()));
 }
 
-/** Returns the other systems that a phrase names. */
+/** Returns the systems other than ZooKeeper, such as Kafka, that a phrase names. */
 export function findOtherSystems(phrase: string): readonly OtherSystem[] {
   const names = systems.flatMap((system) => system.names.map((name) => [name, system.elects.join()] as const));
   const named = tokenize(phrase, buildDictionary(names, [])).flatMap(({ means }) => [...means]);

@@ -43,8 +43,7 @@ export interface Counted extends QuorumCounts {
 }
 
 /**
- * Builds an FAQ answer from every glossary term, election rule and step of the source code tour that has one of these
- * names. Returns undefined if nothing matches.
+ * Builds a page from all glossary terms, election rules and Java methods that match these names, or returns undefined.
  */
 export function buildPageForNames(names: readonly string[], language: Language): FaqPage | undefined {
   const rules = rulesMessagesOf(language);
@@ -74,7 +73,7 @@ export function buildPageForEntry(entry: FaqEntry, language: Language): FaqPage 
   const found = findRulesForTerm(rulesMessagesOf(language), id);
   const questions = found.questions.filter((one) => one.id === id);
   const page = buildPage({ about: { ...found, rules: [], epochs: [], questions }, entries: [], myths: [] }, language);
-  // The answer covers only one question, which serves as its heading. Drop the general heading "Common questions".
+  // The page has only one question, so use that as the heading instead of "Common questions".
   return questions.length > 0 ? { ...page, blocks: page.blocks.slice(1) } : page;
 }
 
@@ -126,7 +125,7 @@ export function markAsBestMatch({ blocks, data }: FaqPage, language: Language): 
 }
 
 interface Found {
-  /** The matching parts of the text that `zk-elect rules` prints. */
+  /** The rules, questions and misconceptions that match the user's search. */
   readonly about: RulesData;
   readonly entries: readonly Entry[];
   readonly place?: TourStop | undefined;

@@ -14,9 +14,8 @@ export type FaqEntry =
   | { readonly terms: readonly string[]; readonly question?: QuestionId };
 
 /**
- * A rule that matches questions to an FAQ entry. Its patterns consist of "meanings", which are language-independent
- * word categories such as `why` or `fails`. A meaning is a key in each language's `faq.ts`, or the id of a glossary
- * term.
+ * An FAQ entry with the patterns of the questions that it answers. Patterns consist of word categories, such as `why`
+ * or `fails`. Each category is a key in every language's `faq.ts`, or the id of a glossary term.
  */
 interface Answer {
   readonly entry: FaqEntry;
@@ -26,8 +25,8 @@ interface Answer {
    */
   readonly asked: readonly string[];
   /**
-   * Other word categories that the question may contain, separated by spaces. A word from any unlisted category
-   * prevents a match, unless it is neutral, such as "how".
+   * Further word categories that the question may contain, separated by spaces. Any other word prevents a match, except
+   * neutral ones such as "how".
    */
   readonly besides?: string;
 }

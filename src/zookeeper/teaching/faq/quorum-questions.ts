@@ -34,9 +34,7 @@ const outOf = String.raw`(?: (?:out )?of (?:the |my )?\d+)?`;
 const failure =
   `(?:fail|crash|die|dead|down|offline|lost|unavailable|unreachable|故障|宕|挂|掛|当机|當機|坏|壞|停|死|失联|失聯|下线|下線|不可用)` +
   String.raw`(?!(?:机|機|掉|了)*\s*(?:\d|几|幾|多少|一半))`;
-/**
- * Matches the text after a number that counts failed servers. It does not match "3 is down", where 3 is a server id.
- */
+/** Matches the text after a number of failed servers, as in "2 are down". In "3 is down", 3 is a server id instead. */
 const afterFailedCount = new RegExp(
   String.raw`^${outOf}(?:(?:${measure}${noun}|\s*[台臺])\s*(?:is|are|has|have|were|go|goes|both|all|都|同时|同時|已经|已經)?\s*${failure}` +
     String.raw`|\s+(?:(?:are|have|go|both|all)\s+(?:down|failed|crashed|dead|offline|lost)|(?:fail|crash|die|failed|crashed|died|down|failures|crashes)\b|failure\b))`,
@@ -52,7 +50,7 @@ const beforeRemainingCount = /(?:剩|剩下|剩余|剩餘|还有|還有)\s*$/;
 /** Matches the text before the total number of servers, as in "of 7" or "a cluster of 5". */
 const beforeTotal =
   /(?:\b(?:of|than)(?: (?:a|the|my|our|all))?|(?:节点|節點|服务器|伺服器|机器|機器)?(?:数|數|数量|數量)[是为為]?)\s*$/;
-/** Matches the text before a number that is not a count: a server id, or part of a name, version or formula. */
+/** Matches the text before a number that does not count servers, as in "server 3" or "port 2181". */
 const beforeNonCount =
   /(?:[\w.:=+*/-]|第|每|(?:server|node|machine|id|port|version|服务器|伺服器|节点|節點|编号|編號)\s*)$/;
 /** Matches the text after a number that is part of a version, formula or address. */

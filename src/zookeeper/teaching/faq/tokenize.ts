@@ -4,13 +4,13 @@ import type { FaqMessages } from "../../locales/en/faq.ts";
 /** A word or multi-word expression, as written in the phrase. */
 export interface Token {
   readonly text: string;
-  /** The word's possible categories, such as `why`, or ids of glossary terms. Empty if the word is unknown. */
+  /** What the word can mean: categories such as `why`, or ids of glossary terms. Empty if the word is unknown. */
   readonly means: ReadonlySet<string>;
 }
 
 export type Dictionary = ReadonlyMap<string, ReadonlySet<string>>;
 
-/** Matches the smallest units of a phrase. Chinese has no spaces between words, so each character is one unit. */
+/** Matches one English word, number, question mark or Chinese character. Chinese has no spaces between words. */
 const pieces = /\p{Script=Han}|[a-z]+|\d+|\?/gu;
 
 /**

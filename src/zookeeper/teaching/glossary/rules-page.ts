@@ -199,7 +199,7 @@ export function renderTermRules(
   ];
 }
 
-/** Lists the names (`called`) and search keywords (`found`) of everything on the rules page, each with its id. */
+/** Returns [word, id] pairs for everything on the rules page: names in `called`, search keywords in `found`. */
 export function listRuleNames(texts: RulesMessages) {
   const { rules, questions, epochs } = buildRulesData(texts);
   return {

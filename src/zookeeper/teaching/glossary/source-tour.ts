@@ -28,7 +28,7 @@ function branchBlock(branch: JavaBranch, texts: SourceTourMessages, who?: string
   return { kind: "entry", label: String(branchSteps[branch].line), text, ...(who !== undefined && { note: who }) };
 }
 
-/** Renders one step of the guided tour through ZooKeeper's source code. The heading is the Java method of that step. */
+/** Renders one step of the tour through ZooKeeper's source, under the name of its Java method. */
 export function renderTourStop(place: TourStop, texts: SourceTourMessages): Block[] {
   if (place === "loop" || "branch" in place) {
     const shown = place === "loop" ? javaBranches : [place.branch];

@@ -56,7 +56,7 @@ export function findTermsByName(name: string, languages: readonly GlossaryMessag
   return called === undefined ? ids.filter((id) => isAmong(foundBy(id, languages))) : [called];
 }
 
-/** Lists the names (`called`) and search keywords (`found`) of all glossary terms, each with its id. */
+/** Returns [word, id] pairs for all glossary terms: names in `called`, search keywords in `found`. */
 export function listTermNames(languages: readonly GlossaryMessages[]) {
   const pairs = (names: (id: TermId) => readonly string[]) =>
     ids.flatMap((id) => names(id).map((name) => [name, id] as const));
