@@ -1,6 +1,6 @@
 /**
- * The list of all readers. A reader extracts observations from pasted text. It does not decide whether they indicate a
- * fault.
+ * Lists the readers: functions that extract data, such as open ports or killed processes, from text that a user pasted.
+ * The diagnosis rules decide later whether the data shows a fault.
  */
 import { readConnectStrings } from "./clients/connect-strings.ts";
 import { findCrlfFolders } from "./config/crlf.ts";
@@ -30,8 +30,8 @@ import { readRefusedCommands } from "./status/whitelist-errors.ts";
 
 interface Reader<T = unknown> {
   /**
-   * Returns the observations in a document. It should start with a cheap test of `document.text`, because it runs on
-   * every input.
+   * Extracts data from a pasted text. This runs on every input, so it should return early after a cheap test of the
+   * text.
    */
   readonly read: (document: Document) => readonly T[];
   /**
@@ -45,8 +45,8 @@ type Readers = Readonly<Record<string, Reader>>;
 type Results<R extends Readers> = { readonly [Name in keyof R]: Readonly<ReturnType<R[Name]["read"]>> };
 
 /**
- * The readers for processes, containers and clients. Each reader's results appear in `facts` under the reader's key,
- * such as `facts.kills`.
+ * The functions that extract data about processes, containers and clients from pasted text. Each key becomes a field
+ * that diagnosis rules can read, such as `facts.kills`.
  */
 const readers = {
   /** Processes that Kubernetes, Docker, systemd or the kernel ended or could not start. */
@@ -67,23 +67,20 @@ const readers = {
   strayFolders: { read: findCrlfFolders },
   /** Environment files that the start script could not parse. */
   lostSettings: { read: readEnvScriptErrors },
-  /** Failures of other containers in the same output. */
+  /** Failures of containers other than ZooKeeper, such as Kafka in the output of Docker Compose. */
   neighbours: { read: readNeighbourFailures, seesLogLines: true },
   /** Four-letter words that a monitoring tool reports as not whitelisted. */
   refusedCommands: { read: readRefusedCommands },
-  /** Reads the modification times of myid files. */
   myidTimes: { read: readMyidTimes },
-  /** Reads the replica counts of Kubernetes StatefulSets. */
   replicas: { read: readReplicaCounts },
   /** Containers whose start script was written for another image. */
   unfitImages: { read: readImageMismatches },
   /** Failed attempts to run a script such as zkServer.sh. */
   failedStarts: { read: readFailedStartCommands },
-  /** Rolling updates that stopped a server before the previous one was back. */
+  /** Rolling updates that stopped a server while another server was still restarting. */
   hastyUpdates: { read: readUnsafeRollingUpdates },
-  /** Istio proxies that are injected next to the servers. */
+  /** Istio proxies that run in the servers' pods. */
   sidecars: { read: readSidecars },
-  /** Reads the connect strings of ZooKeeper clients. */
   connectStrings: { read: readConnectStrings },
   /** Entries of /etc/hosts, except those for loopback addresses. */
   hostEntries: { read: readHostEntries },
@@ -91,7 +88,9 @@ const readers = {
   readConfigs: { read: readLoadedConfigPaths, seesLogLines: true },
 } satisfies Readers;
 
-/** The readers for the state of hosts. A rule finds their results in `facts.machines`. */
+/**
+ * The functions that extract the state of hosts from pasted text. Diagnosis rules find the results in `facts.machines`.
+ */
 const hostReaders = {
   /** The state and rules of firewalld, ufw and iptables. */
   firewalls: { read: withHostFromFileName(readFirewalls) },
@@ -107,7 +106,6 @@ const hostReaders = {
   disks: { read: withHostFromFileName(readFullDisks) },
   /** Long pauses in garbage collection logs. */
   collections: { read: withHostFromFileName(readGcPauses) },
-  /** The output of `ping`. */
   pings: { read: readPings },
 } satisfies Readers;
 
@@ -122,7 +120,6 @@ export function readObservations(document: Document): Observations | undefined {
   return isEmpty(general) && isEmpty(machines) ? undefined : { ...general, machines };
 }
 
-/** Concatenates the observations of several documents. */
 export function mergeObservations(all: readonly Observations[]): Observations {
   return {
     ...collect(readers, (_, name) => all.flatMap((one): readonly unknown[] => one[name])),
@@ -154,8 +151,8 @@ function withHostFromFileName<T extends { readonly host: string }>(read: Reader<
 }
 
 /**
- * Returns the files that contain output of host commands. Files with only IP addresses do not count, because they say
- * nothing about a server.
+ * Returns the input files that contain the output of commands such as `netstat` or `df`. The output of `ip addr` does
+ * not count, because it says nothing about a server's state.
  */
 export function sourceFilesOf({ addresses, ...others }: HostObservations): Set<string> {
   return new Set(
@@ -165,10 +162,7 @@ export function sourceFilesOf({ addresses, ...others }: HostObservations): Set<s
   );
 }
 
-/**
- * Returns whether the only host observations are correctly configured service units. Such units say nothing about the
- * state of a server.
- */
+/** Returns whether the input shows nothing about the hosts, apart from correct systemd or Supervisor unit files. */
 export function hasOnlyServiceUnits({ units, ...others }: HostObservations): boolean {
   return isEmpty(others) && units.every(({ returns }) => !returns);
 }

@@ -1,7 +1,7 @@
 import type { Collector } from "./evidence-collector.ts";
 import type { Input } from "./read-input.ts";
 
-/** Adds an input from `file` to what is known about an ensemble. */
+/** Passes content found in `file`, such as a zoo.cfg or a myid, to the `collector` of an ensemble. */
 export function addInput(collector: Collector, file: string, input: Input): void {
   const { given } = collector;
   switch (input.kind) {

@@ -1,4 +1,4 @@
-/** Classifies the files of a diagnosis by their content. */
+/** Decides from its content what each input file of `diagnose` is: a log, a configuration, command output and so on. */
 
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
@@ -14,7 +14,10 @@ import { findEmbeddedInputs, type Input, readInputs, type SiblingFileReader } fr
 interface ClassifiedFiles {
   /** Files that may be logs. `tail` keeps the end of each one while it is read. */
   readonly sources: { readonly source: LogSource; readonly tail: TailBuffer }[];
-  /** The content other than log lines, by file. A file with mixed content is also listed in `sources`. */
+  /**
+   * What each file contains apart from log lines, such as configurations. A file that also has log lines is in
+   * `sources` too.
+   */
   readonly inputFiles: { readonly file: string; readonly inputs: readonly Input[] }[];
   /** The pod names in all files. */
   readonly pods: Set<string>;
@@ -24,7 +27,10 @@ interface ClassifiedFiles {
   readonly faults: LocatedError[];
   /** Errors for snapshots and transaction logs, which users may mistake for server logs. */
   readonly dataFileErrors: LocatedError[];
-  /** Errors for unrendered templates, and for snapshots and transaction logs that were renamed. */
+  /**
+   * Errors for files that cannot be used: templates that still have placeholders, and renamed snapshots or transaction
+   * logs.
+   */
   readonly unusable: LocatedError[];
 }
 
@@ -78,7 +84,7 @@ export async function classifyFiles(
   return result;
 }
 
-/** Records a file that cannot be read as text. The name of a snapshot or transaction log is still evidence. */
+/** Records a file that cannot be read as text. For a snapshot or transaction log, also keeps the zxid in its name. */
 function addUnreadableFile(result: ClassifiedFiles, file: string, errors: readonly LocatedError[]): void {
   const isData = errors.some(({ fault: [kind] }) => kind === "isData");
   const dataFile = isData ? parseDataFileName(file, false) : undefined;
@@ -86,7 +92,7 @@ function addUnreadableFile(result: ClassifiedFiles, file: string, errors: readon
   (dataFile ? result.dataFileErrors : isData ? result.unusable : result.faults).push(...errors);
 }
 
-/** Returns a reader for the files in the folder of `file`, where Docker Compose looks for environment files. */
+/** Returns a function that reads other files from the folder of `file`, such as the `.env` next to a Compose file. */
 function siblingReader(file: string, open: (file: string) => LogSource): SiblingFileReader {
   const folder = file.replace(/[^/\\]*$/, "");
   return async (name) => {
@@ -115,7 +121,7 @@ export async function unrelatedFileErrorCode(
   { text, isWhole }: TailBuffer,
   readScenario: (text: string, file: string) => Promise<unknown>,
 ): Promise<ErrorCode> {
-  // Also check `isWhole`, because the tail is empty for a file that ends with a very long line too.
+  // `text` is also empty if the file ends with a very long line, so check `isWhole` too.
   if (text === "" && isWhole) return ["emptyFile"];
   const printed = detectDataDump(text);
   if (printed) return ["isData", printed];

@@ -35,8 +35,8 @@ export class ConfigStore {
   }
 
   /**
-   * Adds a configuration that was found inside a longer input. Its label includes the line number, because the input
-   * may contain several configurations.
+   * Adds a configuration that was found inside a longer text. It is named `FILE:LINE`, because the text may contain
+   * several.
    */
   addShownConfig(file: string, { text, line, shown }: EmbeddedFile): void {
     const { host = "" } = shown ?? {};
@@ -53,7 +53,9 @@ export class ConfigStore {
     this.myids.push(readMyidFile(file, text));
   }
 
-  /** Adds a myid file that was printed at a terminal. Its label includes the host or the line. */
+  /**
+   * Adds a myid file that was printed in a terminal. It is named `FILE (HOST)`, or `FILE:LINE` if the host is unknown.
+   */
   addShownMyid(file: string, { text, line, host = "" }: EmbeddedFile): void {
     const label = host === "" ? `${file}:${line}` : `${file} (${host})`;
     this.myids.push({ ...readMyidFile(label, text), host, evidence: { file, line, at: null, ms: null, text } });
@@ -62,10 +64,10 @@ export class ConfigStore {
   /**
    * Adds the servers of a Docker Compose file.
    *
-   * @param origin distinguishes this file from others in the same text, which may be on other hosts
+   * @param origin a unique name for the Compose file, because one text may contain the files of several hosts
    */
   addContainers(main: NamedText, servers: readonly ComposeServer[], origin = main.file, override?: NamedText): void {
-    // A Compose file and its override file are added as a pair. Skip the pair if it has already been added.
+    // Do not add the same pair of Compose file and override file twice.
     if (override && this.containers.some((one) => one.origin === origin)) return;
     const source = new SourceText(main, override);
     for (const server of servers) {
@@ -77,7 +79,8 @@ export class ConfigStore {
       if (!myid || hasUnusedId(server, servers)) continue;
       const own = { ...readMyidFile(config.file, myid.text), evidence: source.quote(myid.line), setup, scaled };
       this.myids.push(own);
-      // Add the same myid for a second replica, which Docker names NAME.2, so that the duplicate id is reported.
+      // All replicas of a service have the same myid. Add it again for the second replica, so that the duplicate id is
+      // reported.
       if (copies > 1 && countServerLines(server) > 1) this.myids.push({ ...own, file: `${origin} (${name}.2)` });
     }
   }
@@ -92,7 +95,6 @@ export class ConfigStore {
     }
   }
 
-  /** Adds everything from another store. */
   addAll(other: ConfigStore): void {
     this.configs.push(...other.configs);
     this.myids.push(...other.myids);
@@ -103,8 +105,8 @@ export class ConfigStore {
   }
 
   /**
-   * The variables, scripts and mounted files that the containers need, but whose content is unknown. A mounted zoo.cfg
-   * is not listed if the input includes a zoo.cfg.
+   * The variables, scripts and mounted files that the containers use but the input does not show. Any zoo.cfg in the
+   * input is assumed to be the mounted one.
    */
   get unchecked(): Unevaluated[] {
     const hasPlainConfig = this.configs.some(({ origin }) => origin === undefined);
@@ -138,7 +140,7 @@ export class ConfigStore {
 function containerConfig(server: ComposeServer, source: SourceText, origin: string): ConfigFile {
   const { name, neighbours, published, forwarded, version, profiles, onOtherNetworks = [] } = server;
   const line = server.settings[0]?.line ?? 1;
-  // `docker run` without --name gives no name.
+  // A container has no name if `docker run` was called without --name.
   const label = name === "" ? `${origin}:${line}` : `${origin} (${name})`;
   return {
     ...parseConfig(label, source, selectCertainSettings(server)),

@@ -1,17 +1,20 @@
 /**
- * Matches configurations to ensembles by server ids and addresses. Used if the input covers several ensembles and the
- * file names do not show which files belong together.
+ * Works out which ensemble each configuration belongs to, from its server ids and addresses. This is needed if the
+ * input covers several ensembles and the file names do not help.
  */
 import type { LogRecord } from "../../logs/model/record.ts";
 import { type ConfigFile, isWildcard } from "../evidence/config/zoo-cfg.ts";
 
-/** The first log records of one ensemble, and those of all other ensembles. */
+/** The first log entries of one ensemble (`own`) and of all other ensembles in the input (`others`). */
 export interface EnsembleRecords {
   readonly own: readonly LogRecord[];
   readonly others: readonly LogRecord[];
 }
 
-/** Drops the configurations that list none of the ensemble's servers, or whose addresses match only another ensemble. */
+/**
+ * Returns the configurations that can belong to the ensemble that logged `own`. Drops those that list none of its
+ * server ids, or only the addresses of another ensemble.
+ */
 export function selectEnsembleConfigs(configs: readonly ConfigFile[], { own, others }: EnsembleRecords): ConfigFile[] {
   const sids = new Set(own.map(({ sid }) => sid));
   const [ownAddresses, otherAddresses] = [findElectionAddresses(own), findElectionAddresses(others)];
@@ -30,8 +33,8 @@ interface ElectionAddress {
 }
 
 /**
- * Returns the election addresses in log records: those that servers listen on, and those that their peers failed to
- * connect to.
+ * Returns the election addresses that logs mention, either when a server starts listening or when it fails to connect
+ * to a peer.
  */
 function findElectionAddresses(records: readonly LogRecord[]): ElectionAddress[] {
   const addresses = new Map<string, ElectionAddress>();

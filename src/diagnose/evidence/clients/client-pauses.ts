@@ -1,7 +1,4 @@
-/**
- * A period in which a client was not running, for example because of laptop sleep or a long garbage collection. A
- * client normally times out after two thirds of the session timeout. A much later timeout message reveals a pause.
- */
+/** A period in which a client process was frozen, for example by laptop sleep or a long garbage collection. */
 
 export interface ClientPause {
   /** The index of the line that shows the pause. */
@@ -10,10 +7,12 @@ export interface ClientPause {
 }
 
 /**
- * Matches the Java client's timeout message, and captures the length of the silence in ms (ClientCnxn.SendThread.run).
+ * Matches the Java client's timeout message, and captures how many ms the server was silent
+ * (ClientCnxn.SendThread.run). A running client logs this after two thirds of the session timeout, so a much longer
+ * silence means that the client was frozen.
  */
 const silenceMessage = /have not heard from server in (\d{1,12}) ?ms/;
-/** Direct reports of a pause, by HBase's Sleeper, Hadoop's JvmPauseMonitor and the C client (zookeeper_interest). */
+/** Matches the pause warnings of HBase's Sleeper, Hadoop's JvmPauseMonitor and the C client (zookeeper_interest). */
 const pauseMessage =
   /We slept (\d{1,12}) ?ms instead of|Detected pause in JVM or host machine.* pause of approximately (\d{1,12}) ?ms|Exceeded deadline by (\d{1,12}) ?ms/;
 const negotiated = /negotiated timeout ?= ?(\d{1,9})/;

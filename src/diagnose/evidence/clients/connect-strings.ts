@@ -1,4 +1,6 @@
-/** Reads connect strings in settings, commands and logs. A client that lists several servers expects an ensemble. */
+/**
+ * Finds connect strings with several servers, such as `zk1:2181,zk2:2181`. They show that a client expects an ensemble.
+ */
 
 import type { Evidence } from "../../model/finding.ts";
 import { evidenceAt } from "../../model/repeated-log-message.ts";

@@ -1,16 +1,15 @@
-/** Reads expired sessions from the end of a server log, and matches them with the sessions in client logs. */
+/** Reads expired sessions from a short server log, and matches them with the sessions in client logs. */
 import type { Evidence } from "../../model/finding.ts";
 import { evidenceAt } from "../../model/repeated-log-message.ts";
 import type { TailBuffer } from "../server-log/last-lines-summary.ts";
 
 export interface ExpiredSession {
   readonly session: string;
-  /** The session timeout, in ms. */
   readonly timeoutMs: number;
   readonly evidence: Evidence;
 }
 
-/** A client, and the sessions whose connection it lost. */
+/** A client that lost its connection, with the ids of the affected sessions. */
 interface DisconnectedClient {
   readonly sessions: ReadonlySet<string>;
   readonly evidence: Evidence;
@@ -21,12 +20,11 @@ interface DisconnectedClient {
  * (ZooKeeperServer.expire).
  */
 const expiryMessage = /Expiring session (0x[\da-f]{1,16}), timeout of (\d+) ?ms exceeded/;
-/** Matches a client's message that it lost its connection. */
 const connectionLost =
   /(?:likely server has closed socket|have not heard from server|Connection reset by peer|socket connection broken|closing socket connection)/;
 const sessionId = /session ?id:? ?=? ?(0x[1-9a-f][\da-f]{0,15})/i;
 
-/** Returns the sessions whose connection was lost, according to the lines of a client. */
+/** Returns the session ids that a client's log mentions in messages about a lost connection. */
 export function findLostSessionIds(text: readonly string[]): ReadonlySet<string> {
   return new Set(text.flatMap((line) => (connectionLost.test(line) ? (sessionId.exec(line)?.[1] ?? []) : [])));
 }
@@ -41,8 +39,7 @@ export function readExpiredSessions(file: string, { text, isWhole }: TailBuffer)
 }
 
 /**
- * Returns an expired session that belonged to this client. If there are several, prefers the session named in the
- * client's evidence line.
+ * Returns one of the client's sessions that the server expired. Prefers the session that the log line `evidence` names.
  */
 export function matchExpiredSession(
   { sessions, evidence }: DisconnectedClient,

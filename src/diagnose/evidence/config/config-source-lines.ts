@@ -9,8 +9,8 @@ export interface NamedText {
 }
 
 /**
- * The source file of a configuration, plus an optional Compose override file. Line numbers continue from the main file
- * into the override file.
+ * The text of a configuration file, and optionally of a Docker Compose override file. The two are numbered as one text:
+ * after a main file of 20 lines, the override file starts at line 21.
  */
 export class SourceText {
   readonly #parts: readonly { readonly file: string; readonly lines: readonly string[] }[];
@@ -21,7 +21,10 @@ export class SourceText {
     this.#parts = texts.map(({ file, text }) => ({ file, lines: splitLines(maskSecrets(text)) }));
   }
 
-  /** Maps a combined line number to its file, its line number in that file, and its text with secrets masked. */
+  /**
+   * Returns the file that contains `line`, the line number within that file, and the text with secrets masked. `line`
+   * counts through the main file and then the override file.
+   */
   locate(line: number): { readonly file: string; readonly line: number; readonly text: string } {
     const [main, override] = this.#parts;
     const mainLength = main?.lines.length ?? 0;

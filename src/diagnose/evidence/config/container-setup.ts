@@ -12,21 +12,20 @@ export interface Container {
   /** The file, or the part of a pasted text, that defines the container. */
   readonly origin: string;
   /**
-   * The container's type of network. "named": the container can reach other containers by name. "own": the container
-   * has a separate network, but no reachable names are known. Undefined: the container may use the host network.
+   * The container's type of network:
+   * - "named": it can reach other containers by name.
+   * - "own": it is not on the host network, and no reachable names are known.
+   * - undefined: it may use the host network.
    */
   readonly network: "own" | "named" | undefined;
   /** The variables that configure the container's image, or undefined if the image is not known. */
   readonly setup: Setup | undefined;
-  /**
-   * Set if the container is meant to join an ensemble but has no server list. Holds the line that defines the
-   * container.
-   */
+  /** The line that defines the container. Set only if the container should join an ensemble but has no server list. */
   readonly unlisted: Evidence | undefined;
   readonly scaled: Scaled | undefined;
   /**
-   * Wrong addresses that client containers use for this container. Each has the port published on the host, but should
-   * have the container's internal `port`.
+   * Addresses with the wrong port, which other containers use to reach this one. They use the port published on the
+   * host instead of the container's internal `port`.
    */
   readonly miscalled: readonly { readonly address: string; readonly port: number; readonly evidence: Evidence }[];
   /**
@@ -60,8 +59,7 @@ export function containerOf(server: ComposeServer, source: SourceText, origin: s
 }
 
 /**
- * Returns `host:port:port` for each server line of a container. Returns an empty list unless the ids are 1, 2, 3 and so
- * on.
+ * Returns `host:port:port` from each `server.N` line of a container. Returns an empty list unless N counts 1, 2, 3, ….
  */
 function listedAddresses({ settings }: ComposeServer): string[] {
   const lines = settings.filter(({ key }) => key.startsWith("server."));
@@ -72,8 +70,8 @@ function listedAddresses({ settings }: ComposeServer): string[] {
 }
 
 /**
- * Returns the Docker image variables that configure the servers in `sids`. If no container has one of these ids, all
- * containers are considered. Returns undefined if the images differ or are unknown.
+ * Returns the environment variables of the Docker image that the servers `sids` run. If none of these servers is known,
+ * looks at all containers instead. Returns undefined if the images differ or are unknown.
  */
 export function findCommonSetup(
   { myids, containers }: { readonly myids: readonly MyidFile[]; readonly containers: readonly Container[] },

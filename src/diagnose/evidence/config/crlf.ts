@@ -29,7 +29,7 @@ export function findCrlfLine(file: string, text: string): Evidence | undefined {
   return at < 0 ? undefined : evidenceAt(file, at, lines[at]);
 }
 
-/** Matches a folder in the output of `ls -l`. The groups are its name, and a carriage return at the end of the name. */
+/** Matches a folder in `ls -l` output. Group 1 is its name. Group 2 is a trailing carriage return, if there is one. */
 const folderRow = /^\s*d[rwxsStT-]{9}\S* .*\s'?([^\s'?]+?)'?(\?|\\r|\$'\\r'|\^M)?$/;
 
 /**

@@ -6,7 +6,7 @@ import type { Document } from "../pasted-text/split-into-lines.ts";
 
 export interface LoadedConfigPath {
   readonly path: string;
-  /** The environment variables of the Docker image that generated this file. Undefined if no image is recognized. */
+  /** If a known Docker image generated the configuration file, the environment variables that the image accepts. */
   readonly image: ImageVariables | undefined;
   readonly evidence: Evidence;
 }

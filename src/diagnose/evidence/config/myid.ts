@@ -9,11 +9,13 @@ export interface MyidFile {
   readonly id: number | undefined;
   readonly text: string;
   readonly evidence: Evidence;
-  /** The environment variables of the Docker image that generates this myid file, if any. */
+  /** If a Docker image generates this myid file, the environment variables that the image accepts. */
   readonly setup?: Setup | undefined;
   /** Set if the myid file belongs to a container that is scaled to several replicas. */
   readonly scaled?: Scaled | undefined;
-  /** The host on which the file was printed, or "" if the host is not named. Present only for terminal output. */
+  /**
+   * Set only if the file was printed in a terminal. Holds the host name, or "" if the terminal output names no host.
+   */
   readonly host?: string;
 }
 

@@ -1,11 +1,9 @@
 /**
- * Detects a zoo.cfg that is still an Ansible, Puppet, Helm or envsubst template. A server only ever reads the rendered
- * file.
+ * Detects a zoo.cfg that is still an Ansible, Puppet, Helm or envsubst template, with placeholders instead of values.
  */
 import { splitLines } from "../../../text/lines.ts";
 import { looksLikeConfig } from "./zoo-cfg.ts";
 
-/** A placeholder that was not replaced. */
 export interface UnrenderedPlaceholder {
   /** The line number, starting at 1. */
   readonly line: number;

@@ -1,4 +1,4 @@
-/** Parses a zoo.cfg or a dynamic configuration file, including its wrong lines. The rules decide what is wrong. */
+/** Parses a zoo.cfg or a dynamic configuration file. Invalid lines are kept, so that the diagnosis can report them. */
 
 import type { Neighbours } from "../../../deployment/compose.ts";
 import type { IgnoredVariable } from "../../../deployment/image-entrypoints.ts";
@@ -39,7 +39,7 @@ interface Setting {
   readonly evidence: Evidence;
 }
 
-/** A line as the server parses it, with its original text in `raw`. */
+/** One `key=value` line of zoo.cfg. `raw` is its text before parsing. */
 export interface ConfigLine {
   readonly key: string;
   readonly value: string;
@@ -50,15 +50,15 @@ export interface ConfigLine {
 export interface ConfigFile {
   readonly file: string;
   readonly lines: readonly ConfigLine[];
-  /** The servers by id. If an id is repeated, the last line applies, as in Java. */
+  /** The servers by id. If several lines have the same id, the last line wins, as it does in ZooKeeper. */
   readonly servers: ReadonlyMap<number, ConfigServer>;
-  /** The repeated ids, each with all of its lines. */
+  /** The server ids that have more than one `server.N` line, with those lines. */
   readonly twice: readonly { readonly id: number; readonly evidence: readonly Evidence[] }[];
   readonly groups: readonly ConfigGroup[];
   readonly weights: ReadonlyMap<number, number>;
   readonly badLines: readonly BadLine[];
   readonly settings: ReadonlyMap<string, Setting>;
-  /** The first line with a Windows line end. Undefined if there is none, or if it does no harm, as on Windows. */
+  /** The first setting that ends with CRLF. Undefined if there is none, or if CRLF is harmless, as on Windows. */
   readonly windowsLine?: Evidence | undefined;
   /** The first setting of the file, which is quoted when a finding is about the whole file. */
   readonly top: Evidence;
@@ -77,10 +77,7 @@ export interface ConfigFile {
   readonly forwarded?: ReadonlyMap<number, number> | undefined;
   /** Whether the container may get more settings from a file or command that is not in the input. */
   readonly isOpen?: boolean;
-  /**
-   * Whether some of the container's settings are missing here, because their values could not be determined from the
-   * input.
-   */
+  /** Whether some settings of the container are left out, because the input does not show their values. */
   readonly isPartial?: boolean;
   readonly container?: {
     readonly name: string;
@@ -91,7 +88,7 @@ export interface ConfigFile {
     /** The names of containers in the same file that share no network with this one. */
     readonly onOtherNetworks: readonly string[];
   };
-  /** For a container, the variables that its image ignores, each with the name that the image expects. */
+  /** The environment variables that the container sets but its image ignores, each with the correct variable name. */
   readonly ignored?: readonly (Omit<IgnoredVariable, "line"> & { readonly evidence: Evidence })[];
   /** For a container, the ZooKeeper version of its image. */
   readonly image?: { readonly version: string; readonly evidence: Evidence } | undefined;
@@ -100,8 +97,8 @@ export interface ConfigFile {
 const commonSetting = /^\s*(?:server\.\d+|clientPort|dataDir|tickTime|initLimit|syncLimit|dynamicConfigFile)\s*[=:]/;
 
 /**
- * Returns whether a text is a configuration: it has a `server.N` line or a common setting, and most of its lines are
- * settings. The second condition excludes logs that repeat some settings.
+ * Returns whether a text looks like a zoo.cfg. It must have a typical key such as `dataDir` or `server.N`. Most lines
+ * must also be settings, so that a log that quotes a few settings does not count.
  */
 export function looksLikeConfig(text: string): boolean {
   const lines = splitLines(text).filter((line) => /^\s*[^\s#!]/.test(line));
@@ -109,7 +106,10 @@ export function looksLikeConfig(text: string): boolean {
   return lines.some((line) => commonSetting.test(line)) && settings.length * 2 > lines.length;
 }
 
-/** Returns whether a file is named like a configuration. An empty file can be recognized only by its name. */
+/**
+ * Returns whether a file has a name such as zoo.cfg or zoo.cfg.dynamic. An empty file can be recognised only by its
+ * name.
+ */
 export function isConfigName(file: string): boolean {
   return /(?:^|[/\\])[^/\\]*(?:\.dynamic(?:\.[0-9a-f]{1,16})?|\.cfg|\.conf)$/.test(file);
 }
@@ -150,8 +150,7 @@ export function parseConfig(name: string, source: SourceText, properties: readon
   const settings = new Map<string, Setting>();
   for (const property of properties) {
     const { key } = property;
-    // If a key is repeated, Java keeps only the last line. Repeated `server.N` lines are kept here so that they can be
-    // reported.
+    // If a key is repeated, ZooKeeper uses only the last line. Keep repeated `server.N` lines anyway, to report them.
     if (lastByKey.get(key) !== property && !key.startsWith("server.")) continue;
     const raw = source.locate(property.line).text;
     // If the setting comes from an environment variable, quote the variable instead of the generated setting.
@@ -186,7 +185,6 @@ function evidenceOf(source: SourceText, { key, value, line: sourceLine }: Proper
   return { file, line, at: null, ms: null, text: key === "" ? "" : `${key}=${value}` };
 }
 
-/** Returns the members that a configuration lists. */
 export function membersOf({ servers, groups, weights }: ConfigFile): Member[] {
   return [...servers.values()].map(({ id, role }) => {
     const group = groups.find(({ ids }) => ids.includes(id))?.group;
@@ -209,8 +207,8 @@ export function versionOf(config: Versioned): bigint {
 }
 
 /**
- * Drops outdated dynamic configuration files. A server keeps one file per version, but uses only the latest. A version
- * named in `dynamicConfigFile` counts even if its file is not in the input.
+ * Drops all but the latest version of the dynamic configuration file, because a server uses only that version. The
+ * setting `dynamicConfigFile` may name a latest version that is not in the input.
  */
 export function selectActiveConfigs<T extends Versioned>(configs: readonly T[]): T[] {
   const latestOn = (host: string | undefined) => {
@@ -229,8 +227,10 @@ export function isWildcard(host: string): boolean {
 }
 
 /**
- * Returns the id of the server that reads a configuration. Tries its myid file, then the only server line with 0.0.0.0,
- * then a name such as zoo-3.cfg or zk3/zoo.cfg.
+ * Returns the id of the server that uses this configuration file. Takes the id from the first of these that exists:
+ * 1. The server's myid file.
+ * 2. The only `server.N` line with the address 0.0.0.0.
+ * 3. A name such as zoo-3.cfg or zk3/zoo.cfg.
  */
 export function findConfigOwner(
   config: ConfigFile,
@@ -254,8 +254,8 @@ function nameOf({ file, shown }: ConfigFile): string {
 }
 
 /**
- * Returns the myid file that was printed for the same host in the same input file. Returns undefined unless there is
- * exactly one.
+ * Returns the myid file that a terminal session shows on the same host as this configuration. Returns undefined unless
+ * there is exactly one.
  */
 function myidShownOnSameHost({ shown, top }: ConfigFile, myids: readonly MyidFile[]): MyidFile | undefined {
   const near = myids.filter((one) => shown !== undefined && one.host === shown.host && one.evidence.file === top.file);
@@ -263,8 +263,10 @@ function myidShownOnSameHost({ shown, top }: ConfigFile, myids: readonly MyidFil
 }
 
 /**
- * Returns whether a myid file and a configuration belong to the same server. They do if they share a container, if the
- * myid file is in `dataDir`, or if they share a folder that has no other configuration.
+ * Returns whether a myid file and a configuration belong to the same server. One of these must be true:
+ * - Both come from the same container.
+ * - The myid file is in `dataDir`.
+ * - The configuration is the only one in its folder, and the myid file is in or below that folder.
  */
 export function myidBelongsToConfig(myid: MyidFile, config: ConfigFile, configs: readonly ConfigFile[]): boolean {
   if (myid.file === config.file) return true;
@@ -280,7 +282,7 @@ export function folderOf(file: string): string {
   return file.includes("/") ? file.slice(0, file.lastIndexOf("/")) : "";
 }
 
-/** Returns the server line of the server that reads this configuration. */
+/** Returns a server's own `server.N` line in its configuration, such as `server.2=…` in the zoo.cfg of server 2. */
 export function findOwnServerLine(
   config: ConfigFile,
   myids: readonly MyidFile[],
@@ -290,7 +292,7 @@ export function findOwnServerLine(
   return owner === undefined ? undefined : config.servers.get(owner)?.evidence;
 }
 
-/** Returns whether the server that reads this configuration has 0.0.0.0 in its own line. */
+/** Returns whether a server lists itself with the address 0.0.0.0 in its configuration. */
 export function isOwnWildcard(config: ConfigFile, myids: readonly MyidFile[], configs: readonly ConfigFile[]): boolean {
   const owner = findConfigOwner(config, myids, configs);
   const own = owner === undefined ? undefined : config.servers.get(owner);

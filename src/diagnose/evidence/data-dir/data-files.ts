@@ -13,7 +13,10 @@ export interface DataFile {
 
 const name = /(?:^|[/\\])(snapshot|log)\.([0-9a-f]{1,16})(?:\.(?:gz|snappy))?$/;
 
-/** Returns whether a name fits a snapshot or a transaction log. `log.1` may also be a rotated text log. */
+/**
+ * Returns whether a file is named like a snapshot or a transaction log. Note that `log.1` may also be a rotated text
+ * log.
+ */
 export function isDataFileName(file: string): boolean {
   return name.test(file);
 }

@@ -13,7 +13,7 @@ const rows: readonly RegExp[] = [
   /^\d[\d/.-]+\s+\d+:\d\d(?:\s?[AP]M)?\s+(\d[\d,.]*)\s+(\S+)$/i,
 ];
 
-/** Returns the newest transaction log of each listing, if that log is empty. */
+/** Returns the newest transaction log in each directory listing, if its size is 0. */
 export function findEmptyTransactionLogs(document: Document): DataFile[] {
   if (!/\bversion-2\b|\bsnapshot\.[\da-f]/.test(document.text)) return [];
   const found: DataFile[] = [];

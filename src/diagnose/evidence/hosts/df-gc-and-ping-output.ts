@@ -13,7 +13,6 @@ export interface FullDisk extends OnHost {
   readonly mount: string;
 }
 
-/** A pause of a JVM for garbage collection. */
 export interface GcPause extends OnHost {
   readonly ms: number;
 }
@@ -69,12 +68,12 @@ export function readPings(document: Document): Ping[] {
 
 const mentionsHostLoad = /100% +\/|\breal=|\bstopped: |\bPause |ping statistics/;
 
-/** Parses each line, and adds the host and the evidence to each result. */
+/** Calls `parse` on each line. Adds the line's host, and the line itself as evidence, to each result. */
 function parseLines<T>(document: Document, parse: (line: string) => T | undefined): (OnHost & T)[] {
   if (!mentionsHostLoad.test(document.text)) return [];
   let host = "";
   return document.lines.flatMap((line, index) => {
-    // "--- zk2 ping statistics ---" looks like a heading, but it names the target of the ping.
+    // "--- zk2 ping statistics ---" looks like a heading for output from zk2, but zk2 is only the host being pinged.
     if (!pingStatistics.test(line)) host = document.targetAt(index)?.host ?? host;
     const parsed = parse(line);
     return parsed === undefined ? [] : [{ host, evidence: document.evidenceAt(index), ...parsed }];

@@ -1,4 +1,4 @@
-/** Reads /etc/hosts as a terminal shows it, possibly for several hosts. */
+/** Reads the content of /etc/hosts from terminal output, which may cover several hosts. */
 import type { Evidence } from "../../model/finding.ts";
 import { isIpv4Loopback } from "../../parse/local-addresses.ts";
 import type { Document } from "../pasted-text/split-into-lines.ts";
@@ -23,7 +23,7 @@ export function parseHostsLine(line: string, isStrict = false): HostsLine | unde
 }
 
 export interface HostEntry extends HostsLine {
-  /** The host whose /etc/hosts this is, or "" if it is not named. */
+  /** The host that this /etc/hosts file is on, or "" if the input does not name it. */
   readonly host: string;
   readonly evidence: Evidence;
 }
@@ -51,8 +51,8 @@ export interface LocalHostName {
 }
 
 /**
- * Finds hosts whose own name resolves to a loopback address, from /etc/hosts or `ping` output. The first entry for a
- * name applies.
+ * Finds hosts whose own name resolves to a loopback address, according to /etc/hosts or `ping`. If a name is listed
+ * twice, the first entry wins.
  */
 export function readLocalHostNames(whole: Document): LocalHostName[] {
   const document = whole.withoutLogLines;
@@ -75,7 +75,7 @@ function parsePingHeader(line: string): HostsLine | undefined {
   return address === undefined ? undefined : { address, names: [name] };
 }
 
-/** Returns whether a text names a host that differs from `host` only in its final number. */
+/** Returns whether a text names another host like `host`, with a different number. Example: zk2, if `host` is zk1. */
 function namesSimilarHost(text: string, host: string): boolean {
   const stem = host.replace(/\d+$/, "");
   const similar = text.match(new RegExp(`(?<![\\w.-])${stem.replaceAll(".", "\\.")}\\d+(?![\\w-])`, "g")) ?? [];

@@ -24,7 +24,6 @@ export interface Firewall {
 
 type State = Omit<Firewall, "host">;
 
-/** Matches text that mentions a firewall. */
 const mentionsFirewall = /firewall|iptables|\bufw\b|Chain INPUT|-P INPUT/i;
 
 const stopCommand =
@@ -59,8 +58,8 @@ export function readFirewalls(document: Document): Firewall[] {
 }
 
 /**
- * Keeps only the latest state of each firewall on each host. A state that lists rules is not replaced by a later "on"
- * state without rules.
+ * Keeps only the latest status of each firewall on each host. A list of rules is still kept if a later status only says
+ * "running".
  */
 function keepLatest(found: readonly Firewall[]): Firewall[] {
   return found.filter((one, at) => {

@@ -5,10 +5,12 @@ import type { Document } from "../pasted-text/split-into-lines.ts";
 import { parseHostsLine } from "./etc-hosts.ts";
 
 export interface HostAddress {
-  /** The host on which the address is shown, or "" if it is not named. */
+  /** The host on which the command ran, or "" if it is not named. */
   readonly host: string;
   readonly address: string;
-  /** The host that the address belongs to: `host` for an interface, or the name in /etc/hosts. */
+  /**
+   * The name of the host that has this address. It equals `host`, unless the address comes from a line of /etc/hosts.
+   */
   readonly name: string;
   /**
    * Whether the address is on the loopback interface, where other hosts cannot reach it. Docker Swarm puts service

@@ -10,12 +10,17 @@ interface Rule {
 }
 
 export interface Chain {
-  /** The default target. Undefined for a chain that returns to its caller. */
+  /**
+   * The action, such as ACCEPT or DROP, if no rule matches. Undefined if iptables then returns to the calling chain.
+   */
   policy: string | undefined;
   readonly rules: Rule[];
 }
 
-/** Matches rules for established connections, invalid packets, the loopback interface or source ports. */
+/**
+ * Matches rules that do not affect new connections from other hosts: rules for established connections, invalid
+ * packets, the loopback interface or source ports.
+ */
 const irrelevantRule =
   /ESTABLISHED(?!.*\bNEW\b)|ctstate INVALID|\bstate INVALID|(?:^| )-i lo(?: |$)|\bspts?:|--sports? /;
 
@@ -26,7 +31,7 @@ const verboseRow =
 const anywhere = /^(?:0\.0\.0\.0\/0|anywhere|::\/0)$/;
 
 /**
- * Matches the iptables options that this reader understands. A rule with any other option is assumed to apply only to
+ * Matches the iptables options that this parser understands. A rule with any other option is assumed to apply only to
  * some connections.
  */
 const commonOptions =
@@ -90,8 +95,8 @@ function evaluateChain(port: number, chains: ReadonlyMap<string, Chain>, name: s
   if (!chain || depth > maxChainDepth) return /^(?:f2b|fail2ban)/i.test(name) ? undefined : "unsure";
   for (const [at, { target, ports, isPartial }] of chain.rules.entries()) {
     if (ports && !ports.some(([from, to]) => from <= port && port <= to)) continue;
-    // Skip an unconditional ACCEPT that is followed by other rules. Such a rule is normally limited to the loopback
-    // interface, but iptables shows that limit only with `-v`.
+    // Skip a rule that seems to accept everything, unless it is the last rule. It normally covers only the loopback
+    // interface, which iptables shows only with `-v`.
     if (target === "ACCEPT" && !ports && at + 1 < chain.rules.length && !isPartial) continue;
     const isEnd = /^(?:ACCEPT|DROP|REJECT)$/.test(target);
     if (isPartial && target !== "ACCEPT" && isEnd) continue;

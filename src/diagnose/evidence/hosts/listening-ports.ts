@@ -18,9 +18,12 @@ export interface PortListing {
   /** The host on which the command ran, or "" if it is not named. */
   readonly host: string;
   readonly listeners: readonly Listener[];
-  /** Returns whether the command covers this port. If it does, a missing row means that nothing listens on the port. */
+  /**
+   * Returns whether the output would include `port` if a program listened on it. A filter such as `grep 2181` hides
+   * other ports.
+   */
   readonly shows: (port: number) => boolean;
-  /** The command, or the first row if the command is not shown. */
+  /** The line with the command, or the first line of output if the input lacks the command. */
   readonly evidence: Evidence;
 }
 
@@ -52,7 +55,7 @@ export function readPortListings(document: Document): PortListing[] {
   let listeners: Listener[] | undefined;
   let top: Evidence | undefined;
   const endListing = (isWhole: boolean) => {
-    // A command without output counts only if a prompt follows. Otherwise the user may just not have copied the output.
+    // Trust an empty output only if a shell prompt follows it. Otherwise the user may just not have copied the output.
     if (top && listeners && (isWhole || listeners.length > 0))
       found.push({ host, listeners, shows: coveredPorts(filter, listeners), evidence: top });
     [filter, listeners, top] = [undefined, undefined, undefined];
@@ -86,8 +89,8 @@ function parseListener(line: string, evidence: Evidence): Listener | undefined {
 }
 
 /**
- * Returns a predicate for the ports that a command covers. A filter such as `-i:2181` or `grep java` limits which
- * listeners the command can show.
+ * Returns a function that tells whether a command would show a listener on a given port. For example, `lsof -i:2181`
+ * would show port 2181 but not 3888.
  */
 function coveredPorts(filter: string | undefined, listeners: readonly Listener[]): PortListing["shows"] {
   const words =
@@ -99,7 +102,7 @@ function coveredPorts(filter: string | undefined, listeners: readonly Listener[]
         );
   const kept = words.filter((word) => !/(?:^| )-v\b|LISTEN/i.test(word)).join(" ");
   const numbers: readonly string[] = kept.match(/\d+/g) ?? [];
-  // A missing row proves nothing unless the text shows the command, and that command lists all listeners.
+  // A port that is not listed may still be open. Only a command that lists all listening ports can prove it closed.
   const isWhole = filter !== undefined && includesListeners.test(filter) && !filtersRows.test(filter);
   if (!isWhole) return (port) => listeners.some((one) => one.port === port);
   const isOfProcess = listeners.some(({ pid }) => numbers.includes(pid)) || /java|zoo/i.test(kept);

@@ -7,7 +7,7 @@ export interface ManifestFile extends KubernetesWorkloads {
   readonly lines: readonly string[];
 }
 
-/** Matches the lines of a manifest: top-level keys other than `status`, separators, comments and indented lines. */
+/** Matches a line that can occur in a Kubernetes manifest, such as `kind: …`, `---`, a comment or an indented line. */
 const manifestLine = /^(?:(?:apiVersion|kind|metadata|spec|data|stringData|type|items)\s*:|---|#|- |\s|$)/;
 
 /** Returns whether the input is a plain Kubernetes manifest, without command output or `status` sections. */

@@ -10,13 +10,13 @@ export interface ListedPod {
   readonly namespace: string;
   readonly name: string;
   /**
-   * The number of ready pods in this pod's ensemble. Null if the list shows only one pod of the ensemble, or may be
-   * incomplete.
+   * How many pods of this pod's ensemble are ready. Null if the `kubectl` output is filtered, or shows no other pod of
+   * the ensemble.
    */
   readonly ensemble: PodEnsemble | null;
 }
 
-/** Matches temporary pod states, which no longer apply once a later row shows the same pod. */
+/** Matches pod states that are only temporary, such as Pending or Terminating. */
 const transientState =
   /^(?:Pending|ContainerCreating|PodInitializing|Init:\d|Terminating|ErrImagePull|ImagePullBackOff|Completed)/;
 /** Captures the namespace in `kubectl -n NAMESPACE`, whose output has no namespace column. */
@@ -28,8 +28,10 @@ const filteredCommand = /\b(?:kubectl|oc)\b.*\| *(?:grep|awk)\b(?!.*(?:zoo|zk))/
 const maxRowsPerPod = 20;
 
 /**
- * Returns the indexes of outdated rows in `kubectl get pods -w`, which prints a new row for each change. A row that
- * shows a failure stays current until the pod is replaced. A lower restart count reveals the replacement.
+ * Returns the line indexes of outdated rows in `kubectl get pods -w`, which prints a new row whenever a pod changes. A
+ * row is outdated in two cases:
+ * - It shows a temporary state such as Pending, and the pod is listed again.
+ * - A later row of the pod has a lower restart count, so the pod was replaced.
  */
 export function findOutdatedRows(document: Document): Set<number> {
   const outdated = new Set<number>();

@@ -25,7 +25,7 @@ const row =
 /**
  * Parses a row of `kubectl get pods`, or returns undefined for any other line.
  *
- * @param isFromZero whether the names of Deployments are numbered from 0
+ * @param isFromZero whether Deployment names count from 0, so that zk-0 is server 1
  */
 export function parsePodRow(line: string, isFromZero = false): PodRow | undefined {
   const [, namespace, name, ready, all, state = "", restarts, age = ""] = row.exec(line) ?? [];

@@ -27,7 +27,7 @@ const scaleCommand =
 export function readReplicaCounts(document: Document): ReplicaCount[] {
   const found = new Map<string, ReplicaCount>();
   let namespace = "";
-  // The `metadata.name` of the current manifest object, which is read before its `spec.replicas`.
+  // The `metadata.name` of the Kubernetes object that is being read.
   let name: string | undefined;
   let isSet = false;
   let isList = false;
@@ -47,8 +47,8 @@ export function readReplicaCounts(document: Document): ReplicaCount[] {
     const [, column, set = "", count] = row.exec(line) ?? [];
     if (count !== undefined) record(set, count, column);
     const [, indent = "", key, kind] = /^([ -]*)(apiVersion|kind|metadata|spec|status): *(\S*)/.exec(line) ?? [];
-    // `apiVersion` starts a new object at the top level or in a List, but not in a nested object such as a volume
-    // claim.
+    // Detect the start of the next Kubernetes object. A nested object, such as a volume claim, also has `apiVersion`
+    // but does not count.
     const isNext = key === "apiVersion" && (isList || indent.length <= (top ?? 0));
     if (/^---/.test(line) || isNext) [name, isSet, isList, namespace, top] = ["", false, false, "", undefined];
     if (key !== undefined) top ??= indent.length;

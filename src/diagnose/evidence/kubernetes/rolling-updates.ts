@@ -1,6 +1,6 @@
 /**
- * Finds rolling updates that stop the next server before the previous one is back, in the output of `kubectl get pods
- * -w`.
+ * Finds rolling updates that go too fast: a pod is stopped before the pod restarted just before it has rejoined the
+ * ensemble. Reads the output of `kubectl get pods -w`.
  */
 
 import type { Evidence } from "../../model/finding.ts";
@@ -9,15 +9,17 @@ import type { Document } from "../pasted-text/split-into-lines.ts";
 import { parsePodRow } from "./pod-rows.ts";
 
 export interface UnsafeRollingUpdate {
-  /** The pod that had just started. `ended` is the pod that was stopped next. */
+  /** The pod that had only just restarted when Kubernetes stopped the pod `ended`. */
   readonly started: { readonly name: string; readonly sid: number | undefined };
   readonly ended: { readonly name: string; readonly sid: number | undefined };
-  /** The age of the started pod when it became ready, in seconds. */
+  /** The age of the restarted pod when Kubernetes reported it as ready, in seconds. */
   readonly age: number;
   readonly evidence: Evidence;
 }
 
-/** A pod that is at most this many seconds old is assumed not to have joined the ensemble yet, even if it is ready. */
+/**
+ * A pod up to this age, in seconds, has probably not joined the ensemble yet, even if Kubernetes reports it as ready.
+ */
 const maxUncheckedAge = 20;
 
 export function readUnsafeRollingUpdates(document: Document): UnsafeRollingUpdate[] {

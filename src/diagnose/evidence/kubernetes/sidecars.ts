@@ -6,14 +6,16 @@
 import type { Evidence } from "../../model/finding.ts";
 import type { Document } from "../pasted-text/split-into-lines.ts";
 
-/** Matches the proxy container, or a setting that injects it into each pod. */
+/** Matches Istio's proxy container, or a setting that adds this container to each pod. */
 const sidecar =
   /\bistio-proxy\b|sidecar\.istio\.io\/inject["']?\s*[:=]\s*["']?true|\bistio-injection["']?\s*[:=]\s*["']?enabled/;
-/** Matches an annotation that lets ports bypass the proxy. */
+/** Matches an annotation that lets ports bypass Istio's proxy. */
 const excluded = /traffic\.sidecar\.istio\.io\/exclude(?:Inbound|Outbound)Ports/;
 const listensAll = /quorumListenOnAllIPs\s*[:=]\s*["']?true|LISTEN_ALLIPS_ENABLED/i;
 
-/** Returns whether a text shows that the servers listen on all addresses, or that ports bypass the proxy. */
+/**
+ * Returns whether a text has a setting that stops Istio from blocking elections, such as `quorumListenOnAllIPs=true`.
+ */
 export function bypassesSidecar(text: string): boolean {
   return excluded.test(text) || listensAll.test(text);
 }

@@ -9,7 +9,7 @@ export interface WorkloadName {
   readonly count?: string | undefined;
 }
 
-/** Returns the names in all pod lists of a text. */
+/** Returns the pod names in any `kubectl get pods` output that a text contains. */
 export function readPodNames(text: string): string[] {
   return Array.from(
     text.matchAll(/^[^\S\n]*(?:[a-z\d][\w-]* +)?(?:pod\/)?([a-z][\w.-]*) +\d+\/\d+ +[A-Z]/gm),
@@ -27,29 +27,29 @@ const podReference = /^(?:pod\/)?(\S+) +\d+\/\d+ +\S+ +(\d+)|\bpod\/([\w.-]+)/;
 /** Captures the container in "zoo1 exited with code 137". */
 const containerExit = /^([\w.-]+) exited with code/;
 /**
- * Matches a stopped or restarting container in `docker ps -a` or `docker compose ps`. The container name is the last
- * column in the former and the first column in the latter.
+ * Matches a stopped or restarting container. Its name is the last column of `docker ps -a`, or the first column of
+ * `docker compose ps`.
  */
 const containerRow = /^(\S+) .*\b(?:Exited|Restarting) \(\d+\) .*?(\S+)\s*$|^(\S+) .* Exit \d+\s*$/;
-/** Matches "data-zk-1  Pending". The volume claim of a StatefulSet ends with the name of the pod. */
+/** Captures the pod name "zk-1" in "data-zk-1  Pending", a row of `kubectl get pvc`. */
 const volumeClaimRow =
   /^(?:persistentvolumeclaim\/)?[a-z][a-z\d]{0,60}-(?=\S{0,100}(?:zoo|zk))([a-z\d][a-z\d.-]{0,200}-\d{1,4}) +(?:Pending|Lost)\b/;
 /** Captures the container in `docker inspect --format … NAME`, whose output does not repeat the name. */
 const inspectCommand = /\b(?:docker|podman) (?:container )?inspect\b.* (?:-f|--format)\b.* ([\w.-]+)$/;
-/** Matches the hash that Kubernetes appends to the name of a Deployment. Its digits are not a server id. */
+/** Matches the random end of a Deployment's pod name, such as "-5d9c7b6f4d-x2k8p". Its digits are not a server id. */
 const deploymentSuffix = /-[\da-z]{8,10}-[\da-z]{5}$/;
 
-/** Returns the name of a pod without the hash of its Deployment. */
+/** Removes the random end of a pod name. Example: "zk-1-5d9c7b6f4d-x2k8p" becomes "zk-1". */
 export function stripDeploymentSuffix(pod: string): string {
   return pod.replace(deploymentSuffix, "");
 }
 
-/** Returns the name that the pods of one ensemble share: the pod's name without its number and Deployment hash. */
+/** Returns the name prefix that all pods of one ensemble share. Example: "zk-" for the pod "zk-1". */
 export function workloadOf(pod: string): string {
   return stripDeploymentSuffix(pod).replace(/\d+$/, "");
 }
 
-/** Returns whether a pod list shows one Deployment per server, with names that are numbered from 0. */
+/** Returns whether `kubectl get pods` shows Deployments that are numbered from 0, as in "zk-0-5d9c7b6f4d-x2k8p". */
 export function areDeploymentsZeroBased(text: string): boolean {
   return readPodNames(text).some(
     (pod) => deploymentSuffix.test(pod) && sidFromName(stripDeploymentSuffix(pod), false) === 0,
@@ -61,7 +61,7 @@ const helperProgram = /operator|exporter|client|navigator|metrics|\bui\b|\bweb\b
 /**
  * Returns the pod or container that a line names.
  *
- * @param isFromZero whether the Deployments are numbered from 0
+ * @param isFromZero whether Deployment names count from 0, so that zk-0 is server 1
  */
 export function workloadNamedInLine(line: string, isFromZero: boolean): WorkloadName | undefined {
   const [, listed, count, event] = podReference.exec(line) ?? [];
@@ -75,18 +75,18 @@ export function workloadNamedInLine(line: string, isFromZero: boolean): Workload
   if (oldComposeName !== undefined) return containerOf(oldComposeName);
   if (first === undefined || last === undefined) return undefined;
   const named = [last, first].map(containerOf).find(({ sid }) => sid !== undefined);
-  // If the row has no server id but mentions ZooKeeper, treat it as a server without a name.
+  // The container's name has no server id. If the row mentions ZooKeeper, count it as an unnamed server.
   return named ?? (/\bzookeeper\b/.test(line) ? noWorkload : containerOf(last));
 }
 
 /**
- * Parses a line that introduces output about one pod or container, such as the "Name:" line of `kubectl describe pod`
- * or a `docker inspect` command.
+ * Returns the pod or container that the output below this line is about. The line may be "Name: zk-0" from `kubectl
+ * describe pod`, or a `docker inspect` command.
  */
 export function parseWorkloadHeading(line: string, isFromZero: boolean): WorkloadName | undefined {
   const [, indent, described] = /^(\s*)Name: +(\S+)/.exec(line) ?? [];
   const pod = described === undefined ? undefined : podOf(described, isFromZero);
-  // Accept an indented name only if it contains a server id, because other indented names are usually volumes.
+  // An indented "Name:" usually names a volume, so accept it only if it contains a server id.
   if (pod && (indent === "" || pod.sid !== undefined)) return pod;
   const inspected = inspectCommand.exec(line)?.[1];
   if (inspected !== undefined) return containerOf(inspected);
@@ -100,7 +100,7 @@ export function parseDockerInspectName(line: string): WorkloadName | undefined {
   return name === undefined ? undefined : containerOf(name);
 }
 
-/** Returns whether a pod belongs to a ZooKeeper Deployment whose name has no id. */
+/** Returns whether a pod is named like a ZooKeeper server but has no server id, as in "zookeeper-5d9c7b6f4d-x2k8p". */
 export function isZooKeeperWorkload(name: string): boolean {
   return deploymentSuffix.test(name) && /(?:^|[-_.])(?:zookeeper|zoo|zk)$/.test(stripDeploymentSuffix(name));
 }

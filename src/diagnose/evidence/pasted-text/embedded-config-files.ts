@@ -23,12 +23,12 @@ export interface EmbeddedFile {
 const codeMarkup = /^[ \t>]*(?:```|~~~|\{(?:code|noformat)\b|<pre\b)/m;
 const logLine = /\[myid[:=]\d*\]|^[ \t[]*\d{4}-\d\d-\d\d .{0,200}\b(?:INFO|WARN|ERROR)\b/m;
 
-/** Returns whether the input is more than a single plain file, because it contains markup, log lines or commands. */
+/** Returns whether the input contains Markdown or Jira code blocks, log lines, or commands such as `cat zoo.cfg`. */
 export function hasSurroundingText(text: string): boolean {
   return looksPasted(text) || splitLines(text).some(showsFile);
 }
 
-/** Returns whether a text contains markup, log lines or shell prompts. Commands in a script do not count. */
+/** Returns whether a text contains code blocks, log lines or shell prompts. A plain shell script has none of these. */
 export function looksPasted(text: string): boolean {
   return codeMarkup.test(text) || logLine.test(text) || containsFullPrompt(text);
 }
@@ -42,19 +42,22 @@ const setting = /^\s*([A-Za-z][\w.-]*)\s*=\s*\S/;
 const commonKey = /^(?:server\.\d+|clientPort|dataDir|tickTime|initLimit|syncLimit|dynamicConfigFile)$/;
 /** Keys that occur once per configuration. A second occurrence starts the next configuration. */
 const uniqueKey = /^(?:clientPort|dataDir|tickTime)$/;
-/** The number of common settings that a pasted zoo.cfg must have. Fewer are probably just quoted in a sentence. */
+/**
+ * Minimum number of typical settings, such as `dataDir`, for a pasted text to count as a zoo.cfg. With fewer, the user
+ * is probably just quoting a setting.
+ */
 const minSettings = 3;
 
 export function findEmbeddedFiles(document: Document): EmbeddedFile[] {
   const lines = stripLinePrefixes(document.lines);
   const compose = findYamlBlocks(lines, /^(\s*)services\s*:\s*$/, "compose");
   const manifests = findYamlBlocks(lines, /^(\s*)apiVersion\s*:/, "manifest");
-  // Use the original lines here. `stripLinePrefixes` would mistake the ids 1, 2, 3 for line numbers and remove them.
+  // Use the original lines here. `stripLinePrefixes` would mistake the server ids 1, 2, 3 for line numbers.
   const myids = readPrintedMyids(document).map((one): EmbeddedFile => ({ kind: "myid", ...one }));
   return [...findConfigs(lines), ...compose, ...manifests, ...myids];
 }
 
-/** Matches a log message that ends with the first line of a member list. The other members follow on their own lines. */
+/** Matches the first line of a log message that lists the servers, one `server.N=…` per line. */
 const memberListMessage = /^[\s#]*[^\s#].*\bserver\.\d+=/;
 
 /** Removes line numbers, and the `>` of a quoted email or of a shell's continuation prompt. */
@@ -72,15 +75,12 @@ function stripLineNumbers(lines: readonly string[]): string[] {
   });
 }
 
-/** Matches a line of a member list as servers log it since 3.5. */
+/** Matches a line such as `server.2=zk2:2888:3888:participant`, which servers log since 3.5. */
 const loggedMember = /^(?:server\.\d+=\S+:(?:participant|observer)(?:;\S+)?|version=[\da-f]+\)?)?\s*$/;
 
 const nearLines = 3;
 
-/**
- * Matches configuration file names such as zoo.cfg. If such a name introduces some text, one setting is enough to
- * recognize a configuration.
- */
+/** Matches file names such as zoo.cfg. Below such a name, a single setting already counts as a configuration file. */
 const configName = /\.(?:cfg|conf|properties|dynamic(?:\.[\da-f]{1,16})?)$/;
 
 /** Finds blocks of consecutive zoo.cfg settings. A block may include comments and empty lines. */
@@ -91,7 +91,7 @@ function findConfigs(lines: readonly string[]): EmbeddedFile[] {
   let from = 0;
   const end = (to: number) => {
     const own = shown[from];
-    // Fewer settings are required if they fill a whole code block that follows a host name.
+    // Settings that fill a whole code block below a host name are probably a zoo.cfg, even if there are only two.
     const isWhole =
       own !== undefined &&
       own.host !== "" &&
@@ -104,7 +104,7 @@ function findConfigs(lines: readonly string[]): EmbeddedFile[] {
     keys = [];
   };
   for (const [at, line] of lines.entries()) {
-    // End the configuration at the heading of the next file, which may look like a comment.
+    // A heading such as `# zk2/zoo.cfg` looks like a comment, but it starts the next file.
     if (shown[at]?.from === at) end(at);
     const key = setting.exec(line)?.[1];
     if (key === undefined) {
@@ -121,13 +121,14 @@ function findConfigs(lines: readonly string[]): EmbeddedFile[] {
 }
 
 /**
- * Returns whether the lines `from` to `to` continue a log message that lists the servers. Such lines only look like a
- * zoo.cfg. In a reversed log, the message comes after these lines.
+ * Returns whether the `server.N` lines between `from` and `to` are part of a log message rather than a zoo.cfg. The
+ * message starts above them, or below them if the log is in reverse order.
  */
 function belongsToMemberList(lines: readonly string[], from: number, to: number): boolean {
-  // Look a few lines up, because empty lines or the rest of a wrapped line may follow the log message.
+  // The log message may start a few lines up, because it may be wrapped or followed by empty lines.
   const above = lines.slice(0, from).filter((line) => /\S/.test(line));
-  // The input may also start in the middle of a logged server list. A log line then follows the list.
+  // The user may have copied only the end of the log message. The `server.N` lines then come first, followed by a log
+  // line.
   if (
     above.length === 0 &&
     logLine.test(lines[to] ?? "") &&
@@ -137,7 +138,10 @@ function belongsToMemberList(lines: readonly string[], from: number, to: number)
   return [...above.slice(-nearLines), lines[to] ?? ""].some((line) => memberListMessage.test(line));
 }
 
-/** Finds the YAML around a key such as `services:`: all adjacent lines that are indented at least as far as the key. */
+/**
+ * Finds YAML files in a longer text by a top-level key such as `services:`. A file includes all neighbouring lines that
+ * are indented at least as far as that key.
+ */
 function findYamlBlocks(lines: readonly string[], key: RegExp, kind: "compose" | "manifest"): EmbeddedFile[] {
   return lines.flatMap((line, at) => {
     const indent = key.exec(line)?.[1]?.length;

@@ -4,8 +4,7 @@ import { parsePromptHost } from "../../../text/shell-prompt.ts";
 import { isLocalTarget } from "../../parse/local-addresses.ts";
 
 /**
- * The host or Kubernetes pod that a terminal line refers to. `host` is "" for the local machine if the line does not
- * name it.
+ * The host or Kubernetes pod that a command, prompt or heading refers to. `host` is "" for an unnamed local machine.
  */
 export interface CommandTarget {
   readonly host: string;
@@ -23,10 +22,7 @@ const remoteCommand = /\b(kubectl|oc|docker|podman|ssh)\b[^|]*? ((?:[a-z][\w.-]*
 /** Captures the pod in `kubectl exec -n NAMESPACE POD -c CONTAINER -- …`, even if its name has no number. */
 const kubectlExec =
   /\b(?:kubectl|oc)\b(?: -n \S+)? exec(?: (?:-[nc]|--namespace|--container) \S+| -\S+)* ([a-z][\w.-]*)(?= .*-- )/;
-/**
- * Captures the host name in a heading such as `--- zk1 ---`. A name that consists only of letters needs a prefix such
- * as `==`, as in `== alpha`. A port number is not taken as a name.
- */
+/** Captures the host in a heading such as `--- zk1 ---` or `== alpha`. Does not match a plain word or a port number. */
 const heading = /^(?:\W*(?=[a-z]*[\d.-])|[=#*-]{2,} *)((?=[a-z\d])(?!\d{4,}(?![\w.-]))[\w.-]+)(?::\d+)?\W*$/i;
 /** Matches a heading with several words, such as `---------- zookeeper hadoop102 状态 ----------`. */
 const framedHeading = /^\s*([=#*~-]{3,})(?=[^=#*~-])(.+?)[=#*~-]{3,}\s*$/;
@@ -39,7 +35,8 @@ const echoedHeading = /^[A-Za-z]+: +((?=[a-z])[\w.-]*[a-z][-_.]?\d{1,3})$/;
 const portPattern = /\b(?:nc|ncat|telnet) (?:-\S+ (?:\d+ )?)*\S+ (\d+)|\bport (?:found: )?(\d+)|^\S+ \[[\d.]+\] (\d+)/;
 
 /**
- * Matches the host name in the shell prompt of an unnamed machine: "localhost", or the first number of its IP address.
+ * Matches host names in shell prompts that identify no machine: "localhost", or the start of an IP address, as in
+ * `[root@192 ~]#`.
  */
 const genericHostName = /^(?:localhost(?:\.localdomain)?|\d{1,3})$/;
 

@@ -14,7 +14,7 @@ export interface PrintedMyid {
   readonly host: string;
 }
 
-/** Matches a command that prints myid files, even inside another command or followed by one. */
+/** Matches a command such as `cat myid`, also as part of a longer command such as `ssh zk1 "cat myid"`. */
 const printsMyid = /\b(?:cat|more|type|head|tail|grep)\b[^|;&]*\bmyid\b["'\s)]*(?:[;&].*)?$/;
 /** Matches "zk1: 1", as pdsh and grep print it. */
 const idWithHost = /^([\w.@/-]+?)(?:\/myid)?: ?(\d{1,15})$/;
@@ -40,7 +40,7 @@ export function readPrintedMyids(document: Document): PrintedMyid[] {
     return own === undefined ? readIdsOfSeveralHosts(lines, below) : [{ line: (below[0] ?? 0) + 1, text: own, host }];
   });
   const isShownAgain = (one: PrintedMyid) => shown.some((later) => later.line > one.line && later.host === one.host);
-  // Keep one result per line. An id is found twice if the line above it is both command output and a heading.
+  // Keep one result per line. The same id can be found twice: as command output, and as the text below a heading.
   const once = [...new Map(shown.toReversed().map((one) => [one.line, one])).values()].toReversed();
   return once.filter((one) => !showsMissingMyid(one.text) || !isShownAgain(one));
 }
@@ -52,10 +52,10 @@ function readBelowHeading(lines: readonly string[], from: number, host: string):
   return text === undefined ? [] : [{ line: at + 1, text, host }];
 }
 
-/** Maximum number of empty lines and code fences between the heading and the id. */
+/** Maximum number of empty lines and code fences between a heading such as "myid:" and the server id below it. */
 const maxLinesBetween = 2;
 
-/** Returns the id in a line, or the whole line if it says that the file is missing. */
+/** Returns the server id from the output of `cat myid`. If the output is a "No such file" error, returns that error. */
 function parseId(line = ""): string | undefined {
   const content = translateOsMessages(line.trim());
   // If the file has no final line break, the next prompt follows the id on the same line.
@@ -63,8 +63,8 @@ function parseId(line = ""): string | undefined {
 }
 
 /**
- * Returns the content of a printed myid file, for the case that the content is not a number. Accepts only a single line
- * that is neither a shell prompt nor a shell error.
+ * Returns the text that `cat myid` printed instead of a number. Returns undefined if the text has several lines, or is
+ * a shell prompt or an error.
  */
 function parseNonNumericContent(lines: readonly string[], at: number): string | undefined {
   const content = lines[at]?.trim() ?? "";
@@ -82,10 +82,7 @@ const one = /^(?:sudo )?(?:cat|more|head) (?:-\S+ )*\S*myid$/;
 /** Matches messages of the shell or a tool, such as `cat: …`, `-bash: …`, `Error from server …` and `Password:`. */
 const shellMessage = /^[\w./-]+: |^(?:error|cannot|sudo|permission|password)\b/i;
 
-/**
- * Reads server ids from the output of a shell loop. If the loop prints headings, takes the first id below each heading.
- * Otherwise expects exactly one id per iteration.
- */
+/** Reads one server id per iteration from the output of a shell loop that prints myid files. */
 function readLoopOutput(lines: readonly string[], { turns, printed, all }: ShellLoop): PrintedMyid[] {
   const idAt = (at: number) => parseId(lines[at]) ?? /^[^=]*[:\s](\d{1,15})$/.exec(lines[at]?.trim() ?? "")?.[1];
   const answers = all.filter((at) => idAt(at) !== undefined);
@@ -97,7 +94,7 @@ function readLoopOutput(lines: readonly string[], { turns, printed, all }: Shell
   });
 }
 
-/** Reads ids whose host is named on the same line or on the line above. */
+/** Reads the myid values of several hosts, printed as `zk1: 1` or with the host name on the line above. */
 function readIdsOfSeveralHosts(lines: readonly string[], below: readonly number[]): PrintedMyid[] {
   const shown: PrintedMyid[] = [];
   for (let at = 0; at < below.length; at++) {
@@ -113,7 +110,6 @@ function readIdsOfSeveralHosts(lines: readonly string[], below: readonly number[
   return shown;
 }
 
-/** Returns whether the output of a command says that the myid file does not exist. */
 export function showsMissingMyid(shown: string): boolean {
   return /\bmyid['"’”]?: No such file or directory$/.test(shown);
 }

@@ -7,9 +7,15 @@ import { commandTarget } from "./host-from-shell-command.ts";
 const loop = /\bfor (\w+) in ([^;]+?) *; *do\b(.*)$/;
 
 export interface ShellLoop {
-  /** The commands of each iteration, with the item substituted for the variable. */
+  /**
+   * One entry per iteration. For `for h in zk1 zk2`, the first `item` is "zk1", and its `commands` have zk1 in place of
+   * `$h`.
+   */
   readonly turns: readonly { readonly item: string; readonly commands: string }[];
-  /** The line indexes of each iteration's heading and output. Undefined if the loop echoes no headings. */
+  /**
+   * For each iteration, the line indexes of the heading that it echoes and of its output. Undefined if there are no
+   * headings.
+   */
   readonly printed: readonly { readonly heading: number; readonly below: readonly number[] }[] | undefined;
   /** The indexes of all lines of output. */
   readonly all: readonly number[];
@@ -44,7 +50,8 @@ function splitOutput(
   for (const { commands } of turns) {
     const [, ...texts] = echo.exec(commands) ?? [];
     const heading = texts.find((text) => text !== undefined)?.trim();
-    // A number may be a heading or a printed id, so expect at least one line between two numeric headings.
+    // A loop may echo "1" as a heading and then print the myid "2". Skip a line, so that "2" is not taken for the next
+    // heading.
     const minDistance = /^\d+$/.test(heading ?? "") ? 2 : 1;
     const from = starts.length === 0 ? 0 : (starts.at(-1) as number) + minDistance;
     const start = heading ? all.findIndex((at, place) => place >= from && lines[at]?.trim() === heading) : -1;
@@ -58,8 +65,8 @@ function splitOutput(
 }
 
 /**
- * Determines which host sent each response in a shell loop that does not print host names. Returns a map from line
- * index to host. A loop is skipped unless it has exactly one response per iteration.
+ * Works out which host sent each response in the output of a loop such as `for h in zk1 zk2; do …`. Returns the hosts
+ * by line index. Skips a loop unless it printed exactly one response per iteration.
  *
  * @param isAnswer returns whether a line is a response
  */
@@ -81,10 +88,7 @@ export function assignLoopHosts(
   return hosts;
 }
 
-/**
- * Returns the host that one loop iteration contacts: the first word of its commands that contains the loop item,
- * outside any `echo`.
- */
+/** Returns the host that one loop iteration contacts. Example: "zk2" for the item "2" and the command `ssh zk2 …`. */
 function hostOfIteration({ item, commands }: ShellLoop["turns"][number]): string | undefined {
   const withoutEchoes = commands.replace(/\b(?:echo|printf) (?:"[^"]*"|'[^']*'|[^;|&]*)(?! *\|)/g, "");
   return withoutEchoes.split(/[^\w.-]+/).find((word) => word.includes(item));

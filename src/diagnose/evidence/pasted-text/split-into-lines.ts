@@ -1,4 +1,4 @@
-/** A pasted text, split into lines once, with the host and the file that each line belongs to. */
+/** Splits a pasted text into lines, and works out which host and file each line comes from. */
 import { isHeadingDecoration, parseServerHeading } from "../../../logs/repair/server-name-headings.ts";
 import { splitLines } from "../../../text/lines.ts";
 import { containsTypedCommand } from "../../../text/shell-prompt.ts";
@@ -7,8 +7,8 @@ import { evidenceAt } from "../../model/repeated-log-message.ts";
 import { type CommandTarget, commandTarget } from "./host-from-shell-command.ts";
 
 /**
- * A pasted text with its lines, and the host and file of each line. These are computed on first use and shared by all
- * readers. Line indexes start at 0.
+ * A text that a user pasted, such as a terminal session. Its lines, and the host and file that each line comes from,
+ * are computed on first use and cached. Line indexes start at 0.
  */
 export class Document {
   readonly file: string;
@@ -33,14 +33,17 @@ export class Document {
   get withoutLogLines(): Document {
     if (!this.#withoutLogLines) {
       const blanked = blankOutLogLines(this.text);
-      // If only empty lines remain, use an empty text, so that the readers have no lines to scan.
+      // If only empty lines remain, use an empty text, so that later code has no lines to scan.
       const text = /\S/.test(blanked) ? blanked : "";
       this.#withoutLogLines = text === this.text ? this : new Document(this.file, text);
     }
     return this.#withoutLogLines;
   }
 
-  /** Returns a line as evidence. `quoted` replaces the text of the line, for example with a part of it. */
+  /**
+   * Returns the line at `index` as evidence for a finding. Pass `quoted` to show other text, such as only a part of the
+   * line.
+   */
   evidenceAt(index: number, quoted = this.lines[index]): Evidence {
     return evidenceAt(this.file, index, quoted);
   }
@@ -54,7 +57,7 @@ export class Document {
     return this.#targets[index];
   }
 
-  /** Returns the host last named in this line or above it, or "" if there is none. */
+  /** Returns the most recent host name at or above the line `index`, or "" if there is none. */
   hostAt(index: number): string {
     let host = "";
     this.#hosts ??= this.lines.map((_, line) => {
@@ -81,7 +84,7 @@ export interface LineContext {
   /** The file that a command or a heading names, or "" if there is none. */
   readonly path: string;
   /**
-   * The index of the command or heading that introduces the file. This value identifies the file within the document.
+   * The index of the line that announces the file, such as `cat zoo.cfg`. All lines of one file have the same value.
    */
   readonly from: number;
 }
@@ -89,20 +92,23 @@ export interface LineContext {
 const maxHeadingLength = 160;
 
 const closingQuotes = "['\"`*)]*";
-/** Matches `cat /conf/zoo.cfg`: bare, in markup, at a prompt, or run remotely (`kubectl exec zk-0 -- cat …`). */
+/**
+ * Matches a command that prints a file, such as `cat /conf/zoo.cfg` or `kubectl exec zk-0 -- cat …`, and captures the
+ * path.
+ */
 const printCommand = new RegExp(
   `^(?:[\\s\`*"'(>+]*|.*[#$>%❯➜] ?|.*\\b(?:exec|ssh|run)\\b.* ['"]?)(?:sudo )?(?:cat|more|less|type|head|tail|vim?|nano|Get-Content) (?:-\\S+ (?:\\d+ )?)*['"\`]?([^\\s'"\`*|<>;&]+)${closingQuotes}[:：]?\\s*$`,
 );
 /** Matches `cat > zoo.cfg <<EOF` and `tee zoo.cfg <<'EOF'`. The lines below are the content of the file. */
 const hereDocument = /\b(?:cat|tee)\b(?=.*<< ?-?['"]?\w+).*?(?:>{1,2} ?|tee (?:-a )?)['"]?([^\s'"<>|]+)/;
-/** Matches the name of a file that a server reads. */
+/** Matches file names such as myid, zoo.cfg and zookeeper.properties. */
 const serverFileName =
   /(?<![\w./\\-])(?:[\w.~$@{}:\\/-]*[\\/])?(?:myid|[\w-]+(?:\.[\w-]+)*\.(?:cfg|conf|properties|dynamic(?:\.[\da-f]{1,16})?))(?![\w/\\-]|\.\w)/gi;
 
-/** Matches the code fences of issue trackers. A closing fence ends the file that is being shown. */
+/** Matches the start or end of a code block in Markdown, Jira or HTML. */
 export const codeFencePattern = /^\s*(?:```|~~~|\{(?:code|noformat)\b|<\/?pre\b)/;
 
-/** Matches a `key=value` line, which must not be mistaken for a heading even if its value names a file or a host. */
+/** Matches a `key=value` line. It is never a heading, even if its value names a file or a host. */
 const setting = /[\w\]] ?= ?\S/;
 
 /** Returns the file and the host that each line belongs to. */
@@ -128,7 +134,7 @@ export function showsFile(line: string): boolean {
   return line.length <= maxHeadingLength && (printCommand.test(line) || hereDocument.test(line));
 }
 
-/** Returns the file whose content follows this command or heading. */
+/** Returns the file path in a command such as `cat zoo.cfg`, or in a heading such as `== zoo.cfg ==`. */
 function parseShownPath(line: string): string | undefined {
   const argument = (printCommand.exec(line) ?? hereDocument.exec(line))?.[1];
   if (argument !== undefined) return argument;
@@ -150,12 +156,12 @@ function parseShownHost(line: string): CommandTarget | undefined {
 /** Strings that occur in ZooKeeper's log lines and in Java stack frames. */
 const logLineMarkers = [" - INFO  [", " - WARN  [", " - DEBUG [", " - TRACE [", "\tat "];
 /**
- * Matches the start of a server list in a log line. Such a line is not blanked out, because the rest of the list would
- * then look like a zoo.cfg.
+ * Matches a log line that starts a multi-line list of servers. The line must be kept: without it, the `server.N` lines
+ * below would look like a zoo.cfg.
  */
 const memberList = /\bserver\.\d+=/;
 
-/** Replaces ZooKeeper's log lines with empty lines. This speeds up the readers that only look for command output. */
+/** Replaces ZooKeeper's log lines with empty lines. This speeds up the search for command output in a long log. */
 export function blankOutLogLines(text: string): string {
   let result = "";
   let copiedUpTo = 0;

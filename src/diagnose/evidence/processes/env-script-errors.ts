@@ -9,7 +9,6 @@ import type { Document } from "../pasted-text/split-into-lines.ts";
 
 export interface EnvScriptError {
   readonly path: string;
-  /** The error message of the shell. */
   readonly reason: string;
   readonly evidence: Evidence;
 }

@@ -31,9 +31,9 @@ const pathNotFound =
   /^(?:The filename, directory name, or volume label syntax is incorrect|The system cannot find the (?:path|file) specified)[.。]?$/;
 /** The messages of cmd.exe and PowerShell for an unknown command. */
 const commandNotFound = /is not recognized as (?:an internal or external command|(?:the|a) name of a cmdlet)/;
-/** Matches output that shows a later, successful start. */
+/** Matches output which shows that a server or client did start. */
 const serverStarted = /\.\.\. ?STARTED\s*$|\bQuorumPeerMain\b|^Mode: |\b(?:INFO|WARN|ERROR)\b|\[zk: /;
-/** How many lines above a Windows path error to search for the command that caused it. */
+/** How many lines to search backwards from a Windows "path not found" error for the failed command. */
 const maxLinesAbove = 4;
 
 export function readFailedStartCommands(document: Document): FailedStartCommand[] {
@@ -44,7 +44,7 @@ export function readFailedStartCommands(document: Document): FailedStartCommand[
   return lines.flatMap((line, at): FailedStartCommand[] => {
     const why = at < last ? undefined : parseFailure(line);
     if (!why) return [];
-    // For a path error, find the script in the lines above. The other errors name the script themselves.
+    // A "path not found" error does not name the script, so look for the script in the lines above.
     const above =
       why === "path"
         ? lines

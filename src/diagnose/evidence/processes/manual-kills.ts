@@ -28,14 +28,16 @@ const noResponse = /Error contacting service|ConnectionLoss|Connection refused|\
 /** Matches a running server, or a command that starts one: by script, as a service or as a container. */
 const serverStarted =
   /\.\.\. ?STARTED\s*$|^\s*\d+ QuorumPeerMain|^Mode: |\bstart-foreground\b|\b(?:re)?start \S*(?:zoo|zk)|(?:zoo|zk)\S* (?:re)?start\b/;
-/** Only the last kill commands are examined, which limits the work on a very long text. */
+/**
+ * Maximum number of kill commands that are examined, counted from the end. This limits the work on a very long text.
+ */
 const maxKills = 20;
 /** Maximum length of a line that is checked for a kill command. */
 const maxCommandLength = 400;
 
 /**
- * Finds commands that killed a server. A command counts only if later output on the same host shows no response from
- * the server, and no restart.
+ * Finds commands such as `kill` that ended a server. Later output on the same host must show that the server does not
+ * respond and was not restarted.
  */
 export function readManualKills(document: Document): ManualKill[] {
   if (!/kill|fuser/i.test(document.text)) return [];
@@ -54,7 +56,8 @@ export function readManualKills(document: Document): ManualKill[] {
     const named = numbersIn(line).find((one) => servers.has(one));
     const isByPort = portLookup.test(line);
     const pid = named ?? (isByPort ? holders.find((one) => servers.has(one)) : undefined);
-    // If the user killed an unnamed process on a default ZooKeeper port, assume that the process was the server.
+    // Assume that the server was hit if the user killed all Java processes, or an unknown process on a default
+    // ZooKeeper port.
     const isOwn = killsAllJava.test(line) || (isByPort && holders.length === 0 && serverPorts.has(port ?? 0));
     if (pid === undefined && !namesZooKeeper.test(line) && !(isOwn && above.some((one) => serverStarted.test(one))))
       return [];
@@ -70,8 +73,8 @@ function numbersIn(line: string): readonly string[] {
 }
 
 /**
- * Finds the port that the user looked up with lsof, netstat or similar before a kill. Also returns the numbers in the
- * output, which include the process ids.
+ * Finds a command such as `lsof -i:2181` that the user ran before killing a process. Returns the port, and all numbers
+ * in the output, because they include the process ids.
  */
 function findPortLookup(line: string, above: readonly string[]): { port: number | null; holders: readonly string[] } {
   const asked = portLookup.exec(line)?.[1];

@@ -1,6 +1,6 @@
 /**
- * Finds failures of containers other than ZooKeeper in combined output, such as that of Docker Compose. JVM and shell
- * errors look the same for any program, so the line prefix is used to identify the container.
+ * Finds failures of other containers, such as Kafka, in the output of Docker Compose or kubectl. JVM and shell errors
+ * look the same for any program, so only the line prefix shows which container failed.
  */
 
 import { exitErrorPatterns } from "../../../logs/patterns/exit-errors.ts";
@@ -19,10 +19,7 @@ export interface NeighbourFailure {
 /** The line prefixes of Docker Compose and `kubectl logs --prefix`. */
 const prefix = /^(?:([\w.@-]+) +\| ?|\[pod\/([\w.-]+)\/[\w.-]+\] ?)(?=\S)/;
 const zooKeeperName = /zoo|zk/i;
-/**
- * The types of failure whose cause lies inside the failing container. Any other exception may be a result of ZooKeeper
- * not responding.
- */
+/** Failures that ZooKeeper cannot have caused in another container, such as running out of memory. */
 const localFailures: ReadonlySet<string> = new Set([
   ...["no-jvm", "jvm-crashed", "script-failed", "out-of-memory", "disk-error", "thread-died"],
 ]);
@@ -34,7 +31,8 @@ export function readNeighbourFailures(document: Document): NeighbourFailure[] {
     return name === undefined ? [] : [{ name, at, said: line.slice(matched.length).replace(/^# /, "").trim() }];
   });
   const names = new Set(lines.map(({ name }) => name));
-  // If no container has "zoo" or "zk" in its name, any container may be a server, so report nothing.
+  // Without a container named like "zoo" or "zk", there is no way to tell ZooKeeper from other programs, so report
+  // nothing.
   if (names.size < 2 || ![...names].some((name) => zooKeeperName.test(name))) return [];
   return [...names].flatMap((name): NeighbourFailure[] => {
     if (zooKeeperName.test(name)) return [];
@@ -48,7 +46,8 @@ export function readNeighbourFailures(document: Document): NeighbourFailure[] {
       if (entry?.kind !== "failure" || !localFailures.has(entry.signature)) return [];
       const isFatal = entry.signature === "no-jvm" || entry.signature === "jvm-crashed";
       const evidence = document.evidenceAt(at, message);
-      // If the error mentions ZooKeeper, as `cub zk-ready` does, blame ZooKeeper rather than this container.
+      // If the error mentions ZooKeeper, the container may have exited because of ZooKeeper. Confluent's `cub zk-ready`
+      // check is an example.
       return [{ name, isEnd: (ended || isFatal) && !zooKeeperName.test(message), evidence }];
     });
   });

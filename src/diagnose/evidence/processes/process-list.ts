@@ -4,16 +4,18 @@ import type { Evidence } from "../../model/finding.ts";
 import type { Document } from "../pasted-text/split-into-lines.ts";
 
 export interface HostProcesses {
-  /** The host or container of the listing, or "" if it is not named. */
+  /** The host or container whose processes are listed, or "" if it is not named. */
   readonly host: string;
   readonly isRunning: boolean;
   /** For a container, the ports that it exposes but does not publish. */
   readonly closed?: readonly number[];
-  /** The row of the server, or the last row if there is no server. */
+  /** The line that shows the server process, or the last line of the list if no server is running. */
   readonly evidence: Evidence;
 }
 
-/** Matches `2311 QuorumPeerMain`, also with the package (`-l`) and with arguments (`-m`, `-v`). */
+/**
+ * Matches a line of `jps` output, such as `2311 QuorumPeerMain`. Also accepts the longer output of `-l`, `-m` and `-v`.
+ */
 const jpsRow = /^\s*(?:[\w.-]+: +)?\d{1,7} (?:-- |(?:[a-z][\w$]*\.)*([A-Z][\w$]*|jar)?(?: |$))/;
 /** Matches the main classes of a ZooKeeper server, including HBase's HQuorumPeer and an embedded server. */
 const serverClass = /QuorumPeer(?:Main)?$|ZooKeeperServerMain|ZooKeeperServerEmbedded/;
@@ -29,7 +31,7 @@ const containerRows: readonly RegExp[] = [
   /^([\w.-]+)\s+\S*docker-entrypoint\S* zk.*\s{2,}Up\b/,
 ];
 
-/** Returns the name of the container if a row shows a running server. */
+/** Returns the container name if a line of `docker ps` shows a running ZooKeeper server. */
 export function parseRunningContainer(line: string): string | undefined {
   return containerRows.flatMap((one) => one.exec(line)?.[1] ?? [])[0];
 }
@@ -44,8 +46,8 @@ function readRunningContainers(document: Document): HostProcesses[] {
 }
 
 /**
- * Converts a row of `ps | grep` to the name that `jps` would print. A server becomes "QuorumPeerMain". The `grep`
- * process becomes "Jps", because either one shows that the listing is complete.
+ * Translates a line of `ps | grep zookeeper` into the process name that `jps` would print. A server becomes
+ * "QuorumPeerMain". The line for `grep` itself becomes "Jps", which marks the list as complete.
  */
 function parsePsProgram(line: string): string | undefined {
   const running = /^\s*\S+\s+\d+\s.*?\s[\d-]{0,4}\d{1,4}:\d\d(?::\d\d)?\s+(?!\?|pts|tty)(\S.*)$/.exec(line)?.[1];
@@ -55,8 +57,8 @@ function parsePsProgram(line: string): string | undefined {
 }
 
 /**
- * Returns whether a server is running on each host, according to the host's last process listing. Running containers
- * are appended to the result.
+ * Returns, for each host, whether its last `jps` or `ps` output shows a server. Also returns the running ZooKeeper
+ * containers.
  */
 export function readHostProcesses(document: Document): HostProcesses[] {
   const running = /\bUp(?: (?:\d|About|Less)| {2})/.test(document.text) ? readRunningContainers(document) : [];
@@ -67,8 +69,8 @@ export function readHostProcesses(document: Document): HostProcesses[] {
   const endListing = () => {
     const own = rows.find(({ name }) => serverClass.test(name));
     const last = rows.at(-1);
-    // A complete listing includes jps itself. A row without a name means that jps could not inspect a process, so the
-    // listing is incomplete.
+    // Complete `jps` output includes jps itself. It also names every process, because an unnamed one could be the
+    // server.
     const isWhole = rows.some(({ name }) => name === "Jps") && rows.every(({ name }) => name !== "");
     if (own) found.set(host, { host, isRunning: true, evidence: own.evidence });
     else if (last && isWhole) found.set(host, { host, isRunning: false, evidence: last.evidence });

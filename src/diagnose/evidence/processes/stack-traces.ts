@@ -18,7 +18,7 @@ const exceptionLine = /^\s*(?:Caused by: |Exception in thread "[^"]*" )?((?:[\w$
 const startupException =
   /DatadirException|ConfigException|data directory|\bmyid file is missing|not in the peer list|No snapshot found|SSL isn't supported/;
 const frame = /^\s*at |^\s*\.\.\. \d+ more/;
-/** Frames of the startup code. A server may survive an exception that is thrown elsewhere. */
+/** Matches a stack trace line from the server's startup code. An exception thrown elsewhere may not stop the server. */
 const startupFrame =
   /\bat org\.apache\.zookeeper\.server\.(?:quorum\.QuorumPeerMain|ZooKeeperServerMain|quorum\.QuorumPeer\.start)\b/;
 /** The prefix that journalctl adds to each line. */
@@ -48,7 +48,7 @@ export function readStackTraces(document: Document): StackTrace[] {
   return found;
 }
 
-/** Returns whether a line is a log message or a part of one, so that an exception below it belongs to the log. */
+/** Returns whether a line is part of a log message, including the message's stack trace. */
 function belongsToLogMessage(line: string): boolean {
   if (systemdLine.test(line)) return false;
   return (

@@ -10,9 +10,9 @@ type Event = "stops" | "serves" | "down" | "list" | "other";
 export interface SupervisorReport {
   readonly by: Supervisor;
   readonly event: Event;
-  /** The file and host that this log line belongs to. Used to tell several logs in one input apart. */
+  /** The file and host that this log line comes from. One input may contain the logs of several hosts. */
   readonly log: LineContext;
-  /** The new server list of a "list" event, otherwise "". */
+  /** The new server list if Exhibitor announces a change, and otherwise "". */
   readonly list: string;
   readonly evidence: Evidence;
 }

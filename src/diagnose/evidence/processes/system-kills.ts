@@ -22,13 +22,13 @@ import type { Document } from "../pasted-text/split-into-lines.ts";
 
 export interface SystemKill {
   readonly by: Killer;
-  /** The id in the name of the pod or container, or undefined if there is none. */
+  /** The server id in the name of the pod or container, or undefined if there is none. */
   readonly sid: number | undefined;
   /** The name of the pod or container, or "" if it is not shown. */
   readonly name: string;
   /** The number of restarts, or null if it is not shown. */
   readonly restarts: number | null;
-  /** The exit code, if it is one with a specific meaning. */
+  /** The exit code if it is one of `exitCodes`, which have a specific meaning. Otherwise null. */
   readonly code: ExitCode | null;
   /** The name of the service, if systemd reports the exit. */
   readonly unit?: string;
@@ -42,7 +42,10 @@ export interface SystemKill {
 /** Matches a container's line in the output of `docker compose up`, such as "zoo1  | …", except stack frames. */
 const containerOutput = /^([\w.-]+) +\| (?!\s*at |\s*\.\.\. \d)(?=.*\S)/;
 
-/** Builds a pattern for a recent exit with one of these codes, as Docker, Kubernetes, systemd and Supervisor report it. */
+/**
+ * Builds a regex source that matches a recent exit in the output of Docker, Kubernetes, systemd or Supervisor. `codes`
+ * lists the exit codes, as in "126|127".
+ */
 const endedWith = (codes: string) =>
   `exited with code (?:${codes})\\b|Exited \\((?:${codes})\\) .*(?:second|minute|hour)s? ago|Restarting \\((?:${codes})\\) |` +
   `^\\s*Exit Code: +(?:${codes})\\b|"ExitCode": ?(?:${codes})\\b|^(?=.* Exit (?:${codes})\\s*$)\\S*(?:zoo|zk)|` +
@@ -69,9 +72,10 @@ const killers: readonly (readonly [Killer, RegExp])[] = [
     "signal",
     /code=killed, status=9\b|exited with code 137\b|Exited \(137\)(?! \d+ (?:week|month|year)s? ago)|^\s*Exit Code: +137\b|"ExitCode": ?137\b|^(?=.* Exit 137\s*$)\S*(?:zoo|zk)/,
   ],
-  // Kubernetes sends SIGTERM to a container of a running pod only if a probe fails.
+  // Exit code 143 means SIGTERM. Kubernetes sends it to a container of a running pod only if a health probe fails.
   ["probe", /^\s*Exit Code: +143\b/],
-  // Earlier patterns take precedence. So the message that gives the reason is listed before the resulting pod state.
+  // The first matching pattern wins, so "Failed to pull image" is listed before the less informative
+  // "ImagePullBackOff".
   [
     "image",
     /Failed to pull image|trying and failing to pull image|manifest (?:for \S+ not found|unknown)|pull access denied/,
@@ -83,7 +87,7 @@ const killers: readonly (readonly [Killer, RegExp])[] = [
   ["setup", /^(?:pod\/)?\S+ +0\/\d+ +(?:ContainerCreating|PodInitializing|Init:\d+\/\d+) +0 +(?:\d\d+m|\d+[hd])/],
   ["forbidden", /\bFailedCreate\b.*\bpods? .*/i],
   ["pending", /\bFailedScheduling\b|nodes are available: /],
-  // The volume claim of a StatefulSet is named VOLUME-POD.
+  // Matches a volume claim without a volume, such as "data-zk-1  Pending".
   [
     "pending",
     /^(?:persistentvolumeclaim\/)?(?=\S{0,100}(?:zoo|zk))[a-z\d][a-z\d.-]{0,200}-\d{1,4} +(?:Pending|Lost)\b(?!.* \d{1,2}s\b)/,
@@ -99,11 +103,11 @@ const killers: readonly (readonly [Killer, RegExp])[] = [
   ["stopped", /exited with code (?:130|143)\b/],
   // The process exited without being killed. The reason can only be found in the process's own log.
   ["itself", /^(?:pod\/)?\S+ +(\d+)\/(?!\1 )\d+ +(?:(?:Init:)?(?:CrashLoopBackOff|Error)|Running +(?:[5-9]|\d{2,}))\b/],
-  // Exclude the exit codes 0, 130 and 143, which a container has when a user stops it.
+  // The exit codes 0, 130 and 143 do not count, because they mean that a user stopped the container.
   ["itself", /\bExited \((?!0\)|130\)|143\))\d+\) .*(?:second|minute|hour)s? ago/],
   ["itself", /^(?=.* Exit (?!0|130|143)\d+\s*$)\S*(?:zoo|zk)/],
   ["itself", /\bRestarting \([1-9]\d*\) |exited with code [1-9]|exited: \S*(?:zookeeper|zk)\S* \(exit status [1-9]/],
-  // Exclude the exit codes 130 and 143, which a server has when systemd or a user stops it.
+  // The exit codes 130 and 143 do not count, because they mean that systemd or a user stopped the server.
   ["itself", /(?:zoo|zk)\S*\.service: Main process exited, code=exited, status=(?!143|130)[1-9]/],
   ["itself", /gave up: \S*(?:zoo|zk)\S* entered FATAL state|^\S*(?:zoo|zk)\S* +(?:FATAL|BACKOFF) +Exited too quickly/],
   ["itself", /^\s*Active: failed \(Result: exit-code\)/],
@@ -117,14 +121,13 @@ const zooKeeperName = /zoo|zk/i;
 const unitHeading = /^[^\w\s]? ?([\w@.-]+)\.service(?: - |$)/;
 const systemdLine = /^\s*Active: |systemd\[\d+\]|\.service\b/;
 const startedAgain = /systemd\[\d+\]: Started .*(?:zoo ?keeper|\bzk)/i;
-/** Matches a line of a ZooKeeper log. Such lines are skipped, because they are not messages from the system. */
+/** Matches a line of ZooKeeper's own log, as opposed to a message from Kubernetes, Docker, systemd or the kernel. */
 const serverLogLine = / - (?:INFO|WARN|DEBUG|TRACE) +\[/;
 /** Maximum length of a line that is checked. System messages are shorter, and the patterns are slow on long lines. */
 const maxLineLength = 4000;
 
 /**
- * A container's last exit code is reported only if the container has restarted at least this often. With fewer
- * restarts, the exit may be months old.
+ * Minimum number of restarts for a container's last exit code to be reported. With fewer, the exit may be months old.
  */
 const manyRestarts = 5;
 
@@ -137,7 +140,7 @@ interface Line {
 }
 
 /**
- * Yields the lines of a document. Drops an "Exit Code" line of `kubectl describe` if the restart count after it is low,
+ * Yields the lines of a document. Skips the "Exit Code" line of `kubectl describe` for a container with few restarts,
  * because that exit may be old.
  */
 function* linesWithRestartCounts(document: Document): Generator<Line> {
@@ -149,7 +152,7 @@ function* linesWithRestartCounts(document: Document): Generator<Line> {
     else yield exit && Number(started) >= manyRestarts ? { ...exit, started } : { at, line, started };
     if (started) exit = undefined;
   }
-  // If the input ends before the "Restart Count" line, keep the exit code. The input may be an excerpt.
+  // The output was cut off before the "Restart Count" line, so report the exit code anyway.
   if (exit) yield exit;
 }
 
@@ -195,7 +198,8 @@ export function readSystemKills(document: Document): SystemKill[] {
     const inspected = parseDockerInspectName(line);
     const before = inspected && kills.get("");
     if (before) {
-      // `docker inspect` prints the exit status before the container's name, so assign the status to the name now.
+      // `docker inspect` prints the exit status before the container's name. The exit was stored under "", so move it
+      // to that name.
       kills.delete("");
       if (inspected.sid !== undefined) kills.set(inspected.name, { ...before, ...inspected });
     }
@@ -208,10 +212,11 @@ export function readSystemKills(document: Document): SystemKill[] {
     if (code !== undefined) codes.set(place, code);
     const rank = killers.findIndex(([, pattern]) => pattern.test(line));
     const by = killers[rank]?.[0];
-    // Running under CPU emulation does not stop a container, so record emulation separately from an exit.
+    // A warning about CPU emulation is not an exit. Give it a separate key, so that both can be reported for one
+    // container.
     const key = by === "emulated" ? `${place} ${by}` : place;
     if (!by || rank >= (kills.get(key)?.rank ?? killers.length)) continue;
-    // Skip workloads that are not ZooKeeper servers.
+    // Skip pods and containers that are not ZooKeeper servers.
     if (name !== "" && sid === undefined && !isZooKeeperWorkload(name)) continue;
     if (pod && hasZooKeeperPods && !zooKeeperName.test(name)) continue;
     const service = systemdLine.test(line) && { unit: /([\w@.-]+)\.service\b/.exec(line)?.[1] ?? unit };

@@ -18,7 +18,10 @@ export interface ServiceUnit {
 const startCommand =
   /^\s*(?:ExecStart|command)\s*=.*\b(?:zkServer\.sh|zookeeper-server-start(?:\.sh)?|QuorumPeerMain)\b/;
 const startsInBackground = /\bzkServer\.sh['"]?(?: +--config +\S+)? +(?:start|restart)\b(?!-)/;
-/** Matches the settings with which systemd expects the start command to exit while the server keeps running. */
+/**
+ * Matches systemd settings, such as `Type=forking`, that allow the start command to exit while the server keeps
+ * running.
+ */
 const allowsForking = /^[^\S\n]*Type\s*=\s*forking\b|^[^\S\n]*RemainAfterExit\s*=\s*(?:yes|true|1|on)\b/im;
 
 export function readServiceUnits(document: Document): ServiceUnit[] {

@@ -5,8 +5,8 @@ import type { ServerLog } from "./server-log.ts";
 export const maxFragmentLines = 60;
 
 /**
- * Returns whether a log is a short excerpt that does not include the start of an election. The user presumably selected
- * these lines, so rules report an error in them even if it occurs only once.
+ * Returns whether a log is a short excerpt without the start of an election. The user probably chose these lines on
+ * purpose, so even a single error in them is worth reporting.
  */
 export function isFragment({ hasElectionStart, length }: ServerLog): boolean {
   return !hasElectionStart && length !== undefined && length <= maxFragmentLines;

@@ -1,4 +1,4 @@
-/** Tracks the follower connections that a leader closes. They are keyed by address, because the log may not show the id. */
+/** Tracks the followers that a leader lost, by IP address, because the leader's log may not show their ids. */
 
 import type { LogRecord } from "../../../logs/model/record.ts";
 import type { ThreadAwareEntry } from "../../../logs/patterns/define-log-pattern.ts";
@@ -7,22 +7,19 @@ import { ipOf } from "../../parse/socket-address.ts";
 
 /** Maximum number of hosts that are tracked, which limits the memory used for a damaged log. */
 const maxHosts = 100;
-/** Connections that end within this time, in ms, count as lost together. */
+/** Two followers count as lost at the same time if their connections end at most this many ms apart. */
 const togetherMs = 5000;
 
 interface DroppedFollower extends Occurrence {
   /** True if the connection timed out, false if the other side closed it. */
   readonly isSilent: boolean;
-  /** The address of the last connection, with its port. */
+  /** The follower's address and port in its last lost connection. */
   readonly address: string;
 }
 
 export class DroppedFollowers {
   readonly #hosts = new Map<string, DroppedFollower>();
-  /**
-   * The most recent error about a follower's connection. It is held here until a later log line gives the follower's
-   * address.
-   */
+  /** The last error on a follower's connection, kept until a later log line shows which follower it was. */
   #open: { readonly record: LogRecord; readonly isSilent: boolean } | undefined;
 
   note(record: LogRecord): void {
@@ -58,8 +55,8 @@ export class DroppedFollowers {
   }
 
   /**
-   * The hosts whose connections ended at about the same time as another host's. Empty if any host disconnects
-   * repeatedly, because that is probably a health check.
+   * The followers that the leader lost at about the same time, by host. Empty if any host keeps disconnecting, because
+   * that is probably a health check.
    */
   get together(): ReadonlyMap<string, Occurrence> {
     const all = [...this.#hosts];

@@ -2,16 +2,13 @@ import type { LogRecord } from "../../../logs/model/record.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { countOccurrence, type Occurrence } from "../../model/repeated-log-message.ts";
 
-/**
- * How often one kind of failure message occurs in one log, with the same arguments. `signature` names the kind of
- * message.
- */
+/** How often one failure message occurs in one server log. `signature` names the message, such as "slow-fsync". */
 export interface FailureCount extends Occurrence {
   readonly signature: string;
   readonly sid: number;
   /** The number that identifies the server log in which the messages occur. */
   readonly stream: number;
-  /** The variable parts of the first message, by name. */
+  /** The values in the message's first occurrence, such as an address or a duration, by name. */
   readonly args: Readonly<Record<string, string>>;
   readonly cause: string;
 }
@@ -19,14 +16,14 @@ export interface FailureCount extends Occurrence {
 /** Maximum number of distinct messages that are counted, which limits the memory used for a damaged log. */
 const maxEntries = 2000;
 
-/** Counts failure messages that can be interpreted without looking at other log lines. */
+/** Counts how often each failure message occurs in each server log. */
 export class FailureCounts {
   readonly #all = new Map<string, FailureCount>();
 
   add({ entry, sid, stream, cause = "" }: LogRecord, evidence: Evidence): void {
     if (entry.kind !== "failure") return;
     let key = `${entry.signature} ${stream}`;
-    // A line break is a safe separator, because no argument contains one.
+    // A line break is a safe separator in the key, because no value in `args` contains one.
     for (const name in entry.args) if (name !== "text" && name !== "ms") key += `\n${name} ${entry.args[name]}`;
     const known = this.#all.get(key);
     if (known) countOccurrence(known, evidence);
@@ -36,7 +33,7 @@ export class FailureCounts {
     }
   }
 
-  /** Returns a copy without the messages of the logs that have these stream numbers. */
+  /** Returns a copy of the counts that leaves out some server logs. `streams` holds the ids of those logs. */
   without(streams: ReadonlySet<number>): FailureCounts {
     const rest = new FailureCounts();
     for (const [key, tally] of this.#all) if (!streams.has(tally.stream)) rest.#all.set(key, tally);
@@ -44,8 +41,8 @@ export class FailureCounts {
   }
 
   /**
-   * Returns the counts of the messages with these signatures (the names in `src/logs/patterns`), in order of first
-   * occurrence.
+   * Returns the counts of the named messages, in order of first occurrence. `src/logs/patterns` defines the names, such
+   * as "slow-fsync".
    */
   of(...signatures: string[]): FailureCount[] {
     return [...this.#all.values()].filter(({ signature }) => signatures.includes(signature));

@@ -1,6 +1,6 @@
 /**
- * Summarizes the last lines of a log, including lines that no pattern recognizes: the time of the last line, and the
- * last errors.
+ * Summarises the end of a log, such as its last timestamp and last errors. Also reads messages that the log parser does
+ * not know.
  */
 
 import type { Pattern } from "../../../logs/model/record.ts";
@@ -14,12 +14,12 @@ import { unknownSid } from "../../model/server-id.ts";
 /** Number of bytes that are kept from the end of a log. */
 const tailBytes = 32 << 10;
 
-/** Errors that follow each other within this time, in ms, form one burst. */
+/** Maximum time between two logged errors that are treated as one incident, in ms. */
 const burstGapMs = 1000;
 const maxBurstErrors = 20;
 const maxErrors = 200;
 
-/** An error near the end of a log, with the innermost exception below it. */
+/** An error near the end of a log. `reason` is the innermost exception in its stack trace. */
 export interface LastError {
   readonly said: Evidence;
   readonly reason: string | null;
@@ -45,13 +45,13 @@ export interface TailSummary {
   readonly isFull: boolean;
   /** Whether the log ends with a "Server environment:" line, which a server prints while starting. */
   readonly isStarting: boolean;
-  /** When the server last started, judged by "Reading configuration from", in ms since 1970. */
+  /** When the server last started, in ms since 1970. This is the time of its "Reading configuration from" line. */
   readonly beganMs: number;
-  /** The last group of errors that follow each other without a pause. The first of them is closest to the cause. */
+  /** The last error in the log, and the errors logged just before it. The earliest is closest to the cause. */
   readonly lastErrors: readonly LastError[];
   /** All errors in the last `tailBytes` bytes of the log. */
   readonly errors: readonly LastError[];
-  /** The name in the line prefix, such as "zoo1_1  | ", if the file mixes several containers. */
+  /** The container or pod name from a line prefix such as "zoo1_1  | ", if there is one. */
   readonly name: string | undefined;
   /** The number of lines, or undefined if the log is long. */
   readonly length: number | undefined;
@@ -63,9 +63,8 @@ export interface TailSummary {
   readonly isGrepOutput: boolean;
 }
 
-/** Keeps the end of a log while its bytes are streamed. */
+/** Remembers the last `tailBytes` bytes of a log while the log is being read. */
 export class TailBuffer {
-  /** The last bytes of the log, at most `tailBytes`. */
   #bytes = new Uint8Array(0);
   #text: string | undefined;
   /** The total number of bytes seen. */
@@ -89,7 +88,7 @@ export class TailBuffer {
     this.#bytes.set(end, length - end.length);
   }
 
-  /** The complete lines of the tail. For a short log, this is the whole text. */
+  /** The end of the log, starting at a complete line. For a short log, this is the whole text. */
   get text(): string {
     if (this.#text === undefined) {
       const text = shortenLongRuns(decodeBytes(this.#bytes));
@@ -99,8 +98,8 @@ export class TailBuffer {
   }
 
   /**
-   * The number of log lines per container, if all containers have the same number. Null if the numbers differ.
-   * Undefined if the log is too long to fit in the buffer.
+   * The number of lines per container, if all containers in the log have equally many, as after `--tail=100`. Null if
+   * the numbers differ. Undefined if the log is longer than the buffer.
    */
   get linesOfEach(): number | null | undefined {
     if (!this.isWhole) return undefined;
@@ -113,7 +112,7 @@ export class TailBuffer {
     return others.length === 0 ? (first ?? null) : null;
   }
 
-  /** Whether the tail is the whole log. */
+  /** Whether the whole log fits in the buffer. */
   get isWhole(): boolean {
     return this.#length <= tailBytes;
   }
@@ -130,18 +129,20 @@ function prefixOf(line: string): string {
   return /^(?:\[pod\/[^\]]*\]|[\w.-]+ +\|)/.exec(line)?.[0] ?? "";
 }
 
-/** Matches what zkServer.sh and the Bitnami and Confluent images print at a start, at any log level. */
+/**
+ * Matches the banner that zkServer.sh, the Bitnami image or the Confluent image prints at startup, at any log level.
+ */
 const scriptStartMessage = /ZooKeeper JMX enabled by default|\*\* Starting ZooKeeper \*\*|===> Launching zookeeper/;
 
 /**
- * Returns whether the output of a start script comes before a server's first log line, whose line number is `first`.
+ * Returns whether a start script's banner appears above a server's first log line. `first` is the number of that line.
  */
 function beginsAbove(first: number, lines: readonly string[]): boolean {
   const prefix = prefixOf(lines[first - 1] ?? "");
   return lines.slice(0, first).some((line) => scriptStartMessage.test(line) && prefixOf(line) === prefix);
 }
 
-/** A log to summarize: its server, and its last recognized line. */
+/** One server's log: the server id, and the last line that the log parser recognised. */
 interface KnownLog {
   readonly sid: number;
   readonly last: Evidence;
@@ -159,12 +160,12 @@ interface TailLine {
   readonly sid: number;
   readonly ms: number;
   readonly at: string;
-  /** The line number within the tail, starting at 1. */
+  /** The line number within the buffered end of the log, starting at 1. */
   readonly line: number;
   readonly text: string;
 }
 
-/** Summarizes the tail of a file for each server that logs into it. */
+/** Summarises the last lines of a log file. If several servers log to the file, returns one summary for each. */
 export async function summarizeTail<K extends KnownLog>(
   file: string,
   tail: TailBuffer,
@@ -190,8 +191,8 @@ export async function summarizeTail<K extends KnownLog>(
     if (own.length === 0)
       return isWhole && logs.length === 1 ? [{ log, signs: summarizeBareMessages(log.last, lines) }] : [];
     const offset = isWhole ? 0 : findLineOffset(log.last, lines);
-    // Timestamps may have been corrected for clock skew. Get the correction by comparing one line's raw and corrected
-    // times.
+    // The time in `log.last` may have been corrected for clock skew. Find the same line here, to apply the same
+    // correction.
     const known = own.findLast(({ line, at }) => at === log.last.at && line + (offset ?? 0) === log.last.line);
     const aheadMs = known ? known.ms - (log.last.ms ?? known.ms) : 0;
     const ms = own.reduce((latest, one) => Math.max(latest, one.ms), Number.NEGATIVE_INFINITY) - aheadMs;
@@ -222,7 +223,7 @@ export async function summarizeTail<K extends KnownLog>(
   });
 }
 
-/** Returns the final burst of errors: the last error and the errors leading up to it, at most `burstGapMs` apart. */
+/** Returns the last run of errors in which each error comes at most `burstGapMs` after the one before. */
 function lastBurst(errors: readonly TailLine[]): readonly TailLine[] {
   const isBegin = ({ ms }: TailLine, at: number) => at === 0 || ms - (errors[at - 1]?.ms ?? ms) > burstGapMs;
   const begin = errors.findLastIndex(isBegin);
@@ -253,7 +254,7 @@ function shareWord([first = "", ...others]: readonly string[]): boolean {
   return rest.length > 0 && words.some((word) => rest.every((text) => text.includes(word.toLowerCase())));
 }
 
-/** Returns the pod or container in the prefix of a line. */
+/** Returns the pod or container name from a line prefix such as "zoo1  | ". */
 function nameOf({ line }: Evidence, offset: number | undefined, lines: readonly string[]): string | undefined {
   const whole = offset === undefined ? "" : (lines[line - offset - 1] ?? "");
   const [, pod, container] = /^(?:\[pod\/([\w.-]+)\/|([\w.-]+) +\|)/.exec(whole) ?? [];
@@ -268,7 +269,7 @@ function lengthOf(servers: number, lines: readonly string[], own: readonly TailL
   return servers === 1 ? lines.filter((line) => line !== "").length : own.length;
 }
 
-/** Returns the prefix of a log line, up to the message text. The prefix includes the log level. */
+/** Returns the part of a log line before the message, which includes the log level. */
 function headOf({ line, text }: TailLine, lines: readonly string[]): string {
   const whole = lines[line - 1] ?? "";
   const at = text === "" ? -1 : whole.indexOf(text);
@@ -302,7 +303,10 @@ function readError(
   };
 }
 
-/** Returns the offset from line numbers in the tail to those in the whole log, by finding a known line. */
+/**
+ * Returns how many lines of the log come before `lines`, which are its last lines. Works by searching them for a line
+ * whose number is known.
+ */
 function findLineOffset({ line, at, text }: Evidence, lines: readonly string[]): number | undefined {
   const here = lines.findLastIndex((one) => at !== null && one.includes(at) && one.includes(text.slice(0, 12)));
   return here < 0 ? undefined : line - (here + 1);

@@ -1,4 +1,7 @@
-/** Maps the addresses of learners to their ids. When a leader closes a connection, it logs only the address. */
+/**
+ * Maps the addresses of followers and observers to their server ids. When a leader closes a connection, it logs only
+ * the address.
+ */
 
 import { memoize } from "../../../logs/model/memoize.ts";
 import type { LogRecord } from "../../../logs/model/record.ts";
@@ -11,9 +14,7 @@ const maxEntries = 1000;
 const remoteHostOf = memoize((address) => remoteIpv4Of(address) ?? null);
 
 export class LearnerAddresses {
-  /**
-   * Maps the `address:port` of a learner's connection, as the LearnerHandler thread name shows it, to the learner's id.
-   */
+  /** The server id of each follower or observer, by the `address:port` in the name of its LearnerHandler thread. */
   readonly #connections = new Map<string, number>();
   /** Maps an IP address to the id of its server, or to null if several servers share the address. */
   readonly #hosts = new Map<string, number | null>();
@@ -31,7 +32,10 @@ export class LearnerAddresses {
     }
   }
 
-  /** Returns whether a learner has sent its id on this connection. */
+  /**
+   * Returns whether a follower or observer has sent its id on a connection. `handler` is the connection's
+   * `address:port`.
+   */
   knows(handler: string): boolean {
     return this.#connections.has(handler);
   }

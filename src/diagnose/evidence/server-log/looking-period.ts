@@ -2,7 +2,7 @@ import type { Evidence } from "../../model/finding.ts";
 import type { Occurrence } from "../../model/repeated-log-message.ts";
 import type { TimeSpan } from "./uptime-tracker.ts";
 
-/** A period in which a server was LOOKING. */
+/** A period in which a server was LOOKING, that is, trying to elect a leader. */
 export interface LookingPeriod {
   readonly since: Evidence;
   /** The time of the last line of the period, in ms since 1970. */
@@ -11,7 +11,7 @@ export interface LookingPeriod {
   readonly heard: Map<number, number>;
   /** For each peer, the time of the last vote received or the last failed connection, in ms since 1970. */
   readonly latest: Map<number, number>;
-  /** For each peer, the longest silence that ended with a vote from that peer. */
+  /** For each peer, the longest time that this server waited before a vote from the peer arrived. */
   readonly silent: Map<number, TimeSpan>;
   /**
    * For each peer, the connections that this server opened and then closed. A server closes its connection to a peer
@@ -22,21 +22,22 @@ export interface LookingPeriod {
   readonly lost: Map<number, Occurrence>;
   longestWaitMs: number;
   timeouts: Occurrence | undefined;
-  /** Whether a vote arrived from an unknown sender, because the log line is truncated. */
+  /** Whether the log line of a received vote is cut off, so that the sender is unknown. */
   hearsUnknown: boolean;
-  /** The peers whose last vote says that they follow or lead, with the leader and the round of that vote. */
-  readonly found: Map<number, { readonly leader: number | null; readonly round: number }>;
-  /** The peers that reported a leader at any time in this period. Such a peer sends votes only as replies. */
-  readonly answered: Set<number>;
   /**
-   * When the server last sent its vote, in ms since 1970. `longestGapMs` is the longest time between two of its votes.
+   * The peers that already have a leader, according to their last vote. Each has that vote's leader and election round.
    */
+  readonly found: Map<number, { readonly leader: number | null; readonly round: number }>;
+  /** The peers that already had a leader at some point in this period. These peers send a vote only in reply to one. */
+  readonly answered: Set<number>;
+  /** When the server last sent its vote, in ms since 1970. */
   sentMs: number | undefined;
   longestGapMs: number;
 }
 
 /**
- * Returns the longest span of a LOOKING period in which no vote arrived from `peer` and no connection to `peer` failed.
+ * Returns the longest time span in which a LOOKING server logged neither a vote from `peer` nor a failed connection to
+ * it.
  */
 export function longestSilence(looking: LookingPeriod, peer: number, until = looking.until): TimeSpan {
   const { since, latest, silent } = looking;
@@ -50,7 +51,6 @@ export function longestSendGapMs({ longestGapMs, sentMs, until }: LookingPeriod)
   return Math.max(longestGapMs, until - (sentMs ?? until));
 }
 
-/** Returns the length of a period, in ms. */
 export function lookingDurationMs({ since, until }: LookingPeriod): number {
   return until - (since.ms ?? until);
 }

@@ -8,7 +8,7 @@ import { classifyDiskError } from "../../parse/java-errors.ts";
 export interface ProcessEnd {
   /** The log lines that report this exit or error. */
   seen: Occurrence;
-  /** The signature (kind of message) of the last error before the process ended, or "" if there is none. */
+  /** The name of the last error message before the exit, such as "out-of-memory", or "" if there is none. */
   readonly signature: string;
   readonly said: Evidence | null;
   /** The innermost exception of the last error, or null if there is none. */
@@ -16,20 +16,22 @@ export interface ProcessEnd {
   code: number | null;
   /** Whether the server later ran without this problem. */
   isHealed: boolean;
-  /** Whether only a thread ended, and the same process then joined a quorum again. */
+  /** Whether the error ended only a thread, and the server rejoined a quorum without a restart. */
   isSurvived?: boolean;
 }
 
-/** The start of a process. `led` is true if the previous process was last seen as the leader. */
+/** One start of a server. `led` is true if the server was the leader just before this restart. */
 export interface ProcessStart {
   readonly evidence: Evidence;
   readonly led: boolean;
 }
 
-/** Maximum time between two starts that count as one series of restarts, in ms. */
+/** Maximum time between two starts of a server that count as repeated restarts, in ms. */
 const maxRestartGapMs = 3_600_000;
 
-/** Repeats of an error within this time, in ms, count once, because several threads may log the same failure. */
+/**
+ * An error that is logged again within this many ms counts only once, because several threads may log the same failure.
+ */
 const relatedErrorMs = 30_000;
 
 const maxOverlappingStarts = 10;
@@ -37,20 +39,20 @@ const maxOverlappingStarts = 10;
 /** The log timestamps of different threads in one process may be out of order by up to this many ms. */
 const overlapMs = 1000;
 
-/** Signatures of the messages after which a process, or one of its threads, ends. */
+/** The names of the log messages after which a server process, or one of its threads, ends. */
 const fatal: ReadonlySet<string> = new Set([
   ...["invalid-config", "aborted", "database", "cannot-go-on", "thread-died", "packet-error", "out-of-memory"],
   ...["listener-left", "not-in-list", "no-jvm", "jvm-crashed", "script-failed"],
 ]);
 
-/** Matches messages of the JVM and of start scripts that do not give the reason. */
+/** Matches startup errors that give no reason, such as "FAILED TO START". */
 const genericError =
   /^Command \[\S*ub ensure |Could not create the Java Virtual Machine|during initialization of VM|insufficient memory for the Java|FAILED TO START$/;
-/** Signatures of the errors that end a process before its first election. */
+/** The names of the errors that end a server process before its first election. */
 const beforeLooking: ReadonlySet<string> = new Set(["invalid-config", "not-in-list", "no-jvm", "script-failed"]);
 const beforeStart: ReadonlySet<string> = new Set(["no-jvm", "script-failed"]);
 
-/** The record kinds and message signatures that show that a server has started. */
+/** The names of the log messages that only a running server writes. */
 const running: ReadonlySet<string> = new Set([
   ...["start", "state", "look", "notification", "phase", "timeout", "stand-alone", "listens", "begins"],
 ]);
@@ -58,7 +60,7 @@ const running: ReadonlySet<string> = new Set([
 /** Maximum number of exits and restarts that are tracked, which limits the memory used for a damaged log. */
 const maxEntries = 100;
 
-/** The fatal error that the current process has logged so far. */
+/** A fatal error that a server has logged, while no exit has followed yet. */
 interface PendingError {
   readonly signature: string;
   readonly said: Evidence;
@@ -66,8 +68,8 @@ interface PendingError {
   /** Later repetitions of the error, which show that the process was still running. */
   again?: Occurrence;
   /**
-   * Whether the server has become a leader or follower since the error. A change of role replaces the request processor
-   * threads.
+   * Whether the server has become a leader or follower since the error. It then has new request processor threads, so a
+   * dead one no longer matters.
    */
   hasNewRole?: boolean;
 }
@@ -76,16 +78,16 @@ export class ProcessTracker {
   readonly sid: number;
   readonly stream: number;
   readonly ends = new Map<string, ProcessEnd>();
-  /** The longest series of starts that follow each other closely, with no logged exit between them. */
+  /** The longest series of quick restarts in which the server never logged an exit. */
   restarts: readonly ProcessStart[] = [];
-  /** Whether the last process has logged its exit. */
+  /** Whether the server has exited and not started again. */
   isOver = false;
   /**
-   * The start lines of processes that ran at the same time. An overlap means that one file combines the logs of several
-   * servers with the same id.
+   * The start lines of server processes that ran at the same time. This happens if one file contains the logs of
+   * several servers with the same id.
    */
   twins: readonly Evidence[] = [];
-  /** The length of the shortest overlap between two processes in this log, in ms. */
+  /** If two server processes in this log ran at the same time, the shortest such overlap, in ms. */
   twinMs = 0;
   #start: Evidence | undefined;
   #latestMs = Number.NEGATIVE_INFINITY;
@@ -109,7 +111,6 @@ export class ProcessTracker {
 
   add(record: LogRecord): void {
     const { entry } = record;
-    // If the server is running, an earlier error of its start script was not fatal.
     const isRunning = running.has(entry.kind === "failure" ? entry.signature : entry.kind);
     if (entry.kind === "look") this.#markStartupHealed();
     if (isRunning && this.#pending?.signature === "script-failed") this.#pending = undefined;
@@ -143,25 +144,25 @@ export class ProcessTracker {
   }
 
   /**
-   * Handles the end of the log. If the last process logged a fatal error but no exit, records that error as its exit.
+   * Call this at the end of the log. If the server logged a fatal error but no exit, records that error as its exit.
    */
   finish(): void {
     if (this.#pending) this.#recordEnd(null, this.#pending.said);
   }
 
-  /** Marks earlier startup errors as over, because a server that starts an election has accepted its configuration. */
+  /** Marks earlier startup errors as fixed, because a server that starts an election has accepted its configuration. */
   #markStartupHealed(): void {
     if (this.#pending) return;
     for (const end of this.ends.values()) end.isHealed ||= beforeLooking.has(end.signature);
   }
 
   /**
-   * Records that the server leads or follows with a quorum. If a thread died before the server took this role, records
-   * that the process survived the failure.
+   * Handles a server that now leads or follows successfully. If one of its threads died earlier, records that the
+   * server survived this.
    */
   #recordServing(): void {
     const pending = this.#pending;
-    // Disk errors and memory errors persist after the thread is replaced, so do not mark them as survived.
+    // Restarting a thread does not fix a disk error or a lack of memory, so the server has not recovered from those.
     const isLasting = classifyDiskError(pending?.reason ?? "") || /OutOfMemoryError/.test(pending?.reason ?? "");
     if (pending?.signature === "cannot-go-on" && pending.hasNewRole && !isLasting) {
       const end = this.#recordEnd(null, pending.said);
@@ -222,9 +223,10 @@ export class ProcessTracker {
       // An embedded server logs a configuration exception without a preceding "Invalid config" line.
       this.#pending = { signature: "invalid-config", said: evidenceOf(record), reason: args["cause"] ?? null };
     } else if (signature === "caused-by" && this.#hint && informativeReason(args["cause"] ?? null) === null) {
-      // Keep the earlier warning about the configuration, because it says more than this generic exception.
+      // Do nothing: this exception is generic, and the configuration warning in `#hint` explains more.
     } else if (signature === "caused-by") {
-      // After a JVM error, ClassNotFoundException is less informative than the line above it.
+      // Use the "Caused by" exception as the reason. But if Java could not start, its own message says more than
+      // ClassNotFoundException.
       if (this.#pending?.reason && !(this.#pending.signature === "no-jvm" && /ClassNotFound/.test(args["cause"] ?? "")))
         this.#pending.reason = args["cause"] ?? this.#pending.reason;
     } else if (
@@ -237,16 +239,15 @@ export class ProcessTracker {
       const reason = hint?.reason ?? thrown;
       const before = reason === null ? this.#pending : undefined;
       const isNamed = signature === "invalid-config" && before?.reason && !genericError.test(before.reason);
-      // Quote the line that names the cause, not the one that announces the exit.
+      // If an earlier line explains the error, quote that line instead.
       const shown = (hint ?? (isNamed ? before : undefined))?.said ?? evidenceOf(record);
-      // An OutOfMemoryError below an error that is already recorded is the reason for that error.
+      // If an OutOfMemoryError follows another fatal error, treat it as the reason for that error.
       if (signature === "out-of-memory" && this.#pending) this.#pending.reason = reason;
-      // Keep the start script's disk error. Later errors only result from the file that the script could not write.
+      // If the start script could not write a file, keep that error. Later errors are only its consequences.
       else if (this.#pending?.signature === "script-failed" && classifyDiskError(this.#pending.reason ?? "")) return;
-      // Keep a specific error of the JVM or the start script if only a generic one follows it.
+      // Do not replace a specific startup error with a generic one such as "FAILED TO START".
       else if (beforeStart.has(this.#pending?.signature ?? "") && genericError.test(reason ?? "")) return;
-      // Record the error only if it differs from the pending one. Several threads may log the same error, and the first
-      // line is closest to the cause.
+      // Several threads may log the same error. Keep its first line, which is closest to the cause.
       else if (
         !this.#pending ||
         (reason === null ? signature !== this.#pending.signature : reason !== this.#pending.reason)
@@ -259,7 +260,7 @@ export class ProcessTracker {
 
   #recordEnd(code: number | null, evidence: Evidence): ProcessEnd | undefined {
     const { signature = "", said = null, reason = null, again } = this.#pending ?? {};
-    // Ignore zxids, which differ each time the same error occurs.
+    // Remove zxids from the key, so that repeats of one error are counted together.
     const key = JSON.stringify([signature, (reason ?? said?.text)?.replace(/0x[0-9a-f]+/g, "0x")]);
     const known = this.ends.get(key);
     this.#pending = undefined;
@@ -287,27 +288,24 @@ export class ProcessTracker {
 }
 
 /**
- * Returns whether a message reports the exception that ended the QuorumPeer thread. It is logged after "main thread
- * exited".
+ * Returns whether a log message reports the exception that ended the QuorumPeer thread. ZooKeeper logs this message
+ * only after "main thread exited".
  */
 function isMainThreadError(text = ""): boolean {
   return text.startsWith("Exception occurred from thread QuorumPeer");
 }
 
-/** Returns the reason, or null if it is a generic exception that explains nothing. */
+/** Returns `reason` unchanged, or null if it explains nothing, as with a NullPointerException. */
 function informativeReason(reason: string | null): string | null {
   return /(?:NullPointer|IndexOutOfBounds)Exception|^[\w.$]+ConfigException: Error processing \S+$/.test(reason ?? "")
     ? null
     : reason;
 }
 
-/** Signatures of the messages that contain the reason themselves, without an exception below them. */
+/** The names of the error messages whose own text gives the reason, so that no stack trace is needed. */
 const selfExplanatory: ReadonlySet<string> = new Set(["out-of-memory", "no-jvm", "jvm-crashed", "script-failed"]);
 
-/**
- * Extracts the exception from a log message. The exception may be the whole message, or may follow the message text if
- * line breaks were lost.
- */
+/** Returns the Java exception in a log message. Also handles a stack trace that was pasted without its line breaks. */
 function parseException(text: string, signature: string): string | null {
   if (selfExplanatory.has(signature))
     return text.replace(/^(?:Error: |# |keytool error: |ERROR +==> |Exception in thread "[^"]*" )/, "");

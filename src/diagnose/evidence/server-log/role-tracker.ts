@@ -14,10 +14,7 @@ import { LearnerAddresses } from "./learner-addresses.ts";
 interface RolePeriod {
   /** When the period began, in ms since 1970. */
   readonly fromMs: number;
-  /**
-   * Whether synchronization has finished. A follower is then in sync with its leader, and a leader has a quorum of
-   * synchronized followers.
-   */
+  /** For a follower, whether it is in sync with its leader. For a leader, whether a quorum is in sync with it. */
   done: boolean;
   /**
    * Whether the follower is still receiving a snapshot. Used only for logs without "Peer state changed" lines (before
@@ -33,20 +30,20 @@ function newRolePeriod(state: PeerState | undefined, fromMs: number): RolePeriod
   return state === "LOOKING" ? undefined : { fromMs, done: false, loads: false, counted: false };
 }
 
-/** Brief attempts to follow a leader belong to one series if they are at most this many ms apart. */
+/** Maximum time between two short attempts to follow a leader that are reported together, in ms. */
 const maxVisitGapMs = 600_000;
 
 /** An attempt to follow a leader counts as brief if it lasts less than this many ms. */
 const briefMs = 5000;
 
-/** A server that has followed for this long, in ms, is synchronized even if the log does not say so. */
+/** After following a leader for this many ms, a server is assumed to be in sync, even if the log does not say so. */
 const longSyncMs = 600_000;
 
 function isBrief({ fromMs }: RolePeriod, { ms }: Evidence): boolean {
   return (ms ?? 0) - fromMs < briefMs;
 }
 
-/** Repeated attempts in which a server followed the same leader and left it at once. */
+/** Describes a server that repeatedly joined the same leader and left again within seconds. */
 export interface BriefFollows {
   readonly seen: Occurrence;
   readonly leader: number;
@@ -56,11 +53,14 @@ export interface BriefFollows {
 }
 
 /**
- * Used to identify an unnamed leader. If an election connection broke within this many ms of losing the leader, that
- * peer is assumed to be the leader.
+ * A follower's log may not name the leader that it lost. If the election connection to a peer broke within this many ms
+ * of the loss, that peer is assumed to be the leader.
  */
 const brokenMs = 2000;
-/** If a leader loses its quorum within this many ms of dropping a slow follower, slow followers are blamed. */
+/**
+ * If a leader drops a slow follower and loses its quorum within this many ms, the slow follower is reported as the
+ * cause.
+ */
 const lateMs = 30_000;
 
 /** A server's failed attempts to follow a leader, since its last successful attempt. */
@@ -68,14 +68,14 @@ export interface FailedFollow {
   seen: Occurrence;
   reason: string;
   leader: number | null;
-  /** All leaders that the server failed to follow for this reason. */
+  /** The ids of all leaders that the server tried to follow in these attempts. */
   readonly leaders: ReadonlySet<number>;
   /**
    * Whether the leader's quorum port seems to be blocked: connections to that port timed out, but the leader's votes
    * still arrived.
    */
   isBlocked: boolean;
-  /** The address of the leader, or undefined if no attempt names it. */
+  /** The leader's address, or undefined if the log does not show it. */
   address: string | undefined;
 }
 
@@ -94,14 +94,13 @@ const manyConnects = 5;
 const connectWindowMs = 3_600_000;
 const sameMs = 1000;
 /**
- * If a follower times out within this many ms of connecting, it is assumed to have been synchronizing. The value
- * approximates initLimit.
+ * Roughly initLimit, in ms. If a follower times out this soon after connecting, it was probably still copying the
+ * leader's data.
  */
 const loadingMs = 60_000;
 
 /** Maximum number of leader terms that are kept, which limits the memory used for a damaged log. */
 const maxTerms = 1000;
-/** Maximum number of followers that are tracked. */
 const maxFollowers = 1000;
 
 /** The kinds of log record after which a server is no longer the leader. */
@@ -110,7 +109,7 @@ const endsLeadership: ReadonlySet<string> = new Set(["start", "state", "left", "
 /** Tracks one server's periods as leader or follower, and the failures that ended them. */
 export class RoleTracker {
   readonly failedFollows = new Map<FollowCause, FailedFollow>();
-  /** Disk errors while the server was becoming a leader or a follower, by problem. */
+  /** Disk errors that occurred while the server was becoming a leader or a follower, by type of error. */
   readonly unwritten = new Map<DiskProblem, Occurrence & { readonly reason: string }>();
   /** The number of failed attempts to follow, since the server last followed or led successfully. */
   failures = 0;
@@ -119,26 +118,32 @@ export class RoleTracker {
   /** Whether votes from the leader arrived while connections to its quorum port were failing. */
   #isHeard = false;
   /**
-   * The times that this server was elected but failed to synchronize a quorum. `reason` and `came` describe the last
-   * such failure; `came` lists the followers that connected.
+   * Counts the elections that this server won without then getting a quorum of followers in sync. `came` lists the
+   * followers that connected after the last such election.
    */
   neverSynchronised:
     | (Occurrence & { reason: string; came: readonly number[]; deserters: ReadonlyMap<number, number> })
     | undefined;
   /**
-   * The times that this server, as leader, lost its quorum. `late` is true if the server had just dropped followers for
+   * Counts how often this server lost its quorum as leader. `late` is true if it had just dropped followers for
    * acknowledging writes too slowly.
    */
   quorumLost: (Occurrence & { reason: string; late: boolean }) | undefined;
   leaderSilent: (Occurrence & { leader: number | null }) | undefined;
-  /** The times that the leader closed its connection to this follower. Set only if the log has no state lines. */
+  /**
+   * Counts how often the leader closed its connection to this follower. Set only if the log lacks lines such as
+   * "FOLLOWING".
+   */
   leaderLost: (Occurrence & { leader: number | null }) | undefined;
   visits: BriefFollows | undefined;
-  /** The times that followers of this leader timed out. The followers in `loading` were still synchronizing. */
+  /**
+   * Counts how often a follower of this leader timed out. `loading` lists the followers that were still copying the
+   * leader's data.
+   */
   followerSilent:
     | (Occurrence & { followers: ReadonlySet<number>; loading: ReadonlySet<number>; late: boolean })
     | undefined;
-  /** Connections to the quorum port that ended before the other side sent its id. */
+  /** Counts the connections to this leader's quorum port that ended before the caller sent a server id. */
   strangers: (Occurrence & { readonly areSure: boolean }) | undefined;
   pause: (Occurrence & { longestMs: number }) | undefined;
   slowDisk: (Occurrence & { longestMs: number }) | undefined;
@@ -171,28 +176,28 @@ export class RoleTracker {
   readonly #connects = new Map<number, Evidence[]>();
   /** The peer and the time of the last election connection that broke. */
   #broken: { readonly to: number; readonly ms: number } | undefined;
-  /** When the leader last dropped a follower for a transaction timeout, in ms since 1970. */
+  /** When this leader last dropped a follower for acknowledging a write too slowly, in ms since 1970. */
   #lateMs = Number.NEGATIVE_INFINITY;
-  /** Whether the last line was about a follower that timed out. The next line identifies the follower. */
+  /** Whether a follower has timed out, and the log has not yet shown which follower. */
   #isDropping = false;
-  /** The connections to followers that this server closed as leader. */
+  /** The followers that this server lost while it was the leader. */
   readonly lost = new DroppedFollowers();
   readonly #learners = new LearnerAddresses();
   /**
-   * The log line in which the server rejected the leader's data because transactions were missing. It is cleared when
-   * the server leaves that leader.
+   * The log line in which this follower refused its leader's data because transactions were missing. Reset when the
+   * follower disconnects.
    */
   #gap: Evidence | undefined;
   /** The last vote of each LOOKING peer. */
   readonly #votes = new Map<number, LoggedVote>();
   /**
-   * The peers that voted for this server but changed their vote just after its election. Maps each peer to its new
+   * The peers that helped to elect this server and then voted for another server. Maps each peer's id to its new
    * candidate.
    */
   #deserters = new Map<number, number>();
   readonly #sid: number;
 
-  /** @param before the tracker of the previous log file of the same process; its state is carried over */
+  /** @param before the tracker to continue from, if the same process also wrote an earlier log file */
   constructor(sid: number, before?: RoleTracker) {
     this.#sid = sid;
     if (!before) return;
@@ -206,7 +211,7 @@ export class RoleTracker {
     if (term && term.to === undefined) this.terms.push(...before.terms.splice(-1));
   }
 
-  /** Returns the id of the dropped follower that connected from a host, or undefined if the log does not show it. */
+  /** Returns the server id of a lost follower, given its host. Returns undefined if the log does not show the id. */
   learnerAt(host: string): number | undefined {
     return this.#learners.at(this.lost.addressOf(host));
   }
@@ -217,8 +222,10 @@ export class RoleTracker {
   }
 
   /**
-   * The leader that this server follows, or null if unknown. The best source is a peer that reported itself as LEADING.
-   * Next is this server's last vote. The leader named by other peers is the last resort, because it may be outdated.
+   * The id of the leader that this server follows, or null if unknown. Taken from the first of these that exists:
+   * 1. A peer that reported itself as LEADING.
+   * 2. This server's last vote.
+   * 3. The leader that other peers named, which may be outdated.
    */
   get leader(): number | null {
     return this.#presented ?? (this.#vote === this.#sid ? this.#told : (this.#vote ?? this.#told));
@@ -251,14 +258,14 @@ export class RoleTracker {
         this.#presented = null;
         break;
       case "state":
-        // A role inferred from a notification does not count as a state line. The server may have taken that role and
-        // synchronized long before.
+        // If the log starts with a role that is only inferred from a vote, leave `#hasStates` false. The server may
+        // have had that role for a long time.
         this.#hasStates ||= !entry.isInferred || entry.state === "LOOKING" || this.#vote !== null;
         this.#period = newRolePeriod(entry.state, ms);
         if (entry.state === "LEADING") {
           this.#came.clear();
           this.#deserters = new Map();
-          // The server is now the leader itself, so its brief attempts to follow another leader no longer matter.
+          // The server is now the leader itself, so forget its short attempts to follow another leader.
           this.visits = undefined;
         }
         // Check the size first, because clearing an empty collection is as slow as creating a new one.
@@ -275,13 +282,13 @@ export class RoleTracker {
         this.#hasPhases = true;
         if (!this.#hasStates && (!this.#period || entry.state === "LOOKING"))
           this.#period = newRolePeriod(entry.state, ms);
-        // The follower has connected to its leader, so its earlier attempts no longer count as failing.
+        // The follower has reached its leader, so forget the failed connection attempts.
         if (entry.phase === "synchronization") this.refused = undefined;
         if (entry.phase === "broadcast") this.#markSynchronised();
         break;
       case "sync":
-        // Since 3.6, a "Peer state changed" line marks the end of synchronization. Older logs have only this line, so
-        // use it instead.
+        // Since 3.6, a "Peer state changed" line shows when a follower is in sync. Older logs have only this "sync"
+        // entry to go by.
         if (this.#hasPhases) break;
         if (entry.mode === "SNAP" && this.#period) this.#period.done = this.#period.loads = true;
         else this.#markSynchronised();
@@ -307,9 +314,7 @@ export class RoleTracker {
     }
   }
 
-  /**
-   * Records a LOOKING peer's vote, and notes if the peer switches to another candidate after this server was elected.
-   */
+  /** Records a peer's vote. Also detects a peer that helped to elect this server and now votes for another server. */
   #recordVote({ from, vote, myState }: Extract<Entry, { kind: "notification" }>): void {
     const before = this.#votes.get(from);
     const isSame = before?.electionEpoch === vote.electionEpoch && before.leader === this.#sid;
@@ -319,15 +324,15 @@ export class RoleTracker {
   }
 
   /**
-   * Records that a connection to the leader's quorum port broke.
+   * Records that a connection to this leader's quorum port broke.
    *
-   * @param isUnnamed whether the stack trace shows that the other side had not sent its id
+   * @param isUnnamed whether the stack trace shows that the caller had not sent its server id yet
    */
   #recordLostConnection(handler: string | undefined, isUnnamed: boolean, cause: string, evidence: Evidence): void {
     this.#identifyDropped(this.#learners.at(handler ?? ""));
     if (!/EOFException|Connection reset/.test(cause)) return;
-    // Skip connections from known followers. Identify them by the thread name if possible, because the stack trace is
-    // misleading up to 3.4.3.
+    // Count only callers that never sent a server id. Check the thread name if there is one, because the stack trace is
+    // misleading up to ZooKeeper 3.4.3.
     if (handler === undefined ? !isUnnamed : this.#learners.knows(handler)) return;
     const areSure = isUnnamed && (this.strangers?.areSure ?? true);
     this.strangers = { ...countOccurrence(this.strangers, evidence), areSure };
@@ -336,7 +341,7 @@ export class RoleTracker {
   #recordConnect(sid: number, evidence: Evidence): void {
     if (this.#connects.size >= maxFollowers && !this.#connects.has(sid)) return;
     const before = this.#connects.get(sid) ?? [];
-    // The leader logs two lines for each connection, so ignore a line that closely follows the previous one.
+    // A leader logs two lines for each new connection, so skip the second line.
     if ((evidence.ms ?? 0) - (before.at(-1)?.ms ?? Number.NEGATIVE_INFINITY) < sameMs) return;
     const last = [...before, evidence].slice(-manyConnects);
     this.#connects.set(sid, last);
@@ -368,13 +373,13 @@ export class RoleTracker {
     // If the server failed to get a quorum only once, forget that failure. One failure is normal when servers start one
     // by one.
     if (this.neverSynchronised?.count === 1) this.neverSynchronised = undefined;
-    // The server is now synchronized, so forget each kind of failure to follow that occurred only once.
+    // The server is now in sync, so forget one-off failures to follow a leader. Keep the repeated ones.
     for (const [cause, { seen }] of this.failedFollows) if (seen.count < 2) this.failedFollows.delete(cause);
   }
 
   /**
-   * Records `cause` if it is a disk error. A server writes its epoch to disk before it leads or follows, so a role
-   * change can reveal such errors (Leader.getEpochToPropose, Learner.registerWithLeader).
+   * Records the exception text `cause` if it is a disk error. Such errors appear when a server starts to lead or
+   * follow, because it first writes its epoch to disk (Leader.getEpochToPropose, Learner.registerWithLeader).
    */
   #recordDiskError(cause: string, evidence: Evidence): void {
     const disk = classifyDiskError(cause);
@@ -383,8 +388,7 @@ export class RoleTracker {
 
   #recordLeaderShutdown(reason: string, evidence: Evidence): void {
     if (this.#period?.counted) return;
-    // A leader logs two lines per shutdown. If the log has no state lines, treat lines within one second as one
-    // shutdown.
+    // A leader logs two lines when it steps down. Count lines less than a second apart as one event.
     const isSame = (one: Occurrence | undefined) => one && Math.abs((evidence.ms ?? 0) - (one.last.ms ?? 0)) < sameMs;
     if (!this.#period && (isSame(this.neverSynchronised) || isSame(this.quorumLost))) return;
     if (/Waiting for a quorum of followers|Timeout while waiting for epoch/.test(reason)) {
@@ -406,15 +410,15 @@ export class RoleTracker {
     if (period?.counted || reason === "") return;
     this.#recordDiskError(reason, evidence);
     if (period) period.counted = true;
-    // A learner leaves with this exception on purpose, when a reconfiguration changes its role or its leader.
+    // This is not a failure. A follower or observer disconnects on purpose if a reconfiguration changes its role or its
+    // leader.
     if (reason.includes("changes proposed in reconfig")) return;
     if (period && (evidence.ms ?? 0) - period.fromMs > longSyncMs) [period.done, period.loads] = [true, false];
     const gap = this.#gap;
     const cause = gap ? "gap" : classifyFollowError(reason);
     this.#gap = undefined;
     const { leader } = this;
-    // A read timeout or a closed connection means that the leader is gone. If the log names no Java exception, also
-    // assume that the leader is gone.
+    // Assume that the leader is gone after a read timeout, a closed connection, or an error message without details.
     const isGone =
       cause === "read-timeout" || cause === "closed" || /^Exception when (?:follow|observ)ing/.test(reason);
     if (!this.#hasStates && isGone && !isJoining) {
@@ -430,8 +434,8 @@ export class RoleTracker {
       const before = this.failedFollows.get(cause);
       const shown = gap ?? evidence;
       const seen = countOccurrence(before?.seen, shown);
-      // The finding names the most recent leader. If the leader has changed since the earlier failures, quote this line
-      // instead of theirs.
+      // If the leader has changed since the last failure, quote this newer line, because the diagnosis names the latest
+      // leader.
       const isOther = before !== undefined && leaderHostOf(before.reason) !== leaderHostOf(reason);
       const leaders = new Set([...(before?.leaders ?? []), ...(leader === null ? [] : [leader])]);
       this.failedFollows.set(cause, {
@@ -456,22 +460,20 @@ export class RoleTracker {
     else this.visits = { seen: countOccurrence(isSame ? before.seen : undefined, evidence), leader, round, reason };
   }
 
-  /** Returns the peer whose connection broke at about this time. */
+  /** Returns the peer whose election connection broke at about the time `ms`, or null if there is none. */
   #brokenAt(ms: number): number | null {
     return this.#broken && Math.abs(ms - this.#broken.ms) < brokenMs ? this.#broken.to : null;
   }
 
   #recordFailure(signature: string, args: Readonly<Record<string, string>>, cause: string, evidence: Evidence): void {
-    // Both messages show that synchronization is complete. A follower writes a snapshot right after it has received
-    // one.
+    // A follower is in sync once it logs that it is up to date, or saves the snapshot that it received from the leader.
     if (signature === "up-to-date" || (signature === "snapshot" && this.#period?.loads)) {
       if (this.#period) this.#period.loads = false;
       this.#markSynchronised();
     }
-    // Begin a new period at "LEADER ELECTION TOOK" if the log lacks the state line that normally comes first.
+    // If the log lacks lines such as "FOLLOWING", use "LEADER ELECTION TOOK" as the start of leading or following.
     if (signature === "in-office" && !this.#hasStates) this.#period = newRolePeriod(undefined, evidence.ms ?? 0);
-    // After a reconfiguration hands leadership to another server, losing the followers is expected and is not a
-    // failure.
+    // A reconfiguration has made another server the leader, so do not count the loss of the followers as a failure.
     if (signature === "handed-over" && this.#period) this.#period.counted = true;
     if (signature === "suggested-leader") this.#presented = Number(args["leader"]);
     if (signature === "synchronised" && this.synchronised.size < maxFollowers)
@@ -513,10 +515,7 @@ export class RoleTracker {
     if (this.present.delete(follower)) this.departed.set(follower, countOccurrence(undefined, evidence));
   }
 
-  /**
-   * Assigns the most recent timeout to `follower`. If `follower` is undefined, the timeout stays unassigned until a
-   * later line names the follower.
-   */
+  /** Records which follower timed out, once a log line names it. Does nothing if `follower` is undefined. */
   #identifyDropped(follower: number | undefined): void {
     const silent = this.followerSilent;
     if (!this.#isDropping || !silent || follower === undefined) return;
@@ -526,10 +525,7 @@ export class RoleTracker {
     this.followerSilent = { ...silent, followers, loading };
   }
 
-  /**
-   * Returns whether a follower was still synchronizing at this line: it connected recently, and has not acknowledged
-   * the data yet.
-   */
+  /** Returns whether a follower was still copying the leader's data at the time `ms`. */
   #isLoading(follower: number, { ms }: Evidence): boolean {
     const came = this.#connects.get(follower)?.at(-1)?.ms ?? Number.NEGATIVE_INFINITY;
     return !this.synchronised.has(follower) && (ms ?? 0) - came < loadingMs;

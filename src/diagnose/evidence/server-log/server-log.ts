@@ -22,14 +22,14 @@ import { StallTracker } from "./stall-tracker.ts";
 import { TlsTracker } from "./tls-tracker.ts";
 import { UptimeTracker } from "./uptime-tracker.ts";
 
-/** Failed connection attempts to a peer, since the last message from it. */
+/** The failed attempts to connect to a peer since this server last heard from it. */
 export interface Unreachable {
   seen: Occurrence;
   cause: ConnectCause | "unresolved" | "tls";
   address: string;
 }
 
-/** The first and last message from a peer since its process started, in ms since 1970. */
+/** When this server first and last heard from a peer, in ms since 1970. `first` is reset when the peer restarts. */
 interface Heard {
   readonly first: number;
   readonly last: number;
@@ -38,13 +38,21 @@ interface Heard {
   readonly looks: boolean;
 }
 
-/** Maximum delay, in ms, between a notification that shows a new state and the log line for that state. */
+/**
+ * A logged vote can reveal the server's new state early. A line such as "FOLLOWING" must then follow within this many
+ * ms.
+ */
 const stateLineDelayMs = 1000;
 
-/** If a LOOKING server logs nothing for its notification timeout plus this many ms, lines are missing from the log. */
+/**
+ * A LOOKING server logs a line at least once per notification timeout. If it is silent for this many ms longer, log
+ * lines must be missing.
+ */
 const silentMs = 20_000;
 
-/** A notification timeout of at least this length, in ms, proves that the election has been running for a long time. */
+/**
+ * The notification timeout grows during an election. Once it reaches this many ms, the election has lasted a long time.
+ */
 const longWaitMs = 5000;
 
 /** Maximum number of peers that are tracked, which limits the memory used for a damaged log. */
@@ -53,7 +61,7 @@ const maxPeers = 1000;
 /** Number of lines that are kept to detect duplicate logs. */
 const maxLines = 500;
 
-/** The kinds of record about the server's own state. They appear only if the log level is INFO or lower. */
+/** The kinds of log entry that a server writes at level INFO, and that a log at level WARN therefore lacks. */
 const infoLevelKinds: ReadonlySet<string> = new Set(["state", "phase", "notification", "start"]);
 
 /** The summary of one server's log. Its size does not grow with the log. */
@@ -68,17 +76,17 @@ export class ServerLog {
   /** Whether the log contains the start of an election, when a server connects to all peers. */
   hasElectionStart = false;
   exit: Evidence | undefined;
-  /** A line whose thread name shows that no client port is open. */
+  /** A log line that shows, in its thread name, that the server has no open client port. */
   closed: Evidence | undefined;
-  /** Whether the log includes INFO or DEBUG lines. If it does not, the absence of a line proves nothing. */
+  /** Whether the log includes INFO or DEBUG lines. Without them, an event may have happened without being logged. */
   isFull = true;
   /** Whether the log has the INFO lines that show the server's state. Otherwise the state is inferred from warnings. */
   logsState = false;
-  /** Whether the server is 3.6 or later, according to the format of its notifications. */
+  /** Whether the server runs ZooKeeper 3.6 or later, judging by the format of its "Notification" lines. */
   isRecent = false;
   /** Whether lines are missing in the middle of the log. */
   hasGaps = false;
-  /** Whether the end of the log is missing, so that its last line is not the last event. */
+  /** Whether the end of the log is missing, so that the server may have done more after the last line. */
   isCut = false;
   /** Whether the log looks like grep output, because all of its messages contain the same word. */
   isGrepOutput = false;
@@ -92,7 +100,7 @@ export class ServerLog {
   isStarting = false;
   /** The number of lines in the log, or undefined if the log is too long to be counted. */
   length: number | undefined;
-  /** The final burst of errors in the log: the last error and those that immediately precede it. */
+  /** The last error in the log, and the errors logged just before it. */
   lastErrors: readonly LastError[] = [];
   errors: readonly LastError[] = [];
   state: PeerState | undefined;
@@ -102,15 +110,20 @@ export class ServerLog {
   observes = false;
   /** The current LOOKING period, or undefined if the server is not LOOKING. */
   looking: LookingPeriod | undefined;
-  /** The round of the server's own last vote. A process begins with round 1. */
+  /** The election round of the server's own last vote. Rounds begin at 1 again after a restart. */
   round: number | undefined;
   /** The peerEpoch in the server's own last vote, or undefined if the log has no such vote. */
   votedEpoch: number | undefined;
   /** The longest finished period in which the server was LOOKING. */
   longest: LookingPeriod | undefined;
-  /** The leader that a peer named while this server was LOOKING. Only peers that already lead or follow count. */
+  /**
+   * The current leader according to a leading or following peer. This server receives such reports while it is LOOKING.
+   */
   reportedLeader: number | undefined;
-  /** The peers that already had a leader during this server's last election, each with its leader. */
+  /**
+   * The peers that already had a leader during this server's last election. Maps each peer's id to its leader and
+   * round.
+   */
   together: LookingPeriod["found"] = new Map();
   /** When the server last established a client session, in ms since 1970. */
   servedMs = Number.NEGATIVE_INFINITY;
@@ -118,11 +131,14 @@ export class ServerLog {
   /** The election address of the server and of its peers, as `host:port`, by id. */
   readonly hosts = new Map<number, string>();
   readonly unreachable = new Map<number, Unreachable>();
-  /** The time of the last notification whose sender is unknown because the log line is truncated, in ms since 1970. */
+  /**
+   * When the server last received a vote from an unknown sender, in ms since 1970. The sender is unknown if the log
+   * line is cut off.
+   */
   heardUnknownMs = Number.NEGATIVE_INFINITY;
   /** The address of the last failed connection attempt to each peer. */
   readonly called = new Map<number, { readonly address: string; readonly evidence: Evidence }>();
-  /** Broken connections to each peer, since the last message from it. */
+  /** For each peer, how often the connection broke since this server last heard from the peer. */
   readonly broken = new Map<number, Occurrence>();
   readonly service: RoleTracker;
   readonly standstill = new StallTracker();
@@ -133,11 +149,10 @@ export class ServerLog {
   readonly lines = new Set<string>();
   readonly #peers = new Set<number>();
   readonly #calls = new DialledPeerTracker();
-  /** The election connections that the server dropped before the log first showed its state, by peer. */
+  /** For each peer, the election connections that this server closed while the log had not yet shown any state. */
   readonly #dropped = new Map<number, Occurrence>();
   /**
-   * A state change that is visible in notifications but not yet confirmed by a line such as "FOLLOWING". `ms` is the
-   * time of the first such notification.
+   * The server's new state, if only "Notification" lines show it so far. `ms` is the time of the first of those lines.
    */
   #inferred: { readonly state: PeerState; readonly ms: number } | undefined;
   /** Whether the log has lines that contain only a state, such as "LOOKING". */
@@ -164,21 +179,21 @@ export class ServerLog {
     this.until = record.ms;
   }
 
-  /** Adds what the tail of the log shows, including lines that no pattern recognizes. */
+  /** Adds the information from the last lines of the log, such as the last errors. */
   addTailSummary(signs: TailSummary): void {
     const { ms, isGrepOutput, beganMs } = signs;
     this.isStarting = signs.isStarting;
     this.servedMs = signs.servedMs;
     this.hasElectionStart ||= signs.begins;
     this.name = signs.name;
-    // Do not judge the length of a rolled log by its last file, which may be short.
+    // If the log was rotated, its last file may be short although the whole log is long.
     const isRolled = this.first.file !== this.last.file;
     this.length = isRolled ? undefined : signs.length;
     this.until = Math.max(this.until, ms);
     this.isFull = signs.isFull || this.logsState;
     this.lastErrors = signs.lastErrors;
     this.errors = signs.errors;
-    // The log ended before the state line, so accept the state that the notifications showed.
+    // "Notification" lines showed a new state, but the log ends before a line such as "FOLLOWING". Accept that state.
     if (this.#inferred && this.#inferred.state !== "LOOKING") this.#stopLooking(this.#inferred.state);
     const said = [this.start?.ms, this.looking?.since.ms, this.foundMs];
     if (this.state && said.every((at) => beganMs > (at ?? Number.NEGATIVE_INFINITY))) this.#recordRestart(beganMs);
@@ -186,8 +201,8 @@ export class ServerLog {
   }
 
   /**
-   * Handles a log that looks like grep output. Marks the log as having gaps, because lines about a new leader may have
-   * been filtered out. A log that shows a long timeout or a failed connection is not marked.
+   * Marks a log that looks like grep output as incomplete, because the lines about a new leader may have been filtered
+   * out. Does nothing if the log shows a real problem: a long election or a failed connection.
    */
   markAsFiltered(): void {
     const { longestWaitMs = longWaitMs } = this.looking ?? {};
@@ -229,16 +244,16 @@ export class ServerLog {
   }
 
   /**
-   * The known peers that this server did not try to contact in its current election. Such peers have been removed from
-   * the ensemble.
+   * The peers that seem to have been removed from the ensemble, because this server did not contact them in its current
+   * election.
    */
   get uncalled(): readonly number[] {
     return this.looking ? this.#calls.missing(this.#peers, lookingDurationMs(this.looking)) : [];
   }
 
   /**
-   * Returns whether this log would reveal that the peer `sid` has stopped. This requires an election connection to the
-   * peer since the last reconfiguration.
+   * Returns whether this log would show it if the peer `sid` stopped. That is so only if the two servers have had an
+   * election connection since the last reconfiguration.
    */
   wouldNoticeExit(sid: number): boolean {
     return this.#calls.reaches(sid);
@@ -251,8 +266,8 @@ export class ServerLog {
   }
 
   /**
-   * Infers a state change from the "my state" field of notifications. If the matching state line does not follow soon,
-   * marks the log as having gaps.
+   * Detects a state change from the "my state" field of "Notification" lines. A line such as "FOLLOWING" should follow
+   * soon. If it does not, marks the log as incomplete.
    */
   #inferState({ entry, ms }: LogRecord, evidence: Evidence): void {
     const inferred = this.#inferred;
@@ -275,8 +290,8 @@ export class ServerLog {
     if (entry.kind === "look" && entry.zxid !== null && !this.#saysLooking && this.records > 1) this.hasGaps = true;
     if ((entry.kind === "notification" || entry.kind === "state") && this.looking?.heard.size) {
       const { until, longestWaitMs, timeouts } = this.looking;
-      // Each notification timeout is twice the previous one. If the log begins in the middle of an election, assume the
-      // maximum timeout.
+      // Estimate how long the server could wait without logging. The timeout doubles each time it expires. If the log
+      // does not show the current timeout, assume the maximum.
       const waitMs = timeouts || this.hasElectionStart ? 2 * longestWaitMs : defaultTiming.maxNotificationInterval;
       if (ms - until > waitMs + silentMs) this.hasGaps = true;
     }
@@ -297,11 +312,11 @@ export class ServerLog {
         this.#stopLooking(undefined);
         break;
       case "look":
-        // A record without a zxid is the plain LOOKING line, which the "state" case handles.
+        // Without a zxid, this entry is just the line "LOOKING". The "state" case below handles that line.
         if (entry.zxid === null) break;
         this.hasElectionStart = true;
-        // In a log with gaps, forget earlier failed connections, because the lines that show their recovery may be
-        // missing.
+        // If log lines are missing, forget earlier failed connections. The missing lines might show that they work
+        // again.
         if (this.hasGaps) this.unreachable.clear();
         this.#startLooking(evidence);
         break;
@@ -312,7 +327,7 @@ export class ServerLog {
         if (!this.looking) this.#startLooking({ ...evidence, ms: (evidence.ms ?? 0) - waitBefore(entry.next) });
         break;
       case "phase":
-        // Use "Peer state changed" lines for the state if the plain state lines were filtered out.
+        // If the log has no lines such as "FOLLOWING", take the state from the "Peer state changed" lines.
         if (!this.#hasStates && this.state !== entry.state) this.#changeState(entry.state, evidence);
         break;
       case "state":
@@ -323,8 +338,8 @@ export class ServerLog {
       case "left":
         this.state = undefined;
         this.observes = entry.role === "OBSERVING";
-        // The server had a leader until now, so its earlier connection failures are over. A log at level WARN shows
-        // this in no other way.
+        // The server had a leader until now, so forget its earlier failed connections. A log at level WARN has no other
+        // sign that they recovered.
         if (!this.logsState) this.unreachable.clear();
         break;
       case "exit":
@@ -342,7 +357,8 @@ export class ServerLog {
   }
 
   #startLooking(evidence: Evidence): void {
-    // If the log starts during an election, count the connections that broke or were dropped before this line too.
+    // The log may start in the middle of an election. Connections that ended earlier in the log then belong to this
+    // election too.
     const isFirst = this.state === undefined;
     const before = isFirst ? [...this.broken] : [];
     this.state = "LOOKING";
@@ -365,7 +381,6 @@ export class ServerLog {
     };
   }
 
-  /** Ends the current LOOKING period, and sets the new state. */
   #stopLooking(state: PeerState | undefined): void {
     this.longest = longerPeriod(this.longest, this.looking);
     this.together = this.looking?.found ?? this.together;
@@ -402,10 +417,10 @@ export class ServerLog {
         break;
       case "broken":
         if (entry.to === this.sid || (this.broken.size >= maxPeers && !this.broken.has(entry.to))) break;
-        // A connection to a lower id was opened by this server, so that peer is a member. A higher id proves nothing,
-        // because any program that connects to the election port can claim one (QuorumCnxManager.handleConnection).
+        // Only a lower id proves that the peer is a member, because this server opened that connection. Any program can
+        // connect to the election port and claim a higher id (QuorumCnxManager.handleConnection).
         if (entry.to >= 0 && entry.to < this.sid) this.#isPeer(entry.to);
-        // Ignore a connection that the server closed itself, to replace it or during a reconfiguration.
+        // "Socket closed" is not a failure. The server closed the connection itself, to reconnect or to reconfigure.
         if (/Socket (?:is )?closed/.test(cause)) break;
         for (const all of [this.broken, this.looking?.lost])
           all?.set(entry.to, countOccurrence(all.get(entry.to), evidence));
@@ -447,9 +462,7 @@ export class ServerLog {
     }
   }
 
-  /**
-   * Records a notification whose log line is cut off. If the sender is missing from it, the vote may be from any peer.
-   */
+  /** Records a received vote whose log line is cut off. `from` is undefined if the sender's id was cut off too. */
   #recordTruncatedVote(from: string | undefined, ms: number): void {
     if (from !== undefined && this.#isPeer(Number(from))) this.#recordMessage(Number(from), ms);
     if (from !== undefined) return;
@@ -457,7 +470,7 @@ export class ServerLog {
     if (this.looking) this.looking.hearsUnknown = true;
   }
 
-  /** Sets the state to LEADING if it is still unknown. Call it for lines about learners, which only a leader logs. */
+  /** Sets the state to LEADING if it is still unknown. Call this for log lines that only a leader writes. */
   #inferLeading(): void {
     if (!this.looking) this.state ??= "LEADING";
   }
@@ -480,7 +493,7 @@ export class ServerLog {
     this.looking?.latest.set(peer, evidence.ms ?? 0);
   }
 
-  /** Records the address of a server, unless it is a wildcard. */
+  /** Records the address of a server, unless it is 0.0.0.0 or [::]. */
   #recordAddress(sid: number, address: string): void {
     const place = stripResolvedIp(address);
     if (place !== "" && !isWildcard(stripPort(place))) this.hosts.set(sid, place);
@@ -496,7 +509,7 @@ export class ServerLog {
     const before = this.heard.get(peer);
     const round = said?.vote.electionEpoch ?? before?.round ?? 0;
     const looks = said ? said.state === "LOOKING" : (before?.looks ?? false);
-    // The peer has restarted if its round went down, or if it is LOOKING again without a new round.
+    // A peer starts each new election with a higher round. If it is LOOKING again without one, it must have restarted.
     const hasRestarted =
       before !== undefined && looks && (round < before.round || (round === before.round && !before.looks));
     this.heard.set(peer, { first: before && !hasRestarted ? before.first : ms, last: ms, round, looks });

@@ -1,11 +1,14 @@
-/** Tracks how long a server takes to load or save its data, and to return to LOOKING after leading or following. */
+/**
+ * Tracks two delays of a server: loading or saving its data, and starting an election after it stops leading or
+ * following.
+ */
 import type { LogRecord } from "../../../logs/model/record.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { evidenceOf } from "../../model/repeated-log-message.ts";
 
 const pairMs = 1000;
 
-/** The kinds of record that show that the server is active again after it gave up a role. */
+/** The kinds of log entry that show that a server is active again after it stopped leading or following. */
 const activityKinds: ReadonlySet<string> = new Set([
   "start",
   "state",
@@ -23,11 +26,11 @@ interface Standstill {
   readonly ms: number;
 }
 
-/** Keeps the longest stall of each kind in one server's log. */
+/** Finds the longest delays in one server's log. */
 export class StallTracker {
-  /** The longest time that the server logged for loading or saving its data. */
+  /** The server's slowest load or save of its data. */
   data: Standstill | undefined;
-  /** The longest time between the end of leading or following and the next LOOKING state. */
+  /** The longest time that the server took to start an election after it stopped leading or following. */
   leaving: Standstill | undefined;
   #left: Evidence | undefined;
 
@@ -39,7 +42,7 @@ export class StallTracker {
       const to = evidenceOf(record);
       this.data = longer(this.data, { from: to, to, ms: tookMs });
     }
-    // A server logs two lines when it gives up a role, so keep the first of them.
+    // A server logs two lines when it stops leading or following. Keep the first.
     if (entry.kind === "left" && !(ms - (this.#left?.ms ?? 0) < pairMs)) this.#left = evidenceOf(record);
     const isBack = entry.kind === "look" || (entry.kind === "state" && entry.state === "LOOKING") || isSlow;
     if (this.#left && isBack) {

@@ -13,11 +13,11 @@ export interface Handshake {
   /** The text of the exception and of its causes. */
   said: string;
   /**
-   * True after a repeated handshake failure, until its first "Caused by" line is read. That line then replaces the
-   * stored error text.
+   * Whether the handshake has just failed again, so that the next "Caused by" line should replace the old text in
+   * `said`.
    */
   isOpen: boolean;
-  /** The line of the innermost cause, if there is one. */
+  /** The last "Caused by" line of the stack trace, if there is one. */
   reason: Evidence | undefined;
 }
 
@@ -33,7 +33,7 @@ export class TlsTracker {
   readonly #all = new Map<string, Handshake>();
   /** Failures with clients, keyed by the text of the exception, because the log does not identify the client. */
   readonly #clients = new Map<string, Handshake>();
-  /** The handshake to which the following "Caused by" lines belong. */
+  /** The most recent failed handshake. Any "Caused by" lines that follow in the log are added to it. */
   #last: Handshake | undefined;
 
   get all(): readonly Handshake[] {
@@ -65,7 +65,10 @@ export class TlsTracker {
       this.#recordFailure(Number(entry.args["to"]), entry.args["address"] ?? "", text, evidence);
   }
 
-  /** Forgets the failures with a peer, because a message from it shows that TLS works. */
+  /**
+   * Forgets the failed handshakes with `peer`. Call this when a message from `peer` arrives, which proves that TLS
+   * works.
+   */
   hears(peer: number): void {
     if (this.#all.size > 0) this.#all.delete(String(peer));
   }

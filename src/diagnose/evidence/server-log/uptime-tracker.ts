@@ -1,4 +1,4 @@
-/** Tracks when a server may have been down: from the last line of one process until the start of the next. */
+/** Tracks when a server may have been down: between its last log line before a restart and the restart itself. */
 import type { LogRecord } from "../../../logs/model/record.ts";
 
 /** A span of time, in ms since 1970. */
@@ -13,14 +13,14 @@ const maxAbsences = 1000;
 export class UptimeTracker {
   readonly #absences: TimeSpan[] = [];
   #lastMs = Number.POSITIVE_INFINITY;
-  /** The time span without log lines before the last LOOKING line. */
+  /** The pause in the log just before the last "LOOKING" line. */
   #calm: TimeSpan | undefined;
 
   add({ entry, ms }: LogRecord): void {
     const before = { from: this.#lastMs, to: ms };
     if (entry.kind === "start") {
-      // If the restart was inferred from votes, the server has already logged LOOKING. The downtime is then the gap
-      // before the LOOKING line.
+      // If only the server's votes reveal the restart, the real start was earlier. The server was down in the pause
+      // before it logged "LOOKING".
       const away = entry.isInferred ? (this.#calm ?? before) : before;
       if (away.to > away.from && this.#absences.length < maxAbsences) this.#absences.push(away);
     }
@@ -30,7 +30,7 @@ export class UptimeTracker {
     this.#lastMs = ms;
   }
 
-  /** Returns the parts of a span in which the server was not down. */
+  /** Returns the parts of a time span in which the server was running. */
   within({ from, to }: TimeSpan): TimeSpan[] {
     let left = to > from ? [{ from, to }] : [];
     for (const away of this.#absences) {

@@ -3,7 +3,6 @@ import type { Entry, LoggedVote, LogRecord } from "../../../logs/model/record.ts
 import { counterOf, epochOf } from "../../../zxid.ts";
 import type { Evidence } from "../../model/finding.ts";
 
-/** A zxid that a server logged, with its line. */
 export interface LoggedZxid {
   readonly zxid: bigint;
   readonly evidence: Evidence;
@@ -14,26 +13,26 @@ export interface DataLoss {
   readonly had: LoggedZxid;
   readonly now: LoggedZxid;
   /**
-   * Whether the loss is permanent. That is the case if the server then became the leader, or synchronized with a leader
-   * that also lacks the data.
+   * Whether the data is lost for good: the server then became the leader, or followed a leader that also lacks the
+   * data.
    */
   isProven: boolean;
 }
 
 /**
- * Transactions that a server removed from its log, but still has in a snapshot. `cut` is the zxid that its log was
- * truncated to.
+ * Transactions that a server truncated from its transaction log but still has in a snapshot. `cut` is the last zxid
+ * left in the transaction log.
  */
 export interface TruncationRemnant {
   readonly snapshot: LoggedZxid;
   readonly cut: LoggedZxid;
 }
 
-/** Data that a server replaced with the data of a leader. */
+/** Data that a server lost when it copied the data of a leader. */
 export interface OverwrittenData {
   readonly had: LoggedZxid;
   readonly leader: number;
-  /** The zxid of the leader, with the line in which the server synchronizes. */
+  /** The leader's zxid, and the log line in which this server takes over the leader's data. */
   readonly taken: LoggedZxid;
   /** Whether the server truncated its transaction log. */
   readonly isCut: boolean;
@@ -46,20 +45,19 @@ const maxLeaders = 1000;
 export class ZxidTracker {
   loss: DataLoss | undefined;
   /**
-   * Transactions that survived a truncation, because TRUNC shortens the log but leaves a newer snapshot
-   * (ZOOKEEPER-1549).
+   * Transactions that the leader told this server to delete (TRUNC), but that remain in a snapshot (ZOOKEEPER-1549).
    */
   remnant: TruncationRemnant | undefined;
   /** The data that this server lost by synchronizing with a leader whose database was empty. */
   overwritten: OverwrittenData | undefined;
   /**
-   * The data that this server lost by synchronizing with a leader from an older epoch. This is normal if no leader ever
-   * served in the newer epoch.
+   * Data that this server lost because its leader had data from an older epoch. This is normal if no leader served
+   * clients in the epoch of the lost data.
    */
   replaced: OverwrittenData | undefined;
   /** The last zxid that the server logged as its own. */
   held: LoggedZxid | undefined;
-  /** The zxid in the last received vote for each candidate. */
+  /** The zxid of each candidate, by server id, from the last vote for that candidate. */
   readonly voted = new Map<number, bigint>();
   /** The vote of the peer that reported itself as LEADING while this server was LOOKING. */
   #leading: LoggedVote | undefined;
@@ -79,8 +77,8 @@ export class ZxidTracker {
         this.#isRestarted = true;
         break;
       case "loaded":
-        // A server reloads its data after truncating its log. If the loaded zxid is above the truncation point, the
-        // truncated transactions survived.
+        // A server reloads its data after it truncates its transaction log. If the reloaded zxid is too high, a
+        // snapshot still contains the truncated transactions.
         if (this.#cut && entry.zxid > this.#cut.zxid) this.#recordRemnant({ zxid: entry.zxid, evidence });
         this.#cut = undefined;
         this.#recordZxid({ zxid: entry.zxid, evidence });
@@ -98,7 +96,7 @@ export class ZxidTracker {
         this.#recordSync(entry);
         break;
       case "quorum":
-        // The server became the leader with its older data, so the lost transactions will not come back.
+        // The server now leads a quorum, so no other server will restore the transactions that it lost.
         if (this.loss) this.loss.isProven = true;
         break;
       case "notification":
@@ -107,15 +105,13 @@ export class ZxidTracker {
     }
   }
 
-  /**
-   * Detects a synchronization that discards this server's data, because the leader has an empty database or an older
-   * epoch.
-   */
+  /** Detects that this server loses data by syncing with a leader whose database is empty or from an older epoch. */
   #detectOverwrite({ mode, zxid }: Extract<Entry, { kind: "sync" }>, evidence: Evidence): void {
     const [had, elected] = [this.held, this.#leading];
     if (mode === "DIFF" || !had || counterOf(had.zxid) === 0 || !elected || elected.leader === null) return;
     const given = { had, leader: elected.leader, taken: { zxid: elected.zxid, evidence }, isCut: mode === "TRUNC" };
-    // If the server's data is from the current leader's own epoch, the data came from that leader, so nothing is lost.
+    // Check that the server's data is from before this leader was elected. Newer data came from this leader, so it is
+    // not lost.
     const isOlder = epochOf(had.zxid) <= elected.peerEpoch || (zxid !== null && epochOf(had.zxid) < epochOf(zxid));
     if (elected.zxid === 0n && isOlder) this.overwritten ??= given;
     else if (zxid !== null && epochOf(zxid) < epochOf(had.zxid)) this.replaced ??= given;
@@ -141,8 +137,8 @@ export class ZxidTracker {
   }
 
   /**
-   * Updates `loss` after a synchronization: clears it if the leader restored the data, and otherwise confirms it. A
-   * truncation requested by the leader does not count as a loss.
+   * Updates `loss` when the server syncs with a leader. If the leader has the lost data, clears `loss`. Otherwise marks
+   * it as permanent. Data that the leader tells the server to truncate does not count as lost.
    */
   #recordSync({ mode, zxid }: Extract<Entry, { kind: "sync" }>): void {
     const { loss } = this;

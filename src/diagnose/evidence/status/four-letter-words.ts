@@ -1,4 +1,7 @@
-/** Reads responses to `srvr`, `stat`, `mntr` and `ruok`, and those of the AdminServer, from a file or a terminal session. */
+/**
+ * Reads a server's responses to `srvr`, `stat`, `mntr`, `ruok` and AdminServer requests, from a file or a terminal
+ * session.
+ */
 
 import { areNamesZeroBased, sidFromName } from "../../../logs/identity/id-from-name.ts";
 import { translateOsMessages } from "../../../logs/os-messages/chinese.ts";
@@ -42,8 +45,8 @@ function parseMode(line: string): StatusMode | undefined {
 }
 
 /**
- * Matches a host name in front of a response, as in `zk1: …` or `zk1 => …`. A space alone separates the two only if the
- * name contains a digit or a dot.
+ * Matches a host name in front of a response, as in `zk1: …`, `zk1 => …` or `zk1 …`. In the last form, the name must
+ * contain a digit or a dot.
  */
 const hostPrefix = /^\s*(?:([\w.-]+) *(?::|=>|->) *|(?=\S*[\d.])(\w[\w.-]+)\s+)(\S.*)$/;
 
@@ -63,7 +66,9 @@ export function hasStatusResponses(lines: readonly string[]): boolean {
 const startupFailure =
   /\b\w+Exception\b|already running as process|FAILED TO START|main class|加载主类|: line \d+: |: (?:No such file or directory|Permission denied|command not found)/;
 
-/** Returns whether a text consists of status responses. Logs and terminal sessions with startup errors do not count. */
+/**
+ * Returns whether a text contains responses to commands such as `srvr`, and has neither log lines nor startup errors.
+ */
 export function looksLikeStatusOutput(text: string): boolean {
   return (
     hasStatusResponses(splitLines(text)) &&
@@ -72,7 +77,7 @@ export function looksLikeStatusOutput(text: string): boolean {
   );
 }
 
-/** Returns the responses in a document, each with its server if that is known. */
+/** Returns the responses to commands such as `srvr` in a pasted text, each with the server that sent it, if known. */
 export function readStatusResponses(document: Document): StatusResponse[] {
   const statuses = readStatusList(document.text);
   if (statuses.length > 0) return statuses.map((status) => toListedResponse(document, status));
@@ -89,7 +94,7 @@ export function readStatusResponses(document: Document): StatusResponse[] {
     const { host: shown, text: line } = splitHostPrefix(whole);
     const host = shown ?? looped.get(at);
     const mode = parseMode(line);
-    // The host may be on its own line between two lines of dashes.
+    // A line below a row of dashes may be a heading with a host name, so parse the two lines together.
     const here = mode === undefined ? commandTarget(/^[-=]{3,}$/.test(above) ? `${above} ${line}` : line) : undefined;
     above = line;
     const next = host === undefined ? here : host === asked.host ? undefined : { host, isPod: false };
@@ -121,8 +126,8 @@ function toUnreachableResponse(document: Document, { host, isPod, port, line }: 
 }
 
 /**
- * Returns whether a failed status check of the local server is outdated, because a later line shows a client session on
- * localhost.
+ * Returns whether a failed status check on localhost is outdated, because a client later connected to localhost
+ * successfully.
  */
 function isServedAfter({ mode, host, evidence }: StatusResponse, lines: readonly string[]): boolean {
   if ((mode !== "not-serving" && mode !== "unreachable") || host !== "") return false;
@@ -130,7 +135,7 @@ function isServedAfter({ mode, host, evidence }: StatusResponse, lines: readonly
   return below.some((line) => /Session establishment complete on server (?:localhost|127\.0\.0\.1)\b/.test(line));
 }
 
-/** Builds the response of a server in a status list of Solr or Exhibitor. */
+/** Converts one server's entry on the status page of Solr or Exhibitor to a `StatusResponse`. */
 function toListedResponse(document: Document, { host, mode }: Status): StatusResponse {
   const at = document.lines.findIndex(
     (line) => /"host(?:name)?" ?:/.test(line) && (line.includes(`"${host}"`) || line.includes(`"${host}:`)),
@@ -140,8 +145,8 @@ function toListedResponse(document: Document, { host, mode }: Status): StatusRes
 }
 
 /**
- * Tracks the line at which a terminal session last switched to another server, judging by the host and the
- * configuration path.
+ * Tracks where the output of the current server begins in a terminal session. A new host or a new zoo.cfg path means a
+ * new server.
  */
 class ServerSection {
   since = 1;
@@ -211,20 +216,23 @@ export function assignResponsesToServers(
     ...servers.flatMap(({ id, endpoints }) => endpoints.map(({ host }) => ({ id, host }))),
     ...logs.flatMap(({ hosts }) => Array.from(hosts, ([id, place]) => ({ id, host: stripPort(place) }))),
   ];
-  /** Returns the id of the server on a host. A pod's short name matches its full DNS name. */
+  /**
+   * Returns the id of the server that runs on `host`. A short name such as zk-0 also matches zk-0.zk-hs.default.svc.
+   */
   const listedAt = (host: string) =>
     host === ""
       ? undefined
       : (places.find((one) => one.host === host) ?? places.find((one) => one.host.startsWith(`${host}.`)))?.id;
   const isFromZero = areNamesZeroBased(answers.map(({ evidence }) => evidence.file));
-  // Detect names that are numbered from 0, where zk-0 is server 1. Either a name has the number 0, or a log file's
-  // number is one less than its server id.
+  // Detect whether host names count from 0, so that zk-0 is server 1. The signs are a host such as zk-0, or a file such
+  // as zk-1.log that server 2 wrote.
   const isZero =
     (answers.some(({ sid }) => sid === 0) && !servers.some(({ id }) => id === 0)) ||
     logs.some(({ sid, first, logsState }) => logsState && sid > 0 && sidFromName(first.file, false) === sid - 1);
   return answers.map((answer) => {
     const { host, evidence, sid } = answer;
-    // Add 1 only to ids that were taken directly from a host name. Ids from a pod list already count from 1.
+    // Check whether `sid` is simply the number in the host name. An id from `kubectl get pods` has already been
+    // increased by 1.
     const isPlain = sid !== undefined && sid === sidFromName(host, false);
     const asked = host === "" ? hostInName(evidence.file, new Set(places.map((one) => one.host))) : host;
     const own = sid === undefined ? undefined : sid + (isZero && isPlain ? 1 : 0);
@@ -232,7 +240,9 @@ export function assignResponsesToServers(
   });
 }
 
-/** Returns the only known host in a file name such as 10.0.0.3.txt, or "" if there is not exactly one. */
+/**
+ * Returns the host that a file is named after, as in 10.0.0.3.txt. Returns "" unless exactly one of `hosts` matches.
+ */
 function hostInName(file: string, hosts: ReadonlySet<string>): string {
   const name = file.split(/[/\\]/).at(-1) ?? "";
   const isPart = (host: string) => {

@@ -1,12 +1,18 @@
-/** Decides which responses still apply. A terminal session can show a server both before and after a restart. */
+/**
+ * Drops outdated responses to status commands such as `srvr`. A terminal session can show a server both before and
+ * after a restart.
+ */
 import { sidFromName } from "../../../logs/identity/id-from-name.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import type { StatusMode, StatusResponse } from "./status-response.ts";
 
-/** Modes that show nothing about the role of a server. */
+/** The status responses that do not say whether a server leads or follows. */
 const stateless: ReadonlySet<StatusMode> = new Set(["alive", "refused"]);
 
-/** Returns the responses that still apply. If several servers share a host, also identifies the server of each response. */
+/**
+ * Returns the status responses that no later response makes outdated. If several servers share a host, also works out
+ * which one sent each response.
+ */
 export function selectLatestResponses(answers: readonly StatusResponse[]): StatusResponse[] {
   const received = answers.filter(({ mode }) => mode !== "unreachable");
   const current = new Map(
@@ -21,7 +27,7 @@ export function selectLatestResponses(answers: readonly StatusResponse[]): Statu
   });
 }
 
-/** Returns whether a leader's status response is outdated, because a former follower later responds as the leader. */
+/** Returns whether a "Mode: leader" response is outdated, because a follower has since become the leader. */
 function isDeposed(answer: StatusResponse, at: number, answers: readonly StatusResponse[]): boolean {
   return answers.slice(at).some((later, further) => {
     if (later.mode !== "leader" || isSameServer(later, answer) || !isIdentified(later)) return false;
@@ -34,14 +40,14 @@ function isSameServer(one: StatusResponse, other: StatusResponse): boolean {
   return one.host === other.host && one.config === other.config;
 }
 
-/** Returns whether the host or the configuration path identifies the server. */
+/** Returns whether a response shows which server sent it, by a host name or by a path such as zk2/zoo.cfg. */
 function isIdentified({ host, config }: StatusResponse): boolean {
   return host !== "" || sidFromName(config, false) !== undefined;
 }
 
 /**
- * Returns whether `later` is a successful response from the same host and port. The port must match, because other
- * ports of the host may still be closed.
+ * Returns whether the response `later` comes from the given host and port. A response on another port does not prove
+ * that this port is open.
  */
 function respondsLater({ host, port }: StatusResponse, later: StatusResponse): boolean {
   return host !== "" && later.host === host && later.port === port && later.mode !== "unreachable";
@@ -62,8 +68,8 @@ function latestPerServer(answers: readonly StatusResponse[]): StatusResponse[] {
 }
 
 /**
- * Drops status responses that a later response contradicts. Keeps all responses if any has no known server, because
- * they may come from different hosts.
+ * Drops the status responses of one server that its latest response contradicts. Drops nothing if a sender is unknown,
+ * because the responses may then come from different servers.
  */
 function dropOutdated(answers: readonly StatusResponse[]): StatusResponse[] {
   if (!answers.every(isIdentified)) return [...answers];
@@ -71,7 +77,10 @@ function dropOutdated(answers: readonly StatusResponse[]): StatusResponse[] {
   return answers.filter(({ mode }) => stateless.has(mode) || mode === last?.mode);
 }
 
-/** Identifies one of several servers on a host by its configuration path, and adds its port to the host name. */
+/**
+ * Labels a response from a host that runs several servers. Takes the server id from the zoo.cfg path, and adds the port
+ * to the host name.
+ */
 function identifyOnSharedHost(answer: StatusResponse, place: string): StatusResponse {
   const sid = sidFromName(answer.config, false);
   const host = answer.host === "" || place === "" ? answer.host : `${answer.host}:${answer.port ?? place}`;

@@ -9,7 +9,7 @@ import { emptyStatusDetails, type StatusResponse } from "./status-response.ts";
 
 /** Matches the age of a pod that is less than two minutes old, and so is not expected to be ready yet. */
 const startupAge = /^(?:\d+s|1m(?:\d+s)?)$/;
-/** A pod that is not ready and has at least this many restarts is in a crash loop, which `system-kills.ts` reports. */
+/** A pod that is still not ready after this many restarts is in a crash loop. `system-kills.ts` reports such pods. */
 const manyRestarts = 5;
 /** Matches the first line of `systemctl status`. */
 const unitHeading = /^\W*([\w@.-]+)\.service - /;
@@ -21,7 +21,10 @@ interface Process {
   readonly isReady: boolean;
 }
 
-/** Returns the servers that are listed as running. If a server is listed several times, its last row is used. */
+/**
+ * Returns the servers that kubectl, docker or systemctl show as running. If a server is listed several times, its last
+ * line wins.
+ */
 export function readWorkloadStatus(document: Document): StatusResponse[] {
   const found = new Map<string, StatusResponse>();
   const isFromZero = areDeploymentsZeroBased(document.text);

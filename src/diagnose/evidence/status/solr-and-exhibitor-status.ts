@@ -12,7 +12,7 @@ export function isStatusListLine(line: string): boolean {
   return /"(?:isLeader|zk_server_state)" ?:/.test(line);
 }
 
-/** Returns every server in the JSON document inside a text. Other terminal output may surround the document. */
+/** Returns the servers in the JSON status of Solr or Exhibitor. Other terminal output may surround the JSON. */
 export function readStatusList(text: string): Status[] {
   const from = text.search(/^[^\S\n]*[[{]/m);
   const to = Math.max(text.lastIndexOf("}"), text.lastIndexOf("]")) + 1;

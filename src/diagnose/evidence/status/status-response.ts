@@ -16,7 +16,7 @@ export interface StatusResponse {
   readonly host: string;
   /** The port that was asked, or null if it is not shown. */
   readonly port: number | null;
-  /** The configuration file that zkServer.sh names, or "". */
+  /** The path in zkServer.sh's "Using config:" line, or "" if there is none. */
   readonly config: string;
   readonly mode: StatusMode;
   /** Present if the server is a leader with `leaderServes=no`, which responds that it is not serving. */
@@ -30,13 +30,10 @@ export interface StatusResponse {
   readonly voters: number | null;
   /** The id of the leader, if the response contains it. */
   readonly leader: number | null;
-  /** The command that was refused. */
+  /** The four-letter word that the server refused to run, if any. */
   readonly command: string | null;
   readonly evidence: Evidence;
-  /**
-   * The first line of the section of the terminal session that is about this server. Undefined for other kinds of
-   * input.
-   */
+  /** The line number at which this server's output begins in a terminal session. Undefined for other kinds of input. */
   readonly since?: number;
 }
 
