@@ -49,8 +49,8 @@ export function runRules(facts: Facts): LinkedFindings {
 }
 
 /**
- * Reports only unknown errors, for logs of several ensembles that cannot be separated. Other rules could give false
- * results.
+ * Used instead of `runRules` if the logs of several ensembles cannot be separated. Reports only unknown errors, because
+ * other rules would compare unrelated servers.
  */
 export function runRulesOnMixedLogs(facts: Facts): LinkedFindings {
   const causes = determineLeadership(facts).isSeen ? [] : errorsInLogsWithoutElections(facts.logsWithoutElections);
@@ -58,8 +58,8 @@ export function runRulesOnMixedLogs(facts: Facts): LinkedFindings {
 }
 
 /**
- * Prepares the findings for the report. Merges repeated findings, marks each as observed or inferred, and sorts them.
- * Also adds a server's startup error to the finding about the wrong zoo.cfg line.
+ * Prepares the findings for the report: merges repeats, marks each as observed or inferred, and sorts them. A finding
+ * about a wrong zoo.cfg line also gets the startup error that it caused.
  *
  * @param select filters and adjusts the sorted findings as the user asked
  */
@@ -75,7 +75,7 @@ export function arrangeForReport(
   return { findings: quoteStartupComplaint(arrange(causes), hidden, rules), explained: hidden };
 }
 
-/** Runs the ordinary rules, marks faults that a restart fixed, and then runs the dependent rules. */
+/** Runs the rules that need only the input, and then the rules that need the findings of other rules. */
 function runChecks(facts: Facts): Finding[] {
   const check = (stage: AnyRule["stage"], earlier: readonly Finding[]) =>
     rules.all.flatMap((rule) =>
@@ -91,8 +91,8 @@ function mergeFindings(findings: readonly Finding[], facts: Facts): Finding[] {
 }
 
 /**
- * Returns findings for stack traces that were pasted without a log, but only if no leader is shown and no rule has
- * found a cause.
+ * Returns findings for stack traces that were pasted without a log. This is a last resort, used only if there is no
+ * known leader and no other cause.
  */
 function fallBackOnStackTraces(findings: readonly Finding[], facts: Facts): Finding[] {
   const isSymptom = (finding: Finding) =>
@@ -100,7 +100,9 @@ function fallBackOnStackTraces(findings: readonly Finding[], facts: Facts): Find
   return findings.every(isSymptom) && !determineLeadership(facts).isSeen ? classifyStackTraces(facts) : [];
 }
 
-/** Drops the findings that rely on the absence of log lines, if a log has gaps. */
+/**
+ * If a log has gaps, drops the findings that are based on a message not being logged. The message could be in a gap.
+ */
 function dropUnprovable(findings: readonly Finding[], { isExcerpt }: Facts): Finding[] {
   return findings.filter((finding) => !isExcerpt || !rules.needsWholeLog(finding));
 }
@@ -113,7 +115,7 @@ function absorb(causes: readonly Finding[], explained: readonly Finding[], facts
   return causes.map((finding) => rules.of(finding).absorb?.(finding, explained, facts) ?? finding);
 }
 
-/** Runs the rules of the stage "late" in order, each with the findings so far, and then drops redundant findings. */
+/** Runs the "late" rules, which see all findings so far. Then drops the findings that have become redundant. */
 function runLateChecks(causes: readonly Finding[], all: readonly Finding[], facts: Facts): Finding[] {
   const reported = [...causes];
   for (const rule of rules.all) {

@@ -43,21 +43,21 @@ function writersIn({ text }: TailBuffer): Set<number> {
 }
 
 /**
- * Collects log records, configurations and other input, and then runs the diagnosis. Only the first and last line of
- * each kind of message are kept, so logs may have any length. Each server's records must be added in order. Records of
- * different servers may be interleaved.
+ * Collects logs, configurations and other input, and then runs the diagnosis. Logs may have any length, because only
+ * the first and last line of a repeated message are kept. Add each server's records in order. Different servers may be
+ * interleaved.
  */
 export class Collector {
   /**
-   * Maps each file's stream number to the stream number of its log. All rolled files of one log share the number of the
-   * first file.
+   * Maps the id of each file (its `stream`) to the id of its log. A rotated log has several files, which all map to the
+   * id of the first file.
    */
   readonly #streams = new Map<number, number>();
-  /** The summary of each server log, by stream number. */
+  /** The summary of each server log, by the log's id (its `stream`). */
   readonly #logs = new Map<number, ServerLog>();
   /** For each sid, the log that has the server's most recent record. */
   readonly #latest = new Map<number, ServerLog>();
-  /** The logs by the file in which they end. It is built on demand, and discarded when a record is added. */
+  /** A cache of the logs, keyed by the name of their last file. Adding a record clears the cache. */
   #byLastFile: Map<string, ServerLog[]> | undefined;
   readonly #lives = new Map<number, ProcessTracker>();
   readonly #clocks = new Map<number, MonotonicClock>();
@@ -93,8 +93,7 @@ export class Collector {
   add(read: LogRecord, isRival = false): void {
     this.#byLastFile = undefined;
     const stream = this.#streams.get(read.stream) ?? this.#streamOf(read, isRival);
-    // A restart that was only inferred from votes counts toward the server's downtime, but is not recorded as a process
-    // start.
+    // This restart was not logged, only inferred from votes. Use it only to track when the server was down.
     if (read.entry.kind === "start" && read.entry.isInferred) {
       this.#logs.get(stream)?.presence.add(read);
       return;
@@ -119,7 +118,9 @@ export class Collector {
     if (role) this.#echoed.set(entry.sid, { sid: entry.sid, role });
   }
 
-  /** Returns the stream number to use for a new file. A file that continues a rolled log gets that log's number. */
+  /**
+   * Returns the id of the log that a new file belongs to. The file either continues a rotated log or starts a new log.
+   */
   #streamOf(first: LogRecord, isRival: boolean): number {
     const before =
       isRival || beginsProcess(first)
@@ -129,7 +130,6 @@ export class Collector {
     return before?.stream ?? first.stream;
   }
 
-  /** Creates the trackers for a new log from its first record. */
   #begin(record: LogRecord): ServerLog {
     const { stream, sid } = record;
     const log = new ServerLog(record, this.#latest.get(sid));
@@ -140,8 +140,8 @@ export class Collector {
   }
 
   /**
-   * Returns the record's time in ms, corrected if the system clock was set back during an election. Any other backward
-   * jump resets the correction.
+   * Returns the record's time in ms, corrected if the system clock was set back during an election. If time jumps back
+   * outside an election, the correction is reset to 0.
    */
   #steady(stream: number, { ms, entry }: LogRecord): number {
     const before = this.#clocks.get(stream);
@@ -161,24 +161,22 @@ export class Collector {
     this.#answers.push(...readStatusResponses(document));
   }
 
-  /** Adds what the readers found in text other than log lines. */
+  /** Adds information that does not come from log lines, such as the output of `ps` or `kubectl`. */
   addObservations(besides: Observations): void {
     this.#besides.push(besides);
     for (const { evidence } of [...besides.neighbours, ...besides.lostSettings])
       this.#foreign.add(`${evidence.file}:${evidence.line}`);
   }
 
-  /** Records that the server id of a file was only guessed from a name. */
+  /** Records that a file's server id was only guessed from a name, such as `zk2.log`. */
   assume(assumed: Assumed): void {
     this.#assumed.push(assumed);
   }
 
-  /** Records that lines were omitted from a log. */
   addExcerpt(): void {
     this.#isExcerpt = true;
   }
 
-  /** Adds a server log that has no election messages. */
   addQuiet(file: string, tail: TailBuffer): void {
     const [sid, ...others] = writersIn(tail);
     this.#isFromWindows ||= tail.text.includes("\r\n");
@@ -211,9 +209,9 @@ export class Collector {
   /**
    * Runs the rules on everything that was added.
    *
-   * @param elections the elections found in the same logs, which are needed to report repeated elections
-   * @param isWanted returns whether to report a finding. Its argument `lasts` returns whether the problem is still
-   * present when the logs end. If a finding is omitted, its symptoms are omitted too.
+   * @param elections the elections in the logs, needed to report repeated elections
+   * @param isWanted returns false to omit a finding and its symptoms. It can call `lasts` to ask whether the problem is
+   * still present when the logs end.
    */
   diagnose(
     elections: readonly ElectionSummary[],
@@ -286,7 +284,7 @@ export class Collector {
       ...sourceFilesOf(facts.machines),
     ]);
     const variables = envVariablesBySetting(facts);
-    // A file that contains only IP addresses or startup exceptions is counted as checked input only if there is no
+    // Some files contain only IP addresses or startup exceptions. The report counts them as checked only if there is no
     // other input.
     const starts = besides.thrown.filter(({ from }) => from === "start");
     const addressed = new Set([...besides.ownNames, ...facts.machines.addresses, ...starts].map(fileOf));
@@ -342,8 +340,8 @@ export class Collector {
   }
 
   /**
-   * Corrects the server id in a finding if the id was guessed from the log's file name. Uses the id in the myid file,
-   * provided that the input has exactly one log and one myid file.
+   * Replaces a server id that was guessed from a file name with the id from the myid file. Applies only if the input
+   * has exactly one log and one myid file.
    */
   #renamed(finding: Finding): Finding {
     const [{ file, sid } = { file: "", sid: 0 }] = this.#assumed;

@@ -12,8 +12,8 @@ export function listedHosts({ servers }: ConfigFile): string[] {
 }
 
 /**
- * Groups configurations by ensemble. A configuration without a server list is included only if another configuration
- * lists its container.
+ * Groups configurations by ensemble. A configuration without server lines joins an ensemble whose server lines name its
+ * container. Otherwise it is left out.
  */
 export function groupConfigsByEnsemble(configs: readonly ConfigFile[], myids: readonly MyidFile[]): ConfigFile[][] {
   const variants = findVariants(configs, myids);
@@ -37,8 +37,8 @@ function groupBySharedHosts(configs: readonly ConfigFile[]): ConfigFile[][] {
 }
 
 /**
- * Returns the host names used to match a configuration to an ensemble: the hosts in its server lines, and its container
- * name. `localhost` is ignored if it is a container's only server line.
+ * Returns the container name and the listed hosts of a configuration. Configurations that share one of these names
+ * belong to the same ensemble.
  */
 function identifyingHosts(config: ConfigFile): string[] {
   const { container, servers } = config;
@@ -55,8 +55,8 @@ function mayBeSameHost(one: string, other: string): boolean {
 }
 
 /**
- * Finds Compose services that have the same server id but are alternatives, and so never run together. Alternatives are
- * in different profiles, or have the same name in two files of one folder. Returns a label for each alternative.
+ * Finds Compose services that share a server id but never run together, for example because they are in different
+ * profiles. Returns a label per service. Services with different labels are in different ensembles.
  */
 function findVariants(configs: readonly ConfigFile[], myids: readonly MyidFile[]): Map<ConfigFile, string> {
   const ids = new Map(myids.map(({ file, id }) => [file, id]));

@@ -5,7 +5,7 @@ import { detectUtf16 } from "../../text/encoding.ts";
 export interface FileHead {
   /** The beginning of the file, decoded. */
   readonly head: string;
-  /** All bytes of the file, including those of the head. */
+  /** All bytes of the file, including the beginning that `head` already contains. */
   readonly rest: AsyncIterable<Uint8Array>;
   /** Closes the file if the caller does not read `rest` to its end. */
   readonly close: () => Promise<unknown>;
@@ -14,7 +14,7 @@ export interface FileHead {
 /** Minimum number of bytes that are read to classify a file. A pipe may need several reads to deliver them. */
 const headBytes = 1 << 16;
 
-/** Reads and decodes the first chunks. The result still yields all bytes of the file. */
+/** Reads and decodes the beginning of a file. The caller can still read the whole file from the returned `rest`. */
 export async function readFileHead(chunks: AsyncIterable<Uint8Array>): Promise<FileHead> {
   const iterator = chunks[Symbol.asyncIterator]();
   const first: Uint8Array[] = [];
@@ -34,8 +34,8 @@ export async function readFileHead(chunks: AsyncIterable<Uint8Array>): Promise<F
 }
 
 /**
- * Maximum number of lines that are used to classify a file. It limits the work, because dozens of readers scan each
- * line.
+ * Maximum number of lines that are used to detect a file's type. The limit saves time, because dozens of parsers scan
+ * each line.
  */
 export const maxHeadLines = 30_000;
 
@@ -56,7 +56,10 @@ async function* concatChunks(
 /** Maximum length of a configuration, in characters. Reading stops after this. */
 export const maxConfig = 1 << 20;
 
-/** Returns a decoder for the encoding of a file. A byte order mark is kept, because the server reads it too. */
+/**
+ * Returns a decoder for a file's encoding. The decoder keeps a byte order mark, because ZooKeeper does not skip it
+ * either.
+ */
 function decoderOf(head: Uint8Array) {
   return new TextDecoder(detectUtf16(head) ?? "utf-8", { ignoreBOM: true });
 }

@@ -39,7 +39,7 @@ export type Input =
       /** The file that `text` is from. Default: the file that is being read. */
       readonly file?: string;
       readonly override?: NamedText | undefined;
-      /** Distinguishes this deployment from others in the same text. */
+      /** Identifies this group of containers, because one pasted text can define several groups. */
       readonly origin?: string;
       /** The name of the environment variable from which a Compose file takes its server list, such as `${SERVERS}`. */
       readonly serverListVariable?: string | undefined;
@@ -57,7 +57,10 @@ export type SiblingFileReader = (name: string) => Promise<string | undefined>;
 /** Matches the values of Confluent's Helm chart. */
 const confluentChartValues = /^cp-zookeeper *:\s*(?:#.*)?\n(?: .*\n|\s*\n)*? +servers *: *\d/m;
 
-/** Returns the inputs in a file. Returns undefined, and leaves the file unread, if it may contain a log. */
+/**
+ * Parses a file that is not a log, such as zoo.cfg, myid or a Compose file. Returns undefined, without consuming the
+ * file, if it may contain a log.
+ */
 export async function readInputs(
   file: string,
   { head, rest }: FileHead,
@@ -68,12 +71,13 @@ export async function readInputs(
   const dataFile = head === "" ? parseDataFileName(file, true) : undefined;
   if (dataFile) return [{ kind: "data-file", dataFile }];
   if (isPlainManifest(head) && !looksLikeConfig(head) && !looksPasted(head)) {
-    // Ignore status responses in a manifest, because they are only strings in its scripts and probes.
+    // A Kubernetes manifest can contain text such as "Mode: leader" in its scripts. Do not treat that as a server's
+    // response.
     const inputs = (await findEmbeddedInputs(file, head)).filter(({ kind }) => kind !== "status");
     if (inputs.length > 0 || isServerLog(head)) return inputs;
   }
-  // Return undefined for a pasted text, which `findEmbeddedInputs` handles. A .cfg, .conf or .properties file is never
-  // split into several configurations, because a repeated setting in such a file is a mistake.
+  // Leave pasted text to `findEmbeddedInputs`. Repeated settings suggest several pasted configurations, except in a
+  // .cfg, .conf or .properties file.
   if (hasSurroundingText(head) || (!/\.(?:cfg|conf|properties)$/.test(file) && hasMultipleConfigs(head)))
     return undefined;
   // Read status output as a terminal session, which may also show configurations and other commands.
@@ -133,14 +137,14 @@ async function readComposeWithOverride(file: string, readSibling: SiblingFileRea
   return input.servers.length > 0 ? input : undefined;
 }
 
-/** Reads the StatefulSets and Services of a Kubernetes manifest, or those that Helm values describe. */
+/** Reads the StatefulSets and Services from a Kubernetes manifest or a Helm values file. */
 async function readKubernetesInputs(text: string): Promise<Input[]> {
   const workloads = await readWorkloads(text);
   if (workloads.sets.length + workloads.services.length > 0) return [{ kind: "kubernetes", text, workloads }];
   return /^replicaCount *:/m.test(text) ? [{ kind: "helm-values" }] : [];
 }
 
-/** Returns the content of a pasted text other than log lines, such as command output and configurations. */
+/** Extracts command output, configurations and other inputs from a pasted text. Log lines are not included. */
 export async function findEmbeddedInputs(file: string, pasted: string): Promise<Input[]> {
   if (!/\S/.test(pasted)) return [];
   const document = new Document(file, stripMarkupFromText(pasted));
@@ -160,7 +164,10 @@ export async function findEmbeddedInputs(file: string, pasted: string): Promise<
   return [...inputs, ...(await readKubernetesInputs(text))];
 }
 
-/** Reads `docker run` commands. Falls back to the output of `env` if nothing else in the text describes containers. */
+/**
+ * Returns the containers that the `docker run` commands in a text start. If the text defines no containers, uses the
+ * output of `env` instead.
+ */
 function readContainersFromTerminal(
   document: Document,
   embeddedFiles: readonly EmbeddedFile[],

@@ -15,9 +15,10 @@ export interface ConfiguredEnsemble {
 }
 
 /**
- * Moves the files in `all` into one new store per ensemble. A configuration that fits no ensemble stays in `all`. A
- * myid or data file that fits no ensemble is dropped. If there is only one ensemble, nothing is moved and the result is
- * empty.
+ * Moves the files in `all` into one new store per ensemble. Returns an empty list, and moves nothing, if there is only
+ * one ensemble.
+ *
+ * If a file fits no ensemble, a configuration stays in `all`, and a myid or data file is dropped.
  */
 export function separateEnsembles(all: ConfigStore): ConfiguredEnsemble[] {
   const groups = groupConfigsByEnsemble(all.configs, all.myids);
@@ -68,7 +69,7 @@ export function findEnsembleOfLogs(
   logs: readonly { readonly file: string; readonly tail: TailBuffer }[],
 ): ConfiguredEnsemble | undefined {
   if (ensembles.length === 0) return undefined;
-  // A pasted text may contain the configurations too, so only its log lines count.
+  // Search only the log lines for host names, because a pasted text may also contain the configurations.
   const lines = logs.flatMap(({ tail }) =>
     tail.text.split("\n").filter((line) => /\b(?:INFO|WARN|ERROR)\b/.test(line)),
   );

@@ -20,7 +20,7 @@ export interface Diagnosis {
   };
   readonly verdict: Verdict;
   /**
-   * The pod, container, host or file names of servers whose ids could only be guessed. The report shows these names
+   * Names for the servers whose ids could only be guessed, such as a pod or host name. The report shows these names
    * instead of the ids.
    */
   readonly names: readonly ServerName[];
@@ -29,8 +29,8 @@ export interface Diagnosis {
    */
   readonly variables?: Readonly<Record<string, string>>;
   /**
-   * The variables, scripts or mounted files that a deployment needs but whose content is unknown. Findings that depend
-   * on them are left out. Absent if there are none.
+   * Variables, scripts or mounted files that the containers use, but whose content is not in the input. Findings that
+   * depend on them are left out.
    */
   readonly unchecked?: readonly Unevaluated[];
   /** The leader and its followers at the end of the logs. */
@@ -50,7 +50,7 @@ export interface Diagnosis {
 }
 
 export interface EnsembleDiagnosis extends Omit<Diagnosis, "ensembles"> {
-  /** A label for the ensemble: its folder, a file pattern that matches only its logs, or the names of its log files. */
+  /** A label for the ensemble, such as its folder or the names of its log files. */
   readonly name: string;
   /** The ensemble's log files. */
   readonly files: readonly string[];
@@ -61,7 +61,10 @@ export type Verdict = { readonly kind: "healthy" | "problems" } | { readonly kin
 
 /** The reason why a diagnosis is inconclusive. */
 export type Doubt =
-  /** The input has only a few lines of each log. `lines` is their number if it is the same for all logs. */
+  /**
+   * The input has only a few lines of each log. `lines` is the number of lines per log, or null if the logs differ in
+   * length.
+   */
   | { readonly why: "few-lines"; readonly lines: number | null }
   /** The logs are excerpts with omitted lines. */
   | { readonly why: "excerpt" }
@@ -83,7 +86,7 @@ export type Doubt =
   | { readonly why: "answers" }
   /** There is a leader, but the servers in `sids` are still LOOKING. */
   | { readonly why: "joining"; readonly sids: readonly number[] }
-  /** The logs end soon after startup, when the servers in `sids` could not be reached yet. */
+  /** The logs end soon after startup. The servers in `sids` were unreachable, but may simply not have started yet. */
   | { readonly why: "awaited"; readonly sids: readonly number[] }
   /** A client established a session, but there is no output from the server itself. */
   | { readonly why: "served" }
@@ -93,7 +96,7 @@ export type Doubt =
   | { readonly why: "supervisor"; readonly by: Supervisor; readonly serves: boolean }
   /** The input has only files from a data directory. */
   | { readonly why: "data" }
-  /** The configurations show no problem, but these other files were not recognized. */
+  /** The configurations show no problem, but the input also has `files` that were not recognized. */
   | { readonly why: "unread"; readonly files: readonly string[] }
   /** The logs are from several ensembles. `groups` lists the files of each. */
   | { readonly why: "mixed"; readonly groups: readonly (readonly string[])[] };
@@ -103,8 +106,8 @@ export interface Leadership {
   /** The id of the leader, or null if the input shows no leader with a quorum. */
   readonly leader: number | null;
   /**
-   * The server that logged that it was elected, although no quorum is confirmed. Set only if `leader` is null and no
-   * server is LOOKING.
+   * A server that won an election, but is not known to have a quorum of followers. Null if `leader` is set or a server
+   * is LOOKING.
    */
   readonly elected: number | null;
   /** Whether the logs show that the leader still has a quorum when the logs end. */
@@ -114,14 +117,14 @@ export interface Leadership {
   readonly observing?: readonly number[];
   /** Members that neither lead nor follow, according to their own logs or those of other servers. */
   readonly missing: readonly number[];
-  /** When the first missing server disappeared. Null unless the logs show a time for every missing server. */
+  /** The time at which the first of the `missing` servers disappeared. Null if the time is unknown for any of them. */
   readonly missingSince: string | null;
   /** Members for which no log was given. */
   readonly unlogged: readonly number[];
 }
 
 /**
- * A leader change, from the loss of the old leader until a quorum was synchronized again. It may span several
+ * A change of leader. It lasts from the loss of the old leader until a new leader has a quorum, and may include several
  * elections.
  */
 export interface LeaderChange {
@@ -142,7 +145,7 @@ export interface ServerName {
   readonly name: string;
 }
 
-/** A file whose server id was guessed from a name. `name` is "" if the name consists only of a number. */
+/** A file whose server id was guessed from a name, such as `zk2`. `name` is "" if the name is just a number. */
 export interface Assumed extends ServerName {
   readonly file: string;
 }

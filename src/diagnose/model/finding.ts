@@ -24,14 +24,17 @@ export interface Evidence {
 }
 
 /**
- * `error`: a server or the ensemble cannot work. `warning`: something went wrong, or will at the next failure. `note`:
- * information, not a problem.
+ * How serious a finding is.
+ * - `error`: a server or the ensemble cannot work
+ * - `warning`: something went wrong, or will go wrong at the next failure
+ * - `note`: information, not a problem
  */
 export type Severity = "error" | "warning" | "note";
 
 /**
- * How certain a finding is. `observed`: the quoted lines show the fault, directly or through ZooKeeper's rules.
- * `inferred`: the fault is deduced from missing lines, or is only the most likely cause.
+ * How certain a finding is.
+ * - `observed`: the quoted lines prove the fault
+ * - `inferred`: the fault is the most likely cause, or is deduced from the absence of log lines
  */
 export type Basis = "observed" | "inferred";
 

@@ -4,6 +4,6 @@ export interface Member {
   readonly role: "participant" | "observer";
   readonly weight?: number;
   readonly group?: number;
-  /** The names of the fields whose values are guessed. It contains "role" if the logs may not name all voters. */
+  /** The names of the fields whose values are only guessed, such as "role". */
   readonly inferred?: readonly string[];
 }

@@ -2,8 +2,8 @@
 export const unknownSid = -1;
 
 /**
- * Returns a distinct negative sid for each unidentified log, so that two logs are not treated as one server. It is
- * never printed.
+ * Returns a negative id for a log whose server is unknown. Each log gets a different id, so that two logs are not
+ * treated as one server. The id is never printed.
  */
 export function placeholderSid(stream: number): number {
   return unknownSid - stream;

@@ -4,10 +4,10 @@ import type { ForeignProtocol } from "../model/findings/connections.ts";
 const methods = /^(?:GET |POST|HEAD|PUT |OPTI|CONN|DELE|PATC|TRAC|PRI |HTTP)/;
 
 /**
- * Detects HTTP, TLS, SSH or plain text from a number that a server logged. The number is the first bytes that the
- * server received. Returns undefined if the number may be a genuine value.
+ * Detects HTTP, TLS, SSH or plain text on a ZooKeeper port. A server logs the first bytes of a bad request as a number:
+ * "GET " becomes 1195725856. Returns undefined if the number matches none of these protocols.
  *
- * @param number the bytes as a signed decimal number, as the server logs them
+ * @param number the bytes as a signed decimal number
  */
 export function detectProtocol(number: string, bytes: 4 | 8): ForeignProtocol | undefined {
   if (!/^-?\d{1,20}$/.test(number)) return undefined;

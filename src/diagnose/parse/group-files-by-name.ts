@@ -9,16 +9,12 @@ export function splitFileName(file: string): string[] {
 
 /** Matches a date with an optional time, as in the name of a rotated log. */
 const date = /\d{4}[-_.]?\d\d[-_.]?\d\d(?:[-_.T]?\d\d){0,3}/g;
-/**
- * Matches words such as "log" or "part". A number after such a word in a file name is a rotation counter, not an
- * ensemble number.
- */
+/** Matches the word in a name such as "part2", where the number counts the files of one log and not ensembles. */
 const rotationWord = /^(?:log|out|part|old|bak|copy|day|run|restart)?$/i;
 
 /**
- * Returns whether two log files with the same server id are from different ensembles, judging by a number in their
- * names. Examples are "prod1-zk1" and "prod2-zk1", or "zk-1-3" and "zk-2-3". A number after the server id is treated as
- * a rotation counter.
+ * Returns whether the names of two logs of server `sid` suggest different ensembles. Example: "prod1-zk1" and
+ * "prod2-zk1" do, but "zk1-part1" and "zk1-part2" do not.
  */
 export function differInEnsemble(one: string, other: string, sid: number): boolean {
   const [here, there] = [one, other].map((file) => splitFileName(file.replace(date, ""))) as [string[], string[]];
@@ -31,7 +27,7 @@ export function differInEnsemble(one: string, other: string, sid: number): boole
   });
 }
 
-/** Returns the index of the group that shares the longest prefix with a path, or undefined on a tie. */
+/** Returns the index of the group whose paths share the longest prefix with `file`. Returns undefined on a tie. */
 export function findClosestGroup(file: string, groups: readonly (readonly string[])[]): number | undefined {
   const scores = groups.map((files) =>
     Math.max(...files.map((other) => commonPrefixLength(splitFileName(file), splitFileName(other)))),
@@ -46,8 +42,8 @@ function commonPrefixLength(one: readonly string[], other: readonly string[]): n
 }
 
 /**
- * Returns the command-line arguments that select each group of files. Uses the group's folder if possible, then a
- * wildcard pattern, and otherwise the list of files.
+ * Returns, for each group of files, the command-line arguments that select only that group. Prefers a folder, then a
+ * wildcard pattern, then the list of files.
  */
 export function groupsToArguments(groups: readonly (readonly string[])[]): string[][] {
   return groups.map((files, at) => {
@@ -66,7 +62,10 @@ export function groupsToArguments(groups: readonly (readonly string[])[]): strin
   });
 }
 
-/** Returns a pattern for the paths, with `*` where they differ. Returns undefined if their depths differ. */
+/**
+ * Returns a wildcard pattern that matches all the paths: `zk1.log` and `zk2.log` give `zk*.log`. Returns undefined if
+ * the paths have different depths.
+ */
 function patternOf([first = [], ...others]: readonly (readonly string[])[]): string[] | undefined {
   if (others.some((other) => other.length !== first.length)) return undefined;
   return first.map((part, at) => {
@@ -91,7 +90,10 @@ function matchesPattern(file: string, pattern: readonly string[]): boolean {
   );
 }
 
-/** Returns the greatest length for which `holds` is true for all texts. */
+/**
+ * Returns the greatest `length` for which `holds(text, length)` is true for every text. Used to find a common prefix or
+ * suffix.
+ */
 function longestLength(texts: readonly string[], holds: (text: string, length: number) => boolean): number {
   const shortest = Math.min(...texts.map((text) => text.length));
   let length = 0;

@@ -29,7 +29,6 @@ export function mayBeRefused(cause: string): boolean {
   return cause === "refused" || cause === "other";
 }
 
-/** Returns why a follower stopped following. */
 export function classifyFollowError(reason: string): FollowCause {
   if (/<unresolved>|UnknownHost|UnresolvedAddress/.test(reason)) return "unresolved";
   if (/connect timed out/i.test(reason)) return "unreachable";
@@ -45,7 +44,7 @@ export function classifyFollowError(reason: string): FollowCause {
   return "other";
 }
 
-/** Returns the host of the leader in an exception, or "" if there is none. */
+/** Returns the leader's host name from a follower's connection error, or "" if the error names no host. */
 export function leaderHostOf(reason: string): string {
   return /Failed connect to ([^\s/:]+)|UnknownHostException: ([\w.-]+)/.exec(reason)?.slice(1).find(Boolean) ?? "";
 }
@@ -55,8 +54,8 @@ const maxTxnBytes = 1 << 29;
 
 /** Returns what is wrong with the data on disk (QuorumPeer.loadDataBase, FileTxnSnapLog.restore). */
 export function classifyDatabaseError(reason: string): DatabaseProblem {
-  // Test for "accepted epoch" first, because that message also contains "current epoch". Versions 3.4.3 and 3.5.0 swap
-  // the two epochs in the message.
+  // Test for "accepted epoch" first, because that error mentions the current epoch too. In 3.4.3 and 3.5.0, it names
+  // the two epochs in the opposite order.
   if (/accepted epoch/.test(reason)) return "accepted-epoch";
   if (/current epoch/.test(reason)) return "current-epoch";
   // Thrown by FileTxnSnapLog.checkSnapDir and checkLogDir.
@@ -86,13 +85,13 @@ const corruptions: readonly (readonly [DatabaseProblem, RegExp])[] = [
   ["log", /CRC check failed|has invalid magic number|Invalid type of op/],
   // ZKDatabase.addCommittedProposal reports missing transactions since 3.9.4. Earlier versions ignore the gap.
   ["gap", /Committed proposal cached out of order/],
-  // Errors of a snapshot and a log that do not match. They come from DataTree.deserialize,
+  // These errors mean that the transaction log does not match the snapshot. They come from DataTree.deserialize,
   // ReferenceCountedACLCache.convertLong and FileTxnSnapLog.processTransaction.
   ["inconsistent", /Invalid Datatree|Failed to fetch acls|Failed to process transaction/],
   ["cut-short", /EOFException|partial/],
 ];
 
-/** Returns whether an exception is about the data on disk, even if no line says that the data was being loaded. */
+/** Returns whether the text of an exception shows a problem with the data files on disk. */
 export function isDataError(reason: string): boolean {
   return classifyDatabaseError(reason) !== "other";
 }
@@ -101,7 +100,7 @@ export function isDataError(reason: string): boolean {
 const imageFolder = /^(?!.*(?:version-2|\/data\b)).*[\s'"‘(]\/(?:conf|config|etc|opt|usr|docker-entrypoint[\w.]*)\//;
 
 /**
- * Returns whether an error is about a network port, so that its "Permission denied" is not mistaken for a disk error.
+ * Returns whether an error is about a network port. Such an error can say "Permission denied", just like a disk error.
  */
 export function isPortError(reason: string): boolean {
   return /\bjava\.net\.(?:Socket|Bind)Exception|\bbind\(\.\.\) failed|: bind(?::|$)|\blisten tcp/.test(reason);
@@ -134,8 +133,8 @@ export function isUnreadableDataError(reason: string): boolean {
 }
 
 /**
- * Returns the message of an exception for use in a sentence. Keeps the class name if the message is only a path, name
- * or number.
+ * Removes the class name and final full stop from an exception, so that its message fits into a sentence. Keeps the
+ * class name if the message is only a path, name or number.
  */
 export function exceptionMessageOf(cause: string): string {
   const [, thrown, word] = /^(?:Caused by: )?(?:[\w$]+\.)+([\w$]+): (\S*[./]\S*|-?\d+)$/.exec(cause) ?? [];

@@ -10,8 +10,8 @@ export function decodeAsLatin1(text: string): string {
 }
 
 /**
- * Matches `10 # ticks`, `10 // ticks`, `10 <- ticks` and `2181#clients`, but not a # inside a path. In a properties
- * file, such a comment is part of the value.
+ * Matches a comment after a value, as in `10 # ticks`, `10 // ticks` or `2181#clients`. Java reads such a comment as
+ * part of the value.
  */
 const trailingComment = /(?:(?<!\s)\s+(?:#|\/\/|<-)|#(?<=(?:^|:)\d+#)).*$/s;
 
@@ -19,7 +19,6 @@ export function hasTrailingComment(value: string): boolean {
   return trailingComment.test(value);
 }
 
-/** Removes a trailing comment from the value of a setting. */
 export function stripTrailingComment(value: string): string {
   return value.replace(trailingComment, "");
 }

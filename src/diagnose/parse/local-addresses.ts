@@ -21,7 +21,6 @@ export function isOwnHost(address: string): boolean {
 
 export const loopbackPattern = /(?:^|\/)(?:127\.|localhost\b|\[?(?:0:0:0:0:0:0:0:1|::1)\]?:)/;
 
-/** Returns whether an IP address is in 127.0.0.0/8. */
 export function isIpv4Loopback(ip: string): boolean {
   return ip.startsWith("127.");
 }

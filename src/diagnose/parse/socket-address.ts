@@ -1,9 +1,12 @@
 /** Parses hosts, ports and socket addresses such as Java's `zk1/10.0.0.1:3888`. */
 
-/** ZooKeeper's usual ports by their names in /etc/services, which netstat, ss and lsof print by default. */
+/**
+ * Maps names from /etc/services to ZooKeeper's usual ports. By default, netstat, ss and lsof print these names instead
+ * of numbers.
+ */
 const portsByServiceName: Readonly<Record<string, number>> = { eforward: 2181, spcsdlobby: 2888, "ciphire-serv": 3888 };
 
-/** Parses a port number or a service name. Returns undefined for the name of a port that ZooKeeper does not use. */
+/** Parses a port as netstat prints it: `2181`, or a name such as `eforward`. Returns undefined for an unknown name. */
 export function parsePort(text: string): number | undefined {
   return /^\d{1,5}$/.test(text) ? Number(text) : portsByServiceName[text];
 }
@@ -13,7 +16,10 @@ export function stripPort(address: string): string {
   return address.replace(/:\d+$/, "");
 }
 
-/** Removes the host name and the port: `zk1/10.0.0.1:3888` becomes `10.0.0.1`. Without a slash, the host remains. */
+/**
+ * Returns the IP address: `zk1/10.0.0.1:3888` becomes `10.0.0.1`. If there is only a host name, returns that:
+ * `zk1:3888` becomes `zk1`.
+ */
 export function ipOf(address: string): string {
   return stripPort(address.replace(/^.*\//, ""));
 }
@@ -28,7 +34,7 @@ export function remoteIpv4Of(address: string): string | undefined {
   return /\/((?!127\.)\d+(?:\.\d+){3}):\d+$/.exec(address)?.[1];
 }
 
-/** Returns the port of a socket address as it is written, or undefined if there is none. */
+/** Returns the port: `zk1:3888` becomes "3888". Returns undefined if there is no port. */
 export function portOf(address: string): string | undefined {
   return /:(\d+)$/.exec(address)?.[1];
 }

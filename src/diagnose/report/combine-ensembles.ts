@@ -4,10 +4,7 @@ import { sortUnique } from "../../trace/cluster/sids.ts";
 import type { Diagnosis } from "../model/diagnosis.ts";
 import { groupsToArguments } from "../parse/group-files-by-name.ts";
 
-/**
- * A placeholder without a leader, for a diagnosis that covers several ensembles. The real leaders are in the diagnoses
- * of the individual ensembles.
- */
+/** An empty `Leadership` for the combined diagnosis of several ensembles, which has no single leader. */
 const nobody = {
   leader: null,
   elected: null,
@@ -19,7 +16,7 @@ const nobody = {
 };
 
 /**
- * Returns one diagnosis that contains those of all ensembles.
+ * Combines the diagnoses of several ensembles into one.
  *
  * @param diagnoses one per ensemble; at least one
  * @param files the logs of each ensemble
@@ -55,7 +52,6 @@ export function combineEnsembles(
   };
 }
 
-/** Returns the worst verdict: problems, then inconclusive, then healthy. */
 function worstOf(diagnoses: readonly Diagnosis[]): Diagnosis["verdict"] {
   const verdicts = diagnoses.map(({ verdict }) => verdict);
   const of = (kind: Diagnosis["verdict"]["kind"]) => verdicts.find((verdict) => verdict.kind === kind);

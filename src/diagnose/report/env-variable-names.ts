@@ -3,7 +3,10 @@ import { imageSettingsFor } from "../../deployment/look-up-image.ts";
 import type { Facts } from "../ensemble-state/ensemble-state.ts";
 import { findCommonSetup } from "../evidence/config/container-setup.ts";
 
-/** Returns the image's variable for each setting, or undefined if there is a zoo.cfg that the user can edit. */
+/**
+ * Maps each zoo.cfg setting to the environment variable that sets it in the Docker image. Returns undefined if the user
+ * can edit zoo.cfg directly.
+ */
 export function envVariablesBySetting(facts: Facts): Readonly<Record<string, string>> | undefined {
   const { configs } = facts;
   const isWritten = configs.some(({ origin, isOpen }) => origin === undefined || isOpen);

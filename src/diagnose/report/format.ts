@@ -29,7 +29,6 @@ export interface DiagnosisDocument extends JsonForm<Omit<Diagnosis, "ensembles">
 
 export type DiagnosisFormat = "text" | "markdown" | "json" | "github";
 
-/** Renders a diagnosis in the given format. */
 export function formatDiagnosis(diagnosis: Diagnosis, format: DiagnosisFormat, style: () => Style): string {
   if (format === "json") {
     const { ensembles, ...all } = diagnosis;

@@ -8,8 +8,8 @@ import { describeFinding, sanitizeDeep } from "./render.ts";
 const levels: Record<Finding["severity"], string> = { error: "error", warning: "warning", note: "notice" };
 
 /**
- * Renders a diagnosis as GitHub Actions workflow commands, one per line. GitHub shows each message next to the first
- * quoted line.
+ * Renders a diagnosis as GitHub Actions annotations, one per line. GitHub shows each finding next to the input line
+ * that it is about.
  */
 export function renderGithubAnnotations(diagnosis: Diagnosis, words: DiagnoseMessages): string {
   const { findings, verdict, service, ensembles } = diagnosis;

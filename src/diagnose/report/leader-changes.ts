@@ -5,18 +5,18 @@ import { isReelection } from "../ensemble-state/reelections.ts";
 import type { LeaderChange } from "../model/diagnosis.ts";
 
 /**
- * Returns every loss of a leader, with its recovery time. Consecutive elections count as one change until one of them
- * restores service.
+ * Returns every loss of a leader, with the length of the outage. Several elections within one outage count as one
+ * change.
  *
- * @param logged the servers that have a log; only the leader's own log shows when a quorum was synchronized
+ * @param logged the ids of the servers whose log is in the input
  */
 export function findLeaderChanges(elections: readonly ElectionSummary[], logged: ReadonlySet<number>): LeaderChange[] {
   const changes: LeaderChange[] = [];
   let before: number | null = null;
   let lost: LogPoint | undefined;
   let isLoss = false;
-  // Whether the log of a server that voted for the new leader is missing. In that case, the outage is measured up to
-  // the moment when the leader had a quorum.
+  // True if the input lacks the log of one of the new leader's voters. The outage then counts as over when the leader
+  // has a quorum.
   let isUnseen = false;
   for (const election of elections) {
     const { number, start, outcome, established, withoutServiceMs } = election;
@@ -28,7 +28,7 @@ export function findLeaderChanges(elections: readonly ElectionSummary[], logged:
     const { leader } = outcome;
     const isKnown = logged.size === 0 || logged.has(leader);
     if (!established && isKnown) continue;
-    // Without the new leader's log, report a change only if the leader is known to differ from the previous one.
+    // If the new leader's log is missing, report a change only if a different server is known to have led before.
     if (isLoss && (isKnown || (before !== null && before !== leader))) {
       const outageMs = isUnseen ? undefined : withoutServiceMs;
       const recoveryMs = established ? (outageMs ?? established.ms - lost.ms) : null;

@@ -8,7 +8,7 @@ import { rules } from "../rules/index.ts";
 import type { DiagnoseMessages } from "./en/index.ts";
 import { replaceSettingsWithVariables } from "./env-variable-names.ts";
 
-/** Builds the blocks of a report. If there are several ensembles, each gets a title. */
+/** Builds the headings and paragraphs of a report. If there are several ensembles, each gets a title. */
 export function buildDiagnosisBlocks(diagnosis: Diagnosis, words: DiagnoseMessages): Block[] {
   const { ensembles } = diagnosis;
   if (!ensembles) return ensembleBlocks(diagnosis, words);
@@ -21,7 +21,6 @@ export function buildDiagnosisBlocks(diagnosis: Diagnosis, words: DiagnoseMessag
   ];
 }
 
-/** Builds the report of one ensemble: problems, notes, the summary, and the leader changes. */
 function ensembleBlocks(diagnosis: Diagnosis, words: DiagnoseMessages): Block[] {
   const { findings, changes, variables } = diagnosis;
   const problems = findings.filter(({ severity }) => severity !== "note");
@@ -42,7 +41,6 @@ function ensembleBlocks(diagnosis: Diagnosis, words: DiagnoseMessages): Block[] 
   );
 }
 
-/** Returns whether the block quotes an input line. */
 function isQuoted(block: Block): boolean {
   return block.kind === "entry" && block.whole === true;
 }
@@ -62,7 +60,7 @@ function changeBlocks(changes: Diagnosis["changes"], words: DiagnoseMessages): B
   return [{ kind: "entry", text: words.changes(changes.length, when(first.at), when(last.at), longest) }];
 }
 
-/** Explains an inconclusive verdict, and how to get the missing evidence. */
+/** Explains why the diagnosis is inconclusive, and which input the user should add. */
 function doubtBlocks({ verdict, service }: Diagnosis, words: DiagnoseMessages): Block[] {
   if (verdict.kind !== "undecided") return [];
   const { why, get } = words.doubt(sanitizeDeep(verdict.doubt), service);
@@ -75,7 +73,8 @@ function doubtBlocks({ verdict, service }: Diagnosis, words: DiagnoseMessages): 
 /** Builds the summary: the input that was checked, and the leader. */
 function closing({ verdict, looked, service, findings }: Diagnosis, problems: number, words: DiagnoseMessages): Block {
   if (verdict.kind === "undecided") return { kind: "line", text: words.looked(null, looked), tone: "quiet" };
-  // Name no leader if there are two, or if there are no logs.
+  // The summary names the leader only if there are server logs, and no finding shows two leaders or a standalone
+  // server.
   const isSeen =
     looked.servers.length > 0 &&
     findings.every(({ kind, past }) => kind !== "two-leaders" && (kind !== "stand-alone" || past));
@@ -101,7 +100,10 @@ function findingBlocks(raw: Finding, words: DiagnoseMessages, variables: Diagnos
   return [{ kind: "heading", text: what }, ...lines, ...entries, ...words.fix(fix).split("\n").map(fixLineBlock)];
 }
 
-/** Converts one line of a fix to a block. A line from `numberSteps` becomes an item of a numbered list. */
+/**
+ * Converts one line of a finding's suggested fix to a block. A line such as "1. Stop the server" becomes a numbered
+ * list item.
+ */
 function fixLineBlock(line: string): Block {
   const [, step, text = ""] = /^(\d+)\. (.*)$/.exec(line) ?? [];
   return step ? { kind: "entry", step: Number(step), text } : { kind: "entry", text: line.trimEnd() };
@@ -109,7 +111,7 @@ function fixLineBlock(line: string): Block {
 
 /** Maximum length of a quoted line. */
 const maxText = 160;
-/** The part of `maxText` that is reserved for an exception at the end of the line. */
+/** When a quoted line is shortened, up to this many characters are kept of the exception at its end. */
 const maxThrown = 110;
 
 function lineText({ file, line, text }: Evidence): string {
@@ -122,8 +124,8 @@ const packages = /\b(?:[a-z][\w$]*\.){2,}(?=[A-Z])/g;
 const exception = /(?<![\w$.])[A-Z][\w$]*(?:Exception|Error)\b/g;
 
 /**
- * Shortens a line to `maxText`. If the line ends with an exception, removes the middle, because the exception gives the
- * reason.
+ * Shortens a quoted line to about `maxText` characters. If the line ends with an exception, cuts the middle so that the
+ * exception stays visible.
  */
 function shortened(text: string): string {
   if (text.length <= maxText) return text;
@@ -156,15 +158,15 @@ export function describeFinding(
 }
 
 /**
- * Returns a copy of the finding with a placeholder server id, for use when the server is unknown. The message function
- * `nameless` later replaces the id with "a server".
+ * Returns a copy of the finding with a placeholder for its unknown server id. The report later prints "a server" for
+ * the placeholder.
  */
 function withNobody(finding: Finding): Finding {
   const nobody = { sids: [unknownSid] };
   return finding.kind === "no-quorum" ? { ...finding, ...nobody, looking: nobody.sids } : { ...finding, ...nobody };
 }
 
-/** Returns the two times of day, or the full timestamps if they are on different days. */
+/** Formats the start and end of a period. Leaves out the date if both are on the same day. */
 function timesOf(first: string, last: string): [string, string] {
   const [from, to] = [dayOf(first), dayOf(last)];
   return from === to ? [timeOf(first), timeOf(last)] : [sanitize(first), sanitize(last)];

@@ -12,8 +12,8 @@ import type { Doubt, Leadership, Verdict } from "../model/diagnosis.ts";
 import type { Finding } from "../model/finding.ts";
 
 /**
- * Returns the verdict. "Healthy" requires more than having no findings: the input must show a leader that keeps its
- * quorum until the end. If the input has only configurations, the findings alone decide.
+ * Decides whether the ensemble is healthy. Finding no problem is not enough: the input must also show a leader that
+ * still has a quorum. Input with only configurations needs no leader.
  *
  * @param quiet the server logs that have no election messages
  */
@@ -25,8 +25,7 @@ export function decideVerdict(
 ): Verdict {
   if (findings.some(({ severity }) => severity !== "note")) return { kind: "problems" };
   const { logs, answers, tallies } = facts;
-  // With only client logs, the verdict is inconclusive. A healthy status now does not explain why a client failed
-  // earlier.
+  // Without server logs, a client's failure stays unexplained, even if the servers report that they are healthy now.
   const isTroubled = facts.clients.some(({ trouble }) => trouble !== "none");
   if (logs.length === 0 && (isTroubled || (facts.clients.length > 0 && answers.length === 0)))
     return { kind: "undecided", doubt: { why: "client" } };
@@ -50,8 +49,7 @@ export function decideVerdict(
   if (!isAnswered && facts.isExcerpt) return { kind: "undecided", doubt: { why: "excerpt" } };
   if (logs.length > 0 && logs.every(({ isStarting }) => isStarting))
     return { kind: "undecided", doubt: { why: "starting" } };
-  // A server that is still LOOKING may yet join, so it makes the verdict inconclusive. Servers that are known to be
-  // down are excluded.
+  // A server that is still LOOKING makes the verdict inconclusive, unless it is known to be down.
   const isOut = ({ sid, exit, until }: ServerLog) =>
     isServerGone(sid, facts) && (exit !== undefined || facts.endMs - until >= graceMs);
   const searching = lastLogs(logs).filter((log) => log.looking && service.missing.includes(log.sid) && !isOut(log));
@@ -69,8 +67,8 @@ export function decideVerdict(
 }
 
 /**
- * Returns the unreachable servers that may simply not have started yet. This applies only if every log is a short
- * excerpt of the same length that includes the server's start.
+ * Returns the unreachable servers that may simply not have started yet. Returns an empty list unless every log was cut
+ * off soon after startup, as with `head`.
  */
 function awaitedIn(current: readonly ServerLog[], { unlogged }: Leadership): readonly number[] {
   const [length, ...lengths] = new Set(current.map((log) => log.length));
@@ -85,7 +83,7 @@ const begins = /Reading configuration from: |JMX enabled by default/;
 /** Matches the warnings of log4j and SLF4J about a missing logging configuration. */
 const mute = /No appenders could be found for logger|SLF4J: (?:Failed to load class|No SLF4J providers)/;
 
-/** Matches the message of a client that got a session, which may be mixed with the server's startup output. */
+/** Matches the message that a client logs when it gets a session. */
 const served = /Session establishment complete on server /;
 
 function quietDoubt(quiet: readonly TailBuffer[]): Doubt {
@@ -103,7 +101,8 @@ function doubtOf({ logs }: Facts, { leader, following }: Leadership): Doubt {
   if (logs.length === 0) return { why: "answers" };
   if (leader !== null) return { why: "one-view", leader };
   const current = lastLogs(logs);
-  // Find the logs that are too short to judge: a few INFO lines that show neither a state nor a start.
+  // Find the logs that are too short to judge. They have only a few lines, and show neither the server's state nor its
+  // start.
   const pieces = current.filter(
     ({ state, start, length, isFull }) =>
       state === undefined && !start && isFull && length !== undefined && length <= maxFragmentLines,

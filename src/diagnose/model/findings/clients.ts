@@ -41,7 +41,7 @@ const clientFaults = ["too-long", "foreign", "unknown-user", "forbidden", "too-n
 
 export type ClientFault = (typeof clientFaults)[number];
 
-/** Returns whether this kind of client problem has a known cause. Other kinds are not reported as problems. */
+/** Returns whether the client's log alone shows the cause of this problem, as with a failed authentication. */
 export function isClientFault(trouble: ClientTrouble): trouble is ClientFault {
   return clientFaults.some((one) => one === trouble);
 }
@@ -66,7 +66,10 @@ export interface AheadFinding {
   readonly kind: "client-ahead";
   readonly seen: string;
   readonly own: string;
-  /** Present if `seen` is the first zxid of a new epoch, so the client has talked to a newer leader. */
+  /**
+   * Present if `seen` is the first zxid of a newer epoch than the server's. The client has then talked to a newer
+   * leader.
+   */
   readonly begun?: true;
   /** Present if the server is standalone, and so never receives the data that the clients have seen. */
   readonly alone?: true;
@@ -91,8 +94,8 @@ export interface HarmlessFinding {
 }
 
 /**
- * A port that receives connections without any data, typically from a health check. The `client` port is reported only
- * if Netty logs an exception for such a connection while there is no leader.
+ * A port that receives connections without any data, typically from a health check. On the `client` port, such
+ * connections are noticed only if they cause a Netty exception.
  */
 export type ProbedPort = "election" | "quorum" | "client";
 

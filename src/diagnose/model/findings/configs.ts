@@ -14,13 +14,13 @@ export type ConfigFinding =
       readonly bare: boolean;
     }
   /**
-   * The server misreads a setting's name, for example because of invisible characters. `keys` lists all such settings.
-   * `read` is the first name as the server sees it.
+   * The server misreads the names of the settings in `keys`, for example because of invisible characters. `read` is how
+   * the server reads the first name.
    */
   | { readonly kind: "misread-key"; readonly key: string; readonly keys: readonly string[]; readonly read: string }
   /**
-   * A setting's value is invalid, or includes unintended characters such as a comment. `read` is the first such value
-   * as the server sees it.
+   * The values of the settings in `keys` are invalid, or include extra text such as a comment. `read` is how the server
+   * reads the first value.
    */
   | {
       readonly kind: "misread-value";
@@ -30,7 +30,7 @@ export type ConfigFinding =
       readonly want: "number" | "switch" | "path" | "text" | "port";
       /** True if the value is misread because a comment follows it on the same line. */
       readonly comment: boolean;
-      /** Present if the server's version reads the value as false, instead of rejecting it. */
+      /** Present if this ZooKeeper version treats the invalid value as false instead of rejecting it. */
       readonly readAsFalse?: true;
     }
   /** A value, or a combination of settings, that ZooKeeper's parser rejects. `value` and `other` are "" if unused. */
@@ -39,7 +39,7 @@ export type ConfigFinding =
       readonly problem: RefusedProblem;
       readonly key: string;
       readonly value: string;
-      /** The setting that `key` needs, or the value that `value` conflicts with. */
+      /** The other side of the problem: a setting that `key` requires, or a value that conflicts with `value`. */
       readonly other: string;
     }
   /**
@@ -52,10 +52,10 @@ export type ConfigFinding =
       readonly kind: "bad-variable";
       readonly name: string;
       readonly problem: VariableProblem;
-      /** The image's variable for the server id. */
+      /** The environment variable that sets the server id in this Docker image. */
       readonly id: string;
       readonly containers: readonly string[];
-      /** The addresses that the server list is meant to have. Empty if they are not clear. */
+      /** The server addresses that the user probably meant to list. Empty if they cannot be determined. */
       readonly addresses: readonly string[];
     }
   /** The file has Windows line endings, which zkServer.sh does not handle. */
@@ -86,7 +86,10 @@ export type ConfigFinding =
       /** Whether the servers run in containers. */
       readonly contained: boolean;
       readonly known: readonly string[];
-      /** The containers that share no network with `hosts`, if there are any. Their server ids are in `ids`. */
+      /**
+       * Present if some containers cannot reach `hosts` because they share no Docker network. Lists those containers,
+       * whose server ids are in `ids`.
+       */
       readonly isolated?: readonly string[];
     }
   /**
@@ -101,8 +104,7 @@ export type ConfigFinding =
       readonly set: string;
       readonly service: string;
       /**
-       * The expected value: the Service's selector, or the Service name in the server lines. `has` is the value that
-       * the pods actually have.
+       * The value that the pods should have, such as the labels that the Service selects. `has` is their actual value.
        */
       readonly wanted: string;
       readonly has: string;
@@ -118,7 +120,7 @@ export type ConfigFinding =
       readonly hosts: readonly string[];
       readonly id: string;
       readonly list: string;
-      /** Present if the containers are replicas of one definition. */
+      /** Present if the containers are replicas of one service. */
       readonly scaled?: Scaled;
     }
   /**
@@ -134,21 +136,23 @@ export type ConfigFinding =
       readonly kind: "ignored-variable";
       readonly name: string;
       readonly wanted: string;
-      /** Present if the container exits without the wanted variable. */
+      /** Present if the container exits when the variable `wanted` is not set. */
       readonly isRequired?: true;
       /**
-       * Present if the container defines one variable per server instead of a single list. `names` lists those
-       * variables, and `places` lists their values, such as `zk1:2888:3888`. `id` is the image's variable for the
-       * server id.
+       * Present if the user set one variable per server, but the image reads a single list. `names` lists those
+       * variables, and `places` their values, such as `zk1:2888:3888`. `id` names the variable for the server id.
        */
       readonly servers?: { readonly names: readonly string[]; readonly places: readonly string[]; readonly id: string };
     }
   | {
       readonly kind: "members-differ";
       readonly id: number;
-      /** All ids whose entries differ. `id` is the first. */
+      /**
+       * The ids of all servers whose lines differ between the configuration files. The field `id` repeats the first
+       * one.
+       */
       readonly ids: readonly number[];
-      /** How the lists differ. `id` means that the same servers have different ids. */
+      /** How the server lists differ. The value "id" means that the files give the same server different ids. */
       readonly how: "missing" | "role" | "address" | "id";
       readonly files: readonly string[];
       /** Present if the addresses differ only in their ports. */
@@ -161,8 +165,8 @@ export type ConfigFinding =
       /** The correct server line, as the other configuration files have it. Present only if it can be determined. */
       readonly right?: string;
       /**
-       * The state of the quorum without the affected servers. Present if the logs show that the differing lists cut
-       * those servers off.
+       * Present if the differing server lists cut some servers off. Shows whether the remaining servers still form a
+       * quorum.
        */
       readonly standing?: QuorumState;
     }
@@ -183,8 +187,8 @@ export type ConfigFinding =
       readonly isLed: boolean;
     }
   /**
-   * A port is used twice on one host. `lines` has the ids of the server lines whose quorum port equals their election
-   * port.
+   * A port is used twice on one host. `lines` lists the servers that use the same number for their quorum and election
+   * ports.
    */
   | {
       readonly kind: "port-collision";
@@ -195,12 +199,15 @@ export type ConfigFinding =
     }
   | { readonly kind: "tiny-ensemble" | "even-ensemble"; readonly participants: number }
   /**
-   * A server's `peerType` setting disagrees with its server line. `observer-votes`: `peerType=observer` is set but the
-   * line lacks `:observer`, so the server votes. `observer-untold`: the line has `:observer` but `peerType` is not set
-   * to match, which is harmless.
+   * A server's `peerType` setting disagrees with its server line.
+   * - `observer-votes`: only `peerType` says observer, so the server still votes
+   * - `observer-untold`: only the server line says observer, which is harmless
    */
   | { readonly kind: "observer-votes" | "observer-untold" }
-  /** Voting servers that are in no group. `weightsOnly`: the file has weights, but no group at all. */
+  /**
+   * The voting servers in `ids` are in no `group.N` line. `weightsOnly` is present if the file sets weights but defines
+   * no groups.
+   */
   | { readonly kind: "groupless"; readonly ids: readonly number[]; readonly weightsOnly?: true }
   | { readonly kind: "weightless-group"; readonly group: number; readonly ids: readonly number[] }
   /** tickTime is so short that followers disconnect after only `ms` without a message. */

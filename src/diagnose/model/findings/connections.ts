@@ -11,16 +11,13 @@ export type ConnectionFinding =
       readonly cause: ConnectCause;
       /** Whether the peer's own log shows that it was running the whole time. */
       readonly peerRuns: boolean;
-      /**
-       * The address that `peer` really listens on, if other servers resolved its name to a different address. Otherwise
-       * null.
-       */
+      /** The IP address that `peer` really listens on, if other servers try a different one. Otherwise null. */
       readonly movedTo: string | null;
       /** The port that `peer` really listens on. Present if other servers connect to a different port. */
       readonly port?: number;
       /**
-       * Present if connections are refused although `peer` logs that it listens on that exact address. A proxy or
-       * similar component must be refusing them.
+       * Present if `peer` listens on the right address, but connections are still refused. Something in between, such
+       * as a proxy, must be refusing them.
        */
       readonly fronted?: true;
       /**
@@ -39,13 +36,10 @@ export type ConnectionFinding =
       readonly kind: "unresolved";
       readonly peer: number | null;
       readonly host: string;
-      /**
-       * The ids of all servers whose host names do not resolve. The names are in `hosts`. `peer` and `host` repeat the
-       * first entries.
-       */
+      /** The ids of the servers whose host names do not resolve. `peer` is the first of these ids. */
       readonly peers: readonly number[];
       readonly hosts: readonly string[];
-      /** Whether the DNS server did not respond, in which case the names may be right. */
+      /** Whether the DNS server did not respond. If so, the host names may be correct. */
       readonly unanswered: boolean;
       readonly standing: QuorumState;
     }
@@ -53,8 +47,8 @@ export type ConnectionFinding =
       readonly kind: "tls";
       readonly peer: number | null;
       /**
-       * All servers to which a TLS connection fails; `peer` is the first of them. Empty if the failing connections are
-       * incoming ones that this server rejects.
+       * All servers to which a TLS connection fails. `peer` is the first of them. Empty if only incoming connections
+       * fail.
        */
       readonly peers: readonly number[];
       readonly address: string;
@@ -70,29 +64,32 @@ export type ConnectionFinding =
       /** All servers from which nothing is received. `peer` is the first. */
       readonly peers: readonly number[];
       readonly mutual: boolean;
-      /** The longest continuous silence in ms. Null if the server received nothing from the peer while LOOKING. */
+      /**
+       * The longest time without a message from the peer, in ms. Null if no message at all arrived while the server was
+       * LOOKING.
+       */
       readonly silentMs: number | null;
-      /** Whether the peer received this server's votes while the server received nothing from the peer. */
+      /** Whether the opposite direction worked, so that the peer did receive this server's votes. */
       readonly isHeard: boolean;
       readonly longestWaitMs: number;
     }
   /**
-   * A server stopped or never ran, while the other servers keep running. `since` is the timestamp at which the server
-   * was first found missing, or null if the server never appears in the logs.
+   * A server stopped or never ran, while the other servers keep running. `since` is when the server disappeared, or
+   * null if it never appears in the logs.
    */
   | {
       readonly kind: "server-down";
       readonly since: string | null;
       /**
-       * The timestamp of the last failed connection to the server. Set if the logs contain only warnings, and so cannot
-       * show whether the server came back. Null if the server is missing until the logs end.
+       * The time of the last failed connection, if the server may have come back afterwards. Logs with only warnings do
+       * not show a return. Null if the server is still missing when the logs end.
        */
       readonly until: string | null;
       readonly standing: QuorumState;
     }
   /**
-   * A server uses 0.0.0.0 as its own election address. `peer` is a server that never connects back to this server.
-   * `peer` is null if the only evidence is a configuration.
+   * A server announces 0.0.0.0 as its election address, so its peers cannot connect back. `peer` is one such peer, or
+   * null if the finding comes only from a configuration.
    */
   | {
       readonly kind: "wildcard-address";
@@ -121,8 +118,8 @@ export interface Certificate {
   readonly of: readonly number[];
   readonly by: readonly number[];
   /**
-   * The date on which the certificate expired, such as "2026-12-19". `begins` is the date on which it becomes valid.
-   * Each is set only if the log gives that date as the reason for the rejection.
+   * The certificate's expiry date, such as "2026-12-19", if it was rejected as expired. `begins` is its start date, if
+   * it was rejected as not yet valid.
    */
   readonly ends: string | null;
   readonly begins: string | null;
@@ -134,8 +131,8 @@ export interface ClientTls {
   /** The side that rejects the other side's certificate. */
   readonly by: "server" | "client";
   /**
-   * The date on which the certificate expired. `begins` is the date on which it becomes valid. Each is set only if the
-   * log gives that date as the reason for the rejection.
+   * The certificate's expiry date, if it was rejected as expired. `begins` is its start date, if it was rejected as not
+   * yet valid.
    */
   readonly ends: string | null;
   readonly begins: string | null;

@@ -10,8 +10,8 @@ export type DataFinding =
       readonly holder: { readonly sid: number; readonly zxid: string } | null;
     }
   /**
-   * A server discarded its own data and took the leader's. `had` is the server's zxid before that. `taken` is the zxid
-   * with which the leader was elected; 0x0 means that the leader had no data.
+   * A server replaced its own data with the leader's. `had` is the server's old zxid. `taken` is the leader's zxid when
+   * it was elected, where 0x0 means no data.
    */
   | {
       readonly kind: "overwritten";
@@ -21,7 +21,7 @@ export type DataFinding =
       /** Whether the server's transaction log was truncated. */
       readonly isCut: boolean;
     }
-  /** The logs do not overlap in time. `spans` has the period of each server's last log. */
+  /** The servers' logs do not overlap in time. `spans` has the start and end time of each server's last log. */
   | {
       readonly kind: "other-times";
       readonly spans: readonly { readonly sid: number; readonly from: string; readonly to: string }[];

@@ -14,8 +14,8 @@ export type MachineFinding =
       readonly open: readonly number[];
       readonly callers: readonly number[];
       /**
-       * All servers that the `callers` cannot reach because of a timeout or a missing route. These servers probably
-       * have the same firewall rules.
+       * The servers that the `callers` cannot reach, with a timeout or "no route to host". They probably all have the
+       * same firewall rules.
        */
       readonly peers: readonly number[];
       readonly standing: QuorumState;

@@ -9,8 +9,8 @@ export type LeaderFinding =
       readonly hosts: readonly string[];
       readonly both: readonly number[];
       /**
-       * Present if differing server lists split the servers into two ensembles. `files` are the differing
-       * configurations, and `sids` are the leaders that use them, if known. `ports` is true if only the ports differ.
+       * Present if different server lists split the ensemble in two. `files` are the configurations that differ from
+       * the rest, and `sids` are the leaders that use them. `ports` is true if only the ports differ.
        */
       readonly lists?: {
         readonly files: readonly string[];
@@ -28,7 +28,7 @@ export type LeaderFinding =
       readonly why: (typeof reconfigRefusals)[number] | "quorum";
       /** Present if servers request the reconfiguration at startup, and exit when it is refused. */
       readonly joins?: true;
-      /** Servers that are stuck LOOKING, because they need the votes of the servers that cannot join. */
+      /** Servers that stay LOOKING because, without the refused servers, there are too few votes. */
       readonly waiting?: readonly number[];
     }
   /** Followers lost their leader repeatedly, and the logs show no cause. */
@@ -51,8 +51,8 @@ export type LeaderFinding =
   /** A server's data digest differs from the leader's after the same transactions. */
   | { readonly kind: "digest" }
   /**
-   * A server stalled for `ms` milliseconds. `dataMs` is the part spent reading or writing data, if logged. `left` is
-   * true if the stall came after the server stopped following or leading, so its vote was missing from the election.
+   * A server made no progress for `ms` milliseconds. `dataMs` is how much of that time it spent reading or writing
+   * data. `left` is true if the server had just stopped leading or following, so the election lacked its vote.
    */
   | { readonly kind: "standstill"; readonly ms: number; readonly dataMs: number | null; readonly left: boolean }
   /** The JVM or its host paused. */

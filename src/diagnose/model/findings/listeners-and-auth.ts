@@ -3,9 +3,9 @@ import type { ForeignProtocol } from "./connections.ts";
 /** Findings about listening addresses and authentication. */
 export type ListenerOrAuthFinding =
   /**
-   * A server listens for elections on an address that its peers on other hosts cannot reach, usually loopback. If the
-   * address is not loopback, `reached` lists the addresses that the peers use. `unlisted` is present if the host's own
-   * name resolves to loopback, but the input has no server line with that name.
+   * A server listens for elections on an address that other hosts cannot reach, usually a loopback address.
+   * - `reached`: the addresses that its peers try, if the server does not listen on loopback
+   * - `unlisted`: the host's name resolves to loopback, but no server line in the input uses that name
    */
   | {
       readonly kind: "loopback";
@@ -18,11 +18,10 @@ export type ListenerOrAuthFinding =
       readonly kind: "sasl-refused";
       readonly peer: number | null;
       readonly addresses: readonly string[];
-      /** Whether the peer is an observer. Before 3.9.4, an observer might connect without authenticating. */
+      /** Whether the rejected server is an observer. Before 3.9.4, observers could skip authentication. */
       readonly observes: boolean;
       /**
-       * The peer's Kerberos principal. Set if the peer authenticated, but the principal's host is not in any server
-       * line.
+       * The rejected server's Kerberos principal, if it was rejected because no server line has the principal's host.
        */
       readonly principal: string | null;
       /** The Java error message, if the peer tries to authenticate and fails. */

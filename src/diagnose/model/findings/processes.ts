@@ -15,8 +15,7 @@ export type ProcessFinding =
     }
   /**
    * An error that no rule recognizes. `reason` is its innermost exception. `serves` is present if the server kept
-   * leading or following. If `serves` is absent, no server is known to be serving, and this is the last error in the
-   * log.
+   * leading or following after the error.
    */
   | {
       readonly kind: "unknown-error";
@@ -43,7 +42,7 @@ export type ProcessFinding =
       readonly kind: "stopped-outside";
       readonly starts: number;
       readonly withinMs: number;
-      /** Whether the server was the leader each time. */
+      /** Whether the server was the leader before most of the restarts. */
       readonly led: boolean;
       /** Whether leaderServes=no is set, which makes a leader look unhealthy to health checks. */
       readonly mute: boolean;
@@ -62,12 +61,15 @@ export type ProcessFinding =
       /** The first affected pod in a pod list, as kubectl arguments: `zk-1 -n kafka`. */
       readonly pod: string | null;
       /**
-       * How many pods of the ensemble are ready, according to the pod list. Null if the list has no other server, or if
-       * the logs show a leader with a quorum.
+       * How many of the ensemble's pods are ready. Null if the input lists only one pod, or if the logs show a leader
+       * with a quorum.
        */
       readonly ensemble: PodEnsemble | null;
     }
-  /** A user killed the server from a terminal, by its `pid` or as the process on `port`. Each is null if not shown. */
+  /**
+   * A user killed the server from a terminal. The command named either the process id (`pid`) or a `port` of the
+   * server.
+   */
   | { readonly kind: "killed-by-hand"; readonly pid: string | null; readonly port: number | null }
   /**
    * A program other than ZooKeeper exited for an unrelated reason. Its output is mixed with ZooKeeper's in the input.
@@ -76,8 +78,8 @@ export type ProcessFinding =
   /** A command that was meant to start a server failed. `call` is the correct way to call the script. */
   | { readonly kind: "not-started"; readonly why: FailedStartCause; readonly script: string; readonly call: string }
   /**
-   * A rolling update stopped the next pod (`ended`) only `age` seconds after it had started the previous pod
-   * (`started`).
+   * A rolling update went too fast. It stopped the pod `ended` only `age` seconds after it had started the pod
+   * `started`.
    */
   | { readonly kind: "hasty-update"; readonly started: string; readonly ended: string; readonly age: number }
   /**
@@ -100,11 +102,13 @@ export type ProcessFinding =
         readonly why: "elsewhere" | "later" | "kept";
       };
       /**
-       * The servers in a client's connect string. Present if that string is the only evidence that an ensemble was
-       * intended.
+       * The servers in a client's connect string. Present if only that string shows that the user wanted an ensemble.
        */
       readonly listed?: readonly string[];
-      /** The image's variables for the server id and the server list. `id` is "" if the image has none. */
+      /**
+       * The environment variables that set the server id and the server list in this Docker image. `id` is "" if there
+       * is no such variable.
+       */
       readonly image?: { readonly id: string; readonly list: string };
     }
   /** A server cannot vote, because its database is empty and `db.autocreate=false` is set. */
@@ -145,8 +149,11 @@ export const exitCodes = [2, 3, 4, 10, 12, 13, 14] as const;
 export type ExitCode = (typeof exitCodes)[number];
 
 /**
- * Causes of an exit that have a specific fix: classes from several versions (`jars`), an old Java (`old-java`), a
- * commit that does not match the next pending transaction (`out-of-step`), or a bug in ZooKeeper (`bug`).
+ * Causes of an exit that have a specific fix:
+ * - `jars`: the classes are from several versions
+ * - `old-java`: Java is too old
+ * - `out-of-step`: a commit does not match the next pending transaction
+ * - `bug`: ZooKeeper has a bug
  */
 export type ExitCause = "jars" | "old-java" | "out-of-step" | "bug";
 
@@ -189,7 +196,7 @@ export const recoverableErrorNames = [
 
 export type RecoverableError = (typeof recoverableErrorNames)[number];
 
-/** The pod counts of one ensemble, from a pod list that shows more than one pod. */
+/** How many pods of an ensemble are `ready`, out of a total of `of`. */
 export interface PodEnsemble {
   /** The Kubernetes namespace, or "" if unknown. */
   readonly namespace: string;

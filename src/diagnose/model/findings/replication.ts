@@ -11,8 +11,8 @@ export type ReplicationFinding =
       readonly support: Support;
       readonly ms: number;
       /**
-       * Missing servers that may have formed a quorum of their own. No log shows them as down or LOOKING. Empty if they
-       * are too few for a quorum.
+       * Missing servers that may still be running and have a quorum of their own. Empty if there are too few of them
+       * for a quorum.
        */
       readonly perhaps: readonly number[];
       /**
@@ -26,7 +26,10 @@ export type ReplicationFinding =
       readonly open?: readonly number[];
       readonly pinged?: "all" | "none";
     }
-  /** A server is LOOKING although there is a leader, or leads without a quorum while another leader has one. */
+  /**
+   * The ensemble has a leader, but one server has not joined it. That server is LOOKING, or wrongly believes that it
+   * leads.
+   */
   | {
       readonly kind: "left-out";
       readonly leader: number | null;
@@ -42,9 +45,9 @@ export type ReplicationFinding =
       readonly kind: "never-synchronised";
       readonly synced: readonly number[] | null;
       readonly need: number;
-      /** Servers from which the leader receives nothing, according to another finding. */
+      /** Servers whose messages do not reach the leader. */
       readonly deaf: readonly number[];
-      /** Followers that connected in the last attempt, but had not synchronized when the leader gave up. */
+      /** Followers that connected to the leader, but were still not synchronized when the leader last gave up. */
       readonly late: readonly number[];
       /** Present if voters switched to another candidate just as this leader was elected. */
       readonly deserted?: { readonly by: readonly number[]; readonly to: number };
@@ -62,7 +65,7 @@ export type ReplicationFinding =
       readonly leader: number | null;
       /** The leader's quorum address, if it is unreachable and the log names it. Otherwise "". */
       readonly address: string;
-      /** Present if other servers resolve the leader's host name to a different address. */
+      /** Present if the leader's host name resolves to different IP addresses on different servers. */
       readonly elsewhere?: { readonly name: string; readonly address: string };
       readonly cause: FollowCause;
       /** Whether one of the followers has newer data than the leader. */
@@ -72,7 +75,10 @@ export type ReplicationFinding =
       /** Whether all affected servers are observers. If so, the ensemble may still have a quorum. */
       readonly observes: boolean;
       readonly reason: string;
-      /** Present if several leaders were elected and none could be reached. `ports` has the ports that were tried. */
+      /**
+       * The servers that were elected one after another, if none of them could be reached. `ports` lists the ports that
+       * the followers tried.
+       */
       readonly elected?: readonly number[];
       readonly ports?: readonly number[];
     }
@@ -82,7 +88,9 @@ export type ReplicationFinding =
       /** The leader when the partition began, or null if there was none yet. */
       readonly leader: number | null;
       readonly groups: readonly (readonly number[])[];
-      /** Whether it is known that none of the groups is a quorum. */
+      /**
+       * True if no side of the partition has enough servers for a quorum. False if one side has, or if that is unknown.
+       */
       readonly halved: boolean;
     }
   /** A follower received nothing from its leader for syncLimit ticks. */
@@ -118,17 +126,15 @@ export type ReplicationFinding =
       readonly kind: "follower-returns";
       readonly follower: number;
       /**
-       * Why the follower last disconnected. Absent if the follower's log does not show the disconnection, and "" if
-       * that log gives no reason.
+       * The error with which the follower last disconnected, or "" if it logged none. Absent if only the leader's log
+       * shows the problem.
        */
       readonly reason?: string;
     }
   | {
       readonly kind: "slow-disk";
       readonly longestMs: number;
-      /**
-       * The leader that lost its quorum while the disk was slow, and the time of the loss. Null if that did not happen.
-       */
+      /** Set if a leader lost its quorum while the disk was slow. Gives that leader and the time. */
       readonly lost: { readonly leader: number; readonly at: string } | null;
     }
   /** A server could not write its files. `problem` gives the reason; `full` is true if the disk is full. */
@@ -168,8 +174,8 @@ export type ReplicationFinding =
     }
   | { readonly kind: "zxid-rollover" | "voter-left" }
   /**
-   * The server refuses four-letter words. `probed` is true if a liveness probe uses such a command, which causes
-   * repeated restarts. `variable` is the container variable that allows the commands.
+   * The server refuses four-letter commands such as `ruok`. `probed` is true if this makes a liveness probe fail and
+   * restart the server. `variable` is the container variable that allows the commands.
    */
   | {
       readonly kind: "command-blocked";
@@ -178,8 +184,8 @@ export type ReplicationFinding =
       readonly variable?: string;
     }
   /**
-   * Clients are rejected because they do not authenticate, connect without TLS where it is required (`plain`), or fail
-   * the `tls` handshake.
+   * Clients are rejected, by default because they do not authenticate. If `plain` is true, they do not use the required
+   * TLS. If `tls` is present, their TLS handshake fails.
    */
   | { readonly kind: "client-refused"; readonly plain: boolean; readonly tls?: ClientTls }
   /** The clients at each of these addresses open more connections than `limit` (maxClientCnxns). */
@@ -187,15 +193,18 @@ export type ReplicationFinding =
 
 /** Why a server has not joined an ensemble that has a leader. */
 export type LeftOutCause =
-  /** The server last sent its vote before the leader was elected, and sends it again in `asksInMs`. */
+  /**
+   * The server is waiting to send its vote again, which it will do in `asksInMs`. It sent its last vote before there
+   * was a leader.
+   */
   | { readonly is: "waits"; readonly asksInMs: number }
   /** The server has an old member list, and connects to servers that were removed. */
   | { readonly is: "old-list"; readonly removed: readonly number[] }
   /** The server believes that it is the leader. */
   | { readonly is: "leads" }
-  /** The leader's supporters respond with different election epochs (n.round in the logs). */
+  /** The servers that support the leader report different election rounds (n.round in the logs). */
   | { readonly is: "rounds"; readonly rounds: readonly { readonly sid: number; readonly round: number }[] }
-  /** Too few of the servers that this server receives votes from support the leader, so this server sees no quorum. */
+  /** The server hears from too few of the leader's supporters, so it cannot confirm that the leader has a quorum. */
   | { readonly is: "few"; readonly followers: readonly number[]; readonly unheard: readonly number[] };
 
 /**

@@ -15,13 +15,11 @@ export type StartupFinding =
       readonly listed: readonly number[];
       readonly setup?: Setup;
       readonly dynamic?: true;
-      /**
-       * Present if a reconfiguration was refused. That reconfiguration may have been an attempt to add these servers.
-       */
+      /** Present if a reconfiguration was refused. The user may have been trying to add these servers. */
       readonly refused?: true;
       /**
-       * Present if a pod's start script writes myid. `set` is the StatefulSet and `count` is its number of pods. The
-       * script gives the first pod the id `from`, but that pod's server line has the id `wanted`.
+       * Present if a pod's start script computes the wrong id. The script gives the first pod the id `from`, but the
+       * pod's server line has `wanted`. `set` is the StatefulSet, which has `count` pods.
        */
       readonly pods?: {
         readonly set: string;
@@ -43,7 +41,7 @@ export type StartupFinding =
       /** Ids in the server list that no myid file has. */
       readonly free: readonly number[];
       readonly setup?: Setup;
-      /** Present if the servers are replicas of one definition, which gives them all the same id. */
+      /** Present if the servers are replicas of one service, and therefore all get the same id. */
       readonly scaled?: Scaled;
     }
   /** A StatefulSet has `count` pods, but the server list needs `wanted`. */
@@ -64,9 +62,10 @@ export type StartupFinding =
   /** A server's configuration has the addresses of the servers in `peers` swapped. */
   | { readonly kind: "addresses-exchanged"; readonly peers: readonly number[] }
   /**
-   * A server runs with a different id than its myid file contains. `file` is the id in the file. `how` is `changed` if
-   * the file was changed after startup, or `elsewhere` if the server must have read a different file. `host` is "" if
-   * unknown.
+   * A server runs with a different id than its myid file contains. The field `file` holds the id from that file. `host`
+   * is "" if unknown. `how` gives the reason:
+   * - `changed`: the file was changed after startup
+   * - `elsewhere`: the server read a different file
    */
   | {
       readonly kind: "id-not-read";
@@ -75,20 +74,22 @@ export type StartupFinding =
       readonly how: "changed" | "elsewhere" | "unknown";
     }
   /**
-   * The myid file is missing. `cut` is true if Java dropped the backslashes in dataDir. `swept` is present if dataDir
-   * is in a temporary folder that the system cleans up. `variable` is the container variable for the id, if the image
-   * writes myid to a different folder.
+   * The myid file is missing. The other fields give possible reasons:
+   * - `cut`: Java dropped the backslashes in dataDir
+   * - `swept`: dataDir is in a temporary folder that the system cleans up
+   * - `variable`: the Docker image takes the id from this variable, but writes myid to a different folder
    */
   | { readonly kind: "myid-missing"; readonly cut: boolean; readonly swept?: true; readonly variable?: string }
   /**
-   * The myid file does not contain a number. In Kubernetes, `field` is the pod field that the manifest assigns to the
-   * id variable `variable`.
+   * The myid file contains the text `found` instead of a number. In Kubernetes, the text may come from the pod field
+   * `field`, through the environment variable `variable`.
    */
   | { readonly kind: "myid-not-number"; readonly found: string; readonly variable?: string; readonly field?: string }
   | { readonly kind: "invalid-config"; readonly reason: string; readonly problem: SettingProblem }
   /**
-   * A server failed to start. `program` names an unrelated program whose process id is in the pid file. `unfit` is
-   * present if the container's `image` has no ZooKeeper at the expected `path`; each is "" if unknown.
+   * A server failed to start.
+   * - `program`: an unrelated program whose process id is in ZooKeeper's pid file
+   * - `unfit`: the container's `image` has no ZooKeeper at `path` (each is "" if unknown)
    */
   | {
       readonly kind: "aborted";
@@ -103,20 +104,20 @@ export type StartupFinding =
       readonly address: string;
       readonly inUse: boolean;
       /**
-       * `foreign`: the address is not local. `denied`: the user may not use the port. `family`: the JVM or the host
-       * supports only IPv4. `unresolved`: the host name did not resolve at startup, and the server does not retry.
+       * Why the server cannot listen:
+       * - `foreign`: the address does not belong to this host
+       * - `denied`: the user may not use the port
+       * - `family`: the JVM or the host supports only IPv4
+       * - `unresolved`: the host name did not resolve at startup, and the server does not retry
        */
       readonly why: "in-use" | "foreign" | "unresolved" | "denied" | "family" | "other";
-      /**
-       * Present if each log file is named after a different server than the one that wrote it, which suggests swapped
-       * myid files.
-       */
+      /** Present if the myid files seem to be swapped. For example, `zk1.log` was written by server 2. */
       readonly swapped?: true;
       /** Present if the server is already serving, and was started a second time. */
       readonly serves?: true;
       /**
-       * The container's environment variable for the server id. Present if that variable is not set, in which case the
-       * server may be using another server's id.
+       * Present if the container does not set its server id, and so may be using another server's id. Names the
+       * environment variable to set.
        */
       readonly unset?: string;
       /**
@@ -125,8 +126,8 @@ export type StartupFinding =
        */
       readonly services?: { readonly names: readonly string[]; readonly list: string; readonly id: string };
       /**
-       * Present if containers on several hosts try to listen on the addresses of those hosts. `list` is the variable
-       * for the server list.
+       * Present if the containers run on different hosts, and each tries to listen on its host's address. `list` names
+       * the variable for the server list.
        */
       readonly apart?: { readonly list: string };
       /** The name and id of the process that holds the port, if a list of listening ports shows it. */
@@ -138,7 +139,7 @@ export type StartupFinding =
       readonly kind: "database";
       readonly problem: DatabaseProblem;
       readonly reason: string;
-      /** The leader at the end of the logs, whose data can be copied. */
+      /** The leader at the end of the logs. The user can restore the damaged data from this server. */
       readonly leader?: number;
       /** Present if the server is standalone, so that no other server has its data. */
       readonly alone?: true;
@@ -237,7 +238,7 @@ export type DatabaseProblem =
   /** `mixed-up`: transaction logs are in dataDir, or snapshots are in dataLogDir. */
   | ("mixed-up" | "other")
   /**
-   * A damaged transaction log or snapshot, an epoch file without a number, or a log that does not match the snapshot.
+   * A damaged transaction log, snapshot or epoch file. `inconsistent` means that the log does not match the snapshot.
    */
   | ("log" | "snapshot" | "epoch-file" | "inconsistent")
   /** `uncut`: the log cannot be truncated to match the leader. `gap`: transactions are missing from the log. */

@@ -1,16 +1,15 @@
 /** Findings from responses to four-letter words and from the AdminServer. */
 export type StatusFinding =
   /**
-   * A server reports that it is not serving: it has no leader, or it is the leader and has leaderServes=no. If `isUp`
-   * is false, the server may not be running at all. `hosts` lists the servers whose id is unknown.
+   * A server reports that it is not serving, usually because it has no leader. If `isUp` is false, the server may not
+   * be running at all. `hosts` lists the servers whose id is unknown.
    */
   | {
       readonly kind: "not-serving";
       readonly isUp: boolean;
       readonly hosts: readonly string[];
       /**
-       * The time of the server's restart. Present if the server had served a client and then restarted without logging
-       * an error.
+       * The time at which the server restarted without logging an error. Present only if it had served clients before.
        */
       readonly restartedAt?: string;
     }
@@ -44,7 +43,10 @@ export type StatusFinding =
       readonly ports: readonly number[];
       /** Whether the connections are dropped by the network, rather than refused by the host. */
       readonly blocked: boolean;
-      /** Present if a running server reports that it is not serving, and the servers that respond are not a quorum. */
+      /**
+       * Present if too few servers respond to form a quorum. `sids` lists the remaining voters. A quorum takes `need`
+       * of the `of` votes.
+       */
       readonly left?: { readonly sids: readonly number[]; readonly need: number; readonly of: number };
     }
   /**

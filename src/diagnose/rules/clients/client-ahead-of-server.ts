@@ -22,12 +22,15 @@ function isOtherEpoch(text: string): boolean {
   return seen !== own;
 }
 
-/** Returns whether a rejection message shows that the server has no data at all, which normal lag cannot explain. */
+/** Returns whether a server's message about a rejected client shows that the server has no data (zxid 0x0). */
 function hasNoData(text: string): boolean {
   return /last zxid is 0x0\b/.test(text);
 }
 
-/** Returns whether both zxids in a rejection message are in epoch 0, which only standalone servers use. */
+/**
+ * Returns whether the client's zxid and the server's zxid in a message both have epoch 0. Only standalone servers use
+ * that epoch.
+ */
 function areWithoutEpoch(text: string): boolean {
   const both = (zxidPair.exec(text) ?? []).slice(1);
   return !hasNoData(text) && both.length > 0 && both.every((zxid) => epochOf(BigInt(zxid)) === 0);
@@ -36,7 +39,8 @@ function areWithoutEpoch(text: string): boolean {
 function findClientsAhead({ tallies, logs }: Facts): FindingOf<"client-ahead">[] {
   const all = tallies.of("client-ahead");
   const reported = all.filter(({ sid, first, last }) => {
-    // In a fragment, one rejection is enough if the epochs differ, because a follower never lags by a whole epoch.
+    // In a short log excerpt, report even one rejected client if its epoch differs from the server's. Normal lag is
+    // never a whole epoch.
     const isCut = logs.some((log) => log.sid === sid && isFragment(log)) && isOtherEpoch(first.text);
     return (
       isCut || hasNoData(first.text) || areWithoutEpoch(first.text) || (last.ms ?? 0) - (first.ms ?? 0) >= maxLagMs
@@ -47,8 +51,8 @@ function findClientsAhead({ tallies, logs }: Facts): FindingOf<"client-ahead">[]
   const [seenEpoch, ownEpoch] = [seen, own].map((zxid) => epochOf(BigInt(zxid))) as [number, number];
   const isBegun = counterOf(BigInt(seen)) === 0 && seenEpoch > ownEpoch && !hasNoData(reported[0]?.first.text ?? "");
   const isAlone = reported.every(({ first }) => areWithoutEpoch(first.text));
-  // Treat the server as freshly initialized only if it wrote an empty snapshot and is still in epoch 0 or 1. A server
-  // that joined an existing ensemble would have a higher epoch.
+  // A server started with empty data if it wrote an empty snapshot and is still in epoch 0 or 1. Joining an existing
+  // ensemble would have raised its epoch.
   const isFresh =
     ownEpoch <= 1 &&
     tallies

@@ -49,15 +49,13 @@ function isReportedByServer(
   return severity === "note" && !isClientFault(trouble) && affectsClients;
 }
 
-/** Returns one finding for each kind of problem in the client logs. */
 function findClientErrors({ clients, expired }: Facts): FindingOf<"client-log">[] {
   return groupBy(withoutProxied(clients), ({ trouble, hadSession }) => `${trouble} ${hadSession}`).map((group) => {
     const servers = [...new Set(group.flatMap((one) => one.servers))];
     const gone = group.map((one) => matchExpiredSession(one, expired)).find(Boolean);
     const evidence = [...group.map((one) => one.evidence), ...(gone ? [gone.evidence] : [])];
     const [{ trouble, speaks, hadSession }] = group;
-    // Report an error only if the client's log shows the cause. If a server just does not answer, the cause is in the
-    // server's log.
+    // Report an error only if the client's log shows the cause. "No answer from the server" is not a cause.
     const isKnown = isClientFault(trouble);
     const severity = isKnown ? "error" : gone ? "warning" : "note";
     const lasting = {
@@ -76,8 +74,8 @@ function findClientErrors({ clients, expired }: Facts): FindingOf<"client-log">[
 }
 
 /**
- * Drops client logs whose errors are caused by a local proxy, as in Strimzi's pods. Such a client gets no reply from
- * localhost, while the proxy's log shows that the servers are unreachable.
+ * Drops the logs of clients that connect through a local proxy, as in Strimzi's pods. The proxy's own log shows the
+ * real problem: the servers are unreachable.
  */
 function withoutProxied(clients: readonly ClientLog[]): readonly ClientLog[] {
   const isBehind = ({ trouble, servers }: ClientLog) =>

@@ -20,16 +20,12 @@ export const clientRefusedRule: Rule<"client-refused"> = {
   check: (facts) => [...findRefusedClients(facts), ...findFailedHandshakes(facts)],
 };
 
-/**
- * The minimum number of failed TLS handshakes that is reported. Fewer failures may come from a port scanner. In a short
- * log excerpt, even a single failure is reported.
- */
+/** Failed TLS handshakes are reported if there are at least this many. Fewer may come from a port scanner. */
 const minFailures = 3;
 
 /** Matches handshake errors that are not about certificates: the client disconnected, or does not use TLS. */
 const unrelatedErrors = /NotSslRecord|ClosedChannel|Connection (?:closed|reset)|handshake timed out/;
 
-/** Reports failed TLS handshakes with clients, with one finding per reason. */
 function findFailedHandshakes(facts: Facts): FindingOf<"client-refused">[] {
   const { logs, tallies } = facts;
   const all = logs.flatMap((log) => log.tls.clients.map((one) => ({ log, ...one, tls: describeHandshake(one) })));
@@ -47,10 +43,10 @@ function findFailedHandshakes(facts: Facts): FindingOf<"client-refused">[] {
       const seen = group.map((one) => one.seen);
       const sids = sidsOf(group.map(({ log }) => log));
       const finding = findingFromLogs("warning", sids, seen, { kind: "client-refused", plain: false, tls });
-      // Quote the "Caused by" line too. It is added here so that it does not count as another failure.
+      // Add the "Caused by" line only now, because `findingFromLogs` would count it as another failure.
       return { ...finding, evidence: [...finding.evidence.slice(0, 3), ...(reason ? [reason] : [])] };
     });
-  // Also report handshake errors without an exception, as in a log at level ERROR.
+  // A log at level ERROR shows that a handshake failed, but not the exception. Report those failures too.
   const mute = tallies.of("client-handshake").filter(({ stream }) => {
     const log = logs.find((one) => one.stream === stream);
     return log?.tls.clients.length === 0 && tallies.of("netty-exception").every((one) => one.stream !== stream);
@@ -61,7 +57,7 @@ function findFailedHandshakes(facts: Facts): FindingOf<"client-refused">[] {
 }
 
 function describeHandshake({ said, seen, reason }: Handshake): ClientTls {
-  // A TLS "fatal alert" is sent by the client, so the client is the side that rejects the certificate.
+  // If the server logs a TLS "fatal alert", the client has rejected the server's certificate.
   const by = /fatal alert/i.test(said) ? "client" : "server";
   return { problem: classifyTlsError(said), by, ...parseValidityDate(said), reason: messageIn(reason ?? seen.first) };
 }

@@ -12,7 +12,6 @@ export const tooManyConnectionsRule: Rule<"too-many-connections"> = {
   check: findExceededLimits,
 };
 
-/** Reports clients that exceed maxClientCnxns, with one finding per value of the limit. */
 function findExceededLimits({ tallies }: Facts): FindingOf<"too-many-connections">[] {
   return groupBy(tallies.of("too-many-connections"), ({ args }) => String(args["limit"])).map((group) => {
     const sids = group.map(({ sid }) => sid);

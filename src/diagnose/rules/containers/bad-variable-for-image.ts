@@ -32,7 +32,6 @@ export const badVariableRule: Rule<"bad-variable"> = {
   ],
 };
 
-/** Reports missing or invalid container variables, with one finding for all containers that have the same mistake. */
 function findBadVariables({ containers }: Facts): FindingOf<"bad-variable">[] {
   const all = containers.flatMap(({ name, setup, badVariables }) =>
     badVariables.map((one) => ({ ...one, container: name, id: setup?.id ?? "" })),

@@ -16,7 +16,6 @@ export const ignoredVariableRule: Rule<"ignored-variable"> = {
   check: findIgnoredVariables,
 };
 
-/** Returns one finding for each variable that is meant for a different image. */
 function findIgnoredVariables({ configs }: Facts): FindingOf<"ignored-variable">[] {
   const all = configs.flatMap(({ ignored = [] }) => ignored);
   return groupBy(all, ({ name, wanted, server }) => `${server?.id ?? name} ${wanted}`).map((group) => {

@@ -82,7 +82,7 @@ function findUnknownHosts(config: ConfigFile, { myids, configs }: Facts): WrongH
   if (!neighbours) return [];
   const known = neighbours === "untold" ? [] : neighbours;
   const here = configs.filter((one) => one.origin === config.origin);
-  // If the file defines only some of the servers, the other names may be defined elsewhere.
+  // If the file defines only some of the servers, an unknown host name may belong to a container in another file.
   const areNamesUnknown = neighbours === "untold" || here.length < config.servers.size;
   const owner = findConfigOwner(config, myids, configs);
   // Accept IP addresses, qualified names and variables, because they cannot be checked against the container names.
@@ -101,8 +101,8 @@ function findUnknownHosts(config: ConfigFile, { myids, configs }: Facts): WrongH
 }
 
 /**
- * Reports containers that share no network with the other servers in their server list. If the containers form two
- * groups, the finding names the smaller group.
+ * Reports containers that share no Docker network with the other servers. If the containers form two groups, only the
+ * smaller group is reported.
  */
 function findIsolatedContainers({ configs, myids }: Facts): FindingOf<"no-such-host">[] {
   const affected = configs.flatMap((config) => {

@@ -41,7 +41,7 @@ export const scaledDownRule: Rule<"scaled-down"> = {
 /**
  * Reports StatefulSets that have fewer pods than the server list needs.
  *
- * @param found findings about failed connections; their unresolved host names are used in addition to the server list
+ * @param found findings about failed connections, whose host names may reveal more missing pods
  */
 function findMissingPods(facts: Facts, found: readonly Finding[]): FindingOf<"scaled-down">[] {
   const listed = facts.configs.flatMap(({ servers }) =>
@@ -53,10 +53,10 @@ function findMissingPods(facts: Facts, found: readonly Finding[]): FindingOf<"sc
       : [],
   );
   const hosts = [...listed, ...nameless];
-  // If a StatefulSet is listed several times, use its last replica count.
   const sets = [...new Map(facts.replicas.map((one) => [`${one.namespace}/${one.set}`, one])).values()];
   return sets.flatMap(({ set, namespace, count, evidence }): FindingOf<"scaled-down">[] => {
-    // If several namespaces have a StatefulSet with this name, check only the one that the host names refer to.
+    // Several namespaces may have a StatefulSet with this name. Check only the namespace that appears in the servers'
+    // host names.
     const isOther = sets.some((other) => other.set === set && other.namespace !== namespace);
     if (isOther && !hosts.some(({ host }) => host.split(".").slice(1).includes(namespace))) return [];
     const pods = hosts.flatMap(({ id, host }) => {

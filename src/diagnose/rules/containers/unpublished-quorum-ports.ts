@@ -19,7 +19,10 @@ export const unpublishedRule: Rule<"unpublished"> = {
   servers: { absent: peersOf },
 };
 
-/** Finds containers with unpublished ports, if servers cannot connect to peers on other hosts. */
+/**
+ * Finds running containers that do not publish their quorum or election port. Reports them only if connections between
+ * hosts fail.
+ */
 function findInContainerLists(facts: Facts): FindingOf<"unpublished">[] {
   const closed = facts.machines.processes.flatMap((one) => {
     const ports = peerPorts(serversOnHost(one.host, facts), facts).filter((port) => one.closed?.includes(port));
@@ -58,8 +61,8 @@ function findInDeploymentFiles({ configs, myids }: Facts): FindingOf<"unpublishe
       others.length > 0 && others.every(({ endpoints }) => endpoints.every(({ host }) => isRemoteHost(host)));
     if (!published || !own || !isApart) return [];
     const ports = own.endpoints.flatMap(({ quorumPort, electionPort }) => [quorumPort, electionPort]);
-    // Treat a forwarded port as open if the server line contains the host's address. The `cannot-bind` rule reports
-    // that mistake instead.
+    // If the container tries to listen on its host's address, the `cannot-bind` rule reports that. Do not also report
+    // its forwarded ports as unpublished.
     const isOpen = (port: number) => published.includes(port) || (isBound(own.id) && config.forwarded?.has(port));
     const missing = sortUnique(new Set(ports.filter((port) => !isOpen(port))));
     return missing.length === 0 ? [] : [{ sid: own.id, missing, evidence: own.evidence }];

@@ -19,7 +19,7 @@ export const dataLostRule: Rule<"data-lost"> = {
 };
 
 /**
- * Reports all servers that lost data in a single finding. Together, these servers may elect a leader that lacks the
+ * Reports the servers that lost data. They share one finding, because together they could elect a leader that lacks the
  * data.
  */
 function findLostData(facts: Facts): FindingOf<"data-lost">[] {
@@ -39,7 +39,7 @@ function findLostData(facts: Facts): FindingOf<"data-lost">[] {
   if (losses.length === 0) return [];
   const sids = sidsOf(losses);
   const { support } = members.standing(sids);
-  // The data is safe if a quorum kept it, because the affected servers then copy it from the leader.
+  // The data is safe if a quorum of servers still has it. The servers that lost it then copy it from the leader.
   const isLost = support.have < support.need || losses.some(({ isProven }) => isProven);
   const lost = losses.map(({ sid, had, now }) => ({ sid, had: hexZxid(had.zxid), now: hexZxid(now.zxid) }));
   const seen = losses.flatMap(({ had, now }) => [singleOccurrence(had.evidence), singleOccurrence(now.evidence)]);
@@ -48,8 +48,8 @@ function findLostData(facts: Facts): FindingOf<"data-lost">[] {
 }
 
 /**
- * Returns the server that has the best surviving copy of the data: the highest zxid among the servers that lost
- * nothing. Returns null unless that zxid is higher than the zxid of every server that lost data.
+ * Returns the server with the highest zxid among those that lost no data. Returns null unless it is ahead of every
+ * server that did lose data.
  */
 function findNewestCopy(
   { data }: Facts,

@@ -20,10 +20,7 @@ export const divergedRule: Rule<"diverged"> = {
   ],
 };
 
-/**
- * Reports servers whose snapshot still has transactions that the leader told them to truncate. Their clients see
- * different data.
- */
+/** Reports servers that kept transactions in a snapshot although the leader told them to discard those transactions. */
 function findUntruncatedData({ data }: Facts): FindingOf<"diverged">[] {
   return [...data].flatMap(([sid, { remnant }]): FindingOf<"diverged">[] => {
     if (!remnant) return [];

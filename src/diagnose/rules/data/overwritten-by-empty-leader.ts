@@ -18,8 +18,8 @@ export const overwrittenRule: Rule<"overwritten"> = {
 };
 
 /**
- * Reports servers whose data was replaced by a leader with no data or older data. That happens when a standalone server
- * becomes an ensemble, or when a majority is emptied or restored from an old copy.
+ * Reports servers that replaced their data with a leader's empty or older data. Example: a standalone server is joined
+ * by two empty servers, which elect one of themselves.
  */
 function findOverwrittenData({ data, logs }: Facts): FindingOf<"overwritten">[] {
   return [...data].flatMap(([sid, { overwritten, replaced }]): FindingOf<"overwritten">[] => {
@@ -37,8 +37,8 @@ function findOverwrittenData({ data, logs }: Facts): FindingOf<"overwritten">[] 
 }
 
 /**
- * Returns whether the leader started an epoch that is not newer than the overwritten data. If so, the servers that
- * elected the leader had lost that data.
+ * Returns whether the new leader's epoch is at most the epoch of the overwritten data. That shows that the leader's
+ * voters had lost the data.
  */
 function reusesEpoch({ had, leader, taken }: OverwrittenData, logs: readonly ServerLog[]): boolean {
   const terms = logs.flatMap(({ sid, service }) => (sid === leader ? service.terms : []));

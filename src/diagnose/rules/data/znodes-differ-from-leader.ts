@@ -14,7 +14,7 @@ export const znodesDifferRule: Rule<"znodes-differ"> = {
   check: compareZnodeCounts,
 };
 
-/** A server's znode count, and the zxid at which it was taken. */
+/** The number of znodes that a server reported, and its zxid at that moment. */
 interface Count extends Pick<StatusResponse, "sid" | "host" | "mode"> {
   readonly zxid: string;
   readonly nodes: NonNullable<StatusResponse["nodes"]>;
@@ -40,7 +40,7 @@ function compareZnodeCounts({ answers }: Facts): FindingOf<"znodes-differ">[] {
   });
 }
 
-/** Returns the znode count to compare the others with: the leader's, or else the most common one. */
+/** Returns the znode count that is assumed to be correct: the leader's count, or else the most common count. */
 function referenceCount(group: readonly [Count, ...Count[]]): Count {
   const alike = groupBy(group, countOf).toSorted((a, b) => b.length - a.length);
   return group.find(({ mode }) => mode === "leader") ?? alike[0]?.[0] ?? group[0];

@@ -26,8 +26,7 @@ export const noQuorumRule: Rule<"no-quorum"> = {
   check: (facts) => findingsOf("no-quorum", findStalledElections, facts),
   servers: { absent: missingSids },
   enrich: (finding, facts) => ({ ...finding, ...firewallHints(missingSids(finding), facts) }),
-  // Keep the `no-quorum` finding in the report even if a `one-way` finding names the same silent server. The
-  // `no-quorum` finding is more informative.
+  // If a `one-way` finding names the same silent server, report `no-quorum` instead, because it is more informative.
   ignoresAsCause: (finding, other) => isReportedWithElection(other, finding),
   causedBy: [
     {
@@ -133,7 +132,6 @@ function missingSids({ missing }: FindingOf<"no-quorum">): number[] {
   return missing.map(({ sid }) => sid);
 }
 
-/** Returns whether the servers that are present are too few for a quorum. */
 function lacksVoters({ missing, support }: FindingOf<"no-quorum">): boolean {
   return missing.length > 0 && support.have < support.need;
 }
@@ -143,18 +141,15 @@ function isUnheard({ why }: { readonly why: MissingCause }): boolean {
   return why === "silent" || why === "mute" || why === "unheard";
 }
 
-/**
- * Returns whether a `no-quorum` finding describes an election that is only delayed: enough servers are present, but
- * connections to another peer time out.
- */
+/** Returns whether a finding is about an election that has enough servers, but is delayed by connection timeouts. */
 function isStalledByPeer(one: Finding): one is FindingOf<"no-quorum"> {
   if (one.kind !== "no-quorum" || one.support.guessed || one.support.have < one.support.need) return false;
   return one.missing.some(({ why }) => why === "timeout");
 }
 
 /**
- * Returns whether the finding `one` is a symptom of the delayed election in `other`. When connection timeouts delay an
- * election, the symptoms are late votes, a leader without followers, and a leader that refuses connections.
+ * Returns whether the finding `one` is only a symptom of `other`, an election that is delayed by connection timeouts.
+ * Late votes are one such symptom.
  */
 function isCausedByStalledPeer(one: Finding, other: Finding): boolean {
   const isSeen =

@@ -30,8 +30,8 @@ const maxElections = 3;
 const withinMs = 600_000;
 
 /**
- * Reports too many elections within ten minutes, using the window with the most elections. Elections at startup and
- * servers joining an existing leader are not counted.
+ * Reports more than `maxElections` elections within ten minutes. Elections at startup do not count, nor does a server
+ * that joins an existing leader.
  */
 function findRepeatedElections({ elections, logs }: Facts): FindingOf<"repeated-elections">[] {
   const again = elections.filter(isReelection).sort((a, b) => a.start.ms - b.start.ms);

@@ -43,7 +43,7 @@ function findTwoLeadersByStatus(facts: Facts): FindingOf<"two-leaders">[] {
   ];
 }
 
-/** Adds the configuration files whose different server list splits the ensemble in two. */
+/** Adds the cause to a `two-leaders` finding: the configuration files whose server list differs from the rest. */
 function addSecondMemberList(
   finding: FindingOf<"two-leaders">,
   explained: readonly Finding[],
@@ -52,7 +52,8 @@ function addSecondMemberList(
   const differences = ofKind("members-differ", explained).filter((one) => hasSecondMemberList(one, finding));
   if (differences.length === 0) return finding;
   const files = [...new Set(differences.flatMap((one) => one.files))];
-  // Blame a leader only if its server list is in the minority. If both lists are equally common, either may be right.
+  // Blame a leader only if fewer than half of the configurations have its server list. On a tie, either list may be
+  // right.
   const isMinority = files.length * 2 < configs.length;
   const sids = isMinority ? finding.leaders.filter((sid) => differences.some((one) => one.sids.includes(sid))) : [];
   const evidence = [...finding.evidence.slice(0, 2), ...differences.flatMap((one) => one.evidence)].slice(0, 4);
@@ -64,8 +65,8 @@ interface Leading extends LeaderTerm {
 }
 
 /**
- * Finds servers that are leaders at the same time, each with a quorum, until the logs end. A leader that was paused or
- * cut off does not count, because it steps down later. A killed leader does not count, because its log stops.
+ * Finds servers that all lead at the same time, each with a quorum, until the logs end. An old leader that later steps
+ * down or is killed does not count.
  */
 function findTwoLeadersByLogs({ logs }: Facts): FindingOf<"two-leaders">[] {
   const leading = logs.flatMap((log): Leading[] => {
@@ -91,8 +92,8 @@ function findTwoLeadersByLogs({ logs }: Facts): FindingOf<"two-leaders">[] {
 }
 
 /**
- * Returns whether the first leader was still logging when the second got its quorum. Adds a margin of one second if
- * timestamps have no milliseconds.
+ * Returns whether one leader (`log`) was still logging when another leader got its quorum (`from`). Timestamps without
+ * milliseconds must overlap by at least one second.
  */
 function overlaps({ log }: Leading, { from }: Leading): boolean {
   const { at, ms } = from;

@@ -16,7 +16,7 @@ export const harmlessRule: Rule<"harmless"> = {
   basis: "observed",
   stage: "late",
   check: (facts, { reported }) => {
-    // Add no note if there is a real problem, or if a client's log already shows what happened to its session.
+    // Mention harmless messages only if there is no real problem and no client log.
     if (!areAllNotes(reported) || facts.clients.length > 0) return [];
     return findHarmlessLines(
       [...facts.logsWithoutElections, ...facts.logTails],
@@ -44,14 +44,11 @@ const patterns: readonly (readonly [Harmless, RegExp])[] = [
   ["admin", /Problem starting AdminServer(?! on address)|Unable to (?:start JettyAdminServer|load jetty)/],
 ];
 
-/**
- * How often a harmless log message must occur before the report has a note about it. In a short pasted excerpt, a
- * single occurrence gets a note.
- */
+/** A harmless log message gets a note in the report if it occurs at least this many times. */
 const minRepeats = 2;
 
 /**
- * Returns one note for each kind of harmless message in short logs, unless a reported finding already quotes it.
+ * Returns one note for each kind of harmless message in short logs. Skips messages that another finding already quotes.
  *
  * @param isSeen whether the input shows a leader with a quorum
  */
@@ -75,8 +72,8 @@ function findHarmlessLines(
     const sids = [...new Set(group.flatMap(({ sid }) => sid ?? []))];
     const [{ what, evidence: first }] = group;
     const finding = findingFromFiles("note", sids, [first], { kind: "harmless", what });
-    // Call a failed election connection harmless only in a short excerpt. In a longer log, the peer may really have
-    // stopped.
+    // A failed connection to a peer (`early`) counts as harmless only in a short excerpt. In a longer log, the peer may
+    // really have stopped.
     const shouldReport = isChosen || what === "admin" || (what !== "early" && group.length >= minRepeats);
     const isShown = group.some(({ evidence: { file, line } }) => shown.has(`${file}:${line}`));
     return !shouldReport || isShown ? [] : [{ ...finding, count: group.length }];

@@ -16,18 +16,17 @@ export const otherTimesRule: Rule<"other-times"> = {
 };
 
 /**
- * Two logs cover different periods if the gap between them exceeds this many ms. The value allows for idle servers and
- * clock differences.
+ * Two logs count as overlapping if the gap between them is at most this many ms. Idle servers log nothing, and clocks
+ * differ.
  */
 const quietMs = 600_000;
 
 /**
- * Detects timestamps that had no date. The log reader places those in the year 2000, so they are earlier than this
- * value.
+ * 1 January 2001, in ms since 1970. An earlier time means that the log has no dates, because the parser then assumes
+ * the year 2000.
  */
 const undated = daysFromCivil(2001, 1, 1) * 86_400_000;
 
-/** Groups logs into periods that are separated by gaps. */
 function groupByPeriod(logs: readonly ServerLog[]): ServerLog[][] {
   const all: ServerLog[][] = [];
   let endMs = Number.NEGATIVE_INFINITY;
@@ -40,11 +39,10 @@ function groupByPeriod(logs: readonly ServerLog[]): ServerLog[][] {
 }
 
 /**
- * Checks whether some pair of servers has logs that do not overlap in time. If so, returns the last log of every
- * server. Otherwise returns an empty list.
+ * Returns the last log of every server if two servers' logs do not overlap in time. Otherwise returns an empty list.
  */
 function findNonOverlappingLogs({ logs }: Pick<Facts, "logs">): ServerLog[] {
-  // Skip logs without dates, and logs with only warnings, which may have no line for hours.
+  // Skip logs without dates. Also skip logs with only warnings, because they can be silent for hours.
   const dated = logs.filter(({ sid, first, isFull }) => isKnownSid(sid) && isFull && (first.ms ?? 0) > undated);
   const together = groupByPeriod(dated);
   const last = groupBy(dated, ({ sid }) => String(sid)).map((group) => group.at(-1) ?? group[0]);

@@ -34,7 +34,7 @@ const startupErrors: ReadonlySet<RecoverableError> = new Set([
   ...(["log-damaged", "snapshot-damaged", "init-short", "syncs-limited", "members-stale", "vote-unread"] as const),
 ]);
 
-/** Errors that also occur on healthy servers now and then, and so are only a note unless they repeat. */
+/** Errors that healthy servers also log occasionally. They get a warning only if they repeat. */
 const commonErrors: ReadonlySet<RecoverableError> = new Set(["auth-refused", "snapshots-skipped"] as const);
 
 const fewTimes = 3;
@@ -49,12 +49,12 @@ function findRecoverableErrors(facts: Facts): FindingOf<"mishap">[] {
   return [...findLoggedErrors(facts), ...findUnreadSettings(facts), ...findOutdatedClients(facts)];
 }
 
-/** If a client reconnects at least this often on average, in ms, it is assumed to fail on every response. */
+/** A client that reconnects more often than once in this many ms is assumed to fail on every response. */
 const againMs = 10_000;
 
 const manyTimes = 5;
 
-/** Reports old clients that connect to a ZooKeeper release whose responses they may misread. */
+/** Reports old clients that may misread the responses of the server's ZooKeeper version. */
 function findOutdatedClients({ tallies }: Facts): FindingOf<"mishap">[] {
   const odd = tallies.of("odd-answers");
   const old = tallies.of("old-client").filter(({ stream }) => odd.some((one) => one.stream === stream));
@@ -70,10 +70,6 @@ function findOutdatedClients({ tallies }: Facts): FindingOf<"mishap">[] {
     : [findingFromLogs(severity, sidsOf(reported), [...reported, ...odd.slice(0, 1)], detail)];
 }
 
-/**
- * Reports environment files that the shell could not read, with one finding per file. The first error is given as the
- * reason.
- */
 function findUnreadSettings({ lostSettings }: Facts): FindingOf<"mishap">[] {
   return groupBy(lostSettings, ({ path }) => path).map((group) => {
     const [{ path, reason }] = group;
@@ -95,15 +91,18 @@ function findLoggedErrors({ tallies, logs }: Facts): FindingOf<"mishap">[] {
   });
 }
 
-/** Returns the root cause of the exception below a line, if the end of the log has it. */
+/**
+ * Returns the innermost exception in the stack trace of a logged error. Returns null if the error is not near the end
+ * of the log.
+ */
 function innermostCause({ stream, first }: FailureCount, logs: Facts["logs"]): string | null {
   const own = logs.find((log) => log.stream === stream);
   return own?.errors.find(({ said }) => said.line === first.line)?.reason ?? null;
 }
 
 /**
- * Maps each recoverable error to the kinds of finding that describe the same fault in more detail. The report shows the
- * more detailed finding instead.
+ * For each error, the kinds of finding that describe the same fault in more detail. If such a finding exists, the
+ * report omits the error.
  */
 const moreSpecificKinds: Readonly<Record<RecoverableError, readonly Finding["kind"][]>> = {
   "members-unwritten": ["disk-failed"],
@@ -137,8 +136,7 @@ function isRecoverableErrorExplained({ what }: FindingOf<"mishap">, other: Findi
   return (
     moreSpecificKinds[what].includes(other.kind) ||
     (what === "auth-refused" && other.kind === "mishap" && other.what === "auth-unloaded") ||
-    // If the server's own JAAS or Kerberos login failed, the "unknown user" error refers to the server's account, not
-    // to a client.
+    // If the server's own login failed, the unknown user is the server itself and not a client.
     (what === "user-unknown" && other.kind === "aborted" && (other.problem === "jaas" || other.problem === "kdc"))
   );
 }

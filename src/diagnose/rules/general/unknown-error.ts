@@ -30,21 +30,15 @@ function findUnknownErrors(facts: Facts, { all, reported }: EarlierFindings): Fi
   return isUnexplained ? [...found, ...errorsInLogsWithoutElections(facts.logsWithoutElections)] : found;
 }
 
-/**
- * Matches errors that do not show a fault of the server: those about single clients, about a shutdown, or about a
- * leader that is gone.
- */
+/** Matches errors that are not the server's fault. They are about one client, a shutdown, or a leader that is gone. */
 const unrelatedErrors =
   /\b(?:clients?(?! port| certificate)|sessions?|session 0x|handshake|selection key|command|purging|[Ii]nterrupted|socket)\b|^Unexpected [Ee]xception:? ?$|^Failed connect to \//;
 
-/** Errors without consequences: about quotas, about closing resources, about a single server line, and a leader's fallback to a snapshot. */
+/** Matches errors that do no harm, such as a missing quota node or a failure to close a resource. */
 const harmlessErrors =
   /^Missing (?:node|stat|count|quota|limit)|^Failed to set parent cversion|^(?:Error|Exception) while closing|^Error closing|^Dumping request|^not all the |^Unhandled scenario for peer|only one server specified/;
 
-/**
- * Errors that are harmless while a server serves: closed connections, stopping threads, JMX, and others that ZooKeeper
- * recovers from.
- */
+/** Errors that a server recovers from while it leads or follows, such as closed connections and JMX errors. */
 const harmlessWhileServing: readonly RegExp[] = [
   /^Exception while (?:sending packets|connecting to quorum learner|submitting quorum connection)|^No queue of incoming messages/,
   /^Unable to (?:access socket|insert )|^Failed to send last message|^BufferUnderflowException|^(?:Got a short|Read only \d+ bytes)/,
@@ -61,7 +55,7 @@ const requestErrors =
 const closingExceptions =
   /RejectedExecution|CancelledKey|ClosedChannel|AsynchronousClose|Interrupted|Socket closed|Broken pipe|Connection reset/;
 
-/** Reports the first unknown error at the end of each log whose server never served. */
+/** For each server that is not serving, reports the first unknown error among the last errors in its log. */
 function findFinalErrors({ logs, tallies }: Facts): FindingOf<"unknown-error">[] {
   // Report nothing for a standalone server, because its log does not show whether it serves.
   if (tallies.of("stand-alone").length > 0) return [];
@@ -87,16 +81,15 @@ function findFinalErrors({ logs, tallies }: Facts): FindingOf<"unknown-error">[]
 const maxPerServer = 3;
 
 /**
- * Reports unrecognized errors that a server logged after it last found a leader. Earlier errors are ignored, because
- * the server joined despite them.
+ * Reports unknown errors that a server logged after it last joined a leader. Earlier errors evidently did not stop it
+ * from joining.
  */
 function findErrorsWhileServing({ logs, tallies }: Facts): FindingOf<"unknown-error">[] {
   const seen = logs.flatMap(({ sid, stream, start, errors, state, looking, foundMs, exit }) => {
     if (state === undefined || looking || exit) return [];
     const late = errors.filter((one) => (one.said.ms ?? 0) >= foundMs);
     const isKnown = (line: number) => late.some(({ said }) => said.line === line);
-    // `errors` covers only the end of the log. From earlier lines, add the errors that are known to have a lasting
-    // effect.
+    // `errors` has only the errors near the end of the log. Add earlier errors that are known to cause lasting damage.
     const lasting = tallies.of("lasting-error").flatMap(({ first, last, cause, stream: of }): LastError[] => {
       const isOver = (last.ms ?? 0) < (start?.ms ?? 0) || isKnown(first.line) || isKnown(last.line);
       return of !== stream || isOver ? [] : [{ said: first, reason: cause === "" ? null : cause, isOurs: true }];
@@ -122,7 +115,7 @@ function findErrorsWhileServing({ logs, tallies }: Facts): FindingOf<"unknown-er
   });
 }
 
-/** Returns the message without ids and numbers, which differ from line to line. */
+/** Returns the error text with every number replaced by 0, so that repeats of one error compare as equal. */
 function messageKey({ said, reason }: LastError): string {
   return `${said.text} ${reason}`.replace(/\d[\da-fx]*/g, "0");
 }
@@ -147,7 +140,7 @@ export function errorsInLogsWithoutElections(quiet: readonly LogTail[]): Finding
   });
 }
 
-/** Returns the error in a line, with the innermost exception below it. */
+/** Parses the error in line number `at`, together with the innermost exception of its stack trace. */
 function errorAt(at: number, lines: readonly string[], file: string): LastError {
   const next = lines.findIndex((line, below) => below > at && errorLevel.test(line));
   const below = lines.slice(at + 1, next < 0 ? at + 100 : next).flatMap((line) => exceptionLine.exec(line)?.[1] ?? []);

@@ -62,10 +62,10 @@ export const tlsRule: Rule<"tls"> = {
 function findRejectedCertificates(facts: Facts): FindingOf<"tls">[] {
   const all = facts.logs.flatMap((log) => findCertificateRefusals(log).filter((one) => isOngoing(one, log, facts)));
   const named = all.filter(({ problem }) => problem === "name");
-  // Add failed host name verifications. Their message names the host, but not the id of its server.
+  // Also report certificates that have the wrong host name. The log message gives the host, but no server id.
   const unverified = facts.tallies.of("host-unverified").flatMap((tally): Refusal[] => {
     if (named.some(({ teller }) => teller === tally.sid)) return [];
-    // Skip the message if it is about a client. Since 3.9.4, a server can verify the host names of clients too.
+    // Since 3.9.4, the same message is also logged for a client's certificate. Skip it in that case.
     const clients = facts.logs.flatMap(({ stream, tls }) => (stream === tally.stream ? tls.clients : []));
     if (clients.some(({ said }) => classifyTlsError(said) === "name")) return [];
     const { sid, args, cause } = tally;
@@ -79,8 +79,8 @@ function findRejectedCertificates(facts: Facts): FindingOf<"tls">[] {
 }
 
 /**
- * Returns whether a certificate rejection is still a problem. If the peer is unknown, the problem counts as over once
- * every peer has sent a vote after the rejection.
+ * Returns whether a rejected certificate is still a problem. If the log does not name the peer, the problem ends once
+ * every peer has sent a vote.
  */
 function isOngoing({ by, of, seen }: Refusal, { sid, heard }: ServerLog, { members }: Facts): boolean {
   if (by !== null && of !== null) return true;
@@ -89,8 +89,8 @@ function isOngoing({ by, of, seen }: Refusal, { sid, heard }: ServerLog, { membe
 }
 
 /**
- * Merges what two servers logged about the same rejected certificate. One log identifies the certificate's owner, and
- * the rejecting server's log gives the reason.
+ * Combines what both servers logged about one rejected certificate. One log shows whose certificate it is, and the
+ * other shows why it was rejected.
  */
 function addReasons(all: readonly Refusal[]): Refusal[] {
   const isReasonOf = (why: Refusal, one: Refusal) =>
@@ -123,7 +123,7 @@ function toTlsFinding(group: readonly [Refusal, ...Refusal[]], facts: Facts): Fi
 function summarizeCertificate(group: readonly Refusal[]): Certificate {
   const isKnown = (sid: number | null): sid is number => sid !== null && isKnownSid(sid);
   const pairs = group.map(({ of, by }) => ({ of, by }));
-  // If one server is involved in every rejection, on either side, blame that server.
+  // If the same server takes part in every failed handshake, that server is probably the misconfigured one.
   const inAll = sortUnique(new Set(pairs.flatMap(({ of, by }) => [of, by]).filter(isKnown))).filter((sid) =>
     pairs.every(({ of, by }) => of === sid || by === sid),
   );
@@ -139,9 +139,9 @@ function summarizeCertificate(group: readonly Refusal[]): Certificate {
   };
 }
 
-/** Returns the servers that the certificate problem isolates. */
 function serversExcludedByCertificate({ of, by, ends }: Certificate): readonly number[] {
-  // A server that rejects several others is at fault itself, unless the certificates have expired.
+  // If one server rejects the certificates of several others, blame that one server. Expired certificates are the
+  // exception.
   return by.length === 1 && of.length > 1 && ends === null ? by : of;
 }
 
@@ -151,14 +151,13 @@ function isCausedByCertificate(one: Finding, other: FindingOf<"tls">): boolean {
   const out = serversExcludedByCertificate(other.certificate);
   const areOut = (sids: readonly number[]) => sids.length > 0 && sids.every((sid) => out.includes(sid));
   if (one.kind === "unreachable") {
-    // If a server with a rejected certificate also refused connections, it had not started yet. Omit those failed
-    // connections from the report too.
+    // A refused connection to such a server only means that it had not started yet. Omit that finding too.
     if (one.cause === "refused") return areOut(one.peers);
     return one.cause === "other" && (areOut(one.sids) || areOut(one.peers));
   }
   if (one.kind === "tls") return !one.certificate && one.problem === "other" && (areOut(one.sids) || areOut(one.peers));
   if (one.kind === "cannot-follow") return one.cause === "tls" || (one.cause === "closed" && areOut(one.sids));
-  // If the certificate's owner is unknown, treat any finding about the rejecting servers as a symptom of the rejection.
+  // If it is unknown whose certificate was rejected, treat every finding about the rejecting servers as a symptom.
   const { of, by } = other.certificate;
   if (of.length === 0 && one.sids.length > 0 && one.sids.every((sid) => by.includes(sid))) return true;
   return areOut(one.sids) || ("peers" in one && areOut(one.peers));

@@ -19,7 +19,7 @@ export const saslFailedRule: Rule<"sasl-failed"> = {
 };
 
 function findFailedLogins({ tallies }: Facts): FindingOf<"sasl-failed">[] {
-  // In FIPS mode every attempt fails, and `fips-digest` reports that.
+  // FIPS mode makes every DIGEST-MD5 login fail. The `fips-digest` rule reports that instead.
   if (tallies.of("fips-digest").length > 0) return [];
   return groupBy(tallies.of("sasl-failed").filter(isSaslError), ({ sid }) => String(sid)).map((group) => {
     const peers = sortUnique(group.map(({ args }) => Number(args["to"])));

@@ -33,11 +33,11 @@ function findSaslRefusals(facts: Facts): FindingOf<"sasl-refused">[] {
   const hosts = [...new Set(addresses.map(ipOf))];
   const refusing = sidsOf(refused);
   const odd = findOddServer(facts);
-  // If the rejecting server also fails to authenticate to its own peers, that server is the misconfigured one. The
-  // `sasl-failed` rule reports this case.
+  // A server that rejects its peers and is also rejected by them is itself misconfigured. The `sasl-failed` rule
+  // reports that instead.
   const failed = tallies.of("sasl-failed").filter((one) => isSaslError(one) && one.sid === odd);
   if (failed.length > 1 && refusing.every((sid) => sid === odd)) return [];
-  // If exactly one server is LOOKING and logs no rejections, assume that it is the server being rejected.
+  // Guess which server is being rejected: the only one that is LOOKING and rejects no other server.
   const outside = logs.filter(({ sid, looking }) => looking !== undefined && !refusing.includes(sid));
   const only = new Set(sidsOf(outside)).size === 1 ? (outside[0]?.sid ?? null) : null;
   const peer = refusing.some((sid) => sid !== odd) ? (odd ?? only) : only;
@@ -47,7 +47,7 @@ function findSaslRefusals(facts: Facts): FindingOf<"sasl-refused">[] {
   const tried = refused.map(({ cause }) => cause).find((cause) => /GSS|DIGEST-MD5/.test(cause));
   const reason = tried === undefined ? null : (kerberosReason(tried) ?? exceptionMessageOf(tried));
   const detail = { kind: "sasl-refused", peer, addresses: hosts, observes, principal, reason } as const;
-  // Leave out the rejections that the faulty server logs itself.
+  // Quote only the logs of the other servers, not the log of the rejected server.
   const theirs = refused.filter(({ sid }) => sid !== peer);
   return [findingFromLogs("error", sidsOf(theirs), [...strangers, ...theirs], detail)];
 }

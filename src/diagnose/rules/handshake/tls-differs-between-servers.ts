@@ -14,7 +14,10 @@ export const tlsDiffersRule: Rule<"tls-differs"> = {
   check: findMixedTls,
 };
 
-/** Reports that only some configurations set `sslQuorum`, unless all of those also set `portUnification`. */
+/**
+ * Reports that some servers use TLS (`sslQuorum`) and others do not. That is fine if all TLS servers set
+ * `portUnification`.
+ */
 function findMixedTls(facts: Facts): FindingOf<"tls-differs">[] {
   const whole = facts.configs.filter(({ settings }) => settings.has("dataDir"));
   const isOn = ({ settings }: ConfigFile, key: string) => settings.get(key)?.value.toLowerCase() === "true";

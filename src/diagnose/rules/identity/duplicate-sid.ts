@@ -50,7 +50,8 @@ function findDuplicateIds(facts: Facts): FindingOf<"duplicate-sid">[] {
     const twins = [...new Set(pairs.flat())];
     const failed = tallies.of("cannot-listen").filter(({ stream }) => twins.some((log) => log.stream === stream));
     const starts = twins.map((log) => singleOccurrence(log.start ?? log.first));
-    // If the processes are in the same file, label them with their container name or line number.
+    // Two servers with the same id may log to one file. Then identify them by container name or line number instead of
+    // by file.
     const isOne = new Set(twins.map(({ first }) => first.file)).size < twins.length;
     const files = twins.map(({ name }, at) => {
       const { file = "", line = 0 } = starts[at]?.first ?? {};
@@ -79,8 +80,8 @@ function findDuplicateIds(facts: Facts): FindingOf<"duplicate-sid">[] {
     ({ id }) => String(id),
   ).filter((group) => group.length > 1 && !known.has(group[0].id ?? -1));
   const inFiles = again.length === 0 ? [] : [toDuplicateFilesFinding(again.flat(), facts)];
-  // A connection from the server's own id usually means a duplicate id. But if the server also keeps dropping
-  // connections, the cause is a peer address of 0.0.0.0, which `wildcard-address` reports.
+  // A server that gets a connection from its own id usually shares that id with another server. A server line with
+  // 0.0.0.0 has the same effect, but also causes dropped connections.
   const calls = known.size + inFiles.length > 0 || logs.some(({ longest, looking }) => isDropped(longest, looking));
   const own = calls ? [] : groupBy(tallies.of("own-id"), ({ sid }) => String(sid));
   return [
@@ -94,14 +95,14 @@ function findDuplicateIds(facts: Facts): FindingOf<"duplicate-sid">[] {
 }
 
 /**
- * Returns whether a printed myid file belongs to a container that is defined in the same input. Such a file must not be
- * counted as a second server.
+ * Returns whether a myid value in pasted output only repeats the id of a container in the same text. It is then not a
+ * second server.
  */
 function isOfContainer({ id, host, evidence }: MyidFile, all: readonly MyidFile[]): boolean {
   return host === "" && all.some((one) => one.setup && one.id === id && one.evidence.file === evidence.file);
 }
 
-/** Reports myid files with the same id, and the ids that no file has. */
+/** Builds the finding for myid files that have the same id. The finding also lists the unused ids. */
 function toDuplicateFilesFinding(twins: readonly MyidFile[], facts: Facts): FindingOf<"duplicate-sid"> {
   const ids = sortUnique(new Set(twins.flatMap(({ id }) => id ?? [])));
   const all = facts.myids.flatMap(({ id }) => id ?? []);

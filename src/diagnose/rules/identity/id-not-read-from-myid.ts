@@ -38,8 +38,7 @@ function findUnreadIds(facts: Facts): FindingOf<"id-not-read">[] {
     const [foreign] = facts.tallies
       .of("cannot-listen")
       .filter(({ stream, cause }) => stream === log.stream && classifyBindError(cause) === "foreign");
-    // Assume that the myid file has the correct id in three cases: the file is newer than the process, its id matches
-    // the server list, or the server cannot bind the address of its running id.
+    // Decide whether the id in the myid file is the right one, rather than the id that the server runs with.
     const isRight = isLater || isListed || foreign !== undefined;
     const how = isLater === false ? "elsewhere" : isRight ? "changed" : "unknown";
     const { isSeen, leader, following } = determineLeadership(facts);
@@ -68,7 +67,7 @@ function ownLogOf({ file, host = "" }: MyidFile, count: number, { logs, assumed 
   return others.length === 0 && (named.length === 1 || isOnly) ? own : undefined;
 }
 
-/** Returns whether the server lines give the host this id. */
+/** Returns whether a server line `server.<id>` has this host. */
 function isHostOf(host: string, id: number, { configs }: Facts): boolean {
   return (
     host !== "" &&
@@ -79,8 +78,8 @@ function isHostOf(host: string, id: number, { configs }: Facts): boolean {
 }
 
 /**
- * Returns true if a file was written after the server started, and false otherwise. Returns undefined if the order is
- * unknown.
+ * Returns whether a file was modified after the server started, according to a line of `ls -l` output. Returns
+ * undefined if that is unknown.
  */
 function isWrittenAfter({ text }: Evidence, { start }: ServerLog): boolean | undefined {
   const started = findTimestamps(start?.at ?? "")[0]?.stamp;

@@ -53,7 +53,7 @@ function isListed(id: number, { configs }: Facts): boolean {
   return configs.every(({ servers }) => servers.size === 0 || servers.has(id));
 }
 
-/** Finds servers whose logs name a different host than their server line does, as on a cloned machine. */
+/** Finds servers that run on a different host than their server line names, for example after a machine was cloned. */
 function findInLogs(facts: Facts): FindingOf<"ids-moved">[] {
   const { tallies, logs, misnamed } = facts;
   const ms = ({ last }: FailureCount) => last.ms ?? 0;
@@ -81,7 +81,7 @@ function findInLogs(facts: Facts): FindingOf<"ids-moved">[] {
   return [findingFromLogs("error", sids, [...moved.map(({ seen }) => seen), ...foreign], { kind: "ids-moved", hosts })];
 }
 
-/** Returns the host of a myid file, from the shell prompt or from its folder names. */
+/** Determines which host a myid file is from, using the shell prompt or the folder names in its path. */
 function placesOf({ file, host = "", id, evidence }: MyidFile, facts: Facts): Place[] {
   if (id === undefined) return [];
   const hosts = host === "" ? file.split(/[/\\]/).slice(0, -1) : [host];
@@ -90,8 +90,8 @@ function placesOf({ file, host = "", id, evidence }: MyidFile, facts: Facts): Pl
 }
 
 /**
- * Returns the server id that the configurations assign to a host. Returns undefined unless there is exactly one such
- * id. A short host name matches its full DNS name.
+ * Returns the id in the server line for `host`, where `zk1` also matches `zk1.example.com`. Returns undefined if no id
+ * or several ids match.
  */
 function idAt(host: string, { configs }: Facts): number | undefined {
   const lines = configs.flatMap(({ servers }) => [...servers.values()]);
@@ -101,7 +101,7 @@ function idAt(host: string, { configs }: Facts): number | undefined {
   );
 }
 
-/** Returns a host's id according to the addresses at which the servers contact each other. */
+/** Returns the server id of a host, taken from the peer addresses in the logs. */
 function idCalledAt(host: string, { logs }: Facts): number | undefined {
   return idAmong(
     logs.flatMap((log) => [...log.hosts].map(([id, place]) => ({ id, host: stripPort(place) }))),
@@ -116,8 +116,8 @@ function idAmong(all: readonly { readonly id: number; readonly host: string }[],
 }
 
 /**
- * Returns the conventional server id of a pod: the number in its name plus one. Returns undefined unless all pods in
- * `places` together use exactly those conventional ids.
+ * Returns the usual server id of a pod: `zk-0` has id 1, `zk-1` has id 2, and so on. Returns undefined if the pods in
+ * `places` use a different set of ids.
  */
 function idOfPod(host: string, places: readonly Place[]): number | undefined {
   const numbers = places.map((place) => numberOf(place.host));

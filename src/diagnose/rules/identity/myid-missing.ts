@@ -29,10 +29,7 @@ export const myidMissingRule: Rule<"myid-missing"> = {
   ],
 };
 
-/**
- * Returns whether a cleanup of /tmp explains both findings: a missing myid file there, and a data folder that
- * disappeared.
- */
+/** Returns whether the myid file is missing because the whole data folder was deleted from /tmp. */
 function wasDeletedWithTmp(one: FindingOf<"myid-missing">, other: FindingOf<"disk-failed">): boolean {
   return one.swept === true && !one.sids.some(isKnownSid) && other.problem === "gone" && other.reason.includes("/tmp/");
 }

@@ -37,7 +37,7 @@ function findUnlistedIds(facts: Facts): FindingOf<"not-in-list">[] {
     ...(isChanged && { dynamic: true as const }),
     ...(isRefused && { refused: true as const }),
   } as const;
-  // A log may have the error twice, as a message and in the exception that ends the process. Count it once.
+  // A server may log the "not in the peer list" error twice: as a message and in the fatal exception. Count it once.
   const byMain = tallies.of("aborted").filter((tally) => notInPeerList.test(fullTextOf(tally)));
   const alone = tallies.of("not-in-list").filter(({ stream }) => !byMain.some((other) => other.stream === stream));
   // An id was valid before if an older server list has it, or if the server once led or followed with it.
@@ -53,8 +53,8 @@ function findUnlistedIds(facts: Facts): FindingOf<"not-in-list">[] {
     const detail = { ...kind, id, ids, listed, ...(wasMember(id) && { removed: true as const }) };
     return findingFromLogs("error", ids, group, { ...detail, ...containerSetup(facts, ids) });
   });
-  // Ignore a myid file if the server's own log already shows this error or shows the server running. A server keeps
-  // running after a reconfiguration removes it.
+  // Skip a myid file if the server's log already shows the same error. Also skip it if the server is running, as it can
+  // be after a reconfiguration removed it.
   const isKnownBy = (id: number) =>
     inLogs.some((one) => one.ids.includes(id)) || logs.some(({ sid, state }) => sid === id && state);
   const strangers = configs.some(({ servers }) => servers.size > 0)

@@ -61,15 +61,15 @@ function parsePlace(address: string): Place | undefined {
 }
 
 /**
- * Returns whether two addresses have the same IP address and port. Returns false if their host names differ, because an
- * IP address can be reassigned to another host.
+ * Returns whether two addresses have the same IP address and port. If both have a host name, the names must match too,
+ * because IP addresses get reassigned.
  */
 function isSame(one: Place, other: Place): boolean {
   if (one.name !== "" && other.name !== "" && one.name !== other.name) return false;
   return one.number === other.number && one.port === other.port;
 }
 
-/** Returns one finding for each server that contacts peers at addresses where other servers listen. */
+/** Reports servers that have two peers' addresses swapped, and so contact one peer at the address of the other. */
 function findSwappedAddresses({ logs, tallies }: Facts): FindingOf<"addresses-exchanged">[] {
   const listeners = new Map<number, Listener>();
   for (const seen of tallies.of("listens")) {
@@ -86,8 +86,8 @@ function findSwappedAddresses({ logs, tallies }: Facts): FindingOf<"addresses-ex
     });
     // Look for two peers whose addresses are swapped. A single wrong address may just be a reassigned IP address.
     const pairs = wrong.filter(({ peer, at }) => wrong.some((other) => other.peer === at.sid && other.at.sid === peer));
-    // If one of the two peers has no log, require that the second peer is also contacted at a wrong address. Otherwise
-    // the addresses are not swapped; one of them is just listed twice.
+    // Without a log from both peers, a swap could be confused with one address being listed twice. So check that the
+    // other peer's address is wrong too.
     const isElsewhere = (at: Listener) => {
       const place = parsePlace(called.get(at.sid)?.address ?? "");
       return place !== undefined && !isSame(place, at);

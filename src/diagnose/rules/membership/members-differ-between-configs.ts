@@ -54,7 +54,7 @@ export const membersDifferRule: Rule<"members-differ"> = {
   ],
 };
 
-/** Adds the state of the quorum to the finding, if the differing addresses leave servers unreachable or LOOKING. */
+/** If differing addresses cut some servers off, adds to the finding whether the remaining servers form a quorum. */
 function addIsolatedServers(
   finding: FindingOf<"members-differ">,
   explained: readonly Finding[],
@@ -81,8 +81,8 @@ interface Difference {
 }
 
 /**
- * Finds servers that are missing from some configuration files, or have different entries in different files. Returns
- * one finding per set of files.
+ * Finds servers whose line is missing or different in some configuration files. Differences of one kind in the same
+ * files share a finding.
  */
 function findDifferences(configs: readonly ConfigFile[], facts: Facts): FindingOf<"members-differ">[] {
   const ids = sortUnique(configs.flatMap(({ servers }) => [...servers.keys()]));
@@ -128,7 +128,7 @@ function findRenumbering(
     const [{ server }] = place;
     return id === undefined || other === undefined ? [] : [{ host: server.endpoints[0]?.host ?? "", id, other }];
   });
-  // A server that a file lacks entirely is missing, not renumbered.
+  // If a file has no line for one of the hosts, the files differ in more than their ids.
   if (renamed.length < moved.length) return undefined;
   const [first] = moved;
   const lineIn = (config: ConfigFile) => first?.find((line) => line.config === config)?.server.evidence;
@@ -165,7 +165,9 @@ function differenceOf(id: number, configs: readonly ConfigFile[], facts: Facts):
 
 type Line = { readonly config: ConfigFile; readonly server: ConfigServer };
 
-/** Returns the files whose line is wrong, and the right line if that is clear. */
+/**
+ * Returns the files that have the wrong address for server `id`. Also returns the correct server line, if it is known.
+ */
 function findWrongAddress(
   id: number,
   groups: readonly (readonly Line[])[],
@@ -173,8 +175,8 @@ function findWrongAddress(
 ): Omit<Difference, "id" | "how"> {
   const { myids, configs, logs } = facts;
   const hasOwn = (group: readonly Line[]) => group.some(({ config }) => findConfigOwner(config, myids, configs) === id);
-  // If two versions of the line are equally common and the server receives no votes, assume that the server's own file
-  // is the wrong one.
+  // The less common address is assumed to be wrong. On a tie, blame the server's own file if that server receives no
+  // votes.
   const isAlone = logs.some((log) => log.sid === id && log.looking !== undefined && log.heard.size === 0);
   const weightOf = (group: readonly Line[]) => group.length - (isAlone && hasOwn(group) ? 0.5 : 0);
   const [fewest = [], ...others] = [...groups].sort((a, b) => weightOf(a) - weightOf(b));
@@ -183,15 +185,14 @@ function findWrongAddress(
   const hostsOf = ([line]: readonly Line[]) => line?.server.endpoints.map(({ host }) => host).join();
   const right = most[0]?.server.evidence.text.trim();
   const isClear = others.length === 1 && weightOf(fewest) < weightOf(most);
-  // If only the server's own file names a different host, suggest no correction. The server may really have moved to
-  // that host.
+  // Suggest no correction if the server's own file names a different host than most files do. The server may really
+  // have moved.
   const isKnown = isClear && right !== undefined && (!hasOwn(fewest) || hostsOf(fewest) === hostsOf(most));
   return isKnown ? { ...odd, right } : odd;
 }
 
 /**
- * Takes server lines grouped by content. Returns the files in the smallest group, and one line from each group as
- * evidence.
+ * Returns the files that have the least common version of a server line. The evidence has one example of each version.
  */
 function describeMinority(groups: readonly (readonly Line[])[]): Pick<Difference, "files" | "evidence"> {
   const [fewest = [], ...others] = [...groups].sort((a, b) => a.length - b.length);
@@ -203,13 +204,12 @@ function addressOf({ endpoints }: ConfigServer): string {
   return endpoints.map(({ host, quorumPort, electionPort }) => `${host}:${quorumPort}:${electionPort}`).join("|");
 }
 
-/** Returns the servers whose host name does not resolve, according to the logs. */
 function unresolvedServers(one: Finding): readonly number[] {
   if (one.kind === "unresolved") return one.peers;
   return one.kind === "cannot-follow" && one.cause === "unresolved" && one.leader !== null ? [one.leader] : [];
 }
 
-/** Returns whether a server follows without a vote. */
+/** Returns whether a `no-vote` finding shows that the server follows a leader that does not list it. */
 function hasNoVote(sid: number, others: readonly Finding[]): boolean {
   return others.some((other) => other.kind === "no-vote" && other.sids.includes(sid));
 }

@@ -23,7 +23,7 @@ export const membersDisagreeRule: Rule<"members-disagree"> = {
   ],
 };
 
-/** Returns one finding for each server that others do not know. */
+/** Returns one finding for each server id that other servers log as unknown. */
 function findUnknownMembers({ tallies, lists }: Facts): FindingOf<"members-disagree">[] {
   // Ignore negative ids, since an observer votes for Long.MIN_VALUE. Also ignore messages from before the last
   // membership change.

@@ -16,7 +16,6 @@ export const observerCountedRule: Rule<"observer-counted"> = {
   ],
 };
 
-/** Finds servers that run as observers, although their leader lists them as voters. */
 function findCountedObservers({ lists, logs }: Facts): FindingOf<"observer-counted">[] {
   return lists.voters.flatMap(({ sid, leader, record }): FindingOf<"observer-counted">[] => {
     const isLed = logs.some((log) => log.sid === leader && log.state === "LEADING" && log.service.present.has(sid));

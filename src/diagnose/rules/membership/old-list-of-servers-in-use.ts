@@ -40,15 +40,10 @@ export const oldListRule: Rule<"old-list"> = {
   ],
 };
 
-/**
- * Matches settings that exist only since 3.5. From that version on, servers pass their server list on to each other.
- */
+/** Matches settings that show that a server runs 3.5 or later. Such servers pass their server list on to each other. */
 const settingsSince35 = /^(?:reconfigEnabled|standaloneEnabled|dynamicConfigFile|4lw\.commands\.whitelist|admin\.\w+)$/;
 
-/**
- * If an unlisted peer was active within this many ms, assume that it was left out of the file by mistake rather than
- * removed.
- */
+/** A server that no configuration lists counts as removed only after it has been silent for this many ms. */
 const lateMs = 600_000;
 
 interface Caller {
@@ -71,8 +66,8 @@ function findCallers({ answers, configs, logs }: Facts): Caller[] {
 }
 
 /**
- * Returns whether a server runs version 3.5 or later and the input includes its own configuration. If such a server
- * uses an old server list, the list must have come from a peer.
+ * Returns whether a server runs 3.5 or later and its own configuration is in the input. Such a server can get an
+ * outdated server list only from a peer.
  */
 function hasReadConfig({ sid, isRecent }: ServerLog, { configs, myids }: Facts): boolean {
   const lists = configs.filter(({ servers }) => servers.size > 1);

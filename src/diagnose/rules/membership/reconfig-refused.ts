@@ -16,8 +16,7 @@ export const reconfigRefusedRule: Rule<"reconfig-refused"> = {
   needs: ["server logs"],
   basis: "observed",
   check: findRefusedReconfigs,
-  // If the reconfiguration was refused for lack of a quorum, list it later. Another finding may explain why servers are
-  // down.
+  // A refusal for lack of a quorum comes later in the report, because another finding may show why servers are down.
   rank: ({ why }) => (why === "quorum" ? "server" : "host"),
 };
 

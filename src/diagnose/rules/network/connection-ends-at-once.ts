@@ -59,7 +59,7 @@ function findClosedConnections({ logs, members }: Facts): FindingOf<"ends-at-onc
 function closedAtOnce(log: ServerLog): [number, Occurrence][] {
   const { looking } = log;
   if (!looking) return [];
-  // In a fragment, one closed connection is enough if the server has been LOOKING for a long time.
+  // In a short log excerpt, report even one closed connection if the server has been LOOKING for a long time.
   const few = isFragment(log) && lookingDurationMs(looking) >= graceMs ? 1 : minClosed;
   return [...looking.lost].filter(([peer, { count }]) => count >= few && !looking.heard.has(peer));
 }

@@ -50,7 +50,6 @@ function findBlockingFirewalls(facts: Facts): FindingOf<"firewalled">[] {
     const callers = sortUnique(new Set(group.flatMap((one) => one.callers)));
     const peers = sortUnique(new Set(group.flatMap((one) => one.peers)));
     const evidence = [...group.map((one) => one.wall.evidence), ...group.flatMap((one) => one.evidence)];
-    // The firewall is an error if connections to the host fail, or if a server responds that it is not serving.
     const isHarmful = callers.length > 0 || facts.answers.some(({ mode }) => mode === "not-serving");
     return findingFromFiles(isHarmful ? "error" : "warning", sids, evidence, {
       kind: "firewalled",
@@ -88,7 +87,7 @@ function checkFirewall(wall: Firewall, facts: Facts): Blocked | undefined {
     const callers = sortUnique(new Set(unled.map(({ caller }) => caller)));
     return { wall, sids, ports, callers, peers: [], evidence: unled.map(({ seen }) => seen.first) };
   }
-  // If the firewall's host is not named, it may explain failed connections to any peer.
+  // If it is unknown which host the firewall is on, it could be blocking the connections to any peer.
   const failed = failing.filter(({ peer }) => (wall.host === "" ? true : sids.includes(peer)));
   // A firewall causes timeouts and "no route to host". "Connection refused" usually means that the firewall let the
   // connection through.

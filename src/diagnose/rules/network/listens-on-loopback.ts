@@ -35,7 +35,7 @@ export const loopbackRule: Rule<"loopback"> = {
   ],
 };
 
-/** Finds servers that listen only on loopback, although their peers run on other hosts or cannot reach them. */
+/** Finds servers that listen only on a loopback address, although the ensemble seems to span several hosts. */
 function findInLogs({ tallies, logs }: Facts): FindingOf<"loopback">[] {
   const local = tallies.of("listens").filter(({ args }) => loopbackPattern.test(args["address"] ?? ""));
   const isAway = ({ address, cause }: Unreachable) => cause !== "unresolved" && !loopbackPattern.test(address);
@@ -52,8 +52,8 @@ function findInLogs({ tallies, logs }: Facts): FindingOf<"loopback">[] {
 }
 
 /**
- * Finds hosts whose own name resolves to a loopback address. That is a problem if a server line uses the name and the
- * other servers run on other hosts.
+ * Finds hosts whose /etc/hosts maps their own name to a loopback address. A server that listens on that name is
+ * unreachable from other hosts.
  */
 function findInEtcHosts(facts: Facts): FindingOf<"loopback">[] {
   const { ownNames, configs, answers } = facts;
@@ -82,8 +82,8 @@ function findInEtcHosts(facts: Facts): FindingOf<"loopback">[] {
 }
 
 /**
- * Returns whether the server on `host` may be unreachable. Some connection must be refused or some server must report
- * "not serving", and this host must not be known to serve.
+ * Returns whether the server on `host` may be unreachable. That requires a sign of trouble in the ensemble, such as a
+ * refused connection.
  */
 function seemsUnreachable(host: string, facts: Facts): boolean {
   const { logs, answers } = facts;
@@ -96,7 +96,7 @@ function seemsUnreachable(host: string, facts: Facts): boolean {
   );
 }
 
-/** Finds servers whose own line has a loopback address, while the others are on other hosts. */
+/** Finds servers whose own server line has a loopback address, while the other server lines name other hosts. */
 function findInServerLines(facts: Facts): FindingOf<"loopback">[] {
   const { configs, myids } = facts;
   const { isSeen, leader, following } = determineLeadership(facts);
@@ -107,8 +107,8 @@ function findInServerLines(facts: Facts): FindingOf<"loopback">[] {
     const isHere = (one: ConfigServer) => one.endpoints.every(({ host }) => loopbackPattern.test(`${host}:`));
     const isOpen = config.settings.get("quorumListenOnAllIPs")?.value === "true" || config.neighbours !== undefined;
     if (!own || isOpen || others.length === 0 || !isHere(own) || others.some(isHere)) return [];
-    // Skip a server that leads or follows despite its loopback address. That works for the server with the highest id,
-    // which opens all of its connections itself.
+    // Skip a server that works despite its loopback address. The server with the highest id can, because it opens all
+    // election connections itself.
     if (isSeen && (own.id === leader || following.includes(own.id))) return [];
     return [own];
   });
@@ -125,10 +125,7 @@ function isAt(endpoints: readonly { readonly host: string }[], name: string): bo
   return endpoints.some(({ host }) => host === name);
 }
 
-/**
- * Returns whether a server stays LOOKING for a long time without receiving any peer's vote or logging a failed
- * connection.
- */
+/** Returns whether a server is LOOKING for a long time and receives no votes, although it logs no connection errors. */
 function hearsNobody({ sid, looking, longest, unreachable }: ServerLog): boolean {
   const long = longerPeriod(longest, looking);
   const isAlone = long !== undefined && [...long.heard.keys()].every((peer) => peer === sid);

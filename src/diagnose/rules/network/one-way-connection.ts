@@ -75,12 +75,12 @@ export const oneWayRule: Rule<"one-way"> = {
   ],
 };
 
-/** Maximum duration of an ensemble's first election that counts as normal, in ms. */
+/** An ensemble's first election may take up to this many ms without being reported as a problem. */
 const firstElectionMs = 60_000;
 
 /**
- * Returns whether two servers missed each other's votes only briefly, and only before the first leader was elected.
- * That is normal while hosts boot.
+ * Returns whether the servers only missed each other's votes for a short time during the first election. That is normal
+ * while hosts boot.
  */
 function isSlowFirstElection(finding: FindingOf<"one-way">, { logs }: Facts): boolean {
   const firstLeaderMs = Math.min(...logs.flatMap(({ service: { terms } }) => terms[0]?.from.ms ?? []));
@@ -88,8 +88,8 @@ function isSlowFirstElection(finding: FindingOf<"one-way">, { logs }: Facts): bo
 }
 
 /**
- * Returns whether an abandoned leader explains the missing votes. `other` must report a leader whose voters switched to
- * another candidate. The silent peers must be that leader or its followers.
+ * Returns whether the silent `peers` are a leader that lost its voters, or the followers of that leader. Such servers
+ * do not send votes on their own.
  */
 function isDesertedLeader({ peers }: FindingOf<"one-way">, other: Finding): boolean {
   if (other.kind !== "never-synchronised" || !other.deserted) return false;

@@ -18,7 +18,7 @@ export const unreachableRule: Rule<"unreachable"> = {
   recovery: ["closing-status"],
   check: (facts) => findingsOf("unreachable", connectionFindings, facts),
   basis: "observed",
-  // A brief failure is reported only if no later line shows a recovery. That conclusion requires a log without gaps.
+  // A brief failure matters only if the peer never came back. A log with gaps cannot prove that.
   needsWholeLog: (finding) => durationMs(finding) < graceMs,
   servers: { involved: sidsAndPeers, absent: peersOf },
   enrich: (finding, facts, all) => ({
@@ -91,8 +91,8 @@ export const unreachableRule: Rule<"unreachable"> = {
 };
 
 /**
- * Adds the peers that never connect back to a finding about an outdated IP address, because those peers probably use an
- * outdated address too. Returns the extra fields, for the first such finding only.
+ * Returns extra fields for a finding about an outdated IP address. They list the peers that never connect back, which
+ * probably use an outdated address too. Only the first such finding gets the fields.
  */
 function missedCallbacks(
   finding: FindingOf<"unreachable">,
@@ -106,7 +106,6 @@ function missedCallbacks(
   return { evidence: [...finding.evidence, ...lines].slice(0, 4), uncalled: { sids, by } };
 }
 
-/** Returns whether every unreachable peer is on the other side of the partition. */
 function isUnreachableAcrossPartition(
   { sids, peers, first }: FindingOf<"unreachable">,
   parted: FindingOf<"partition">,
@@ -119,8 +118,8 @@ function isUnreachableAcrossPartition(
 }
 
 /**
- * Returns true if `one` can be omitted from the report because `other` reports the same broken link in the opposite
- * direction. The finding with more servers is kept. On a tie, the earlier finding is kept.
+ * Returns whether `other` reports the same broken connections as `one` in the opposite direction, and should replace
+ * `one`. The finding with more servers wins, and then the earlier one.
  */
 function coversSameConnections(one: FindingOf<"unreachable">, other: FindingOf<"unreachable">): boolean {
   const isBack =
@@ -130,7 +129,6 @@ function coversSameConnections(one: FindingOf<"unreachable">, other: FindingOf<"
   return isBack && one.cause === other.cause && isSmaller && !isLarger;
 }
 
-/** Returns whether a finding shows that most configurations do not list the server. */
 function isMissingFromMostConfigs(sid: number, other: Finding): boolean {
   if (other.kind !== "members-differ" || other.how !== "missing" || !other.ids.includes(sid)) return false;
   return other.files.length > other.evidence.length;

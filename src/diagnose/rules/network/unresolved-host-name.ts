@@ -64,7 +64,7 @@ function waitsForPod(host: string, findings: readonly Finding[]): boolean {
   return findings.some((one) => {
     if (one.kind !== "killed" || one.by === "probe") return false;
     const [, other, before] = placed(one.pod ?? "");
-    // Without a pod name, assume that ids count from 1 and pods from 0.
+    // If the finding names no pod, assume that server 1 runs in pod 0, server 2 in pod 1, and so on.
     if (other === undefined) return one.sids.some((sid) => sid - 1 <= Number(ordinal));
     return other === set && Number(before) <= Number(ordinal);
   });

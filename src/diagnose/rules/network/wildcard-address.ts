@@ -80,7 +80,10 @@ function checkOwnAddress({ servers, image }: ConfigFile, sids: readonly number[]
   ];
 }
 
-/** Versions that send their own address to peers exactly as it is in zoo.cfg (ZOOKEEPER-2164). */
+/**
+ * Matches the ZooKeeper versions that send 0.0.0.0 to their peers if their own server line has that address
+ * (ZOOKEEPER-2164).
+ */
 const affectedVersions = /^3\.(?:5\.[0-7]|6\.0)$/;
 
 /** Matches the image tags "3.5" and "3.6", which may point to a version with the 0.0.0.0 bug (ZOOKEEPER-2164). */

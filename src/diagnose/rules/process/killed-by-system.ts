@@ -22,7 +22,7 @@ export const killedRule: Rule<"killed"> = {
   basis: "observed",
   tags: ["process-down"],
   check: findKills,
-  // Rank a process that exits by itself as a symptom, because the exit does not show the cause.
+  // If the process exited by itself, the exit is only a symptom of some other fault.
   rank: ({ by }) => (by === "itself" ? "symptom" : "server"),
   causedBy: [
     {
@@ -59,14 +59,14 @@ export const killedRule: Rule<"killed"> = {
 /** These kinds of kill are downgraded to a warning if the container is running again. */
 const transientKillers: ReadonlySet<Killer> = new Set(["memory", "signal"]);
 
-/** Returns one finding for each way in which processes were ended. */
+/** Returns one finding for each reason why servers were stopped, such as a memory limit or a failed probe. */
 function findKills(facts: Facts): FindingOf<"killed">[] {
   const { kills, logs, answers } = facts;
   const { isSeen } = determineLeadership(facts);
   const isBack = ({ by, name }: SystemKill) =>
     transientKillers.has(by) && name !== "" && answers.some(({ host, mode }) => host === name && mode === "running");
   const reported = kills.map((kill) => {
-    // If the message does not name a server, use the server whose log or exit is in the same file.
+    // If the kill message names no server, assume that it is about the server whose output is in the same file.
     const { file } = kill.evidence;
     const own = kill.name === "" ? logs.filter(({ first }) => first.file === file) : [];
     const listed =
@@ -77,7 +77,8 @@ function findKills(facts: Facts): FindingOf<"killed">[] {
   const isCrashed = reported.some(({ by }) => by === "crashed");
   const isEmulated = reported.some(({ by, evidence }) => by === "emulated" || /^qemu/.test(evidence.text));
   const causeOf = ({ by }: SystemKill) => (by === "crashed" && isEmulated ? "emulated" : by);
-  // Look the pod up in a pod list, because `kubectl describe` does not show the other pods of the ensemble.
+  // `kubectl describe` shows only one pod. Find the same pod in `kubectl get pods` output, which also shows the other
+  // pods.
   const podOf = ({ pod, name }: SystemKill) => pod ?? reported.find((other) => other.pod?.name === name)?.pod;
   const placeOf = (kill: SystemKill) => {
     const pod = podOf(kill);
@@ -91,7 +92,7 @@ function findKills(facts: Facts): FindingOf<"killed">[] {
     const evidence = group.flatMap((kill) => [...(hasLastMessage && kill.said ? [kill.said] : []), kill.evidence]);
     const codes = new Set(by === "itself" ? group.map((kill) => kill.code) : []);
     const [code = null] = codes.size === 1 ? codes : [];
-    // Emulation is only a note unless Java crashed, because an image for another CPU usually works, just slowly.
+    // An image for another CPU usually works, just slowly. So it gets only a note, unless Java crashed.
     const severity = by === "emulated" && !isCrashed ? "note" : isBack(group[0]) ? "warning" : "error";
     const [unit, ...others] = new Set(group.map((kill) => kill.unit));
     return findingFromFiles(severity, sids, evidence, {
@@ -118,7 +119,6 @@ function ensembleOf(pod: SystemKill["pod"], { configs, members }: Facts): PodEns
   return ensemble ? { ...ensemble, of: Math.max(ensemble.of, voters) } : null;
 }
 
-/** Returns the first affected pod as arguments for kubectl, such as "zk-1 -n kafka", or null if there is none. */
 function firstPodName(kills: readonly SystemKill[]): string | null {
   const pod = kills.find((kill) => kill.pod)?.pod;
   return pod ? `${pod.name}${pod.namespace === "" ? "" : ` -n ${pod.namespace}`}` : null;

@@ -13,7 +13,6 @@ export const neighbourRule: Rule<"neighbour"> = {
   check: findEndedPrograms,
 };
 
-/** Reports programs other than ZooKeeper that exited, quoting the first error line of each. */
 function findEndedPrograms(facts: Facts): FindingOf<"neighbour">[] {
   const ends = facts.neighbours.filter(({ isEnd }) => isEnd);
   return groupBy(ends, ({ name }) => name).map(([{ name, evidence }]) =>

@@ -30,7 +30,7 @@ export const serverDownRule: Rule<"server-down"> = {
   ],
 };
 
-/** How long a server must be down before it is reported while the ensemble still has a leader, in ms. */
+/** While the ensemble has a leader, a server is reported only after it has been down for this many ms. */
 const lastingMs = 60_000;
 
 /**
@@ -78,16 +78,16 @@ function reportGoneServers(
   if (have < need) return [];
   const failure = gone.filter(({ since }) => !since);
   const each = groupByDeparture(gone.filter(({ since }) => since));
-  // Servers that were never present are reported together.
+  // All servers that never appear in the logs share one finding.
   const others = { sids: failure.map(({ sid }) => sid), since: undefined, seen: failure.flatMap(({ seen }) => seen) };
   return [...each, ...(failure.length > 0 ? [others] : [])].flatMap(
     ({ sids, since, seen }): FindingOf<"server-down">[] => {
       const lastedMs = facts.endMs - (since?.ms ?? seen[0]?.first.ms ?? facts.endMs);
-      // A server that has just stopped may be restarting. Report it early only if INFO logs show that there is no
-      // leader now.
+      // Assume that the ensemble still works if it has a leader, or if the logs have only warnings and cannot show one.
       const isServed = leader !== null || !facts.logs.some(({ isFull }) => isFull);
       const isNew = lastedMs < (isServed || facts.logs.every((log) => !sids.includes(log.sid)) ? lastingMs : graceMs);
-      // Skip a recent absence, unless the server was running before and there has been no leader since.
+      // A server that has been missing only briefly may be starting. Report it only if it ran before and the ensemble
+      // now has no leader.
       if (isNew && (isServed || since === undefined)) return [];
       const severity = have === need && !isNew ? "warning" : "note";
       return [
@@ -97,7 +97,6 @@ function reportGoneServers(
   );
 }
 
-/** Groups servers that went away at the same time. */
 function groupByDeparture(
   gone: readonly (ServerAbsence & { readonly sid: number })[],
 ): (ServerAbsence & { readonly sids: readonly number[] })[] {

@@ -29,8 +29,8 @@ export const notRunningRule: Rule<"not-running"> = {
 };
 
 /**
- * Returns whether this many running servers could be a complete ensemble. If so, the other hosts may not be meant to
- * run ZooKeeper.
+ * Returns whether the running servers could be a complete ensemble. If so, a host without ZooKeeper is not necessarily
+ * a problem.
  */
 const isEnsemble = (running: number) => running >= 3 && running % 2 === 1;
 

@@ -24,7 +24,7 @@ export const stoppedOutsideRule: Rule<"stopped-outside"> = {
   ],
 };
 
-/** Up to this many quick restarts are assumed to be a user's experiments. More restarts are reported as a note. */
+/** Up to this many quick restarts are ignored, because a user may be trying things out. */
 const maxManualRestarts = 6;
 
 function findSilentRestarts({ lives, configs }: Facts): FindingOf<"stopped-outside">[] {
@@ -42,7 +42,7 @@ function findSilentRestarts({ lives, configs }: Facts): FindingOf<"stopped-outsi
     kind: "stopped-outside",
     starts: starts.length,
     withinMs: Math.max(...times) - Math.min(...times),
-    // True if the server was the leader before most restarts. The first start of each server is not a restart.
+    // True if most restarts stopped a leader. Subtract one start per server, because the first start is not a restart.
     led: starts.filter(({ led }) => led).length * 2 > starts.length - again.length,
     mute: mute !== undefined,
   });

@@ -24,8 +24,8 @@ export const supervisedRule: Rule<"supervised"> = {
 };
 
 /**
- * Matches an entry of Exhibitor's server list whose host is "unavailable" or a loopback address, which other hosts
- * cannot use.
+ * Matches an entry in Exhibitor's server list that other hosts cannot use, such as `S:1:localhost` or
+ * `S:1:unavailable`.
  */
 const localName = /^(?:[A-Z]:)?\d+:(?:unavailable|localhost|127\.[\d.]+)$/;
 
@@ -82,8 +82,8 @@ interface Stop {
 }
 
 /**
- * Finds a period in which the supervisor had stopped enough servers to break the quorum. Returns the log events
- * that begin and end the period.
+ * Finds a period in which the supervisor had stopped too many servers for a quorum. Returns the events that begin and
+ * end the period.
  */
 function findQuorumGap(
   stops: readonly Stop[],
@@ -99,7 +99,7 @@ function findQuorumGap(
   return from && back && [from, back];
 }
 
-/** Returns the last time that a server was stopped, and when it served again. */
+/** Returns the last event in which the supervisor stopped the server, and the event in which the server was back. */
 function lastStop(log: readonly SupervisorReport[]): Stop | undefined {
   const at = log.findLastIndex(({ event }) => event === "stops");
   const serves = log.slice(at).find(({ event }) => event === "serves");

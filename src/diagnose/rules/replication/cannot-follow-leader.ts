@@ -37,8 +37,8 @@ export const cannotFollowRule: Rule<"cannot-follow"> = {
   check: (facts) => [...findFailedFollows(facts), ...findOlderLeaderEpochs(facts)],
   basis: "observed",
   needsWholeLog: ({ cause, reason, count, sids }) => {
-    // A read timeout, a closed connection or a single unexplained failure also occurs when a healthy leader stops. Only
-    // a log without gaps proves that the follower never synchronized.
+    // Timeouts, closed connections and one-off failures also occur when a leader simply stops. Only a log without gaps
+    // proves that the follower did not recover.
     const isSingle = reason === "" && count <= sids.length;
     return cause === "read-timeout" || cause === "closed" || isSingle;
   },
@@ -115,7 +115,6 @@ export const cannotFollowRule: Rule<"cannot-follow"> = {
   ],
 };
 
-/** Finds servers that refuse a leader whose epoch is lower than their own. */
 function findOlderLeaderEpochs({ tallies }: Facts): FindingOf<"cannot-follow">[] {
   return groupBy(tallies.of("old-epoch"), ({ sid }) => String(sid)).map((group) =>
     findingFromLogs("error", [group[0].sid], group, {
@@ -131,7 +130,6 @@ function findOlderLeaderEpochs({ tallies }: Facts): FindingOf<"cannot-follow">[]
   );
 }
 
-/** Returns whether a server has a higher zxid than the leader that it cannot follow. */
 function hasNewerDataThanLeader(sid: number, leader: number | null, data: ReadonlyMap<number, ZxidTracker>): boolean {
   if (leader === null) return false;
   const own = data.get(sid);
@@ -143,8 +141,7 @@ function hasNewerDataThanLeader(sid: number, leader: number | null, data: Readon
 const busyMs = 600_000;
 
 /**
- * Returns whether `other` shows the leader dropping the same followers during synchronization, at about the same time
- * as their last failure.
+ * Returns whether a leader's log explains why followers failed: the leader dropped them while they were synchronizing.
  */
 function wasDroppedByLeader(one: FindingOf<"cannot-follow">, other: FindingOf<"follower-silent">): boolean {
   const isOfLeader = one.leader === null || other.sids.includes(one.leader);
@@ -153,8 +150,8 @@ function wasDroppedByLeader(one: FindingOf<"cannot-follow">, other: FindingOf<"f
 }
 
 /**
- * Looks for a different IP address for the host name in `called`. Checks the address that the server listens on, other
- * hosts' /etc/hosts files, and other servers' logs.
+ * Checks whether the host name in `called` resolves to a different IP address on another server. Searches the other
+ * servers' logs and /etc/hosts files.
  */
 function findAlternativeAddress(
   called: string,
@@ -182,16 +179,16 @@ function findAlternativeAddress(
 }
 
 /**
- * Reports servers that fail to follow their leader. Most errors must occur twice, because a single one may only mean
- * that the leader had stopped.
+ * Reports servers that fail to follow their leader. Most errors are reported only if they repeat, because one error may
+ * just mean that the leader stopped.
  */
 function findFailedFollows(facts: Facts): FindingOf<"cannot-follow">[] {
   const { logs, data, configs, myids, tallies } = facts;
   const failed = logs.flatMap((log) => [
     ...[...log.service.failedFollows].map(([cause, one]) => ({
       ...{ sid: log.sid, cause, ...one },
-      // In a short log excerpt, even a single failure is reported. This does not apply to a closed connection, which
-      // happens whenever a leader exits.
+      // In a short log excerpt, report even a single failure. Closed connections are excluded, because they occur
+      // whenever a leader exits.
       isSure: (isFragment(log) && cause !== "closed") || one.isBlocked,
     })),
     ...findOngoingAttempts(log, logs),
@@ -223,11 +220,9 @@ function findFailedFollows(facts: Facts): FindingOf<"cannot-follow">[] {
       newer: sids.some((sid) => hasNewerDataThanLeader(sid, leader, data)),
       wildcard: wildcards.length > 0,
       observes: logs.every(({ sid, observes }) => observes || !sids.includes(sid)),
-      // Leave the reason empty if the log has only the line "Exception when following the leader", without the Java
-      // exception itself.
       reason: /^Exception when /.test(reason) ? "" : exceptionMessageOf(reason),
     });
-    // Quote the line with the wildcard address, which a follower cannot use.
+    // Also quote the server line that has 0.0.0.0, because a follower cannot connect to that address.
     const lines =
       cause === "no-address" ? wildcards.flatMap((config) => findOwnServerLine(config, myids, configs) ?? []) : [];
     return { ...finding, evidence: [...finding.evidence, ...lines].slice(0, 4) };
@@ -264,7 +259,10 @@ function findUnreachableLeaders(failed: readonly FailedFollow[], facts: Facts): 
   return findingFromLogs("error", sids, seen, { kind: "cannot-follow", ...detail });
 }
 
-/** Returns the leader's quorum address among the addresses that followers tried, or else the last address tried. */
+/**
+ * Returns the leader's address from the addresses that followers `tried`. If none is on the leader's host, returns the
+ * last one.
+ */
 function findLeaderAddress(leader: number | null, tried: readonly FailureCount[], logs: readonly ServerLog[]): string {
   const all = tried.map(({ args }) => args["address"] ?? "");
   const hostIn = (address: string) => address.replace(/[/:].*$/, "");
@@ -273,8 +271,8 @@ function findLeaderAddress(leader: number | null, tried: readonly FailureCount[]
 }
 
 /**
- * Returns the leader's address to show in the finding. The address comes from the exception text in `reason`, or else
- * from the last connection attempt. If the host name does not resolve, returns only the name.
+ * Returns the leader's address for the report, or only its host name if that does not resolve. Returns "" if the
+ * failure is not about the address.
  */
 function leaderAddress(cause: FollowCause, reason: string, tried: string): string {
   const named = /Failed connect to (\S+:\d+)/.exec(reason)?.[1] ?? tried;
@@ -282,7 +280,7 @@ function leaderAddress(cause: FollowCause, reason: string, tried: string): strin
   return cause === "unreachable" ? named.replace(/^\//, "") : "";
 }
 
-/** A leader opens its quorum port within this time, in ms. */
+/** A newly elected leader may need up to this many ms to open its quorum port. */
 const openingMs = 2000;
 
 /** Returns the failed connections of a follower that is still trying to reach its leader when its log ends. */
@@ -291,8 +289,8 @@ function findOngoingAttempts(log: ServerLog, logs: readonly ServerLog[]) {
   if (!refused || refused.count < 2) return [];
   const triedMs = (refused.last.ms ?? 0) - (refused.first.ms ?? 0);
   const isTrying = (log.state === "FOLLOWING" || log.state === "OBSERVING") && !isDone && triedMs >= openingMs;
-  // A new leader needs a moment to open its port, so brief failures are normal. Report them only if all logs are short
-  // excerpts and none is from the leader.
+  // Brief failures are normal while a new leader opens its port. Report them only if the input has nothing but short
+  // excerpts of the followers' logs.
   const isChosen =
     isFragment(log) && (triedMs >= openingMs || logs.every((one) => isFragment(one) && one.state !== "LEADING"));
   if (!isChosen && !(isTrying && log.until - (refused.last.ms ?? 0) < partitionWindowMs)) return [];
@@ -311,7 +309,6 @@ function onlyLeader(logs: readonly ServerLog[], followers: readonly number[]): n
   return leader !== undefined && isKnownSid(leader) && others.length === 0 ? leader : null;
 }
 
-/** Returns whether the leader is behind a firewall that blocks other servers. */
 function isLeaderBehindFirewall(leader: number | null, { sids, callers }: FindingOf<"firewalled">): boolean {
   return callers.length > 0 && (leader === null || sids.includes(leader));
 }

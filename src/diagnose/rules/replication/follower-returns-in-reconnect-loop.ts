@@ -31,7 +31,10 @@ export const followerReturnsRule: Rule<"follower-returns"> = {
 /** A follower is reported if it joins and immediately leaves the same leader at least this many times. */
 const minRejoins = 3;
 
-/** Reports followers that reconnect repeatedly, from their own logs, or from the leader's log if they have none. */
+/**
+ * Reports followers that reconnect repeatedly. Uses the follower's log, or the leader's log if the follower's is
+ * missing.
+ */
 function findRejoiningFollowers(logs: readonly ServerLog[]): FindingOf<"follower-returns">[] {
   return [...logs.flatMap(findInFollowerLog), ...findInLeaderLogs(logs)];
 }

@@ -24,14 +24,14 @@ export const followerSilentRule: Rule<"follower-silent"> = {
 };
 
 /**
- * Reports the followers that timed out in a leader's log. Skips a leader that lost its quorum or never had one, which
- * other rules report.
+ * Reports the followers that timed out, according to their leader's log. Reports nothing if the leader had no quorum
+ * left, because other rules cover that.
  */
 function findSilentFollowers(log: ServerLog, logs: readonly ServerLog[]): FindingOf<"follower-silent">[] {
   const { sid, service } = log;
   const { followerSilent, quorumLost, neverSynchronised, lost } = service;
-  // Count closed connections only if the input is a single short log excerpt. With more logs, there is better evidence
-  // of what happened to the followers.
+  // A closed connection is weak evidence that a follower failed. Use it only if the whole input is one short log
+  // excerpt.
   const ended = isFragment(log) && logs.length === 1 ? lost.together : new Map<string, Occurrence>();
   const [closed] = ended.values();
   const nobody = new Set<number>();
@@ -50,7 +50,6 @@ function findSilentFollowers(log: ServerLog, logs: readonly ServerLog[]): Findin
   const strange = hosts.filter((host) => service.learnerAt(host) === undefined);
   const isLoading = strange.length === 0 && followers.every((one) => silent.loading.has(one) && !isWell(one));
   const others = [...ended.values()].filter(({ first }) => first.line !== silent.first.line);
-  // Report an error instead of a warning if a follower's own log shows that it still fails to follow.
   const isOut = isLoading && logs.some((other) => followers.includes(other.sid) && other.service.failures > 0);
   return [
     findingFromLogs(isOut ? "error" : "warning", [sid], [silent, ...others], {

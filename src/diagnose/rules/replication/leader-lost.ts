@@ -24,10 +24,10 @@ export const leaderLostRule: Rule<"leader-lost"> = {
   causedBy: leaderLossCauses,
 };
 
-/** Followers notice the loss of a leader within this time of each other, in ms. */
+/** Two followers lost their leader at the same moment if their log lines are less than this many ms apart. */
 const simultaneousMs = 2000;
 
-/** Maximum number of times that a follower may lose its leader without being reported. */
+/** A follower that loses its leader more often than this is reported. */
 const maxChanceLosses = 2;
 
 /**
@@ -57,7 +57,9 @@ interface Loss extends Occurrence {
   readonly isChosen: boolean;
 }
 
-/** Returns whether the fragments of two servers show them losing their leader at the same moments, at least twice. */
+/**
+ * Returns whether two followers repeatedly lost their leader at the same moments. Applies only to short log excerpts.
+ */
 function isSameLoss(one: Loss, other: Loss): boolean {
   const isAt = (a: Evidence, b: Evidence) => Math.abs((a.ms ?? 0) - (b.ms ?? 0)) < simultaneousMs;
   const isAgain = one.count > 1 && other.count > 1 && one.isChosen && other.isChosen;

@@ -54,7 +54,7 @@ function checkLeader(
   if (!failure) return [];
   const deaf = silent.flatMap((one) => (one.kind === "one-way" ? unheardPeers(sid, one.sids, one.peer) : []));
   const synced = parseSyncedSids(failure.reason);
-  // The late followers are those that connected, but that the leader's shutdown message does not list as synchronized.
+  // A follower is late if it connected, but was not yet synchronized when the leader gave up.
   const late = failure.came.filter((one) => one !== sid && !synced?.includes(one));
   const [to] = failure.deserters.values();
   const deserted = to === undefined ? {} : { deserted: { by: sortUnique(failure.deserters.keys()), to } };
@@ -64,8 +64,7 @@ function checkLeader(
 }
 
 /**
- * Returns the peer whose votes do not reach the server `sid`, according to a `one-way` finding. `sids` and `peer` are
- * that finding's fields. Returns an empty list if the finding is about other servers.
+ * Returns the servers that server `sid` does not hear from. `sids` and `peer` are the fields of a `one-way` finding.
  */
 function unheardPeers(sid: number, sids: readonly number[], peer: number): number[] {
   if (sids[0] === sid) return [peer];

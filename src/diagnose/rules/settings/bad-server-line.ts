@@ -20,9 +20,6 @@ export const badServerLineRule: Rule<"bad-server-line"> = {
   perFileFields: ["key", "keys", "value"],
 };
 
-/**
- * Reports server lines that cannot be parsed: one finding for IPv6 addresses without brackets, and one for all others.
- */
 function findBadLines({ badLines }: ConfigFile, sids: readonly number[]): FindingOf<"bad-server-line">[] {
   return groupBy(badLines, ({ value }) => String(isBareIpv6(value))).map((group) => {
     const [{ key, value: written }] = group;

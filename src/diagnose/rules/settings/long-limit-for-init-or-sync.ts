@@ -14,12 +14,12 @@ export const longLimitRule: Rule<"long-limit"> = {
   check: (facts) => checkEachConfig(facts, checkLimits),
 };
 
-/** An initLimit or syncLimit that lasts at least this long, in ms, is assumed to be a mistake. */
+/** A timeout of this many ms or more from initLimit or syncLimit is assumed to be a mistake. */
 const maxLimitMs = 1_800_000;
 
 const defaultTickMs = 3000;
 
-/** Reports an initLimit or syncLimit that is so large that it was probably meant as ms. Both are counted in ticks. */
+/** Reports a very large initLimit or syncLimit. The user probably meant milliseconds, but both settings count ticks. */
 function checkLimits({ settings, isPartial }: ConfigFile, sids: readonly number[]): FindingOf<"long-limit">[] {
   if (isPartial && !settings.has("tickTime")) return [];
   const tickMs = Number(settings.get("tickTime")?.value ?? defaultTickMs);

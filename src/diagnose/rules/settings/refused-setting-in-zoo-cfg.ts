@@ -41,7 +41,7 @@ export const refusedSettingRule: Rule<"refused-setting"> = {
 };
 
 /**
- * Problems that are only warnings, because another version, a JVM option or an omitted line could make the file valid.
+ * These problems get only a warning, because the file may still be valid, for example with another ZooKeeper version.
  */
 const uncertainProblems: readonly RefusedProblem[] = ["election-algorithm", "several-addresses", "no-data-dir"];
 
@@ -90,7 +90,6 @@ function findRefusedSettings(
   });
 }
 
-/** Returns the value of a numeric setting, or NaN if it is missing or not a number. */
 function numberOf({ settings }: ConfigFile, key: string): number {
   const value = settings.get(key)?.value ?? "";
   return /^[+-]?\d+$/.test(value) ? Number(value) : Number.NaN;
@@ -117,11 +116,11 @@ function checkValues(config: ConfigFile): Refusal[] {
   ];
 }
 
-/** Finds settings that are only allowed together with another one. */
+/** Finds settings that lack another setting they depend on, such as `clientPortAddress` without `clientPort`. */
 function checkPrerequisites(config: ConfigFile): Refusal[] {
   const { settings, isPartial, shown } = config;
-  // Returns true if the setting is certainly missing, and false if it may just be outside the excerpt. Returns
-  // undefined if the setting is present.
+  // Returns true if the setting is missing, and undefined if it is present. Returns false if the input may show only
+  // part of the file.
   const lacks = (key: string) => (settings.has(key) ? undefined : !isPartial && !shown);
   const needs = (key: string, other: string): Refusal[] => [
     { problem: "needs", key, other, evidence: [settings.get(key)?.evidence, settings.get(other)?.evidence] },
@@ -156,15 +155,15 @@ function checkSessionTimeouts(config: ConfigFile): Refusal[] {
 }
 
 /**
- * Checks that the client address in the server's own line agrees with `clientPort` and `clientPortAddress`. If the
- * server's id is unknown, a conflict is reported only if every server line conflicts.
+ * Checks that a server line's client address, such as `;2181`, agrees with `clientPort` and `clientPortAddress`. If the
+ * server's id is unknown, all server lines must disagree for a finding.
  */
 function checkClientAddress(config: ConfigFile, owner: number | undefined): Refusal[] {
   const { settings, servers } = config;
   const port = numberOf(config, "clientPort");
   const host = settings.get("clientPortAddress")?.value ?? "0.0.0.0";
   const isIpv4 = (name: string) => /^[\d.]+$/.test(name);
-  // Compare only IP addresses, because a host name may resolve to the other address.
+  // Two different host names may mean the same host, so compare only IP addresses.
   const isOtherHost = (other = "0.0.0.0") =>
     !isWildcard(host) &&
     !host.includes(":") &&
@@ -185,8 +184,8 @@ function checkMembers(config: ConfigFile): Refusal[] {
   const { settings, servers, isPartial, shown, container } = config;
   const all = [...servers.values()];
   const several = all.find(({ endpoints }) => endpoints.length > 1);
-  // Several addresses need the system property zookeeper.multiAddress.enabled. The parser does not take it from
-  // zoo.cfg.
+  // A server line may have several addresses only if the system property zookeeper.multiAddress.enabled is set. Setting
+  // it in zoo.cfg is not enough.
   const refusals: Refusal[] =
     several && settings.has("dataDir") && !container
       ? [{ problem: "several-addresses", key: `server.${several.id}`, evidence: [several.evidence] }]

@@ -29,10 +29,10 @@ function findMissingLimits(
   // Skip files without `dataDir`, such as dynamic configuration files, which never contain the limits.
   const dataDir = settings.get("dataDir");
   if (!dataDir || isPartial || !isEnsembleConfig(config)) return [];
-  // A misspelled key counts as present, because `misread-key` reports it.
+  // Accept a key with the wrong case or stray characters in front. The `misread-key` rule reports those mistakes.
   const hasKey = (key: string) => lines.some((line) => line.key.toLowerCase().endsWith(key.toLowerCase()));
-  // Users often omit standard settings when they paste a configuration. For pasted text, report the missing limits only
-  // if tickTime is present or a server logs the error.
+  // Users often leave out standard settings when they paste a configuration. So pasted text is checked only if it has
+  // tickTime, or if a server logs the error.
   const isConfirmed = tallies.of("caused-by").some(({ args }) => /Limit is not set/.test(args["cause"] ?? ""));
   if (!isConfirmed && !hasKey("tickTime") && !/\.(?:cfg|conf|properties)$/.test(file)) return [];
   const keys = ["initLimit", "syncLimit"].filter((key) => !hasKey(key));

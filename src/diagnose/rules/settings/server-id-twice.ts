@@ -24,8 +24,8 @@ function findRepeatedIds({ twice, servers }: ConfigFile, sids: readonly number[]
 }
 
 /**
- * Returns the id that a duplicated server line probably should have: the only gap in a sequence from 0 or 1, or the
- * next id. Returns undefined if there are several candidates.
+ * Suggests an id for a duplicated server line. Examples: the ids 1 and 3 give 2, and the ids 1 and 2 give 3. Returns
+ * undefined if several ids would fit.
  */
 function findFreeId(ids: readonly number[]): number | undefined {
   const from = ids.includes(0) ? 0 : 1;

@@ -14,11 +14,12 @@ export const lineEndsRule: Rule<"line-ends"> = {
 
 function findWindowsLineEndings(facts: Facts): FindingOf<"line-ends">[] {
   const { configs, strayFolders, isFromWindows } = facts;
-  // If the logs have Windows line ends too, all files were probably converted when they were copied, so ignore them.
+  // Ignore Windows line endings if the logs have them too. All files were then probably converted when the user copied
+  // them.
   const lines = isFromWindows ? [] : configs.flatMap(({ windowsLine }) => windowsLine ?? []);
   const evidence = [...strayFolders, ...lines];
   if (evidence.length === 0) return [];
-  // It is only a note if the ensemble works and zkServer.sh has created no wrongly named folder.
+  // Report only a note if the ensemble works and the line endings have not ended up in a folder name.
   const severity = strayFolders.length === 0 && determineLeadership(facts).isSeen ? "note" : "warning";
   return [findingFromFiles(severity, [], evidence, { kind: "line-ends" })];
 }

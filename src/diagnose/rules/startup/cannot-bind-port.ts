@@ -63,7 +63,7 @@ export const cannotBindRule: Rule<"cannot-bind"> = {
   ],
 };
 
-/** Adds the process that holds a port which is in use, if a port listing shows it. */
+/** For a "port in use" finding, adds the process that holds the port, if output such as netstat's shows it. */
 function addPortOwner(
   finding: FindingOf<"cannot-bind">,
   { machines }: Facts,
@@ -92,10 +92,9 @@ function findListenerErrors(facts: Facts): FindingOf<"cannot-bind">[] {
   const portOf = ({ signature }: FailureCount) => (signature === "cannot-bind" ? "quorum" : "election");
   const placeOf = (tally: FailureCount) => `${tally.sid} ${portOf(tally)}`;
   const nameless = new Set(all.filter(isUnresolved).map(placeOf));
-  // Group all servers that try to listen on another host's address into one finding. Servers with an unresolved name
-  // are grouped likewise.
+  // All servers that try to listen on another host's address share one finding.
   const foreign = new Set(all.filter(({ cause }) => classifyBindError(cause) === "foreign").map(placeOf));
-  // Group all servers whose listener stopped without a logged reason into one finding.
+  // The listeners whose failure has a logged reason. All listeners that stopped without a reason share one finding.
   const reported = new Set(all.filter(({ signature }) => signature !== "listener-left").map(placeOf));
   const groups = groupBy(all, (tally) => {
     const place = placeOf(tally);
@@ -117,10 +116,7 @@ function findListenerErrors(facts: Facts): FindingOf<"cannot-bind">[] {
   });
 }
 
-/**
- * Returns whether each log file is named after a different server than the one that wrote it, which suggests swapped
- * myid files.
- */
+/** Returns whether the myid files seem to be swapped. For example, `zk1.log` was written by server 2. */
 function isSwapped(group: readonly FailureCount[], logs: readonly ServerLog[]): boolean {
   const isFromZero = areNamesZeroBased(logs.map(({ first }) => first.file));
   const named = group.map(({ sid, first }) => ({ sid, name: sidFromName(first.file, isFromZero) }));
@@ -132,8 +128,8 @@ function isUnresolved({ cause, args }: FailureCount): boolean {
 }
 
 /**
- * Adds findings for containers that are configured to listen on their host's address. Such a container cannot bind the
- * address, so it is reported even without a log.
+ * Adds findings for containers that are configured to listen on their host's address. That always fails, so no log is
+ * needed as proof.
  */
 function addHostAddressBindings(
   findings: readonly FindingOf<"cannot-bind">[],
@@ -185,22 +181,20 @@ function findBindRemedy(facts: Facts): Remedy | undefined {
   return together ? { services: { names: together.map(({ name }) => name), list, id } } : { apart: { list } };
 }
 
-/** Returns whether the port that a server cannot bind is assigned twice in the configuration. */
 function isPortAssignedTwice({ port, sids }: FindingOf<"cannot-bind">, { uses }: Collision): boolean {
   return uses.some(({ what, id }) => what === port && id !== null && sids.includes(id));
 }
 
-/** Returns whether a finding shows that servers run with the ids of other hosts. */
 function showsSwappedIds(other: Finding): boolean {
   return other.kind === "ids-moved" || (other.kind === "id-not-read" && other.severity === "error");
 }
 
-/** The default number of each port, for errors that do not say which port is in use. */
+/** The default port numbers, used if an error message does not give the number. */
 const defaultPorts = { client: 2181, admin: 8080, quorum: 2888, election: 3888, metrics: 7000 } as const;
 
 /**
- * Explains a client port that is in use, if another log shows that the same server started earlier in standalone mode.
- * Adds that log to the finding.
+ * Checks whether the client port is held by an earlier, standalone run of the same server. If so, adds that run's log
+ * to the finding.
  */
 function addStandaloneOwner(one: FindingOf<"cannot-bind">, findings: readonly Finding[]): FindingOf<"cannot-bind"> {
   const loner = findings.find(

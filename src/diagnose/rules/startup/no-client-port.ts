@@ -28,8 +28,8 @@ export const noClientPortRule: Rule<"no-client-port"> = {
 };
 
 /**
- * Reports servers without a client port. The evidence is the QuorumPeer thread's name (since 3.5.5), a standalone
- * server's startup lines, or the configuration.
+ * Reports servers without a client port, according to their log or configuration. Since 3.5.5, the name of the
+ * QuorumPeer thread shows the port.
  */
 function findMissingClientPorts({ logs, configs, tallies }: Facts): FindingOf<"no-client-port">[] {
   const isIn = (signature: string, stream: number) => tallies.of(signature).some((one) => one.stream === stream);
@@ -49,8 +49,8 @@ function findMissingClientPorts({ logs, configs, tallies }: Facts): FindingOf<"n
 }
 
 /**
- * Returns whether a complete configuration has no client port, neither as a setting nor in a server line or dynamic
- * file.
+ * Returns whether a configuration certainly has no client port. Also checks the server lines and the dynamic
+ * configuration file.
  */
 function isPortless({ settings, servers, isPartial }: ConfigFile, configs: readonly ConfigFile[]): boolean {
   if (isPartial) return false;

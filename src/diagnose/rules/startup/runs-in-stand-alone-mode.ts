@@ -62,15 +62,16 @@ function findStandaloneByStatus(facts: Facts): FindingOf<"stand-alone">[] {
 type StandAlone = FindingOf<"stand-alone">;
 
 /**
- * Reports servers that log that they run standalone. It is an error if a myid file, other servers or a client's connect
- * string show that an ensemble was intended.
+ * Reports servers whose log says that they run standalone. This is an error if the input shows that the user wanted an
+ * ensemble.
  */
 function findStandaloneByLogs(facts: Facts): FindingOf<"stand-alone">[] {
   const { tallies, myids, members, configs, logs, readConfigs } = facts;
   const alone = tallies.of("stand-alone");
   if (alone.length === 0) return [];
   const streams = new Set(alone.map(({ stream }) => stream));
-  // A container's id 1 does not suggest an ensemble, because images set an id even for a standalone server.
+  // A myid file suggests that the user wanted an ensemble. A container with id 1 does not, because images set that id
+  // for standalone servers too.
   const hasId = myids.length > 1 || myids.some(({ id, setup }) => !setup || id !== 1);
   const isKnown = streams.size > 1 || hasId || members.sids.length > 1;
   const list = longestConnectString(facts);
@@ -78,15 +79,14 @@ function findStandaloneByLogs(facts: Facts): FindingOf<"stand-alone">[] {
   const meant = isKnown || others.length > 0;
   const read = readConfigs.find(({ evidence }) => alone.some(({ first }) => first.file === evidence.file));
   const given = configs.find(({ servers }) => servers.size > 1);
-  // If there are other logs, the configuration may belong to one of those servers.
+  // The configuration is known to be the standalone server's only if the input has no log of another server.
   const isOwn = logs.every(({ stream }) => streams.has(stream));
   const unread = read && given && isOwn ? { unread: explainUnreadConfig(given, read) } : {};
   const bare = configs.filter(({ servers, settings }) => servers.size === 0 && settings.has("dataDir"));
   const unseen = [read?.evidence ?? [], [...(given?.servers.values() ?? [])][0]?.evidence ?? []].flat();
   const lines = "unread" in unread ? unseen : bare.map(({ top }) => top);
   const seen = [...alone, ...[...lines, ...(isKnown ? [] : others)].map(singleOccurrence)];
-  // A standalone server logs no id. If the log has an id anyway, it may come from another process's election messages,
-  // so ignore it.
+  // A standalone server does not log its id. Ignore an id that may come from the election messages of another process.
   const isOther = ({ sid, last }: FailureCount) =>
     logs.some((log) => log.sid === sid && log.logsState && (log.start?.ms ?? 0) <= (last.ms ?? 0));
   const named = sidsOf(alone.filter((one) => !isOther(one))).filter(isKnownSid);
@@ -101,8 +101,8 @@ function findStandaloneByLogs(facts: Facts): FindingOf<"stand-alone">[] {
 }
 
 /**
- * Guesses the id of a standalone server, which logs no id and opens no election port. Returns the peer that refuses
- * connections and has no log, if there is exactly one.
+ * Guesses which server runs standalone. Such a server opens no election port, so its peers log refused connections.
+ * Returns an empty list unless exactly one server fits.
  */
 function findRefusingServer(logs: readonly ServerLog[]): number[] {
   const refused = logs.flatMap(({ unreachable }) =>
@@ -116,7 +116,7 @@ function longestConnectString({ connectStrings }: Facts): ConnectString | undefi
   return connectStrings.toSorted((a, b) => b.servers.length - a.servers.length)[0];
 }
 
-/** Returns lines that show several numbered pods or containers, or a StatefulSet with several replicas. */
+/** Returns input lines that show that there are several ZooKeeper pods or containers, such as `zk-0` and `zk-1`. */
 function findReplicaEvidence({ answers, replicas }: Facts): Evidence[] {
   const running = answers.filter(({ mode, sid }) => (mode === "running" || mode === "unready") && sid !== undefined);
   const isSeveral = looksLikeEnsemble([...new Set(running.map(({ host }) => host))], []);

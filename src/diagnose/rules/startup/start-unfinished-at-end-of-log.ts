@@ -23,7 +23,7 @@ function findUnfinishedStarts(facts: Facts, reported: ReadonlySet<number>): Find
   const current = lastLogs(facts.logs);
   // If every log ends during startup, the logs were simply collected at that point.
   if (current.every(({ state, exit }) => state === undefined && !exit)) return [];
-  // If every log spans less than `graceMs`, a log that seems to end early may only reflect a clock difference.
+  // If all logs cover only a few seconds, one of them may seem to end early just because the clocks differ.
   if (current.every(({ first, until }) => until - (first.ms ?? until) < graceMs)) return [];
   // If all logs have the same number of lines, they were cut off, for example with `head`.
   const [length, ...lengths] = new Set(current.map((log) => log.length));

@@ -31,7 +31,6 @@ function findClientStoreErrors(facts: Facts): FindingOf<"key-store">[] {
   });
 }
 
-/** Finds servers that must use TLS with their peers, but have no key for it. */
 function findMissingKeyStores({ tallies }: Facts): FindingOf<"key-store">[] {
   const all = tallies.of("no-key-store");
   const [one] = all;

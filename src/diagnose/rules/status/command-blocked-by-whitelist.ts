@@ -32,7 +32,8 @@ function findRefusalsByStatus(facts: Facts): FindingOf<"command-blocked">[] {
 }
 
 /**
- * Reports four-letter words that a monitoring tool says are not whitelisted, unless a server's log reports the same.
+ * Reports four-letter commands that were refused, according to a monitoring tool's output. Reports nothing if a
+ * server's log already shows a refusal.
  */
 function findRefusalsInClientOutput(facts: Facts): FindingOf<"command-blocked">[] {
   const { refusedCommands, configs, tallies } = facts;
@@ -49,9 +50,6 @@ function findRefusalsInClientOutput(facts: Facts): FindingOf<"command-blocked">[
   return [findingFromFiles(severityOf(probed, facts), sids, lines, detail)];
 }
 
-/**
- * Returns "error" if a liveness probe uses the blocked command, "note" if the ensemble works, and otherwise "warning".
- */
 function severityOf(probed: boolean, facts: Facts): Severity {
   if (probed) return "error";
   return determineLeadership(facts).isSeen ? "note" : "warning";

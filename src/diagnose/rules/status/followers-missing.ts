@@ -17,7 +17,6 @@ export const followersMissingRule: Rule<"followers-missing"> = {
   causedBy: [{ anyOf: "all", because: "Any other problem says more than the number of followers." }],
 };
 
-/** Reports a leader that counts fewer followers than there are other voters. */
 function checkFollowerCount(
   { sid, host, synced, voters, evidence }: StatusResponse,
   members: Members,

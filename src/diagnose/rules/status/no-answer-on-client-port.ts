@@ -55,7 +55,10 @@ function findUnansweredRequests(facts: Facts): FindingOf<"no-answer">[] {
   ];
 }
 
-/** Returns the remaining voters if the unresponsive servers leave too few for a quorum. Otherwise returns undefined. */
+/**
+ * Returns the voters that remain without the servers in `away`, if they are too few for a quorum. Otherwise returns
+ * undefined.
+ */
 function findRemainingMinority(
   away: readonly StatusResponse[],
   { members, configs }: Facts,

@@ -88,8 +88,8 @@ function findNonServingByStatus(facts: Facts): FindingOf<"not-serving">[] {
 }
 
 /**
- * Returns whether the server is known to be running. The error from `zkServer.sh status` does not prove that: it is
- * the same for a stopped server and for a server without a leader.
+ * Returns whether the server is known to be running. `zkServer.sh status` cannot show that, because it prints the same
+ * error for a stopped server and a leaderless one.
  */
 function isRunning({ evidence, host }: StatusResponse, facts: Facts): boolean {
   return !evidence.text.startsWith("Error contacting service") || (host !== "" && isRunningOnHost(host, facts));
@@ -105,7 +105,6 @@ function mayLead(silent: readonly StatusResponse[], { answers, configs }: Facts)
   return isMute && isOne && silent.every(({ evidence: { text } }) => /not currently serving/.test(text));
 }
 
-/** Returns whether a process list or a port listing shows a server on the host. */
 function isRunningOnHost(host: string, facts: Facts): boolean {
   const { processes, listings } = facts.machines;
   const ports = electionPorts(serversOnHost(host, facts), facts);
@@ -120,8 +119,7 @@ function findNonServingByLogs(facts: Facts): FindingOf<"not-serving">[] {
   const { tallies, logs } = facts;
   const idle = tallies.of("not-running").filter(({ sid, first, last, count }) => {
     const log = logs.find((one) => one.sid === sid);
-    // If a short log excerpt contains nothing but rejected clients, report it regardless of how long the problem
-    // lasted.
+    // If a short log excerpt shows only rejected clients, report the rejections even if they lasted only briefly.
     if (log && isFragment(log) && log.records === count) return true;
     const isServing = log?.service.isDone === true && (log.state === "LEADING" || log.state === "FOLLOWING");
     const isNow = (log?.until ?? 0) - (last.ms ?? 0) < maxLagMs;
@@ -135,8 +133,8 @@ function findNonServingByLogs(facts: Facts): FindingOf<"not-serving">[] {
 }
 
 /**
- * Detects a restart without a logged fatal error. Returns the line of the last start if the server served clients
- * before that start but not after it.
+ * Returns the log line of a restart after which the server no longer served clients. Returns undefined if the server
+ * logged a fatal error.
  */
 function findSilentRestart(stream: number, { logs, lives }: Facts): Evidence | undefined {
   const { start, servedMs = Number.NaN } = logs.find((log) => log.stream === stream) ?? {};
@@ -145,8 +143,7 @@ function findSilentRestart(stream: number, { logs, lives }: Facts): Evidence | u
 }
 
 /**
- * Returns whether every server that is not serving also appears in `gone`, a finding about missing processes or full
- * disks.
+ * Returns whether `gone`, a finding about a missing process or a full disk, covers all servers that are not serving.
  */
 function coversAllNonServing(
   { sids, hosts }: FindingOf<"not-serving">,

@@ -13,7 +13,7 @@ export const probedRule: Rule<"probed"> = {
   needs: ["server logs"],
   basis: "inferred",
   stage: "late",
-  // Report health checks only if there is no real problem, from which this note would distract.
+  // Mention health checks only if there is no real problem, so that the note does not distract the user.
   check: (facts, { all }) => (areAllNotes(all) ? findProbes(facts) : []),
 };
 
@@ -29,8 +29,8 @@ function findProbes({ tallies, logs }: Facts): FindingOf<"probed">[] {
   const hangsUp = ({ cause }: { readonly cause: string }) => /EOFException|Connection reset/.test(cause);
   const elections = tallies.of("challenge").filter(hangsUp);
   const clients = tallies.of("netty-exception").filter(({ cause }) => /NullPointerException/.test(cause));
-  // A log at level WARN does not list the followers. There, count a connection to the quorum port only if its stack
-  // trace shows that no follower opened it.
+  // A connection to the quorum port may be a health check or a follower. In a log at level WARN, only a stack trace can
+  // rule out a follower.
   const quorums = logs.flatMap(({ sid, service: { strangers }, logsState }) =>
     strangers && (logsState || strangers.areSure) ? [{ ...strangers, sid }] : [],
   );

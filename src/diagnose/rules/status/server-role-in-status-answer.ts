@@ -18,7 +18,7 @@ export const answerRule: Rule<"answer"> = {
   check: summarizeResponses,
 };
 
-/** Modes that say nothing about a role, or that another rule reports. */
+/** Status responses that this rule skips. They show no role, or another rule reports them. */
 const skippedModes: readonly StatusMode[] = [
   "not-serving",
   "refused",
@@ -46,7 +46,7 @@ function summarizeResponses(facts: Facts): FindingOf<"answer">[] {
   return [findingFromResponses("note", responses, { kind: "answer", answers })];
 }
 
-/** Returns whether the status responses are worth showing. They are if the logs alone do not identify the leader. */
+/** Returns whether the status responses are worth showing, because the logs alone do not show the leader. */
 function addsToLogs(facts: Facts): boolean {
   if (facts.logs.length === 0) return true;
   // Do not count the responses that a `left-out` finding already quotes.
