@@ -99,6 +99,29 @@ describe("firewalls", () => {
     expect(await told(text)).toEqual(["exit 4"]);
   });
 
+  describe("an iptables RETURN rule", () => {
+    const rules = (policy: string, condition: string) =>
+      `${at("zk2", "iptables -S")}-P INPUT ${policy}\n-N ZK\n-A INPUT -j ZK\n-A ZK ${condition} -j RETURN\n-A ZK -j DROP\n`;
+    const bothPorts = "-p tcp -m multiport --dports 2888,3888";
+
+    test("skips the rest of its chain", async () => {
+      expect(await told(rules("ACCEPT", bothPorts))).toEqual(["exit 4"]);
+    });
+
+    test("does not accept the connection, so the policy of INPUT decides", async () => {
+      expect(await told(rules("DROP", bothPorts))).toEqual(["warning firewalled [2]  2888,3888 :2", "exit 1"]);
+    });
+
+    test("does not apply to other ports", async () => {
+      const text = rules("ACCEPT", "-p tcp -m tcp --dport 2888");
+      expect(await told(text)).toEqual(["warning firewalled [2]  3888 :2", "exit 1"]);
+    });
+
+    test("that applies only to some hosts leaves the result unknown", async () => {
+      expect(await told(rules("ACCEPT", "-s 10.0.0.0/24"))).toEqual(["exit 4"]);
+    });
+  });
+
   test("a firewall that is off is not blamed", async () => {
     const off = ["zk2", "zk3"].map((host) => `${at(host, "firewall-cmd --state")}not running\n`).join("");
     const { out } = await run(["diagnose", "post.txt"], { files: { "post.txt": noRoute + off } });

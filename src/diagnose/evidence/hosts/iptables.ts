@@ -98,17 +98,17 @@ function evaluateChain(port: number, chains: ReadonlyMap<string, Chain>, name: s
     // Skip a rule that seems to accept everything, unless it is the last rule. It normally covers only the loopback
     // interface, which iptables shows only with `-v`.
     if (target === "ACCEPT" && !ports && at + 1 < chain.rules.length && !isPartial) continue;
-    const isEnd = /^(?:ACCEPT|DROP|REJECT)$/.test(target);
-    if (isPartial && target !== "ACCEPT" && isEnd) continue;
-    const verdict: Verdict = !isEnd
-      ? target === "RETURN"
-        ? undefined
-        : evaluateChain(port, chains, target, depth + 1)
-      : isPartial
-        ? "unsure"
-        : target === "ACCEPT"
-          ? "open"
-          : "shut";
+    if (target === "ACCEPT") return isPartial ? "unsure" : "open";
+    if (target === "DROP" || target === "REJECT") {
+      if (isPartial) continue;
+      return "shut";
+    }
+    if (target === "RETURN") {
+      // RETURN skips the rest of the chain. If it applies only to some hosts, the other servers may be among them.
+      if (isPartial) return "unsure";
+      break;
+    }
+    const verdict = evaluateChain(port, chains, target, depth + 1);
     if (verdict) return verdict;
   }
   return chain.policy === undefined ? undefined : chain.policy === "ACCEPT" ? "open" : "shut";
