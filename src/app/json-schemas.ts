@@ -25,7 +25,7 @@ const documents: Readonly<Record<keyof Documents, true>> = {
 export type SchemaName = "cluster" | "trace" | keyof Documents;
 
 /**
- * The names that `zk-elect schema` accepts: the two input formats, followed by every document that is printed as JSON.
+ * The names that `zk-elect schema` accepts: the input formats `cluster` and `trace`, then every JSON output document.
  */
 export const schemaNames: readonly SchemaName[] = [
   "cluster",

@@ -1,6 +1,6 @@
 /**
- * Detects the kind of an archive. This is separate from detect-format.ts, which the library imports and which must not
- * need node:zlib.
+ * Detects whether a file is a tar, tar.gz or zip archive. This code needs node:zlib, so it is kept apart from
+ * detect-format.ts, which must also run in a browser.
  */
 
 import { BrokenArchiveError } from "./byte-source.ts";

@@ -8,7 +8,6 @@ import { BrokenArchiveError } from "./byte-source.ts";
 import { detectCompression } from "./detect-format.ts";
 import { decompressWithLimit } from "./size-limit.ts";
 
-/** A file in an archive. */
 export interface ArchiveEntry {
   /** The raw bytes of the file name. */
   readonly name: Uint8Array;
@@ -16,9 +15,7 @@ export interface ArchiveEntry {
   readonly length: number;
   /** Returns the first bytes of the archived file, or all of a short file. */
   head(): Uint8Array;
-  /**
-   * Streams the rest of the archived file, after the bytes that `head` returned. `from` is the number of those bytes.
-   */
+  /** Streams the rest of the archived file. `from` is the number of bytes that `head` returned. */
   rest(from: number): AsyncIterable<Uint8Array>;
   /** The reason why the archived file cannot be read, such as encryption. Absent if it is readable. */
   readonly fault?: ErrorCode;
@@ -29,7 +26,6 @@ export interface ArchiveEntry {
 /** The files in the readable part of an archive. */
 export interface ArchiveListing {
   readonly files: readonly ArchiveEntry[];
-  /** True if the archive is truncated or damaged. */
   readonly isBroken: boolean;
 }
 
@@ -37,13 +33,16 @@ type Kind = "file" | "directory";
 
 /** The number of leading bytes used to detect a file's type. */
 export const headBytes = 1 << 16;
-/** The maximum directory depth. Deeper entries are skipped. */
+/** Archived files that are nested in more directories than this are skipped. */
 export const maxPathDepth = 64;
 
 /** Matches programs, web pages and images, whose contents are never needed. */
 const irrelevantFile = /\.(?:class|jar|war|java|s?html?|css|js|map|png|jpe?g|gif|svg|so|dll|exe|pdf)$/i;
 
-/** Returns how many leading bytes to read from a file with this name. */
+/**
+ * Returns how many bytes to read from the start of an archived file to detect its type. Returns 0 for programs, images
+ * and so on.
+ */
 export function headLengthFor(name: Uint8Array): number {
   return irrelevantFile.test(Buffer.from(name.subarray(-8)).toString("latin1")) ? 0 : headBytes;
 }
@@ -60,7 +59,7 @@ export class Archive {
   /**
    * @param stored the entries in archive order; if two have the same name, the later one wins
    * @param command the shell command that unpacks the archive
-   * @param isBroken true if the archive is damaged, which is reported to the user only once
+   * @param isBroken true if the archive is damaged; its files then cause no further warnings about the damage
    */
   constructor(stored: readonly ArchiveEntry[], command: string, isBroken: boolean) {
     this.command = command;
@@ -79,12 +78,11 @@ export class Archive {
     }
   }
 
-  /** The paths of all files in the archive. */
   get paths(): string[] {
     return [...this.#files.keys()];
   }
 
-  /** The paths of the files that are truncated by the end of the archive. */
+  /** The paths of the files that are incomplete because the archive is truncated. */
   get cut(): string[] {
     return this.paths.filter((path) => this.#files.get(path)?.isCut);
   }
@@ -93,7 +91,6 @@ export class Archive {
     return this.#files.get(path)?.length ?? 0;
   }
 
-  /** Removes the files with the given paths from the archive's listing. */
   remove(paths: Iterable<string>): void {
     for (const path of paths) {
       const at = path.lastIndexOf("/");
@@ -110,12 +107,10 @@ export class Archive {
     return Array.from(this.#folders.get(folder) ?? [], ([name, kind]) => ({ name, kind }));
   }
 
-  /** Returns the first bytes of a file. */
   head(path: string): Uint8Array {
     return this.#files.get(path)?.head().subarray(0, headBytes) ?? new Uint8Array(0);
   }
 
-  /** Returns the start of a file, decoded as text. */
   beginning(path: string): string {
     return decodeBytes(this.head(path));
   }
@@ -153,17 +148,17 @@ export class Archive {
   }
 }
 
-/**
- * Streams an archived file: first the bytes that are already in memory, then the rest. The rest is read only on demand,
- * because callers often need only the first bytes.
- */
+/** Streams an archived file. Only its first bytes are read at first, because many callers need no more. */
 async function* bytesOf(file: ArchiveEntry): AsyncGenerator<Uint8Array> {
   const head = file.head();
   if (head.length > 0) yield head;
   yield* file.rest(head.length);
 }
 
-/** Splits a path. Like tar and unzip, it drops ".." and leading slashes, so no entry is outside the archive. */
+/**
+ * Splits a path into its folder and file names. Like tar and unzip, it drops ".." and leading slashes, so no path leads
+ * outside the archive.
+ */
 function splitPath(name: string): string[] {
   const parts = name.replaceAll("\\", "/").split("/");
   return parts.filter((part) => part !== "" && part !== "." && part !== "..").map(escapeControlCharacters);

@@ -9,7 +9,8 @@ export async function readByteRange(raw: ByteSource, from: number, to: number): 
 }
 
 /**
- * The size of one read, in bytes. Reading this many bytes takes about as long as reopening the file at a later offset.
+ * The size of one read, in bytes. To skip more than this, `skip` reopens the file at the new offset, which is faster
+ * than reading.
  */
 const blockBytes = 1 << 18;
 
@@ -23,12 +24,12 @@ export class BufferedReader {
     this.#raw = raw;
   }
 
-  /** Returns the bytes from `from` up to `to`, or fewer if the source ends. */
+  /** Returns the bytes between the offsets `from` and `to`, or fewer if the source ends. */
   async part(from: number, to: number): Promise<Buffer> {
     return (await this.behind(from, to - from)).subarray(0, to - from);
   }
 
-  /** Returns at least `least` bytes starting at `from`, or fewer if the source ends. */
+  /** Returns `least` or more bytes, starting at offset `from`. Returns fewer only if the source ends. */
   async behind(from: number, least: number): Promise<Buffer> {
     const end = Math.min(from + least, this.#raw.length ?? Number.POSITIVE_INFINITY);
     if (from < this.#from || end > this.#from + this.#bytes.length) {
@@ -47,7 +48,7 @@ export class SequentialReader {
   #chunks: AsyncIterator<Uint8Array>;
   #chunk: Uint8Array = new Uint8Array(0);
 
-  /** Reads from a seekable source or from a stream of chunks. Skipping bytes in a stream still has to read them. */
+  /** Accepts a `ByteSource`, in which `skip` can jump ahead, or a stream, in which `skip` must read the bytes. */
   constructor(from: ByteSource | AsyncIterable<Uint8Array>) {
     this.#raw = "part" in from ? from : undefined;
     this.#chunks = ("part" in from ? from.part(0) : from)[Symbol.asyncIterator]();
@@ -111,23 +112,20 @@ async function* readInBlocks(raw: ByteSource): AsyncGenerator<Uint8Array> {
 }
 
 /**
- * The maximum number of paused decompressions that are kept for later reads to resume. Each one uses the memory of a
- * decompressor.
+ * The maximum number of decompressors that stay open, so that a later read can continue from their position. Each one
+ * uses memory.
  */
 const maxSuspendedReaders = 8;
 
 /**
- * Reads byte ranges of compressed data that can be decompressed only from its start. To avoid starting again, a read
- * resumes the paused decompression that stopped nearest before the requested range.
+ * Reads byte ranges from compressed data, such as one file from a .tar.gz. Decompression cannot jump to an offset, and
+ * restarting it for every range is slow. So each read continues where an earlier read stopped, if possible.
  */
 export class RestartableReader {
   readonly #begin: () => AsyncIterable<Uint8Array>;
-  /**
-   * The readers left over from earlier reads, sorted by the offset at which they stopped. A later read can resume one.
-   */
+  /** The open readers from earlier calls of `part`, sorted by their position in the data. */
   #suspended: SequentialReader[] = [];
 
-  /** @param unpack decompresses the source's bytes */
   constructor(raw: ByteSource, unpack: (packed: AsyncIterable<Uint8Array>) => AsyncIterable<Uint8Array>) {
     this.#begin = () => unpack(readInBlocks(raw));
   }
@@ -139,7 +137,8 @@ export class RestartableReader {
     await bytes.skip(from - bytes.at);
     yield* bytes.next(to - bytes.at);
     const stopped = [...this.#suspended, bytes].sort((a, b) => a.at - b.at);
-    // Drop the readers with the highest offsets, because they can serve the fewest later reads.
+    // If there are too many open readers, keep those nearest to the start of the data. They can reach the most offsets,
+    // because readers only move forwards.
     this.#suspended = stopped.slice(0, maxSuspendedReaders);
     for (const one of stopped.slice(maxSuspendedReaders)) await one.close();
   }

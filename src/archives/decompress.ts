@@ -39,13 +39,13 @@ interface Gunzip {
 }
 
 /**
- * How many compressed bytes are written to zlib at a time. Deflate expands at most about 1,000 times, so the output
- * still fits in memory.
+ * How many compressed bytes are passed to zlib at a time. Data can expand about 1,000 times, so one write produces at
+ * most about 16 MB.
  */
 const inputChunkBytes = 16 << 10;
 /**
- * The output chunk size for node:zlib, in bytes. It is large because each chunk has an overhead, equal to decompressing
- * about 10,000 bytes.
+ * The output chunk size for node:zlib, in bytes. It is large because each chunk has a fixed cost, about that of
+ * decompressing 10,000 bytes.
  */
 const chunkSize = 128 << 10;
 
@@ -55,14 +55,14 @@ async function startGunzip(): Promise<Gunzip> {
 }
 
 /**
- * Wraps a zlib stream so that all decompressed output is delivered before an error is thrown. Iterating over the stream
- * directly would lose that output.
+ * Wraps a zlib stream so that a damaged file yields all its intact data before the error is thrown. With a plain `for
+ * await`, some of that data would be lost.
  */
 function wrapZlibStream(gunzip: ReturnType<typeof createGunzip>): Gunzip {
   let out: Buffer[] = [];
   let broken = false;
-  // Resolves the promise of the pending write to zlib. The error handler calls it too, because a failed write never
-  // calls its callback.
+  // Ends the wait for the current write to zlib. The error handler must call it, because zlib does not call back after
+  // a failed write.
   let goOn = () => {};
   gunzip.on("data", (bytes: Buffer) => out.push(bytes));
   gunzip.on("error", () => {

@@ -16,7 +16,8 @@ const compressionFormats: readonly (readonly [magic: string, kind: string, comma
   ["28b52ffd", "zstd", "zstd -d"],
   ["04224d18", "lz4", "lz4 -dk"],
   ["504b0304", "zip", "unzip"],
-  // A zip archive written by `zip -s` starts with one of two extra 4-byte markers, even if it fits in one segment.
+  // `zip -s` (split archive) puts one of two 4-byte markers before the usual zip signature, even if there is only one
+  // part.
   ["504b0708504b0304", "zip", "unzip"],
   ["504b3030504b0304", "zip", "unzip"],
   ["526172211a07", "rar", "unrar x"],
@@ -25,8 +26,8 @@ const compressionFormats: readonly (readonly [magic: string, kind: string, comma
 ];
 
 /**
- * The magic bytes of document formats such as PDF and Office. Zip-based formats are recognized by the name of their
- * first entry.
+ * The magic bytes of document formats such as PDF and Office. A .docx or .odt file is a zip archive, so the name of its
+ * first entry is checked too.
  */
 const documents: readonly (readonly [begin: RegExp, program: string])[] = [
   [/^PK.{28}(?:\[Content_Types\]|_rels\/|docProps\/|xl\/|word\/)/s, "Office"],
@@ -80,10 +81,10 @@ export function documentOf(head: Uint8Array): string | undefined {
 }
 
 /**
- * Passes a byte stream through after checking its format.
+ * Passes a byte stream through, unless its format cannot be read as text.
  *
- * @param file its name for messages, `-` for standard input
- * @throws {InputError} before yielding anything, if it is compressed, a document, an image or a ZooKeeper data file
+ * @param file the file name for messages, `-` for standard input
+ * @throws {InputError} before yielding anything, for compressed data, a document, an image or a ZooKeeper data file
  */
 export async function* rejectUnreadableFormats(
   file: string,
@@ -118,7 +119,10 @@ export function detectCompression(bytes: Uint8Array): readonly [kind: string, co
   return kind === undefined || command === undefined ? undefined : [kind, command];
 }
 
-/** Formats the command that unpacks a file. A command implied by the file's extension takes precedence. */
+/**
+ * Formats the shell command that unpacks a file. A known extension such as .tar.xz selects the tool; otherwise
+ * `command` is used.
+ */
 export function formatUnpackCommand(command: string, file: string): string {
   return `${unpackCommandForName(file) ?? command} ${file === "-" ? "" : shellQuote(file)}`.trimEnd();
 }

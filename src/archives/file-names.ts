@@ -1,11 +1,11 @@
 /** Recognizes archives by their file names. */
 import { shellQuote } from "../text/shell-quote.ts";
 
-/** Matches the archive types that can be read without extracting them. */
+/** Matches the names of the archives that zk-elect can read directly: tar, tar.gz and zip. */
 const supportedArchive = /\.(?:tar(?:\.gz)?|t[ag]z|zip)(?:\.(?:\d+|a[a-z]))?$/i;
 /**
- * The commands that unpack unsupported archives, by file extension. The extension is needed because the first bytes
- * show only the compression (xz), not the tar inside.
+ * The commands that unpack unsupported archives, by file extension. A file's first bytes are not enough: .xz and
+ * .tar.xz files start the same way.
  */
 const unpackCommands: readonly (readonly [ending: RegExp, command: string])[] = [
   [/\.(?:tar\.xz|txz)$/i, "tar xJf"],
@@ -31,8 +31,7 @@ export function isArchiveName(path: string): boolean {
 
 /** For one part of a split archive, returns the name of the whole archive and the command that joins the parts. */
 export function parseSplitArchiveName(part: string): { readonly whole: string; readonly command: string } | undefined {
-  // Match the part names that `split` and 7-Zip produce, such as logs.tgz.aa and logs.7z.001. The parts of `zip -s` are
-  // handled below.
+  // Match the names that `split` and 7-Zip give to the parts of an archive, such as logs.tgz.aa and logs.7z.001.
   const [, whole] = /^(.*\.(?:tar(?:\.\w+)?|t[a-z]z2?|zip|7z|rar))\.(?:\d{3}|a[a-z])$/i.exec(part) ?? [];
   if (whole !== undefined) return { whole, command: `cat ${shellQuote(whole)}.* > ${shellQuote(whole)}` };
   const [, zip] = /^(.*)\.z\d\d$/i.exec(part) ?? [];
@@ -41,7 +40,10 @@ export function parseSplitArchiveName(part: string): { readonly whole: string; r
   return { whole: joined, command: `zip -s 0 ${shellQuote(`${zip}.zip`)} --out ${shellQuote(joined)}` };
 }
 
-/** Returns the unpack command, without the file name, for an unsupported archive type. Otherwise undefined. */
+/**
+ * Returns the command that unpacks an unsupported archive, such as `7z x` for logs.7z. Returns undefined for other
+ * names.
+ */
 export function unpackCommandForName(name: string): string | undefined {
   return unpackCommands.find(([ending]) => ending.test(name))?.[1];
 }

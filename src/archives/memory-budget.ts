@@ -19,16 +19,16 @@ export class MemoryBudget {
   }
 
   /**
-   * Whether there is still room to buffer whole files. The last quarter of the budget is reserved for the first bytes
-   * of the remaining files.
+   * Whether whole files may still be kept in memory. Once 75% of the budget is used, only the first bytes of each file
+   * are kept.
    */
   get isWide(): boolean {
     return this.#bytes < this.#limit * 0.75;
   }
 
   /**
-   * Returns a copy of the bytes, and counts them against the budget. Returns an empty array if the budget is used up. A
-   * copy is needed because a view would keep a larger buffer in memory.
+   * Copies the bytes and counts them against the memory budget. Returns an empty array if the budget is used up.
+   * Without the copy, a small slice would keep its whole buffer in memory.
    */
   keep(packed: Uint8Array): Uint8Array {
     if (this.#bytes >= this.#limit) return new Uint8Array(0);

@@ -1,7 +1,6 @@
 /**
  * Repairs archives that passed through a terminal, as with `kubectl exec -it zk-0 -- tar cz /logs > logs.tgz`. The
- * terminal adds a carriage return before each line feed, and tar's messages precede the data. Both changes are
- * reversible.
+ * terminal changes every LF byte to CR LF, and puts tar's warnings before the data.
  */
 import { isCompressed } from "./detect-format.ts";
 import { looksLikeTar } from "./tar-headers.ts";
@@ -9,8 +8,8 @@ import { looksLikeTar } from "./tar-headers.ts";
 const [lineFeed, carriageReturn] = [10, 13];
 const messages = /^(?:tar: [^\n]{1,300}\n)+/;
 /**
- * An archive counts as damaged by a terminal only if it has at least this many line feeds, and a carriage return
- * precedes them all.
+ * A terminal changes every LF byte to CR LF. An archive needs at least this many CR LF pairs to count as damaged in
+ * that way.
  */
 const minDamagedLines = 4;
 /** The length of a tar archive is always a multiple of this. */
@@ -23,7 +22,7 @@ interface Changes {
 }
 
 /**
- * Detects the changes that a terminal made to an archive. Returns undefined if there are none, or for other files.
+ * Detects the damage that a terminal did to an archive. Returns undefined if the file is undamaged or not an archive.
  *
  * @param head the first bytes of the file
  * @param length the size of the whole file
@@ -35,8 +34,8 @@ export function detectTtyChanges(head: Uint8Array, length: number): Changes | un
   const isTar = looksLikeTar(bytes);
   if (!isTar && !isCompressed(bytes)) return undefined;
   const lines = text.slice(said).split("\n");
-  // An uncompressed tar may contain text files with CRLF line ends. So assume terminal damage only if the archive's
-  // length is not a multiple of the tar block size.
+  // CR LF in an uncompressed tar may just come from Windows text files. So also require a wrong length: an intact tar
+  // is a multiple of 512 bytes.
   const isOdd = !isTar || (length - said) % blockBytes !== 0;
   const hasReturns = isOdd && lines.length > minDamagedLines && lines.slice(0, -1).every((line) => line.endsWith("\r"));
   return said > 0 || hasReturns ? { said, hasReturns } : undefined;

@@ -7,19 +7,19 @@ import { formatUnpackCommand, looksLikeGzip } from "./detect-format.ts";
 import { alwaysAllowedBytes, exceedsSizeLimit, maxRatio } from "./unpack-limit.ts";
 
 /**
- * The number of decompressed bytes that are delivered without checking the compression ratio. Many callers need only
- * the start of a file.
+ * This many bytes of output are yielded before the check for a decompression bomb starts. Many callers need only the
+ * start of a file.
  */
 const unbufferedBytes = 256 << 10;
 const stepBytes = 16 << 10;
 /**
- * The maximum number of decompressed bytes that are held back while a file looks like a decompression bomb. Further
- * output is discarded. If the file proves harmless, it is decompressed a second time.
+ * While a file looks like a decompression bomb, its output waits in a buffer of this many bytes. If the buffer
+ * overflows but the file proves harmless, the file is decompressed again.
  */
 const maxHeldBytes = 16 << 20;
 /**
- * After this many compressed bytes, output is no longer held back. From then on, a file with a suspicious compression
- * ratio has already exceeded the size limit and been rejected.
+ * A decompression bomb exceeds the size limit within this many compressed bytes. After that point, output no longer has
+ * to wait in a buffer.
  */
 const decidingBytes = alwaysAllowedBytes / maxRatio;
 
@@ -41,8 +41,8 @@ export async function* decompressWithLimit(
     made += chunk.length;
     if (exceedsSizeLimit(made, input.taken)) throw new InputError([{ file, fault }]);
   };
-  // Hold back the decompressed output while the compression ratio is suspiciously high. This avoids slow parsing of a
-  // file that is then rejected as too large.
+  // Output waits here while the file looks like a decompression bomb. The caller then wastes no time parsing a file
+  // that will be rejected.
   const held: Uint8Array[] = [];
   let delivered = 0;
   let isDiscarding = false;
@@ -57,8 +57,8 @@ export async function* decompressWithLimit(
         held.push(chunk);
         const isDecided = input.isPacked === false || input.taken > decidingBytes;
         if (isDecided) input.forget();
-        // Deliver the buffered output if the compression ratio is acceptable. The last block of input is left out of
-        // the ratio, because it may not be decompressed yet.
+        // Yield the waiting output unless the file looks like a decompression bomb. The newest `stepBytes` of input are
+        // not counted, because they may not be decompressed yet.
         if (isDecided || made <= unbufferedBytes || made <= (input.taken - stepBytes) * maxRatio) {
           delivered = made;
           yield* held.splice(0);
@@ -70,14 +70,14 @@ export async function* decompressWithLimit(
     } catch (error) {
       if (!(error instanceof BrokenArchiveError)) throw error;
       yield* held;
-      // If output was discarded, do not throw yet. The file is decompressed again below, which delivers the intact data
-      // and then throws the same error.
+      // The file is damaged. If the buffer overflowed earlier, throw later: the second pass below must first yield the
+      // intact data.
       if (!isDiscarding) throw error;
     }
     yield* held;
     if (!isDiscarding) return;
-    // Second pass: the file is within the size limit so far, so decompress it again and deliver the output that was
-    // discarded.
+    // Second pass: output was discarded because the file looked like a decompression bomb. It is harmless so far, so
+    // decompress it again.
     made = 0;
     for await (const chunk of unpack(input.steps())) {
       input.forget();
@@ -90,8 +90,8 @@ export async function* decompressWithLimit(
 }
 
 /**
- * Feeds compressed bytes to a decompressor in small blocks, so that the compression ratio is known early. It keeps the
- * first blocks so that decompression can be restarted.
+ * Feeds compressed bytes to a decompressor in small blocks, so that a decompression bomb is detected early. It keeps
+ * the first blocks, so that decompression can be restarted.
  */
 class RestartableInput {
   /** The number of compressed bytes fed to the decompressor since decompression last started. */
@@ -110,10 +110,7 @@ class RestartableInput {
     this.isPacked = isKnownPacked || undefined;
   }
 
-  /**
-   * Yields the input in small blocks, starting from its first byte. It can be called again to restart, until `forget`
-   * is called.
-   */
+  /** Yields the input in small blocks. Each call starts again at the first byte, until `forget` is called. */
   async *steps(): AsyncGenerator<Uint8Array> {
     this.taken = 0;
     for (const step of [...this.#kept]) {
@@ -122,7 +119,8 @@ class RestartableInput {
     }
     if (this.#failure) throw this.#failure;
     while (this.#rest.length > 0 || (await this.#fill())) {
-      // Cut compressed input into small blocks. An empty chunk signals idle input and is passed on.
+      // Only compressed input is cut into small blocks. Empty chunks are yielded too, because they mean that the input
+      // is idle.
       const step = this.isPacked ? this.#rest.subarray(0, stepBytes) : this.#rest;
       this.#rest = this.#rest.subarray(step.length);
       if (this.isPacked !== false && this.#isKeeping) this.#kept.push(new Uint8Array(step));
@@ -156,10 +154,10 @@ class RestartableInput {
 }
 
 /**
- * Returns the bytes of a file, unpacked if they are gzip.
+ * Returns the bytes of a file, decompressed if they are gzip.
  *
- * @param file its name for messages, `-` for standard input
- * @throws {InputError} as soon as the unpacked size passes the limit
+ * @param file the file name for messages, `-` for standard input
+ * @throws {InputError} as soon as the file proves to be a decompression bomb
  */
 export function gunzipBounded(file: string, bytes: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   return decompressWithLimit(bytes, file, ["unpacksToMore", formatUnpackCommand("gzip -dk", file)]);

@@ -13,8 +13,8 @@ import { exceedsSizeLimit } from "./unpack-limit.ts";
 /**
  * Lists the files of a tar archive, with functions that read each file's contents.
  *
- * @param room the memory budget for buffering a compressed or piped archive. Buffering is needed because the logs are
- * read in parallel, not in archive order.
+ * @param room the memory budget for caching files. A compressed or piped archive can be read only in order, but callers
+ * read several logs at once.
  */
 export async function readTarEntries(
   file: string,
@@ -46,8 +46,8 @@ export async function readTarEntries(
     if ("target" in next.value) {
       const target = byName.get(keyOf(next.value.target));
       if (!target) continue;
-      // Count each hard link towards the size limit. Each link is read like a copy of its file, which would
-      // otherwise multiply the work without limit.
+      // Count each hard link as a full copy of its file. Otherwise a small archive with many links could bypass the
+      // size limit.
       linkedBytes += target.length;
       if (exceedsSizeLimit(linkedBytes, isPipe ? bytes.at : (source.length ?? 0))) {
         await members.return(false);

@@ -5,12 +5,10 @@ import type { SequentialReader } from "./byte-reader.ts";
 export interface TarMember<Taken> {
   /** The file's name as raw bytes, in the encoding of the system that created the archive. */
   readonly name: Uint8Array;
-  /**
-   * The offset of the file's data in the uncompressed archive. For a sparse file, the data does not include the holes.
-   */
+  /** The offset of the file's data in the uncompressed archive. */
   readonly from: number;
   readonly length: number;
-  /** The value that the `take` callback of `readTarMembers` returned for this file. */
+  /** The data that the caller read from this file, in the `take` callback of `readTarMembers`. */
   readonly taken: Taken;
   /** True if the archive is truncated in the middle of this file. */
   readonly isCut: boolean;
@@ -23,7 +21,10 @@ export interface TarLink {
 }
 
 const blockBytes = 512;
-/** The maximum size of an extended header or a sparse map, in bytes. Real archives stay far below it. */
+/**
+ * The maximum size of a file's extra metadata in a tar archive (extended header or sparse map), in bytes. Real archives
+ * need far less.
+ */
 const maxHeaderBytes = 1 << 20;
 
 /** Checks whether the first block has a valid tar checksum, which even the oldest tar formats have. */
@@ -44,8 +45,8 @@ export async function* readTarMembers<Taken>(
   try {
     let said: ExtendedHeader = {};
     /**
-     * The size from the previous header, if that header was for a link or directory. Some programs write that many
-     * bytes of data after such a header, and others write none.
+     * The number of data bytes that may follow a link or directory header. Some tar programs write these bytes, and
+     * others only declare the size.
      */
     let unsure = 0;
     for (;;) {
@@ -73,7 +74,7 @@ export async function* readTarMembers<Taken>(
         await bytes.skip(stored + padding(stored));
         continue;
       }
-      // Skip the extra blocks after the header in which GNU tar continues the list of a sparse file's data regions.
+      // A GNU sparse file (a file with holes) can have extra header blocks. Skip them.
       let hasMore = type === "S" && header[482] === 1;
       while (hasMore) hasMore = (await bytes.take(blockBytes))[504] === 1;
       const length = said.length ?? stored;
@@ -81,8 +82,8 @@ export async function* readTarMembers<Taken>(
       const { isMapped } = said;
       if (type === "1") yield { name, target: said.target ?? untilZero(header.subarray(157, 257)) };
       said = {};
-      // Links and directories should have no data. Some programs still record the size of a link's target, and a few
-      // also write the target's data.
+      // Links (types 1 and 2), devices, directories and FIFOs should have no data. But some tar programs declare a
+      // size, and a few also write the data.
       unsure = /[1-6]/.test(type) ? length : 0;
       if (unsure > 0) continue;
       const end = bytes.at + length;
@@ -106,10 +107,9 @@ export async function* readTarMembers<Taken>(
  */
 interface ExtendedHeader {
   readonly name?: Uint8Array;
-  /** The name that a link points to. */
   readonly target?: Uint8Array;
   readonly length?: number;
-  /** True if the file is sparse, and its data starts with a list of its data regions. */
+  /** True for a sparse file (a file with holes) whose data starts with a list of its non-empty regions. */
   readonly isMapped?: boolean;
 }
 
@@ -136,7 +136,8 @@ function parsePaxRecords(text: Uint8Array): ExtendedHeader {
 }
 
 /**
- * Skips a sparse file's map: a count, then each part's offset and length, one number per line, padded to whole blocks.
+ * Skips the list of non-empty regions at the start of a sparse file. The list has one number per line: the count, then
+ * an offset and a length per region.
  */
 async function skipMap(bytes: SequentialReader): Promise<void> {
   let text = "";
@@ -150,7 +151,8 @@ async function skipMap(bytes: SequentialReader): Promise<void> {
 
 function parseName(header: Uint8Array): Uint8Array {
   const name = untilZero(header.subarray(0, 100));
-  // Only POSIX archives have a name prefix here. GNU tar stores timestamps in this field.
+  // In the POSIX format, header bytes 345 to 499 hold the start of a long path. GNU tar stores timestamps there
+  // instead.
   const isPosix = latin.decode(header.subarray(257, 263)) === "ustar\0";
   const prefix = isPosix ? untilZero(header.subarray(345, 500)) : new Uint8Array(0);
   return prefix.length === 0 ? name : Uint8Array.from([...prefix, slash, ...name]);
@@ -162,7 +164,8 @@ function untilZero(bytes: Uint8Array): Uint8Array {
 }
 
 /**
- * Verifies the checksum: the sum of all bytes, with the checksum field read as spaces. Some old tars sum signed bytes.
+ * Verifies the checksum of a tar header: the sum of its bytes, with the checksum field counted as spaces. Some old tar
+ * programs treat the bytes as signed.
  */
 function isHeader(header: Uint8Array): boolean {
   let [sum, signed] = [0, 0];

@@ -9,8 +9,8 @@ export const alwaysAllowedBytes = 256 << 20;
 export const maxRatio = 250;
 
 /**
- * Returns whether a file unpacks to an implausibly large size. `made` is the unpacked size, and `packed` is the
- * compressed size, in bytes.
+ * Returns true if a file looks like a decompression bomb. `made` is its unpacked size and `packed` is its compressed
+ * size, in bytes.
  */
 export function exceedsSizeLimit(made: number, packed: number): boolean {
   return made > alwaysAllowedBytes && made > packed * maxRatio;

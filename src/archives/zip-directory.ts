@@ -1,4 +1,7 @@
-/** Lists the members of a zip archive from its central directory, or from the local headers if it is truncated. */
+/**
+ * Lists the files of a zip archive from the index at its end (the central directory). In a truncated archive, each
+ * file's own header is read instead.
+ */
 import { type BufferedReader, readByteRange } from "./byte-reader.ts";
 import type { ByteSource } from "./byte-source.ts";
 
@@ -10,7 +13,7 @@ export interface ZipMember {
   /** The file's compressed size in bytes. `length` is its uncompressed size. */
   readonly packed: number;
   readonly length: number;
-  /** The file's zip compression method: 0 is stored, and 8 is deflate. */
+  /** The file's zip compression method: 0 is uncompressed, and 8 is deflate. */
   readonly method: number;
   readonly isEncrypted: boolean;
   /** True if the archive is truncated in the middle of this file. */
@@ -19,8 +22,8 @@ export interface ZipMember {
 
 const signature = { member: 0x04034b50, listed: 0x02014b50, end: 0x06054b50, end64: 0x06064b50, locator: 0x07064b50 };
 /**
- * The sizes in bytes of a zip archive's end record, its Zip64 end record and the Zip64 locator. Some programs use Zip64
- * for small archives too.
+ * The sizes in bytes of the three records that can end a zip archive. The last two belong to Zip64, which some programs
+ * use even for small archives.
  */
 const [endBytes, end64Bytes, locatorBytes] = [22, 56, 20];
 /** The maximum length of the comment after a zip archive's end record. */
@@ -44,15 +47,17 @@ export async function readZipDirectory(
 }
 
 /**
- * Reads the central directory to which the end record at offset `at` points. Returns undefined if the directory is
- * invalid. The returned `shift` is the length of any data before the archive, and must be added to all offsets.
+ * Reads a zip archive's index (the central directory), or returns undefined if it is invalid. If other data precedes
+ * the archive, the returned `shift` is its size, to be added to every offset.
+ *
+ * @param at the position of the archive's end record in `tail`
  */
 async function readCentralDirectory(raw: ByteSource, tail: Buffer, from: number, at: number) {
   let [size, start, end] = [tail.readUInt32LE(at + 12), tail.readUInt32LE(at + 16), from + at];
   const locator = at - locatorBytes;
   if (locator >= 0 && tail.readUInt32LE(locator) === signature.locator) {
-    // Look for the Zip64 end record at its recorded offset, and then directly before the locator. The recorded offset
-    // is wrong if other data precedes the archive.
+    // Try two places for the Zip64 end record: the offset stored in the archive, then just before the Zip64 locator.
+    // The stored offset is wrong if other data precedes the archive.
     for (const place of [long(tail, locator + 8), from + locator - end64Bytes]) {
       const longer = await readByteRange(raw, place, place + end64Bytes);
       if (longer.length < end64Bytes || longer.readUInt32LE(0) !== signature.end64) continue;
@@ -91,10 +96,7 @@ function parseCentralDirectory(list: Buffer, shift: number): ZipMember[] {
 
 type Sizes = Pick<ZipMember, "length" | "packed" | "at">;
 
-/**
- * Parses the extra fields of a zip header: Zip64 sizes and offsets, and the UTF-8 version of a name in another
- * encoding.
- */
+/** Parses the optional fields of a zip header: 64-bit sizes and offsets (Zip64), and the file name in UTF-8. */
 function parseExtraFields(more: Buffer, said: Sizes): Partial<Sizes> & { name?: Buffer } {
   const found: { -readonly [Key in keyof Sizes]?: number } & { name?: Buffer } = {};
   for (let at = 0; at + 4 <= more.length; ) {
@@ -109,10 +111,10 @@ function parseExtraFields(more: Buffer, said: Sizes): Partial<Sizes> & { name?: 
   return found;
 }
 
-/** Lists the members from their local headers, for an archive without a central directory. */
+/** Lists the files of a zip archive whose index is missing, by reading the header before each file. */
 async function scanLocalHeaders(near: BufferedReader, end: number): Promise<ZipMember[]> {
   const members: ZipMember[] = [];
-  // The first member follows a marker of 4 bytes if the archive was written by `zip -s`.
+  // `zip -s` writes a 4-byte marker before the first file.
   const first = (await signatureAt(near, 0)) === signature.member ? 0 : 4;
   for (let at = first; (await signatureAt(near, at)) === signature.member && at + 30 <= end; ) {
     const header = await near.part(at, at + 30);
@@ -122,7 +124,7 @@ async function scanLocalHeaders(near: BufferedReader, end: number): Promise<ZipM
     const name = new Uint8Array(await near.part(at + 30, nameEnd));
     const said = { length: header.readUInt32LE(22), packed: header.readUInt32LE(18), at: 0 };
     const sizes = { ...said, ...parseExtraFields(await near.part(nameEnd, start), said) };
-    // A program that writes to a pipe records the sizes after the data, in a data descriptor.
+    // If the archive was written to a pipe, a file's sizes come after its data instead of in its header.
     const isLater = (flags & 8) !== 0 && sizes.packed === 0;
     const { length, packed } = isLater ? await findDataDescriptor(near, start, end) : sizes;
     const place = { at, length, packed: Math.min(packed, Math.max(0, end - start)), isCut: start + packed > end };
@@ -133,20 +135,23 @@ async function scanLocalHeaders(near: BufferedReader, end: number): Promise<ZipM
 }
 
 /**
- * The possible lengths of a zip data descriptor, the record after a file's data that holds its sizes: 32-bit or 64-bit
- * sizes, with or without magic bytes.
+ * The possible lengths, in bytes, of the record that holds a file's sizes after its data (the zip data descriptor). The
+ * sizes have 32 or 64 bits, and a 4-byte signature is optional.
  */
 const descriptorLengths = [16, 24, 12, 20];
 
-/** Returns the offset of the next header after a member's data, skipping any data descriptor. */
+/**
+ * Returns the offset of the next zip header. `end` is where a file's data ends; a record with the file's sizes may
+ * follow there.
+ */
 async function nextHeaderOffset(near: BufferedReader, end: number): Promise<number> {
   for (const gap of descriptorLengths) if (isHeader(await signatureAt(near, end + gap))) return end + gap;
   return end;
 }
 
 /**
- * Finds the sizes of a zipped file that stores them after its data, in a data descriptor. Scans for the next header,
- * and accepts it if the descriptor before that header has the right compressed size.
+ * Finds the sizes of a zipped file that stores them after its data. They are just before the next zip header, so the
+ * function searches for that header.
  */
 async function findDataDescriptor(
   near: BufferedReader,
@@ -183,7 +188,10 @@ function isHeader(found: number): boolean {
   return found === signature.member || found === signature.listed;
 }
 
-/** Returns the offset of a member's data, which depends on its local header. Undefined if that header is missing. */
+/**
+ * Returns the offset of a zipped file's data, which follows the file's header. Returns undefined if that header is
+ * missing.
+ */
 export async function findDataOffset(near: BufferedReader, { at }: ZipMember): Promise<number | undefined> {
   const header = await near.part(at, at + 30);
   if (header.length < 30 || header.readUInt32LE(0) !== signature.member) return undefined;

@@ -15,8 +15,8 @@ import { findDataOffset, readZipDirectory, type ZipMember } from "./zip-director
 const methods: Readonly<Record<number, string>> = { 9: "Deflate64", 12: "bzip2", 14: "LZMA", 93: "zstd", 95: "xz" };
 
 /**
- * The zip compression methods that `unzip` can extract: stored, deflate, Deflate64 and bzip2. Any other method, and AES
- * encryption, needs 7-Zip.
+ * The zip compression methods that `unzip` can extract: none, deflate, Deflate64 and bzip2. Other methods and AES
+ * encryption need 7-Zip.
  */
 const unzipMethods = [0, 8, 9, 12];
 
@@ -36,7 +36,7 @@ export async function readZipEntries(
   const command = commandWith(members.every(({ method }) => unzipMethods.includes(method)) ? "unzip" : "7z x");
   const tooMuch: ErrorCode = ["unpacksToMore", command];
   const all = members.reduce((sum, { length }) => sum + length, 0);
-  // Members can overlap in a zip bomb, so check their total size.
+  // Check the total size of all files, because in a zip bomb many files can share the same compressed data.
   if (exceedsSizeLimit(all, raw.length ?? 0)) throw new InputError([{ file, fault: tooMuch }]);
   if (members.length > 0 && members.every(({ isEncrypted }) => isEncrypted))
     throw new InputError([{ file, fault: ["encrypted", command] }]);
@@ -82,8 +82,8 @@ function faultOf({ method, isEncrypted }: ZipMember, command: string): ErrorCode
 const maxHeadBytes = 2 << 20;
 
 /**
- * Decompresses the start of a zipped file, and also returns how many compressed bytes that took. Damaged data gives no
- * bytes; the damage is reported when the file is read.
+ * Decompresses the start of a zipped file. `used` is the number of compressed bytes consumed. For damaged data the
+ * result is empty, and the error comes later, when the file is read.
  */
 function inflateHead(packed: Uint8Array): { readonly bytes: Uint8Array; readonly used: number } {
   try {

@@ -23,13 +23,12 @@ function moduleSource() {
   return `export default ${JSON.stringify(scenarios)};`;
 }
 
-/** Adds a zh-TW title, converted from the zh-CN one, to a scenario's YAML unless it already has one. */
+/** Adds a traditional Chinese (zh-TW) title to a scenario's YAML if it has none, by converting the zh-CN title. */
 function withTraditionalTitle(text) {
   if (/^ {2}zh-TW:/m.test(text)) return text;
   return text.replace(/^ {2}zh-CN: (.*)$/m, (line, title) => `${line}\n  zh-TW: ${traditional(title)}`);
 }
 
-/** The esbuild plugin that provides the built-in scenarios module. */
 export const esbuildPlugin = {
   name: moduleName,
   setup(build) {
@@ -38,7 +37,6 @@ export const esbuildPlugin = {
   },
 };
 
-/** The Vitest plugin that provides the built-in scenarios module. */
 export const vitePlugin = {
   name: moduleName,
   resolveId: (id) => (id === moduleName ? `\0${moduleName}` : undefined),

@@ -33,8 +33,7 @@ function licences(folders) {
   });
 }
 
-// Delete the previous build: its V8 code caches do not fit the new program, and the library's chunks get new file
-// names.
+// Delete the previous build, so that no outdated V8 code caches or library files remain.
 for (const folder of ["dist/cli", "dist/lib"]) rmSync(folder, { recursive: true, force: true });
 
 const [program, library] = await Promise.all([
@@ -49,8 +48,8 @@ const [program, library] = await Promise.all([
     entryPoints: ["src/index.ts"],
     outdir: "dist",
     chunkNames: "lib/[name]-[hash]",
-    // Replace @colors/colors with an empty module. cli-table3 uses it only to colour cells, which zk-elect never asks
-    // for.
+    // Replace @colors/colors with an empty module. Only cli-table3 imports it, for a feature that zk-elect does not
+    // use.
     alias: { ...common.alias, "@colors/colors/safe": "./src/build/no-colors.cjs" },
   }),
 ]);
@@ -59,8 +58,8 @@ writeFileSync("dist/.contents.json", JSON.stringify(program.contents));
 const texts = licences([program, library].flatMap(({ metafile }) => bundled(metafile)));
 writeFileSync("dist/THIRD_PARTY_LICENSES.txt", texts.join(`\n${"-".repeat(80)}\n\n`));
 
-// Run the most common commands to create V8 code caches, which speed up start-up. The first group runs in its own
-// process, to keep the cache of quick.cjs small.
+// Run the most common commands to create V8 code caches, which speed up start-up. Each list of commands runs in its own
+// process, so that the cache for the main bundle (quick.cjs) stays small.
 const recording = "fixtures/logs/leader-crash";
 for (const commands of [
   ["en", "zh"].flatMap((lang) => ["simulate", "explain"].map((name) => `${name} five-server-restart --lang ${lang}`)),

@@ -55,14 +55,15 @@ export function isBuilt(root) {
 }
 
 /**
- * Runs npm in the checkout, and throws if it fails. Its output goes to stderr, so `npm start` can be piped.
+ * Runs npm in the checkout, and throws if it fails. npm's output goes to stderr, so that it does not mix with the
+ * output of `npm start`.
  *
  * @param {string} root
  * @param {string[]} args
  */
 function runNpm(root, args) {
-  // Drop npm's global-install variables. During `npm install --global GIT_URL`, they would make the inner install
-  // global too.
+  // Remove the variables that `npm install --global GIT_URL` sets. Otherwise this npm call would install the
+  // dependencies globally too.
   const inherited = Object.entries(process.env).filter(
     ([name]) => !/^npm_config_(global|prefix|location)$/i.test(name),
   );

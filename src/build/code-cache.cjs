@@ -1,5 +1,5 @@
-// Creates the missing V8 code caches. Each argument is a command line for the built program. The script runs them all,
-// and then saves the code that V8 compiled.
+// Creates the missing V8 code caches, which speed up start-up. Each argument is a zk-elect command line. The script
+// runs them all, and then saves the code that V8 compiled.
 const { run, saveCodeCaches } = require("../../bin/load.cjs");
 
 const commands = process.argv.splice(2);
@@ -13,7 +13,7 @@ function runNext() {
   setImmediate(() => {});
 }
 
-// Run the next command whenever the event loop is empty, which means that the previous one has finished.
+// Node emits "beforeExit" when a command has finished all its work. Start the next command then.
 process.on("beforeExit", runNext);
 process.on("exit", saveCodeCaches);
 runNext();

@@ -9,10 +9,7 @@ export const otherLanguages = readdirSync("src/locales").filter(
   (name) => name !== "en" && existsSync(`src/locales/${name}/index.ts`),
 );
 
-/**
- * The message folders in which each message file is loaded separately. Their `<language>/index.ts` files only list the
- * message files.
- */
+/** The folders whose message files are loaded one by one, instead of a whole language at once. */
 const foldersByTopic = ["src/locales", "src/zookeeper/locales"];
 
 /** The folders that have a `<language>/index.ts` for each language. */
@@ -29,12 +26,15 @@ const translations = indexFiles(folders, otherLanguages);
 const topicLists = indexFiles(foldersByTopic, ["en", ...otherLanguages]);
 const fromRoot = (path) => relative("", path).replaceAll("\\", "/");
 
-/** Returns source code that imports a file. `program.mjs` later rewrites this import to load the file synchronously. */
+/**
+ * Returns source code that loads a file on demand. `loadNow` is only a marker: `program.mjs` replaces it with a
+ * synchronous load.
+ */
 const loadNow = (file) => `loadNow(import(${JSON.stringify(file)}))`;
 
 /**
- * Rewrites each `import * as name` of a language's messages as an object with getters. The messages are then loaded on
- * first use.
+ * Rewrites source code so that each translation is loaded on first use. An `import * as name` of a translation becomes
+ * an object with getters.
  */
 function withLazyTranslations(source, path) {
   return source.replace(/^import \* as (\w+) from "(\.[\w./-]*\/index\.ts)";$/gm, (line, name, file) => {
@@ -61,7 +61,6 @@ function withLazyTopics(source, suffix) {
   return result;
 }
 
-/** The esbuild plugin that rewrites imports of message files so that they load on first use. */
 export const lazyMessagesPlugin = {
   name: "lazy-messages",
   setup({ onLoad }) {
@@ -73,8 +72,8 @@ export const lazyMessagesPlugin = {
     onLoad({ filter: /[\\/]index\.ts$/ }, ({ path, suffix }) => {
       const file = fromRoot(path);
       if (!topicLists.includes(file) && !translations.includes(file)) return undefined;
-      // Remove the `traditional` export from the language's index file. `withLazyTranslations` provides it as a lazy
-      // getter instead.
+      // Remove the `traditional` export, which would load the traditional Chinese messages at once.
+      // `withLazyTranslations` loads them on first use instead.
       const source = readFileSync(path, "utf8").replace(/^export \{ texts as traditional \}.*$/m, "");
       const contents = topicLists.includes(file) ? withLazyTopics(source, suffix) : source;
       return { contents: suffix ? traditionalModule(contents, path) : contents, loader: "ts" };

@@ -36,7 +36,6 @@ async function bundled(file) {
   return outputFiles[0].text.trim();
 }
 
-/** The esbuild plugin that provides the page module. */
 export const esbuildPlugin = {
   name: moduleName,
   setup({ onResolve, onLoad }) {
@@ -45,7 +44,6 @@ export const esbuildPlugin = {
   },
 };
 
-/** The Vitest plugin that provides the page module. */
 export const vitePlugin = {
   name: moduleName,
   resolveId: (id) => (id === moduleName ? `\0${moduleName}` : undefined),

@@ -1,8 +1,8 @@
 // Builds the command-line program.
 //
-// esbuild splits the program into chunks at every `import()`. Each module is in exactly one chunk, so a class such as
-// InputError exists once. Node would need a file read and ES module linking for each chunk, which is slow. Instead each
-// chunk becomes a function, and the functions are collected in a few bundles, which bin/load.cjs loads on demand.
+// esbuild splits the program into chunks at every `import()`. No module is duplicated, so `instanceof InputError` works
+// everywhere. Loading each chunk as its own ES module would be slow. So this script turns each chunk into a function,
+// and groups the functions into a few files (bundles). bin/load.cjs loads a bundle on demand.
 import { mkdirSync, writeFileSync } from "node:fs";
 import { basename, relative } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -13,8 +13,8 @@ import { lazyMessagesPlugin, otherLanguages } from "./languages.mjs";
 const entryPoint = "src/cli/entry.ts";
 
 /**
- * The source files of the "quick" bundle. With this bundle alone, `simulate`, `explain`, `table` and `scenarios` can
- * run on a built-in scenario, flags or a trace.
+ * The source files of the "quick" bundle, which is loaded first. It is enough to run `simulate`, `explain`, `table` and
+ * `scenarios` on a built-in scenario, flags or a trace.
  */
 const quick = [
   /^src\/cli\/(entry|commands\/(simulate|explain|table|scenarios))\.ts$/,
@@ -22,7 +22,7 @@ const quick = [
   /^src\/zookeeper\/locales\/en\/(?!check|faq|lessons|myths|quiz|quorum-answers|rules|source-tour|terms)/,
 ];
 
-/** Returns the bundle for a file that is imported with `import()`. */
+/** Returns the name of the bundle that should contain a dynamically imported file. */
 function bundleOf(file) {
   const language = otherLanguages.find((name) => file.includes(`/${name}/`));
   if (language) return file.endsWith("?traditional") ? "zh-TW" : language;
@@ -34,8 +34,8 @@ function bundleOf(file) {
 }
 
 /**
- * The names of the program's bundles. A chunk of code that several bundles need goes into the first of them in this
- * list.
+ * The names of the program's bundles (the files in dist/cli). Code that several bundles need is stored once, in the
+ * bundle that is listed first.
  */
 const bundles = ["quick", "importers", "protocols", "status", "commands", "page-files", ...otherLanguages, "zh-TW"];
 
@@ -53,7 +53,10 @@ const noChildProcess = {
   },
 };
 
-/** Returns the paths of the chunks in each bundle. The program's entry point is the first chunk of the first bundle. */
+/**
+ * Distributes esbuild's output files (chunks) among the bundles. The program's entry point comes first in the first
+ * bundle.
+ */
 function assignChunks(outputs) {
   const assigned = new Set();
   const collect = (chunk) => {
@@ -69,10 +72,10 @@ function assignChunks(outputs) {
 }
 
 /**
- * Rewrites a minified ES module as a function that returns its exports. Imported values are copied once, so an
- * `export let` would not update; test/build/bundles.test.ts forbids it.
+ * Rewrites a minified ES module as a function that returns its exports. Importers get a copy of each value, so they
+ * would miss changes to an `export let`. test/build/bundles.test.ts therefore forbids `export let`.
  *
- * @param loaders for each import specifier, the expression that loads it
+ * @param loaders maps each imported path to the code that loads it
  */
 function toFunction(code, loaders) {
   const bind = (clause, module) =>
@@ -100,8 +103,8 @@ function toFunction(code, loaders) {
 }
 
 /**
- * Throws if a CommonJS file imports a TypeScript source file. esbuild would initialize the imported file lazily, but
- * the bundles copy a module's exports as soon as it is loaded.
+ * Throws if a CommonJS file imports one of this project's TypeScript files. esbuild would delay running the TypeScript
+ * file, so its exports would be copied before they have values.
  */
 function rejectCommonJsImporters(inputs) {
   for (const [file, { format, imports }] of Object.entries(inputs)) {
@@ -111,8 +114,8 @@ function rejectCommonJsImporters(inputs) {
 }
 
 /**
- * Escapes all non-ASCII characters in JavaScript source. A single one would make V8 store the whole source with two
- * bytes per character.
+ * Escapes all non-ASCII characters in JavaScript source. Even one such character can make V8 store the whole source
+ * with two bytes per character.
  */
 function toAscii(source) {
   return source.replace(/[^\0-\x7f]/g, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`);

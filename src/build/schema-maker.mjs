@@ -37,8 +37,8 @@ class SchemaMaker {
   }
 
   /**
-   * Returns a type's name in `$defs`, or undefined if the type is inlined. Only this project's object types and unions
-   * of objects get a name.
+   * Returns a type's name in `$defs`, or undefined if its schema is written in place. Only this project's own object
+   * types and their unions get a name.
    */
   #nameOf(type) {
     const symbol = type.aliasSymbol ?? type.symbol;
@@ -120,7 +120,7 @@ const mayBeUndefined = (type) =>
 const isOwn = (symbol) => symbol.declarations?.some((node) => !node.getSourceFile().fileName.includes("node_modules"));
 const isOfLibrary = ({ symbol }) => symbol && !symbol.name.startsWith("__") && symbol.declarations && !isOwn(symbol);
 
-/** Returns the doc comment before a member of a union type: `/** … *\/ | { readonly kind: … }`. */
+/** Returns the doc comment of one alternative of a union type. The comment is written before the alternative's `|`. */
 function describes(type) {
   for (const one of type.types ?? [type]) {
     let node = one.symbol?.declarations?.[0];
@@ -139,7 +139,7 @@ function describes(type) {
   return undefined;
 }
 
-/** Creates the TypeScript program that `types.mjs` compiles. It includes the JSON document types. */
+/** Creates the `ts.Program` from which both the .d.ts files and the JSON Schemas are generated. */
 export function builtProgram() {
   const { fileNames, options } = ts.getParsedCommandLineOfConfigFile("src/build/tsconfig.json", undefined, {
     ...ts.sys,

@@ -1,6 +1,6 @@
 // Provides the JSON Schemas of the program's output as a virtual module.
 
-/** The name under which `src/cli/commands/schema.ts` imports the schemas. */
+/** The name under which `src/app/json-schemas.ts` imports the schemas. */
 const moduleName = "virtual:document-schemas";
 export const schemasFile = "dist/schemas.json";
 

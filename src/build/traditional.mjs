@@ -9,8 +9,8 @@ const { ConverterFactory, Locale } = OpenCC;
 const terms = Object.entries(parse(readFileSync(new URL("../locales/zh-TW.yaml", import.meta.url), "utf8")));
 
 /**
- * Returns a private-use character as a placeholder for a glossary term. The placeholder keeps OpenCC from changing the
- * term during conversion to traditional Chinese.
+ * Returns an unused Unicode character as the placeholder for a glossary term. It hides the term from OpenCC, the
+ * converter to traditional Chinese.
  */
 const mark = (at) => String.fromCharCode(0xe000 + at);
 const convert = ConverterFactory(
@@ -20,7 +20,10 @@ const convert = ConverterFactory(
   [[...terms.map(([, traditional], at) => [mark(at), traditional]), ["臺", "台"]]],
 );
 
-/** The glossary terms that stay in Latin letters. They need a space between them and Chinese characters. */
+/**
+ * The glossary terms that are written in Latin letters in Chinese text. A space must separate them from Chinese
+ * characters.
+ */
 const latin = terms.flatMap(([, traditional]) => /^[a-z]+/i.exec(traditional) ?? []).join("|");
 const unspaced = new RegExp(`(?<=\\p{Script=Han})(?=(?:${latin})\\b)|(?<=\\b(?:${latin}))(?=\\p{Script=Han})`, "gu");
 
@@ -35,10 +38,10 @@ export function traditional(text) {
 export const isSimplified = /[\\/](?:zh-CN[\\/][\w-]+|[\w-]+\.zh-CN)\.ts$/;
 
 /**
- * Converts the source code of a message module to traditional Chinese. Its imports of simplified Chinese modules are
- * rewritten to request their traditional versions too.
+ * Converts the source code of a message file to traditional Chinese. If the file imports other zh-CN files, those are
+ * converted too.
  *
- * @param path the module's path, for resolving its relative imports
+ * @param path the file's path, for resolving its relative imports
  */
 export function traditionalModule(source, path) {
   return traditional(source).replace(/(?<=from ")([^"]*)"(?=;)/g, (whole, name) =>
@@ -47,12 +50,11 @@ export function traditionalModule(source, path) {
 }
 
 /**
- * An import path with this suffix gets the module in traditional Chinese. Vitest and esbuild's entry points use the
- * suffix, because they do not support import attributes.
+ * Adding this suffix to an import path selects the traditional Chinese version of the module. It replaces `with {
+ * script: "traditional" }`, which Vitest and esbuild's entry points do not support.
  */
 const suffix = "?traditional";
 
-/** The esbuild plugin that converts zh-CN modules imported as traditional. */
 export const esbuildPlugin = {
   name: "traditional",
   setup({ onLoad }) {
@@ -65,7 +67,6 @@ export const esbuildPlugin = {
   },
 };
 
-/** The Vitest plugin that converts zh-CN modules imported as traditional. */
 export const vitePlugin = {
   name: "traditional",
   enforce: "pre",

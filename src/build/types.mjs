@@ -10,7 +10,10 @@ const program = builtProgram();
 
 const languages = "src/locales/languages.ts";
 
-/** Returns a declaration file with only the `Language` union. Library users do not need the types of all messages. */
+/**
+ * Returns a minimal .d.ts file for languages.ts, with only the `Language` type. Library users do not need the message
+ * types.
+ */
 function namesOfLanguages(source) {
   const checker = program.getTypeChecker();
   const names = checker.getExportsOfModule(checker.getSymbolAtLocation(source)).find(({ name }) => name === "Language");
@@ -21,7 +24,7 @@ function namesOfLanguages(source) {
   };
 }
 
-/** Returns the path and text of a source file's declaration file. */
+/** Generates the .d.ts file of a source file, and returns its path and text. */
 function declaration(source) {
   if (source.fileName.endsWith(languages)) return namesOfLanguages(source);
   let made;
@@ -31,8 +34,8 @@ function declaration(source) {
 }
 
 /**
- * Resolves an import in a declaration file. Throws if it refers to another package, which users will not have
- * installed.
+ * Returns the source file that an import in a .d.ts file refers to. Throws for an import of another package, because
+ * library users will not have that package.
  */
 function imported(name, source) {
   const found = ts.resolveModuleName(name, source.fileName, program.getCompilerOptions(), ts.sys).resolvedModule;
@@ -42,8 +45,7 @@ function imported(name, source) {
 
 rmSync("dist/types", { recursive: true, force: true });
 const reached = new Set([program.getSourceFile("src/index.ts")]);
-// Write the declaration file of every source file reachable from src/index.ts. The loop also visits the files that it
-// adds to the set.
+// Write a .d.ts file for src/index.ts and for every file that its types import. `reached` grows during the loop.
 for (const source of reached) {
   const { path, text } = declaration(source);
   mkdirSync(dirname(path), { recursive: true });

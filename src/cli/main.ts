@@ -35,8 +35,8 @@ const commands: Record<string, () => Promise<AnyCommand>> = {
 };
 
 /**
- * Returns the loader of the command that the first argument names. For any other argument, such as `help`, returns the
- * loaders of all commands.
+ * Returns the commands to load: only the one that the first argument names, or all of them for an argument such as
+ * `--help`.
  */
 function commandsOf([name = ""]: readonly string[]): (() => Promise<AnyCommand>)[] {
   const asked = Object.hasOwn(commands, name) ? commands[name] : undefined;

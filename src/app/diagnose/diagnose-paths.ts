@@ -1,4 +1,4 @@
-/** Diagnoses files, directories and archives that are named by their paths. */
+/** Finds the files to diagnose among the user's paths (files, directories and archives), and runs the diagnosis. */
 
 import { isMyidFile } from "../../diagnose/evidence/config/myid.ts";
 import { isDataFileName } from "../../diagnose/evidence/data-dir/data-files.ts";
@@ -15,7 +15,7 @@ import { diagnose } from "./diagnose.ts";
 
 export interface DiagnosisInputs {
   readonly files: readonly string[];
-  /** The file access to use for reading the input files. It can also read files inside archives. */
+  /** Reads the input files, including those inside archives. */
   readonly io: Io;
   readonly filter: Pick<DiagnosisFilter, "guessed" | "isCut" | "absent">;
 }
@@ -60,16 +60,16 @@ export function diagnoseInputs(
 }
 
 /**
- * Returns whether a YAML file is not named like a Compose or stack file. Such a file may belong to another program,
- * such as Kafka, and only mention ZooKeeper.
+ * Returns true for a YAML file that is not named like a Docker Compose file. It may be unrelated, such as a Kubernetes
+ * manifest for Kafka.
  */
 function isManifest(file: string): boolean {
   return /\.ya?ml$/i.test(file) && !/(?:compose|stack)[^/]*$/i.test(file);
 }
 
 /**
- * Returns whether a file in a directory should be read although it is not a log: a configuration, myid, an epoch or
- * data file, a Compose file, or saved output of srvr, stat or mntr.
+ * Returns whether `diagnose` can use a file that is not a log, such as zoo.cfg, myid, a snapshot or saved `srvr`
+ * output.
  */
 function isCompanionFile(name: string, beginning: () => string): boolean {
   if (isMyidFile(name) || isEpochFile(name) || isDataFileName(name) || isStatusResponseName(name)) return true;

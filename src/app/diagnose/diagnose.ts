@@ -28,10 +28,10 @@ import { readElections } from "../logs/read-elections.ts";
 
 export { formatDiagnosis } from "../../diagnose/report/format.ts";
 
-/** A diagnosis, and the errors for the files that did not contribute to it. */
+/** A diagnosis, with errors for the input files that could not be used. */
 export interface DiagnosisResult {
   readonly diagnosis: Diagnosis;
-  /** One error for each input file that is neither a log nor a configuration. */
+  /** Errors for the files that were readable but had nothing to diagnose. */
   readonly others: readonly LocatedError[];
   /** Errors for the files that could not be read. */
   readonly faults: readonly LocatedError[];
@@ -46,18 +46,18 @@ export interface DiagnosisFilter {
   /** Log lines after this time are ignored. */
   readonly until?: TimeArgument | undefined;
   /**
-   * Files that were found in a directory and may be irrelevant. They are skipped silently if other files are usable.
+   * Files that a directory search found and that may be unrelated, such as notes.txt. They are skipped silently if
+   * other files are usable.
    */
   readonly guessed?: ReadonlySet<string> | undefined;
   /** Whether input files may be missing, for example because an archive was truncated. */
   readonly isCut?: boolean | undefined;
-  /** Errors for the path arguments that did not lead to any file, such as a folder without logs. */
+  /** Errors for the arguments in which no file was found, such as a folder without logs. */
   readonly absent?: readonly LocatedError[] | undefined;
   /** Whether any input file is a stream that can be read only once, like standard input. */
   readonly hasStream?: boolean | undefined;
 }
 
-/** Receives warnings while the files are being read. */
 export interface DiagnosisListener {
   warn(warning: LogWarning): void;
   /** Reports that the clock of server `sid` is `ms` ahead of the clock of server `first`. */
@@ -180,7 +180,7 @@ async function diagnoseFiles(
   chosen.check();
   const groups = hasStream ? undefined : findMixedEnsembles(diagnoses, files);
   if (groups) {
-    // The diagnosis found that the files belong to several ensembles. Diagnose each ensemble's files separately.
+    // The files belong to several ensembles, so diagnose each ensemble separately.
     const silent = { warn: () => {}, skew: () => {} };
     const again = groups.map((group) =>
       diagnoseFiles(group, open, zone, silent, { ignored, since, until, guessed, isCut }),
@@ -205,8 +205,8 @@ async function diagnoseFiles(
       others: [...others, ...dataFileErrors],
       faults,
     };
-  // If nothing could be diagnosed, also report the recognized files that are useless without a log. An example is saved
-  // `kubectl` output.
+  // Some files, such as saved `kubectl` output, are useful only together with a log. If the input has nothing else,
+  // report each of them as an error.
   const idle =
     others.length === 0 && hasNoDiagnosableInput(diagnosis) ? new Set(inputFiles.map(({ file }) => file)) : [];
   const faultOf = (file: string): ErrorCode => {
@@ -222,8 +222,7 @@ async function diagnoseFiles(
 }
 
 /**
- * Diagnoses each ensemble for which the input has only configuration files. Combines the results with `rest`, the
- * diagnosis of the remaining input.
+ * Extends the diagnosis `rest` with a separate diagnosis for each ensemble that has configuration files but no logs.
  */
 function addConfiguredEnsembles(
   rest: Diagnosis,
@@ -255,8 +254,8 @@ async function readScenario(text: string, file: string): Promise<unknown> {
 }
 
 /**
- * Changes a "healthy" verdict to "undecided" if some input files were not understood. This applies only to input
- * without logs or status output.
+ * Changes a "healthy" verdict to "undecided" if some input files were not understood. A verdict that is based on logs
+ * or status output stays unchanged.
  */
 function doubtIfFilesUnread(diagnosis: Diagnosis, others: readonly LocatedError[]): Diagnosis {
   const { logs, answers } = diagnosis.looked;
@@ -265,7 +264,7 @@ function doubtIfFilesUnread(diagnosis: Diagnosis, others: readonly LocatedError[
   return { ...diagnosis, verdict: { kind: "undecided", doubt: { why: "unread", files } } };
 }
 
-/** Returns whether the input had no log, configuration, myid file, status output or data file. */
+/** Returns true if the input has nothing to diagnose: no log, configuration, myid file, status output or data file. */
 function hasNoDiagnosableInput({
   looked: { logs, configs, myids, answers, dataFiles },
 }: Pick<Diagnosis, "looked">): boolean {
@@ -273,16 +272,15 @@ function hasNoDiagnosableInput({
 }
 
 /**
- * Returns whether the input has nothing to diagnose except snapshots and transaction logs. `count` is the number of
- * those files. Returns false if the input also has epoch files.
+ * Returns true if the only files to diagnose are snapshots and transaction logs. `count` is the number of those files.
  */
 function hasOnlyDataFiles({ looked }: Diagnosis, count: number): boolean {
   return looked.dataFiles === count && hasNoDiagnosableInput({ looked: { ...looked, dataFiles: 0 } });
 }
 
 /**
- * Groups the files by ensemble, if the diagnosis found a mix of several ensembles. Returns undefined if there is no
- * mix, or if the input includes standard input, which cannot be read twice.
+ * Returns the files of each ensemble if the input mixes several ensembles. Returns undefined otherwise, and for
+ * standard input, which cannot be read again.
  */
 function findMixedEnsembles([first, ...more]: readonly Diagnosis[], files: readonly string[]): string[][] | undefined {
   if (!first || more.length > 0 || files.includes("-")) return undefined;
@@ -311,14 +309,14 @@ class PeriodCheck {
     if (record.ms >= (this.#last?.ms ?? Number.NEGATIVE_INFINITY)) this.#last = record;
   }
 
-  /** Records the time of the last log line of any kind. `ms` is not finite if no line was read. */
+  /** Records the time at which the logs end. `ms` is not finite if no line was read. */
   end(ms: number): void {
     this.#isAny ||= Number.isFinite(ms) && this.#isIn(ms);
   }
 
   /**
-   * Throws an InputError if the logs have no line between `--since` and `--until`. Such a period must not be reported
-   * as healthy.
+   * Throws an InputError if the logs have no line between `--since` and `--until`. Without this check, the ensemble
+   * would be reported as healthy.
    */
   check(): void {
     if (this.#isAny || !this.#first || !this.#last) return;
@@ -326,13 +324,12 @@ class PeriodCheck {
   }
 }
 
-/** Returns the record with its timestamp corrected for its server's clock skew. */
 function correctSkew(record: LogRecord, skew: ReadonlyMap<number, number>): LogRecord {
   const aheadMs = skew.get(record.sid) ?? 0;
   return aheadMs === 0 ? record : { ...record, ms: record.ms - aheadMs };
 }
 
-/** Returns whether a warning duplicates a finding of the diagnosis, so that it need not be printed. */
+/** Returns true for a warning that need not be printed, because the diagnosis reports the same problem. */
 function duplicatesFinding({ kind }: LogWarning): boolean {
   return kind === "same-server";
 }

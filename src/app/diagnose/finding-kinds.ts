@@ -1,2 +1,5 @@
-/** The kinds of findings, for completion and `--ignore`. Importing them does not load the rest of `diagnose`. */
+/**
+ * The kinds of problems that `diagnose` reports. Shell completion and `--ignore` import them from here, to avoid
+ * loading the diagnosis code.
+ */
 export { findingKinds } from "../../diagnose/model/finding-kinds.ts";

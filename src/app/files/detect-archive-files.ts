@@ -12,8 +12,8 @@ import type { Io } from "./io-interface.ts";
 import { guardAgainstBinary } from "./reject-binary-streams.ts";
 
 /**
- * Lists the files that may be archives. `named` has every file given as an argument. `found` has the files with an
- * archive's name, such as logs.tgz, from the given directories.
+ * Lists the files that may be archives. The result has the files that the user gave directly (`named`), and files such
+ * as logs.tgz from the user's directories (`found`).
  */
 export function findArchiveCandidates(names: readonly string[], io: Io) {
   const folders = names.filter((name) => existsAs("directory", name, io));
@@ -57,7 +57,10 @@ export function parentFoldersOf(path: string): string[] {
   return ends.reverse().map((end) => path.slice(0, end));
 }
 
-/** Returns the split archive that a file is part of, or undefined. `logs.zip` counts as a part if `logs.z01` exists. */
+/**
+ * Detects a part of a split archive, such as logs.tgz.aa. Returns the whole archive's name and the command that joins
+ * the parts. `logs.zip` is a part too if `logs.z01` exists.
+ */
 export function findSplitArchive(file: string, io: Io): ReturnType<typeof parseSplitArchiveName> {
   const first = file.replace(/\.zip$/i, ".z01");
   return parseSplitArchiveName(first !== file && existsAs("file", first, io) ? first : file);
@@ -67,8 +70,8 @@ export function findSplitArchive(file: string, io: Io): ReturnType<typeof parseS
 const sniffBytes = 1 << 13;
 
 /**
- * Detects a file's archive type from its first bytes. A pipe can be read only once. So for a pipe that is not an
- * archive, the returned `io` delivers those first bytes again.
+ * Detects a file's archive type from its first bytes. Reading a pipe consumes those bytes, so the returned `io`
+ * delivers them again if the pipe is not an archive.
  */
 export async function sniffArchive(
   file: string,
@@ -104,8 +107,8 @@ export async function sniffArchive(
 }
 
 /**
- * Returns the first bytes of a pipe, and a stream that still yields all of the pipe's bytes. If the pipe carries text,
- * the function waits only for the first line.
+ * Returns the first bytes of a pipe, and a stream of all its bytes from the start. For text, the function waits only
+ * for the first line.
  */
 async function peekStream(chunks: AsyncIterable<Uint8Array>) {
   const rest = chunks[Symbol.asyncIterator]();

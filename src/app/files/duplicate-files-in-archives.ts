@@ -9,7 +9,9 @@ import { sidFromName } from "../../logs/identity/id-from-name.ts";
 import { findFilesRecursively, isLog, isSampleName } from "./find-logs.ts";
 import type { Io } from "./io-interface.ts";
 
-/** Length of the prefix that identifies a log, in UTF-16 code units: enough for a timestamp and the first message. */
+/**
+ * Copies of a log are found by comparing this many leading characters: enough for a timestamp and the first message.
+ */
 const logPrefixLength = 200;
 
 interface Log {
@@ -17,18 +19,15 @@ interface Log {
   readonly begin: string;
 }
 
-/** Indexes the logs and configurations outside archives, to find their duplicates inside archives. */
+/** Finds archived logs and configurations that also exist as ordinary files. */
 export class ArchiveDuplicateFinder {
   readonly #io: Io;
   readonly #logs: Log[] = [];
   readonly #servers = new Set<string | undefined>();
-  /**
-   * The contents of the configuration files outside archives. The key is the sid in the file's path, or undefined if
-   * the path has no sid.
-   */
+  /** The text of each configuration file outside the archives, grouped by the server id in the file's path. */
   readonly #configs = new Map<number | undefined, string[]>();
 
-  /** Indexes the files and directories in `names`. Glob patterns are not expanded. */
+  /** Reads the start of every file in `names`, including the files in directories. Glob patterns are not expanded. */
   constructor(names: readonly string[], io: Io) {
     this.#io = io;
     for (const path of names.flatMap((name) => filesOf(name, io))) {
@@ -45,13 +44,13 @@ export class ArchiveDuplicateFinder {
   }
 
   /**
-   * Finds the files in an archive that also exist outside the archive.
+   * Finds the archived files that can be skipped, because they also exist as ordinary files.
    *
-   * An archived log is redundant if an outside log has the same beginning and is at least as long. An archived
-   * configuration is redundant if the same server has an outside configuration, unless the archive has logs of other
-   * servers.
+   * - A log is skipped if an ordinary log starts with the same text and is at least as long.
+   * - A configuration is skipped if an ordinary one exists for the same server. Exception: all configurations are kept
+   * if the archive has logs of additional servers.
    *
-   * @returns the duplicates in `copies`, and the redundant configurations with different content in `older`
+   * @returns `older`: the skipped configurations that differ from the ordinary file; `copies`: the other skipped files
    */
   repeatedIn(file: string, contents: Archive): { readonly copies: string[]; readonly older: string[] } {
     const copies: string[] = [];
@@ -95,7 +94,6 @@ function isConfig(path: string, beginning: () => string): boolean {
   return isConfigName(path) && !isSampleName(path) && looksLikeConfig(beginning());
 }
 
-/** Returns the myid that appears in the beginning of a log. */
 function serverOf(begin: string): string | undefined {
   return /\bmyid[:=] ?(\d+)/.exec(begin)?.[1];
 }

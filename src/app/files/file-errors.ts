@@ -3,13 +3,13 @@ import type { MessagePart } from "../../errors/error-message-fragments.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { phrases } from "../../locales/en/message-parts.ts";
 
-/** Converts a system error or a broken archive into an error about a file. Rethrows any other error. */
+/** Converts a node:fs error or a BrokenArchiveError to an InputError that names the file. Rethrows any other error. */
 export function fileError(file: string, error: unknown): InputError {
   if (error instanceof BrokenArchiveError) return new InputError([{ file, fault: ["brokenArchive"] }]);
   return new InputError([{ file, fault: ["refused", systemReason(error)] }]);
 }
 
-/** Converts a system error from writing to standard output. Rethrows any other error. */
+/** Converts a failed write to standard output to an InputError. Rethrows an error that is not from a system call. */
 export function outputError(error: unknown): InputError {
   return new InputError([{ fault: ["notWritten", systemReason(error)] }]);
 }
@@ -20,7 +20,7 @@ function systemReason(error: unknown): MessagePart {
   return reason;
 }
 
-/** Returns the reason of a system error, or undefined for any other error. */
+/** Returns the message for a failed system call, such as ENOENT. Returns undefined for any other error. */
 export function systemErrorReason(error: unknown): MessagePart | undefined {
   if (!(error instanceof Error && "syscall" in error && "code" in error)) return undefined;
   const code = String(error.code);

@@ -25,21 +25,21 @@ function isUninformativeName(name: string): boolean {
 }
 
 /**
- * How many characters of a .txt or .eml file are inspected to decide whether the file is a log. The limit keeps a
- * document that only quotes a log from being treated as a log.
+ * How many characters of a .txt or .eml file are searched for log lines. A document that only quotes a log further down
+ * is then not treated as a log.
  */
 const textHeadLength = 1000;
 /**
- * Matches the extensions of log exports from tools such as Loki or Kibana. Exported records are long, so more of such a
- * file is inspected to detect a log.
+ * Matches the extensions of log exports from tools such as Loki or Kibana. Their records are long, so they have their
+ * own search limit, `exportHeadLength`.
  */
 const exportExtension = /\.(?:jsonl?|ndjson|[ct]sv)$/i;
 const exportHeadLength = 4000;
 
 /**
- * Returns whether a file that is not named like a log contains a server log.
+ * Checks the content of a file with a name such as `zk-0` or `out.txt`, and returns true if it is a server log.
  *
- * @param beginning returns the start of the file; called only if the name does not rule out a log
+ * @param beginning returns the start of the file; called only if needed
  */
 export function isLogByContent(name: string, beginning: () => string): boolean {
   if (isUninformativeName(name)) return startsLikeLog(beginning());
@@ -61,8 +61,8 @@ const columnHeadings =
   /^(?:NAME(?:SPACE)? +(?:NAME +)?(?:READY|STATUS|DESIRED|TYPE|CAPACITY)|CONTAINER ID +IMAGE|(?:Netid +)?State +Recv-Q|Proto +Recv-Q|Active Internet|COMMAND +PID|Chain [\w-]+ \(|Filesystem +|文件系统 +|USER +PID|UID +PID|PID +|LAST SEEN +|Events:$|total \d+$| *[●×] \S+\.service)/m;
 
 /**
- * Returns true if a file that is not a log has content that `diagnose` can use: status output, terminal output, a
- * service unit or a manifest.
+ * Returns true if a file's content is useful to `diagnose` although it is not a log. Examples: saved terminal output, a
+ * systemd unit, a Kubernetes manifest.
  */
 export function isCompanionByContent(name: string, beginning: () => string): boolean {
   if (isUninformativeName(name)) return looksLikeStatusOutput(beginning());

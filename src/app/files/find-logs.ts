@@ -15,8 +15,8 @@ import { isLogName } from "./recognize-logs.ts";
 import { urlErrorCode } from "./reject-url.ts";
 
 /**
- * Decides whether a directory search also includes a file that is not a log, such as zoo.cfg. It gets the file's name
- * and first bytes.
+ * Selects the files other than logs that a directory search should include, such as zoo.cfg. `beginning` returns the
+ * start of the file.
  */
 export type CompanionFileFilter = (name: string, beginning: () => string) => boolean;
 
@@ -41,10 +41,7 @@ export function findLogs(args: readonly string[], io: Io, isCompanion: Companion
   return [...files.values()];
 }
 
-/**
- * Expands arguments (files, directories, glob patterns) to log files like `findLogs`, but returns the errors for bad
- * arguments instead of throwing.
- */
+/** Works like `findLogs`, but returns the errors for bad arguments instead of throwing them. */
 export function findLogsCollectingErrors(
   args: readonly string[],
   io: Io,
@@ -60,7 +57,7 @@ export function findLogsCollectingErrors(
       faults.push(...error.faults);
     }
   }
-  // With several arguments, search all of them again in one call, which removes duplicate files.
+  // Two arguments may match the same file. Searching them all in one `findLogs` call removes such duplicates.
   return {
     files: found.size === 1 ? [...found.values()].flat() : findLogs([...found.keys()], io, isCompanion),
     faults,
@@ -88,8 +85,8 @@ export function isSampleName(path: string): boolean {
 }
 
 /**
- * Opens a log for reading. A damaged gzip file yields its intact part and a warning. Reading throws an InputError if
- * the file is unreadable or uses a compression other than gzip.
+ * Opens a log for reading. If a gzip file is damaged, its intact part is read and `warn` is called. An unreadable file
+ * or an unsupported compression causes an InputError during reading.
  */
 export function openLog(file: string, io: Io, warn: (warning: LogWarning) => void): LogSource {
   return { file, chunks: chunksOf(file, io, warn) };
@@ -112,8 +109,8 @@ export function toForwardSlashes(path: string, io: Io): string {
 }
 
 /**
- * Returns whether a name suggests logs in an unsupported archive format. Such a file is reported with a command to
- * unpack it.
+ * Returns true for a name such as logs.7z: probably logs, but in an unsupported archive format. The user is told how to
+ * unpack the file.
  */
 function isPackedLogs(name: string): boolean {
   return (
@@ -158,7 +155,6 @@ function filesOf(named: string, io: Io, isCompanion: CompanionFileFilter): strin
   return matching.flatMap((file) => (io.archive?.(file) === "open" ? filesOf(file, io, isCompanion) : [file]));
 }
 
-/** Returns the files that match a glob pattern. */
 export function findMatchingFiles(pattern: string, io: Io): string[] {
   return expandGlob(pattern.startsWith("/") ? "/" : "", pattern.split("/").filter(Boolean), io);
 }
@@ -168,7 +164,7 @@ function findSimilarName(file: string, io: Io): string | undefined {
   const [, folder = "", name = ""] = /^(.*\/)?([^/]+)\/?$/.exec(file) ?? [];
   const parent = folder === "" ? "." : folder.replace(/(?<=.)\/$/, "");
   if (io.find(parent) !== "directory") return undefined;
-  // Do not suggest a name that differs only in digits, because it belongs to another server.
+  // Do not suggest zk2.log for zk1.log: a name that differs only in digits belongs to another server.
   const alike = (other: string) => other.replace(/\d/g, "") === name.replace(/\d/g, "");
   const names = entries(parent, io).flatMap((entry) => (alike(entry.name) ? [] : entry.name));
   const near = findClosestWord(name, names);

@@ -9,7 +9,7 @@ export interface Sink {
   readonly columns: number | undefined;
 }
 
-/** An output stream that can page long text if it is a terminal. */
+/** An output stream that, on a terminal, can show long text in a pager such as `less`. */
 export interface Terminal extends Sink {
   /** The terminal's height, or undefined if the stream is not a terminal. */
   readonly rows?: number | undefined;
@@ -22,20 +22,16 @@ export interface OutputFile {
   write(text: string): void;
   /** Gives the finished output file its final name. If this throws, no temporary file remains. */
   commit(): void;
-  /** Deletes the data written to the output file so far. */
   discard(): void;
 }
 
-/**
- * The I/O interface that commands use: files and streams (`Platform`), plus a stream for notes and access to archives.
- */
+/** The I/O that commands use: the basic `Platform`, plus archives and a stream for notes. */
 export interface Io extends Platform {
-  /** The stream for notes and progress: standard error, or a stream that discards everything with `--quiet`. */
+  /** The stream for notes and progress: standard error. With `--quiet`, it discards everything. */
   readonly notes: Sink;
   /**
-   * Returns "open" for a readable archive, "closed" for an archive that could not be opened, and undefined for other
-   * paths. `find` and `list` treat an open archive as a directory. Reading a closed archive throws the error from
-   * opening it. This method is absent until archives are mounted.
+   * Returns "open" for a readable archive, "closed" for an unreadable one, and undefined for other paths. `find` and
+   * `list` treat an open archive as a directory, and reading a closed one throws. `mountArchives` adds this method.
    */
   archive?(file: string): "open" | "closed" | undefined;
 }
@@ -43,24 +39,24 @@ export interface Io extends Platform {
 /** All of the program's access to streams, files and the environment. Tests supply their own implementation. */
 export interface Platform {
   readonly stdout: Terminal;
-  /** Standard error. Writes never throw, because the failure could not be reported. */
+  /** Standard error. A failed write is ignored, because there is nowhere to report it. */
   readonly stderr: Sink;
   /** Whether standard input is a pipe or a file, rather than a terminal or /dev/null. */
   readonly stdinIsPiped: boolean;
   /**
-   * Waits until standard input has data or ends. Returns "silent" if nothing arrives within `ms` and no other process
-   * is known to write to standard input. The timeout exists because a parent process may leave an unused pipe open.
+   * Waits until standard input has data ("text") or ends ("end"). Gives up after `ms` ("silent"), because a parent
+   * process may leave an unused pipe open. If another process is known to write to the pipe, there is no timeout.
    */
   stdinBegins(ms: number): Promise<"text" | "end" | "silent">;
-  /** Returns the time since the program started, in ms. Only progress output may depend on it. */
+  /** Returns the time since the program started, in ms. */
   elapsedMs(): number;
-  /** Returns the state that an earlier run saved with `remember`, or undefined if there is none or it is unreadable. */
+  /** Returns the lesson progress that `remember` saved in an earlier run, or undefined if it cannot be read. */
   recall(): string | undefined;
-  /** Saves state for later runs, replacing the previous state. Returns whether that succeeded. */
+  /** Saves the user's lesson progress for later runs. Returns true on success. */
   remember(text: string): boolean;
   /** Returns a new random seed from 0 to 2^32-1, for random quizzes. */
   seed(): number;
-  /** The command that runs this program: `zk-elect`, or `node bin/zk-elect.cjs` in a clone. */
+  /** The command that runs this program: `zk-elect`, or `node bin/zk-elect.cjs` in a git checkout. */
   readonly program: string;
   readonly env: Readonly<Record<string, string | undefined>>;
   /** Yields the text of standard input in chunks, as it arrives. */
@@ -73,9 +69,10 @@ export interface Platform {
    */
   stdinBytes(): AsyncIterable<Uint8Array>;
   /**
-   * Yields a file's bytes, decompressed if the content is gzip, up to the size it had when opened. Each chunk is valid
-   * only until the next is requested. Throws node:fs errors, or BrokenArchiveError after the intact part of a damaged
-   * file.
+   * Yields a file's bytes, decompressed if they are gzip. Data appended after opening is not read. Each chunk is valid
+   * only until the next is requested.
+   *
+   * @throws node:fs errors, or BrokenArchiveError after the intact part of a damaged file
    */
   readBytes(file: string): AsyncIterable<Uint8Array>;
   /** Returns the raw bytes of a file, or of standard input for `-`. Reading throws node:fs errors. */
@@ -104,5 +101,5 @@ export interface Platform {
 /** Thrown when the reader of the output has exited, as with `| head`. The program then stops without an error. */
 export class ClosedPipeError extends Error {}
 
-/** Thrown when a stream that may never end contains no text. */
+/** Thrown when a pipe or a device, such as /dev/zero, delivers a lot of data but no text. */
 export class NotTextError extends Error {}

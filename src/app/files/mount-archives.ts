@@ -1,4 +1,4 @@
-/** Mounts archives as virtual directories, so that their members can be listed and read like ordinary files. */
+/** Makes archives look like directories, so that the files inside can be listed and read like ordinary files. */
 
 import type { Archive } from "../../archives/archive.ts";
 import { archiveKindOf } from "../../archives/archive-kind.ts";
@@ -23,16 +23,16 @@ import type { Io } from "./io-interface.ts";
 type Warn = (warning: LogWarning) => void;
 
 /**
- * The result of opening each possible archive, keyed by path: the archive, an error, or "file" for an ordinary file
- * with an archive's name.
+ * Maps each archive's path to its contents, or to the error from opening it. "file" marks a file that is only named
+ * like an archive.
  */
 type Archives = Map<string, Archive | InputError | "file">;
 
 /**
- * Returns an `Io` in which archives appear as directories. It mounts the named archives and those inside the named
- * directories. Each archive is opened once here, and its members are unpacked when they are read.
+ * Returns an `Io` in which archives appear as directories. `names` can list archives, or directories to search for
+ * archives. An archived file is unpacked when it is read.
  *
- * @param warn called for a damaged archive, whose intact part is still mounted
+ * @param warn called for a damaged archive, whose intact part can still be read
  */
 export async function mountArchives(names: readonly string[], given: Io, warn: Warn): Promise<Io> {
   const archives: Archives = new Map();
@@ -68,10 +68,7 @@ export async function mountArchives(names: readonly string[], given: Io, warn: W
   return archives.size === 0 ? io : { ...io, ...createArchiveIo(archives, io) };
 }
 
-/**
- * Mounts the archives inside an archive, such as one per server. Deeper nesting is reported as an error when it is
- * read.
- */
+/** Opens the archives inside an archive, such as zk1.tgz in logs.zip. Only one level of nesting is supported. */
 async function mountNestedArchives(
   outer: string,
   outside: Archive,

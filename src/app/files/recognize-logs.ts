@@ -17,10 +17,10 @@ export function isStatusResponseName(name: string): boolean {
   return /(?:^|[-_.])(?:srvr|mntr|stats?|status|ruok|monitor|leader)(?![a-z]).*\.(?:txt|json)$/i.test(name);
 }
 
-/** How much of a file is inspected to detect its kind, in UTF-16 units. */
+/** How many characters at the start of a file are inspected to detect its kind. */
 export const headLength = 10_000;
 
-/** Returns true if a text that is not a trace contains server log lines. */
+/** Returns true if the text contains server log lines. The caller must first check that the text is not a trace. */
 export function looksLikeLog(text: string): boolean {
   const lines = text.slice(0, headLength).split(/[\r\n]+/);
   if (lines.some((line) => /\bNotification: .*\bn\.leader\b/.test(line))) return true;

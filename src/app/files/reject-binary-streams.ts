@@ -2,15 +2,15 @@ import { looksLikeText } from "../../text/encoding.ts";
 import { NotTextError } from "./io-interface.ts";
 
 /**
- * Number of bytes to read from a stream before giving up on finding text. It is large because a truncated log can start
- * with zeros.
+ * A stream is rejected if it has no text in this many bytes. The limit is high because a truncated log can start with
+ * many zero bytes.
  */
 export const maxBytesWithoutText = 64 << 20;
 
 /**
- * Passes through the bytes of a stream that may never end, such as a device or a pipe.
+ * Passes a stream through, but stops endless binary input such as /dev/zero.
  *
- * @throws {NotTextError} if no text appears within the limit
+ * @throws {NotTextError} if the first `maxBytesWithoutText` bytes contain no text
  */
 export async function* guardAgainstBinary(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   let read = 0;

@@ -25,7 +25,6 @@ export function clusterToArguments(cluster: Cluster): readonly string[] | string
     : text;
 }
 
-/** Calls `make` and returns its cluster, or undefined if it throws an InputError. */
 function tryBuild(make: () => Cluster): Cluster | undefined {
   try {
     return make();
@@ -35,7 +34,9 @@ function tryBuild(make: () => Cluster): Cluster | undefined {
   }
 }
 
-/** Serializes a cluster for comparison, without the fields `title`, `source` and `expect`. */
+/**
+ * Converts a cluster to a string, so that two clusters can be compared. `title`, `source` and `expect` are left out.
+ */
 function textOf(cluster: Cluster | undefined): string {
   if (!cluster) return "";
   const { title, source, expect, ...rest } = cluster;
@@ -56,7 +57,7 @@ export function isPipe(name: string): boolean {
   return name === "-" || /^\/(dev|proc)\//.test(name);
 }
 
-/** Returns a file name as an argument, with `./` in front if it would look like an option. */
+/** Converts a file name to a command-line argument. `-x` becomes `./-x`, so that it does not look like an option. */
 export function toInputArgument(name: string | undefined): string[] {
   if (name === undefined) return [];
   return [name.startsWith("-") ? `./${name}` : name];

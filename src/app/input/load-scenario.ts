@@ -21,12 +21,11 @@ import { applyProtocolOptions, findScenarioName, normalize, unknownScenarioError
 import { findIgnoredFieldNotices } from "./ignored-field-warnings.ts";
 import type { Context, Notify } from "./io-and-notice-context.ts";
 
-/** The built-in scenario that is used if no input is given. */
 export const defaultScenario = "five-server-restart";
 
 /**
- * Loads a scenario from a file, `-` or a built-in name, applies the flags, and validates it. Without a name, the flags
- * alone describe the cluster.
+ * Loads and validates a scenario, with the changes from flags such as `--fail`. `scenario` is a file, `-` or a built-in
+ * name. If it is undefined, the flags describe the whole cluster.
  */
 export async function loadCluster(
   scenario: string | undefined,
@@ -37,10 +36,7 @@ export async function loadCluster(
   return buildCluster(await loadDescriptionWithFlags(scenario, flags, io), options, notify);
 }
 
-/**
- * Returns true if any flag that describes the cluster was given, that is, one other than `--seed`, `--latency` and
- * `--loss`.
- */
+/** Returns true if the user gave any scenario flag other than `--seed`, `--latency` and `--loss`. */
 export function describesCluster({ seed, latency, loss, ...others }: ScenarioFlags): boolean {
   return Object.values(others).some((value) => value !== undefined);
 }
@@ -49,10 +45,10 @@ export function describesCluster({ seed, latency, loss, ...others }: ScenarioFla
 const pipeTimeoutMs = 2000;
 
 /**
- * Returns the name of the input to load. The `scenario` argument takes precedence, then piped standard input (`-`),
- * then the default example. Returns undefined if flags such as `--servers` define the cluster.
+ * Chooses the input to load: the `scenario` argument, or else piped standard input (`-`), or else the default example.
+ * Returns undefined if flags such as `--servers` define the cluster.
  *
- * @param needsPipe read a pipe even if it is empty, so that a failure of the previous command is reported
+ * @param needsPipe choose even an empty pipe, so that `failing-command | zk-elect explain` reports an error
  */
 export async function resolveInputName(
   scenario: string | undefined,
@@ -93,12 +89,12 @@ export async function loadDescription(name: string, io: Io): Promise<Description
   return (await resolveBuiltin(name, io)) ?? readDescription(await readInputText(name, io), name);
 }
 
-/** Extensions of scenario files, tried when a name does not exist. */
+/** The extensions to try if a scenario file is not found. For `demo`, the error can then suggest `demo.yaml`. */
 const scenarioExtensions: readonly string[] = [".yaml", ".yml", ".json", ".cfg", ".csv", ".md"];
 
 /**
- * A command-line argument that fails with one of these error codes was probably meant as an inline scenario. The user
- * then sees that error instead of "unknown scenario".
+ * If an argument causes one of these parse errors, the user probably typed a scenario inline. That error is then shown
+ * instead of "unknown scenario".
  */
 const scenarioErrors: readonly ErrorCode[0][] = [
   "expected",
@@ -131,10 +127,10 @@ async function readInlineScenario(name: string): Promise<Description | undefined
 }
 
 /**
- * Resolves an argument to a built-in or inline scenario. Returns undefined for `-` and for an existing file, which
- * takes precedence.
+ * Returns the built-in scenario that an argument names, or parses the argument itself as a scenario. Returns undefined
+ * if the argument is `-` or an existing file.
  *
- * @throws InputError with a suggestion if the argument is none of these
+ * @throws InputError with a suggestion if the argument is not recognized
  */
 export async function resolveBuiltin(name: string, io: Io): Promise<Description | undefined> {
   const found = name === "-" ? "file" : find(name, io);
@@ -143,7 +139,7 @@ export async function resolveBuiltin(name: string, io: Io): Promise<Description 
   if (!known && !found) {
     const address = urlErrorCode(name);
     if (address) throw new InputError([{ file: name, fault: address }]);
-    // Look for a file with a similar name: strip curl's `@`, a `file://` prefix and quotes, and convert Windows
+    // The user may have meant a file. Remove a leading `@` or `file://` and any quotes, and convert Windows
     // backslashes.
     const plain = name
       .trim()
@@ -185,7 +181,7 @@ function find(name: string, io: Io): ReturnType<Io["find"]> {
   }
 }
 
-/** Reads a file, or standard input for `-`. Stops as soon as the text is longer than a scenario may be. */
+/** Reads a file, or standard input for `-`. Stops as soon as the text exceeds the size limit for scenarios. */
 export async function readInputText(name: string, io: Io): Promise<string> {
   let text = "";
   for await (const chunk of readInputChunks(name, io)) {

@@ -4,21 +4,23 @@ import { extractJsonLines, stripPasteArtifacts } from "../../text/pasted-text.ts
 import { isHeader } from "../../trace/format/protocol-events.ts";
 import type { Gap } from "../../trace/read/missing-lines.ts";
 
-/** Length of the prefix that is inspected to distinguish a trace from a scenario, in UTF-16 code units. */
+/** How many characters at the start of the input are inspected to distinguish a trace from a scenario. */
 const headLength = 4096;
 /**
- * Matches the start of a JSON trace. The first object must have a `type` field before any nested value. It may instead
- * start with `cluster`, as a trace header does if its keys are sorted. A scenario has neither field.
+ * Matches the start of a JSON trace: an object with a `type` field, which no scenario has. It also matches
+ * `{"cluster":`, which is how a trace starts after a tool has sorted its keys.
  */
 const looksLikeTrace =
   /^\s*(?:\[\s*)?\{\s*(?:"cluster"\s*:|(?:"[^"]*"\s*:\s*(?:"[^"]*"|[^"{}[\],]*)\s*,\s*)*"type"\s*:)/;
 
-/** Returns whether a string starts like a trace. */
 export function startsLikeTrace(head: string): boolean {
   return looksLikeTrace.test(extractJsonLines(stripPasteArtifacts(head.replace(/^\uFEFF/, ""))));
 }
 
-/** Peeks at a text stream to detect whether it is a trace. Returns the result and the complete stream. */
+/**
+ * Detects from the start of a text stream whether it is a trace. The returned `text` is the whole stream, including
+ * that start.
+ */
 export async function detectTrace(
   chunks: AsyncIterator<string>,
 ): Promise<{ readonly isTrace: boolean; readonly text: AsyncIterable<string> }> {
@@ -48,7 +50,7 @@ export async function openTrace(
   brief: boolean,
   onGap: (gap: Gap) => void,
 ): Promise<Source> {
-  // Load the trace reader on demand, because its schemas are slow to set up.
+  // Load the trace reader on demand, because creating its validation schemas is slow.
   const [{ readTraceInBatches }, { watchForGaps }, { eventSchemas }] = await Promise.all([
     import("../../trace/read/read-trace.ts"),
     import("../../trace/read/missing-lines.ts"),

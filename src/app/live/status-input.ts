@@ -1,4 +1,4 @@
-/** Resolves the arguments of `status` to the servers to ask, and opens a client for them. */
+/** Converts the arguments of `status` to server addresses, and creates the network client. */
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";
 import type { Membership } from "../../live/membership.ts";
@@ -16,7 +16,6 @@ export interface ConnectionOptions {
   readonly key?: string;
 }
 
-/** The server addresses and the network client that `status` needs to query an ensemble. */
 export interface StatusInput {
   readonly targets: readonly Target[];
   /** The ensemble's members, from the first zoo.cfg that the user passed. Undefined if the user passed no zoo.cfg. */
@@ -80,7 +79,7 @@ function isConfigFile(argument: string, io: Io): boolean {
   if (/^-$|^[./~]|^[^@]*\.(?:cfg|conf|properties|dynamic(?:\.\w+)?)$/i.test(argument)) return true;
   try {
     const kind = io.find(argument);
-    // Treat a directory as a path only if the argument has a slash, because `zk1` can be both a folder and a host.
+    // `zk1` can be both a folder and a host name. Treat it as a folder only if it has a slash, as in `zk1/`.
     return kind === "file" || (kind === "directory" && argument.includes("/"));
   } catch {
     return false;

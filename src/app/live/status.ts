@@ -41,8 +41,8 @@ export function formatStatusScenario(
 }
 
 /**
- * Yields the ensemble's status immediately, and again whenever a server's state or the leader changes. The generator
- * never ends. Every request adds a line to the server's log, so a poll sends only `srvr` unless something has changed.
+ * Yields the ensemble's status at once, and again whenever a server's state or the leader changes. It never ends. Each
+ * poll sends only `srvr`, because every request adds a line to the server's log. Details are fetched after a change.
  */
 export async function* watchStatus(input: StatusInput, intervalMs: number, io: Io): AsyncGenerator<StatusDocument> {
   const { configured, send, network } = input;

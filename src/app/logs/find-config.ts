@@ -22,8 +22,8 @@ interface Ensemble extends KnownEnsemble {
 }
 
 /**
- * Finds the ensemble's configuration. `--config` takes precedence. Otherwise the function uses the configuration files
- * among the arguments or in the log folders, if they all list the same members.
+ * Finds the ensemble's configuration. Without `--config`, it looks for files such as zoo.cfg among the arguments and in
+ * the log folders. These files must all list the same members.
  *
  * @param args the log arguments as the user typed them
  */
@@ -59,8 +59,8 @@ async function findCommonConfig(
     if (found.every(({ members }) => membersKey(members) === membersKey(first.members))) {
       return { members: first.members, timing: {}, zone, notice: { kind: "config-used", file: first.file } };
     }
-    // The configuration files list different members. That is acceptable if only older versions of a dynamic
-    // configuration differ, because the membership has then changed over time.
+    // The files list different members, which is normal after a `reconfig`. Compare them again without the outdated
+    // dynamic configuration files.
     const [latest, ...others] = selectActiveConfigs(found);
     if (!others.every(({ members }) => membersKey(members) === membersKey(latest?.members ?? []))) {
       return { members: [], timing: {}, zone, notice: { kind: "configs-differ", folder } };
@@ -79,7 +79,9 @@ async function loadNamedConfig(config: string, zone: Zone, context: Context): Pr
   return { members, timing: { tickTime, initLimit, syncLimit }, zone };
 }
 
-/** The maximum number of characters read from a file that may be a configuration. Real ones are much shorter. */
+/**
+ * The maximum number of characters to read from a possible configuration file. Real configurations are much shorter.
+ */
 const maxLength = 1 << 20;
 
 /** Returns true if a file is named like a real configuration (zoo.cfg), not a sample (zoo_sample.cfg). */
@@ -91,7 +93,7 @@ function isConfigFile(name: string): boolean {
   return /\.(?:cfg|dynamic)(?:\.[0-9a-f]+)?$/i.test(name);
 }
 
-/** Returns the members that each configuration among the files lists. */
+/** Reads the ensemble's members from each file. Files that are not configurations are skipped. */
 async function configsIn(
   files: readonly string[],
   io: Io,

@@ -6,11 +6,11 @@ import type { LogSource } from "../../logs/read/read-log.ts";
 import type { Context } from "../input/io-and-notice-context.ts";
 
 export type LogNotice =
-  /** Tells the user that the ensemble's members were taken from the configuration `file`. */
+  /** The ensemble's members were read from the configuration `file`. */
   | { readonly kind: "config-used"; readonly file: string }
   /**
-   * Tells the user that the configuration files list different members, so none is used. `folder` is where they were
-   * found, or undefined if they were passed as arguments.
+   * The configuration files in `folder` list different members, so none is used. `folder` is undefined for files that
+   * were passed as arguments.
    */
   | { readonly kind: "configs-differ"; readonly folder: string | undefined }
   /** The clock of server `sid` is `ms` ahead of the clock of server `reference`. */
@@ -22,7 +22,7 @@ export type LogNotice =
   | { readonly kind: "last-election-only"; readonly elections: number };
 
 export interface LogListener {
-  /** Wraps a log so that the listener can count the bytes that are read from it, for the progress line. */
+  /** Wraps a log to count the bytes that are read, so that progress can be shown. */
   watch(source: LogSource): LogSource;
   warn(warning: LogWarning): void;
   notify(notice: LogNotice): void;

@@ -1,4 +1,4 @@
-/** Opens the logs that the command line names, as the logs of a single ensemble. */
+/** Opens the log files given on the command line. They must all belong to one ensemble. */
 
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import { summarizeErrors } from "../../errors/summarize-errors.ts";
@@ -14,7 +14,7 @@ import { findEnsembleConfig } from "./find-config.ts";
 import type { LogContext, LogListener } from "./log-reading-notices.ts";
 import { type OpenLogs, openLogs } from "./open-logs.ts";
 
-/** Returns an `Io` in which the archives among the log arguments and `--config` can be read like directories. */
+/** Returns an `Io` that can read inside the archives that the user passed as logs or as `--config`. */
 export async function mountLogArchives(
   names: readonly string[],
   config: string | undefined,
@@ -33,10 +33,7 @@ interface OpenLogFiles {
 }
 
 interface OpenLogOptions {
-  /**
-   * The name of the running command. If the logs belong to several ensembles, the error suggests running it once for
-   * each.
-   */
+  /** The running command. It appears in the suggested command lines if the logs belong to several ensembles. */
   readonly command: "trace" | "explain";
   readonly config?: string;
   readonly tz?: Zone;
@@ -67,8 +64,8 @@ export async function openLogFiles(
     refused.add(error.file);
     listener.refuse(error);
   };
-  // Buffer the warnings until the logs are open. If the servers turn out to have run standalone, the warnings are
-  // dropped.
+  // Collect the warnings instead of printing them. They are discarded if the logs turn out to be from standalone
+  // servers.
   let early: LogWarning[] | undefined = [];
   const warn = (warning: LogWarning) => {
     if (refused.has(warning.file)) return;
@@ -88,8 +85,8 @@ export async function openLogFiles(
   if (ensemble.notice) listener.notify(ensemble.notice);
   const silent = files.filter((file) => !refused.has(file));
   const isNothing = silent.length > 0 && logged.size === 0;
-  // Drop the warnings about unreadable files. If no log has a known message, also drop the "nothing" warnings, because
-  // the error below reports the same problem.
+  // Skip the warnings that would repeat an error. An unreadable file gets an error, and so does input without any
+  // server log.
   const said = early.filter(({ file, kind }) => !refused.has(file) && !(isNothing && kind === "nothing"));
   for (const warning of said) listener.warn(warning);
   early = undefined;
@@ -106,7 +103,7 @@ export async function openLogFiles(
   return { logs, isRefused };
 }
 
-/** Wraps a log so that a read error is reported and ends only this log. */
+/** Wraps a log so that a read error goes to `refuse` instead of being thrown. The other logs can then still be read. */
 function catchReadErrors({ file, chunks }: LogSource, refuse: (fault: LocatedError) => void): LogSource {
   async function* tolerant(): AsyncGenerator<Uint8Array> {
     try {

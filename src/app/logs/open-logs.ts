@@ -85,8 +85,8 @@ export async function openLogs(
  * Opens logs and groups them by ensemble.
  *
  * @param zone the time zone to assume for timestamps without a zone
- * @param knownOf returns the configuration of the ensemble with index `at`. `groups` has the files of each ensemble.
- * `among` has the first log records, if there are several ensembles.
+ * @param knownOf returns the configuration of the ensemble whose log files are `groups[at]`. If there are several
+ * ensembles, `among` has the first records of the logs.
  */
 export async function openEnsembles(
   sources: readonly LogSource[],

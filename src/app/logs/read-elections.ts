@@ -37,10 +37,9 @@ export async function readElections(
   const elections = new ElectionFinder(known, writing, waits, listener);
   const add = (records: readonly TimedRecord[]) => {
     for (const timed of records) each(timed);
-    // Leave out the records of servers whose id is unknown (a negative sid), because they cannot be placed in an
-    // election.
+    // Skip the records from unidentified servers (negative sid), because they cannot be assigned to an election.
     const named = records.filter(({ record }) => record.sid >= 0);
-    // Keep track of the servers that have a log. In a live log, a new server can appear at any time.
+    // Record which servers have a log. If the input is still being written, a new server can appear at any time.
     for (const { record } of named) writing.add(record.sid);
     elections.add(named);
   };
@@ -54,7 +53,6 @@ export async function readElections(
   elections.finish();
 }
 
-/** Statistics about a conversion of logs to a trace. */
 export interface TracedElections {
   /** The number of elections in the logs. `shown` is the number included in the trace. */
   readonly elections: number;
@@ -66,11 +64,11 @@ export interface TracedElections {
 /**
  * Converts the selected elections to a single trace.
  *
- * @param wanted a filter, null for the last elections, or `all` to stream every election
+ * @param wanted a filter, `all` to stream every election, or null for the last successful election and any later ones
  * @param line called with the header, each event and the result
  * @param check called with the election counts before the first line is emitted; may throw
- * @param paused called when a live log is idle. With this callback, the last elections are emitted as soon as the log
- * is idle, and later elections are streamed.
+ * @param paused called when piped input is idle, as with `tail -f`. If `wanted` is null, output then starts at the
+ * first pause.
  */
 export async function traceElections(
   logs: OpenLogs,
@@ -106,7 +104,7 @@ export async function traceElections(
 /**
  * Summarizes the selected elections and checks them against the election algorithm.
  *
- * @param told called with each election as soon as it ends, for live logs
+ * @param told called as soon as each election ends, so that it can be printed at once
  */
 export async function tallyElections(
   logs: OpenLogs,
@@ -119,7 +117,7 @@ export async function tallyElections(
 }
 
 /**
- * Formats one election as a row of the list, preceded by the column headings if it is the first.
+ * Formats one election as a row of `trace --list`. The first row is preceded by the column headings.
  *
  * @param width the terminal's width, if the output is a terminal
  */
@@ -161,7 +159,6 @@ export function formatDivergences(
     : renderReplayText(replayed, logMessagesOf(language), tableMessagesOf(language));
 }
 
-/** The options that select elections. */
 export interface ElectionSelection {
   readonly election?: number | undefined;
   readonly since?: TimeArgument | undefined;
@@ -170,8 +167,8 @@ export interface ElectionSelection {
 }
 
 /**
- * Returns a filter for the elections chosen with `--election`, `--since`, `--until` or `--all`. Returns null if none of
- * these was given, which selects the last elections.
+ * Returns a filter for `--election`, `--since`, `--until` and `--all`. Without these options it returns null, which
+ * selects the last successful election and any later ones.
  */
 export function createElectionFilter({ election, since, until, all }: ElectionSelection, zone: Zone): ElectionFilter {
   if (election === undefined && !since && !until) return all ? () => true : null;
@@ -183,10 +180,10 @@ export function createElectionFilter({ election, since, until, all }: ElectionSe
 }
 
 /**
- * Checks that the selection matched an election.
+ * Throws an InputError if `--election`, `--since` or `--until` matched no election.
  *
- * @param prefix put before the option name in the error: `--` on the command line
- * @throws InputError if elections were selected and none of the `total` matched
+ * @param total the number of elections in the logs
+ * @param prefix the text before the option's name in the error: `--` on the command line
  */
 export function checkElectionsFound(
   found: number,

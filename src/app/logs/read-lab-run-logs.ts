@@ -1,4 +1,4 @@
-/** Reads the logs of a lab run in the same way as `trace` reads a user's logs. */
+/** Reads the logs of the real servers that `zk-elect lab` started, in the same way as `trace` reads a user's logs. */
 import type { LabRun } from "../../lab/lab-run.ts";
 import type { Plan } from "../../lab/scenario-to-run-plan.ts";
 import type { LogWarning } from "../../logs/model/record.ts";
@@ -8,11 +8,11 @@ import { type ElectionFilter, type ReplayTally, tallyElections, traceElections }
 
 interface LabLogs {
   /**
-   * The trace built from the servers' logs. It omits the election that set up the initial leader, unless the scenario
-   * caused no other election.
+   * The trace built from the servers' logs. If the scenario starts with a leader, `lab` first runs a setup election.
+   * That election is included only if no other election follows.
    */
   readonly lines: readonly TraceLine[];
-  /** True if the scenario has an initial leader, and its steps caused no election. */
+  /** True if the logs have only the setup election, which `lab` runs to create the scenario's initial leader. */
   readonly isOnlyPrelude: boolean;
   /** The result of checking all logged elections against the election algorithm. */
   readonly tally: ReplayTally;

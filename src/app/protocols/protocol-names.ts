@@ -4,7 +4,10 @@ import { protocols } from "./registry.ts";
 /** Every protocol that can be compared, ZooKeeper first. */
 export const comparableProtocolNames: readonly string[] = ["zookeeper", ...Object.keys(protocols)];
 
-/** Returns the protocol that a word names, ignoring case and accepting aliases. The result may be an unknown name. */
+/**
+ * Converts a protocol name or alias that the user typed, such as `Raft`, to the standard name. It does not check that
+ * the protocol exists.
+ */
 export function resolveProtocolName(word: string): string {
   const name = word.toLowerCase().replace(/^\s+|[\s,]+$/g, "");
   return isComparable(name) ? name : resolveProtocolAlias(word);
@@ -14,7 +17,7 @@ export function resolveProtocolName(word: string): string {
 export function parseProtocolNames(words: readonly string[]): string[] | undefined {
   const names = words.filter((word) => !/^(?:vs\.?|and|with|和)$/i.test(word)).map(resolveProtocolName);
   if (names.length === 0 || !names.every(isComparable)) return undefined;
-  // Return the named protocols in their standard order. If only one is named, add ZooKeeper to compare it with.
+  // Keep the order of `comparableProtocolNames`. If the user named only one protocol, compare it with ZooKeeper.
   return comparableProtocolNames.filter((name) => names.includes(name) || (names.length === 1 && name === "zookeeper"));
 }
 

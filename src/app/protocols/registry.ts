@@ -1,6 +1,6 @@
 /**
- * The protocol registry. To add a protocol, add its folder and an entry here. `part` defines the protocol's field in a
- * scenario. `load` imports the rest on demand.
+ * The protocol registry. To add a protocol, add its folder and an entry here. In an entry, `part` defines the
+ * protocol's settings in a scenario file, and `load` imports its code on demand.
  */
 
 import type { ProtocolModule } from "../../protocols/api/define-protocol-module.ts";
@@ -34,7 +34,7 @@ export const protocols: Readonly<Record<string, Registered>> = {
   },
 };
 
-/** The scenario extension of each registered protocol, keyed by protocol name. */
+/** For each protocol name, the definition of that protocol's settings in a scenario file. */
 export const protocolExtensions: ProtocolExtensions = Object.fromEntries(
   Object.entries(protocols).map(([name, { part }]) => [name, part]),
 );

@@ -46,7 +46,10 @@ export function findMatchingScenarios(words: string): readonly string[] {
   return names.filter((name) => `-${name}-`.includes(`-${typed}-`));
 }
 
-/** Returns the built-in scenario name that matches the words, ignoring case and the separators between words. */
+/**
+ * Returns the built-in scenario name that the user typed, ignoring case and separators. Example: `Five server restart`
+ * gives `five-server-restart`.
+ */
 export function findScenarioName(words: string): string | undefined {
   const [name, ...more] = findMatchingScenarios(words);
   return more.length === 0 && name?.length === words.trim().length ? name : undefined;
@@ -66,8 +69,7 @@ export function unknownScenarioErrorCode(name: string): ErrorCode {
 }
 
 /**
- * Wraps a function from `scenario/` so that callers can omit its last argument. The wrapper passes the scenario
- * extensions of all registered protocols.
+ * Wraps a function so that its last argument is always `protocolExtensions`, the scenario settings of all protocols.
  */
 function withExtensions<Arguments extends unknown[], Result>(
   read: (...given: [...Arguments, ProtocolExtensions]) => Result,
@@ -84,7 +86,6 @@ export const findProtocolSettings = withExtensions(settings.findProtocolSettings
 export const findIgnoredFields = withExtensions(ignored.findIgnoredFields);
 export const resolveProtocolOptions = withExtensions(protocol.resolveProtocolOptions);
 
-/** The values of `--protocol` and `--set`. */
 export interface ProtocolOptions {
   readonly protocol?: string;
   readonly set?: readonly string[];

@@ -24,14 +24,16 @@ export {
   waitRules,
 };
 
-/** The largest fault limit that `check` accepts. Each fault multiplies the number of states to search by about four. */
+/**
+ * The largest count that `--faults` accepts, as in `loss=9`. Each extra fault makes the search about four times larger.
+ */
 export const maxFaults = 9;
 const limits = { slow: [0, 210], states: [1, 200_000_000], walks: [1, 1_000_000_000], seed: [0, 2 ** 32 - 1] } as const;
 
 /**
- * Checks the options of `check`, which may have any type, and returns them unchanged.
+ * Validates the options of `check`, and returns them unchanged.
  *
- * @param prefix what an error puts before the name of an option: "--" on the command line
+ * @param prefix the text before an option's name in errors: "--" on the command line
  * @throws InputError with every problem
  */
 export function validateCheckSettings(given: { readonly [Name in keyof CheckSettings]?: unknown }, prefix: string) {
@@ -65,7 +67,8 @@ export function validateCheckSettings(given: { readonly [Name in keyof CheckSett
 }
 
 /**
- * Formats the result of `check` as text, Markdown or JSON. The JSON is printed on one line for `ndjson` or `--walks`.
+ * Formats the result of `check` as text, Markdown or JSON. With `--format ndjson` or `--walks`, the JSON is a single
+ * line.
  */
 export function formatCheck(result: CheckResult, cluster: Cluster, format: string, style: () => Style): string {
   if (format === "json" || format === "ndjson") {

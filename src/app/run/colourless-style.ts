@@ -3,7 +3,6 @@ import { tableMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
 import type { Style } from "../../render/style.ts";
 
-/** Returns an output style without colour. The defaults are English and 80 columns. */
 export function plainStyle(language: Language = "en", width = 80, ascii = false): Style {
   return { messages: tableMessagesOf(language), width, ascii, chalk: new Chalk({ level: 0 }) };
 }

@@ -1,4 +1,4 @@
-/** Runs the same cluster and failure under several protocols. */
+/** Simulates one scenario with several election protocols, and compares the results. */
 
 import type { Comparison } from "../../compare/comparison.ts";
 import { findDifferences } from "../../compare/find-differences.ts";
@@ -24,7 +24,6 @@ import { checkProtocolSupport } from "../protocols/scenarios.ts";
 /** Upper limit of `--runs`. More runs would take minutes without improving the statistics. */
 export const maxRuns = 100_000;
 
-/** A protocol in a comparison, with a function that runs the cluster under it. */
 export interface ComparedProtocol extends MeasuredRuns {
   readonly name: string;
   readonly decides: ProtocolService["decides"];
@@ -68,7 +67,7 @@ function isInputMistake({ fault }: LocatedError): boolean {
 }
 
 /**
- * Runs the cluster under each protocol and compares the results.
+ * Simulates the cluster with each protocol and compares the results.
  *
  * @param runs the number of runs with consecutive seeds, or undefined for a single run without statistics
  * @param progress called with the number of runs that a protocol has finished
@@ -103,7 +102,7 @@ function rowOf(
   if (count === undefined) return row;
   const gathering = new RunStatistics();
   gathering.add(first.run);
-  // A run that uses no randomness gives the same result for every seed, so it is not repeated.
+  // Repeat the run only if it used random numbers. Otherwise every seed gives the same result.
   if (first.drawn) {
     for (let at = 1; at < count; at++) {
       gathering.add(run(seedAfter(seed, at), true).run);
@@ -113,7 +112,6 @@ function rowOf(
   return { ...row, runs: gathering.finish(first.drawn) };
 }
 
-/** Renders a comparison in the given format. */
 export function formatComparison(
   comparison: Comparison,
   systems: readonly Pick<ComparedProtocol, "name" | "decides">[],

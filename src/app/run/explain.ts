@@ -1,4 +1,6 @@
-/** Renders a trace or a cluster of any protocol as tables or as an explanation. */
+/**
+ * Renders an election of any protocol as tables or as an explanation. The input is a trace, or a cluster to simulate.
+ */
 import type {
   ExplainOptions,
   ExplainResult,
@@ -30,9 +32,10 @@ export async function createTables(
 }
 
 /**
- * Explains a trace or a cluster.
+ * Explains the election in a trace, or simulates a cluster and explains its election.
  *
- * @throws InputError for options that the protocol does not support, or that name something missing from the trace
+ * @throws InputError if the protocol does not support an option, or an option names a server or round that the trace
+ * lacks
  */
 export async function explain(
   source: Source,

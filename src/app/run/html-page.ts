@@ -24,7 +24,7 @@ export async function loadPageRenderer(): Promise<PageRenderer> {
   return (animations, language, more = {}) => pageHtml({ ...files, pack }, animations, language, more);
 }
 
-/** Page data longer than this many characters is compressed. The simulator is always compressed. */
+/** The JSON data in the HTML page is compressed if it has more than this many characters. */
 const maxPlainDataLength = 60_000;
 
 interface Files extends Readonly<Record<"player" | "engine" | "style", string>> {
@@ -42,7 +42,7 @@ function pageHtml(
   const isLong = text.length > maxPlainDataLength;
   const canRun = more.description !== undefined || more.scenarios !== undefined;
   const title = animations[language]?.subject ?? "zk-elect";
-  // The content security policy blocks all network access, whatever the trace contains.
+  // Block all network access from the page, even if the trace contains malicious text.
   const policy = "default-src 'none'; script-src 'unsafe-inline'; style-src 'unsafe-inline'; img-src data:";
   return `<!doctype html>
 <html lang="${language}">

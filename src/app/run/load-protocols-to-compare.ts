@@ -23,7 +23,7 @@ interface ComparisonOptions {
 /**
  * Loads a scenario and the protocols to compare. A protocol that cannot run the scenario is skipped with a notice.
  *
- * @throws InputError for a bad scenario, or if a protocol that the options name cannot run it
+ * @throws InputError if the scenario is invalid, or a protocol that the user asked for cannot run it
  */
 export async function loadComparison(
   scenario: string | undefined,

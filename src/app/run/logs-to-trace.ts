@@ -13,7 +13,9 @@ import { openLogFiles } from "../logs/open-log-files.ts";
 import { traceElections } from "../logs/read-elections.ts";
 import type { Source } from "./explain.ts";
 
-/** Returns whether an argument is a directory, a mounted archive or a glob pattern, which can only refer to logs. */
+/**
+ * Returns whether an argument is a directory, an opened archive or a glob pattern. Such an argument always means logs.
+ */
 export function isDirectoryOrPattern(name: string, io: Io): boolean {
   if (name === "-") return io.archive?.(name) === "open";
   const found = io.find(name);
@@ -21,9 +23,8 @@ export function isDirectoryOrPattern(name: string, io: Io): boolean {
 }
 
 /**
- * Checks that a file named like a log is not really a trace or a scenario.
- *
- * @returns the result, and an `Io` that replays the bytes already read, because a pipe can be read only once
+ * Returns `isLog: true` if a file is named like a log and does not contain a trace or a scenario. Read the file through
+ * the returned `io`, which still has the bytes that this check consumed.
  */
 export async function detectLogFile(name: string, io: Io): Promise<{ readonly isLog: boolean; readonly io: Io }> {
   if (name === "-" || !isLogName(name) || io.find(name) !== "file") return { isLog: false, io };
@@ -41,11 +42,10 @@ export async function detectLogFile(name: string, io: Io): Promise<{ readonly is
 /** Matches the `servers` field that every scenario file has. */
 const describesServers = /^[\s{"]*(?:servers|服务器)"?\s*[:：]/m;
 
-/** Logs that have no election to explain. */
 export interface NoElection {
   /**
-   * The log records in which servers report that they run standalone. Empty if no log could be read. In that case, the
-   * read error has already been printed.
+   * The log records which show that the servers ran standalone. Empty if the logs were unreadable; that error has
+   * already been printed.
    */
   readonly standalone: readonly LogRecord[];
 }

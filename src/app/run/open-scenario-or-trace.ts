@@ -14,7 +14,7 @@ import type { ProtocolOptions } from "../protocols/scenarios.ts";
 import type { Source } from "./explain.ts";
 import type { NoElection } from "./logs-to-trace.ts";
 
-/** The opened input of `explain` or `quiz`, with the command-line arguments that name the input. */
+/** The opened input of `explain` or `quiz`. */
 export interface ResolvedSource {
   readonly source: Source;
   /** The arguments that open the same input again, or undefined if it came from a pipe. */
@@ -78,7 +78,9 @@ async function* bytesOf(first: string, rest: AsyncIterator<string>): AsyncGenera
   for (let next = await rest.next(); !next.done; next = await rest.next()) yield encoder.encode(next.value);
 }
 
-/** Rejects flags that change a scenario, because the input is a trace or a log. */
+/**
+ * Throws if the user gave a flag that changes a scenario, such as `--fail`. Call this if the input is a trace or a log.
+ */
 function checkFlags(flags: ScenarioFlags, options: ProtocolOptions): void {
   const given = new Set(flagsToArgv(flags, options).filter((word) => word.startsWith("--")));
   if (given.size > 0) throw new InputError([...given].map((path) => ({ path, fault: ["onlyScenario"] })));

@@ -19,23 +19,26 @@ interface TraceConsumer {
   line(line: AnyLine): void;
 }
 
-/** Throws an InputError that suggests `simulate` if the name given as a trace file is really a built-in scenario. */
+/**
+ * Throws an InputError if the user passed a built-in scenario's name instead of a trace file. The error suggests
+ * `simulate`.
+ */
 export function rejectScenarioName(name: string, io: Io): void {
   if (name === "-" || !builtinDescription(name) || io.find(name)) return;
   throw new InputError([{ fault: ["scenarioAsTrace", quote(name), formatShellCommand(["simulate", name])] }]);
 }
 
 /**
- * Streams a trace from a file or `-`, and returns its last line.
+ * Reads a trace from a file or `-`, and passes each line to a consumer. Returns the last line, which is the result.
  *
- * @param createConsumer called with the protocol that the header names
+ * @param createConsumer called with the protocol from the trace's header
  */
 export async function readTraceFile(
   file: string,
   { io, notify }: Context,
   createConsumer: (protocol: ProtocolService) => Promise<TraceConsumer>,
 ): Promise<AnyResult> {
-  // Load the trace reader on demand, because its schemas are slow to set up.
+  // Load the trace reader on demand, because creating its validation schemas is slow.
   const [{ readTraceInBatches }, { watchForGaps }] = await Promise.all([
     import("../../trace/read/read-trace.ts"),
     import("../../trace/read/missing-lines.ts"),
@@ -58,7 +61,7 @@ export async function readTraceFile(
   return result;
 }
 
-/** Returns an error that names the right command if the file is a log or a scenario instead of a trace. */
+/** If the user passed a log or a scenario instead of a trace, returns an error that suggests `trace` or `simulate`. */
 async function suggestOtherCommand(file: string, error: unknown, io: Io): Promise<InputError | undefined> {
   const isOther = error instanceof InputError && error.faults.some(({ fault: [kind] }) => kind === "notTrace");
   if (!isOther || file === "-") return undefined;

@@ -3,9 +3,9 @@ import { traceHeader } from "../../simulation/trace-header.ts";
 import type { AnyLine, AnyResult } from "../../trace/format/protocol-events.ts";
 import type { ProtocolService } from "./explain.ts";
 /**
- * Runs a cluster under a protocol and emits the whole trace: the header, each event, and the result.
+ * Simulates a cluster and passes each trace line to `emit`: the header, the events and the result.
  *
- * @param keepsEvents whether `emit` keeps the events after it returns
+ * @param keepsEvents true if `emit` stores the events for later use
  */
 export function simulateTrace(
   protocol: ProtocolService,

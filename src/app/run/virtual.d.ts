@@ -1,5 +1,8 @@
 declare module "virtual:page" {
-  /** The bundled source of the HTML page's player. `engine` is its simulator, and `style` is its CSS. */
+  /**
+   * The bundled files of the HTML page: the animation script (`player`), the simulator (`engine`) and the CSS
+   * (`style`).
+   */
   export const player: string;
   export const engine: string;
   export const style: string;

@@ -1,7 +1,4 @@
-/**
- * Builds the lessons of `zk-elect learn`. Each lesson's election is simulated to get its table of votes and its
- * questions.
- */
+/** Builds the lessons of `zk-elect learn`. Each lesson's election table and questions come from a simulation. */
 
 import type { Language } from "../../locales/languages.ts";
 import type { Block } from "../../render/output-block-types.ts";
@@ -61,10 +58,7 @@ export async function buildLesson(number: number, format: "table" | "markdown", 
   return { number, id, title, lines, shows, board, more, questions };
 }
 
-/**
- * Reorders a question's choices so that the right one has the given letter. Nothing changes if no choice has that
- * letter.
- */
+/** Reorders a question's choices so that the correct answer gets the given letter, if that letter exists. */
 function placeAnswer(question: QuizQuestion, letter: string | undefined): QuizQuestion {
   const { choices, answer } = question;
   const position = choices.findIndex(({ key }) => key === letter);

@@ -13,9 +13,7 @@ import { buildLesson, type Lesson, lessonIds, loadLessonMessages } from "./lesso
 import type { QuizQuestion } from "./quiz.ts";
 import { QuizFormatter } from "./quiz-format.ts";
 
-/**
- * Renders the playground page. It opens at lesson `first` (starting at 1) if given, otherwise at the first scenario.
- */
+/** Renders the playground page. It opens at lesson number `first`, or at the first scenario if `first` is undefined. */
 export async function renderPlayground(language: Language, first?: number): Promise<string> {
   const page = await loadPageRenderer();
   const scenarios = builtinScenarios().flatMap(({ name, title, protocol }) =>

@@ -39,8 +39,8 @@ export interface QuizDocument {
   readonly language: Language;
   readonly questions: readonly QuestionDocument[];
   /**
-   * A question without choices, which asks for a change to the scenario that makes `server` the leader. `example` is
-   * the smallest such change.
+   * A free-text question: which change to the scenario makes `server` the leader? `example` is the smallest change that
+   * works.
    */
   readonly open?: { readonly question: string; readonly server: number; readonly example: string };
 }
@@ -63,8 +63,8 @@ export class QuizFormatter {
   }
 
   /**
-   * Renders the feedback for a quiz answer. After a wrong answer about a random election (`isRandom`), the feedback
-   * includes the command that explains that election.
+   * Renders the feedback for a quiz answer. In a random quiz (`isRandom`), a wrong answer also gets the `explain`
+   * command for that election.
    */
   feedback(question: QuizQuestion, key: string | undefined, isRandom: boolean): Block[] {
     const { election } = question;

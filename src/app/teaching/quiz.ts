@@ -19,20 +19,16 @@ import { generateRandomElection } from "./random-election.ts";
 
 export type { RenderedQuestion };
 
-/** A quiz question. `election` holds the `simulate` arguments that reproduce the election, if such arguments exist. */
+/** A quiz question. `election` holds the arguments for `simulate` that reproduce the election, if that is possible. */
 export interface QuizQuestion extends RenderedQuestion {
   readonly election: readonly string[] | undefined;
 }
 
 interface QuestionFilter {
-  /** Keep only questions of these kinds. */
   readonly kinds?: readonly Question["kind"][];
-  /** Keep only the questions in which one of the wrong answers is based on this misunderstanding. */
+  /** Keep only the questions that offer this common mistake as a wrong answer. */
   readonly mistake?: Mistake | undefined;
-  /**
-   * How many questions have already been asked about earlier elections. The quiz uses these counts to vary its
-   * questions.
-   */
+  /** Counts of the questions asked so far. They help the quiz to avoid repeating itself. */
   readonly asked?: QuestionCounts;
 }
 
@@ -82,7 +78,7 @@ export async function* generateRandomQuiz(
 ): AsyncGenerator<QuizQuestion> {
   const asked: QuestionCounts = new Map();
   for (let number = 0; ; number++) {
-    // Space the seeds far apart, so that consecutive quiz seeds do not share elections.
+    // The large multiplier keeps the quizzes for seeds 1 and 2 from having almost the same elections.
     const flags = generateRandomElection((seed + number * 0x9e3779b1) >>> 0);
     const quiz = await createQuiz(
       { kind: "cluster", cluster: normalize(applyFlags(undefined, flags)) },

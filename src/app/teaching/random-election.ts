@@ -5,8 +5,8 @@ import { createSeededRandom } from "../../simulation/random.ts";
 const distinctZxids = 3;
 
 /**
- * Generates a random scenario for a quiz, with varying zxids and sometimes varying epochs. Either a leader fails, or
- * the servers start, sometimes with one of them late. The same seed gives the same scenario.
+ * Generates a random quiz scenario: either a leader crash, or a start-up in which one server may be late. The zxids
+ * vary, and sometimes the epochs too. The same seed gives the same scenario.
  *
  * @param seed 0 to 2^32-1
  */
@@ -20,8 +20,7 @@ export function generateRandomElection(seed: number): ScenarioFlags {
       .sort((a, b) => a.at - b.at)
       .map(({ sid }) => sid);
   const hasEpochs = next() < 0.2;
-  // Use at most four servers if the epochs differ. Votes then include the epoch, and five would not fit on a terminal
-  // line.
+  // If the epochs differ, each vote also shows its epoch. Only four such votes fit on a terminal line.
   const count = hasEpochs ? among([3, 4]) : among([3, 4, 5, 5, 5]);
   const sids = Array.from({ length: count }, (_, at) => at + 1);
   const lowest = 5 + below(90);

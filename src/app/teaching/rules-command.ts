@@ -50,7 +50,7 @@ interface RulesOutput {
 }
 
 /**
- * Renders a subject of `zk-elect rules` in the given format.
+ * Renders the output of `zk-elect rules` in the given format.
  *
  * @throws InputError for an unknown term
  */
@@ -78,7 +78,7 @@ function buildRulesOutput(subject: RulesSubject, language: Language): RulesOutpu
   return subject === "myths" ? allMyths(language) : lookUpPage(subject.term, language);
 }
 
-/** Builds the list of all misunderstandings, starting with those on the overview page. */
+/** Builds the output of `rules --myths`: all common misunderstandings, starting with those on the overview page. */
 function allMyths(language: Language): RulesOutput {
   const [rules, texts] = [rulesMessagesOf(language), mythMessagesOf(language)];
   const common = buildRulesData(rules).misunderstandings;

@@ -3,28 +3,27 @@ import type { Cluster } from "../../scenario/model/cluster.ts";
 import { parseChanges } from "../../scenario/what-if/parse-changes.ts";
 import { explain } from "../run/explain.ts";
 
-/** An open question: which change makes server `sid` the leader? The user's answer is checked by simulating it. */
+/** A free-text quiz question: which change to the scenario makes server `sid` the leader? */
 export interface WhatIfQuestion {
   readonly sid: number;
-  /** The sid of another server. The prompt uses it in an example of how to type a change. */
+  /** Any server other than `sid`. The prompt uses it to show the syntax of an answer without revealing the solution. */
   readonly other: number;
-  /** The smallest correct change, in the syntax of `explain --what-if`. */
+  /** The smallest change that makes `sid` the leader, in the syntax of `explain --what-if`. */
   readonly smallest: string;
 }
 
-/** The result of simulating the user's answer. */
 export interface WhatIfAttempt {
   readonly isRight: boolean;
   readonly leader: number | null;
-  /** The number of changes in the answer. A correct answer has exactly one. */
+  /** The number of scenario changes in the user's answer. A correct answer has exactly one. */
   readonly changes: number;
 }
 
 type Tools = Pick<ExplainTools, "style">;
 
 /**
- * The maximum number of losing servers that are tried as the subject of a what-if question. Each try simulates the
- * election about ten times.
+ * The maximum number of servers to try for the question "which change makes this server win?". Each try needs about ten
+ * simulations.
  */
 const maxRivals = 3;
 const maxServers = 50;

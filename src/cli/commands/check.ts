@@ -74,8 +74,8 @@ async function run(
   if (counterexample && options.property) {
     throw new InputError([{ path: "--property", fault: ["goesNotWith", "--counterexample"] }]);
   }
-  // With `--walks`, the seed applies only to the random walks, not to the scenario. Runs with different seeds then
-  // start from the same state.
+  // `--walks` tries random message orders. `--seed` then affects only those orders, so that every seed starts from the
+  // same cluster state.
   const { seed, ...unseeded } = toScenarioFlags(options);
   const flags = walks === undefined ? toScenarioFlags(options) : unseeded;
   const settings = parseSettings(options, walks === undefined ? undefined : seed);
@@ -134,8 +134,8 @@ function checkWithProgress(
 }
 
 /**
- * Prints a trace that violates the selected property. If no violation was found, prints a summary of the search to
- * standard error.
+ * Prints the trace of a run that breaks the rule chosen with `--counterexample`. If no such run was found, prints a
+ * summary of the search to standard error.
  */
 async function printCounterexample(result: CheckResult, options: CheckOptions, context: CommandContext): Promise<void> {
   const { io, language } = context;

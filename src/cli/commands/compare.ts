@@ -23,10 +23,7 @@ import type { CommandDefinition } from "./command.ts";
 const formats = ["table", "markdown", "csv", "json"] as const;
 
 interface CompareOptions extends Pick<ProtocolOptions, "set">, ScenarioOptions, TextOptions<(typeof formats)[number]> {
-  /**
-   * The protocols named with `--protocols`, in their standard order and without duplicates. Default: every protocol
-   * that can run the scenario.
-   */
+  /** The protocols from `--protocols`, without duplicates. Default: every protocol that can run the scenario. */
   protocols?: string[];
   runs?: number;
 }
@@ -54,7 +51,7 @@ function parseRuns(text: string): number {
   throw optionValueError("runs", ["integer", 1, maxRuns], text);
 }
 
-/** `zk-elect compare [scenario]`: runs the same cluster and the same failure under several protocols. */
+/** `zk-elect compare [scenario]`: simulates one scenario with several election protocols. */
 export const compareCommand: CommandDefinition<string | undefined, CompareOptions> = {
   define: () => addCompareOptions(new Command("compare").argument("[scenario]").allowExcessArguments()),
   run,

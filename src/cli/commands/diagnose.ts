@@ -37,7 +37,10 @@ export const diagnoseCommand: CommandDefinition<readonly string[], Options> = {
   run,
 };
 
-/** Parses a value of `--ignore`, such as `slow-disk,even-ensemble`, and appends it to the earlier values. */
+/**
+ * Parses a value of `--ignore`, such as `slow-disk,even-ensemble`. The option can be repeated, and `before` has the
+ * values so far.
+ */
 function parseKinds(text: string, before: readonly string[] = []): string[] {
   const known: readonly string[] = findingKinds;
   const kinds = text.split(",").map((kind) => kind.trim());

@@ -16,8 +16,6 @@ const noWidth = 10_000;
 /**
  * Renders an HTML page that animates the election, with the explanation below the animation. The page contains every
  * language.
- *
- * @param tools has no `style`, because the page uses its own style
  */
 export async function renderExplanationPage(
   source: Source,
@@ -35,8 +33,7 @@ export async function renderExplanationPage(
   const why: Record<string, string> = {};
   let met = true;
   for (const language of languages) {
-    // Explain the input once per language. A scenario is simulated again, but a trace can be read only once, so its
-    // saved lines are replayed.
+    // The loop reads the input once per language. A trace can be read only once, so use the lines saved in `placed`.
     const from: Source = source.kind === "cluster" ? source : { ...source, lines: once(placed) };
     const own = await explain(
       from,

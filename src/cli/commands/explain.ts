@@ -32,7 +32,7 @@ interface ExplainOptions extends ProtocolOptions, ScenarioOptions, TextOptions<(
   server?: number[];
   round?: { from: number; to: number };
   brief?: true;
-  /** Show every comparison of votes. */
+  /** `--full`: show every comparison of two votes. */
   full?: true;
   step?: number;
   source?: true;

@@ -7,8 +7,8 @@ import type { Language } from "../../locales/languages.ts";
 import { langOption, resolveLanguage } from "../options/language.ts";
 
 /**
- * `zk-elect help [command]`: prints the help of a command or a topic.
- * It replaces Commander's help command, which would print the whole help for a mistyped name.
+ * `zk-elect help [command]`: prints the help of a command or a topic. Commander's built-in help command is not used,
+ * because it answers a typo with the whole help text.
  */
 export function helpCommand(program: Command, io: Io): Command {
   return new Command("help")

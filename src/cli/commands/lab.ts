@@ -84,7 +84,7 @@ async function runOnServers(plan: Plan, options: LabOptions, context: CommandCon
   const { io, language } = context;
   const { keep, zookeeper, stay } = options;
   const messages = labMessagesOf(language);
-  // Import the code that runs the servers only now, so that `--help`, which loads every command, stays fast.
+  // Import this module late, because `--help` loads every command and must stay fast.
   const { createEnsembleFor, runPlan } = await import("../../lab/node/run-plan.ts");
   const onWait = () => notices.progress.update(() => messages.waiting(Math.floor(io.elapsedMs() / 1000)));
   const ensemble = await createEnsembleFor(plan, { keep, zookeeper, env: io.env, onWait }).catch((error) => {
@@ -114,7 +114,7 @@ async function runOnServers(plan: Plan, options: LabOptions, context: CommandCon
   }
 }
 
-/** Prints the trace of the real logs and the verdict, and returns the exit code. */
+/** Prints the real servers' election and whether it matches the simulation. Returns the exit code. */
 async function printRun(plan: Plan, labRun: LabRun, options: LabOptions, context: CommandContext, notices: LogNotices) {
   const { io, language } = context;
   const folder = options.keep?.replace(/\/*$/, "/") ?? "";
@@ -125,22 +125,23 @@ async function printRun(plan: Plan, labRun: LabRun, options: LabOptions, context
   const intro = isOnlyPrelude && verdict.kind === "agreement" ? `${messages.onlyPrelude}\n` : "";
   const report = intro + formatVerdict(verdict, formatDivergences(tally, language, undefined), messages);
   const isBoard = options.format === "table";
-  // Keep standard output for the trace alone, and print the verdict to standard error. `--quiet` hides only an
-  // agreement.
+  // The report goes to standard error, so that standard output has only the trace. `--quiet` hides it if the real
+  // servers matched the simulation.
   if (!isBoard) (verdict.kind === "agreement" ? io.notes : io.stderr).write(report);
-  // The verdict is printed below the table, where `| head` or `--output` could hide it. So also report a contradiction
-  // on standard error.
+  // If the real servers contradict the simulation, say so on standard error too. The report below the table is easy to
+  // miss with `| head` or `--output`.
   else if (verdict.kind === "contradiction" && !(io.stdout.isTTY && isStdout(options.output))) {
     notices.printError(messages.contradiction);
   }
   await writeOutput(io, options.output, async (output) => {
     const printer = await createTracePrinter(await loadProtocol(), options, output, context);
-    // Omit the table if the only election was the one that set up the initial leader. Its zxids are not those of the
-    // scenario.
+    // Omit the table if it would show only the setup election, which creates the scenario's initial leader. That
+    // election uses different zxids than the scenario.
     const isOmitted = isBoard && intro !== "";
     if (!isOmitted) for (const line of lines) printer.line(line);
     if (isBoard) output.write(isOmitted ? report : `\n${report}`);
-    // Flush the output to bypass the pager. An open pager would block the proxies that connect the running servers.
+    // With `--stay`, print directly instead of through a pager. A pager would block this process, which forwards the
+    // traffic between the running servers.
     if (options.stay) output.flush();
   });
   return { agreement: exitCode.done, contradiction: exitCode.negative, unfinished: exitCode.undecided }[verdict.kind];

@@ -25,7 +25,6 @@ import type { CommandDefinition } from "./command.ts";
 const formats = ["text", "markdown", "json", "html"] as const;
 
 interface Options extends TextOptions<(typeof formats)[number]> {
-  /** Whether to save the user's progress. */
   save: boolean;
 }
 
@@ -68,7 +67,6 @@ async function formatLessons(number: number | undefined, options: Options, conte
   return number === undefined ? formatOverview(options, context) : formatSheet(number, options, context);
 }
 
-/** Lists all lessons, without the user's progress. */
 function formatOverview(options: Options, context: CommandContext): string {
   const { language } = context;
   const { title, headings, lessons, next } = loadLessonMessages(language);
@@ -148,10 +146,7 @@ async function teach(first: number | undefined, options: Options, context: Comma
   }
 }
 
-/**
- * Returns the number of the lesson to open next: the last started lesson if it is unfinished, otherwise the following
- * lesson.
- */
+/** Returns the number of the lesson to open next. An unfinished lesson is opened again. */
 function nextAfter({ at, done }: LessonProgress): number {
   const next = done[at] === undefined ? at : at + 1;
   return Math.min(Math.max(next, 1), lessonIds.length);
@@ -180,8 +175,8 @@ async function askForLesson(next: number, { screen, texts }: PromptSession): Pro
 }
 
 /**
- * Prints a lesson's text and its table of votes on one screen. If the legend does not fit too, it is printed below the
- * table.
+ * Prints a lesson's text and its election table on one screen. The table's legend goes above the table if there is
+ * room, and otherwise below it.
  */
 async function printLesson(text: string, board: string, screen: Screen): Promise<void> {
   const [legend = "", table = "", ...footer] = board.trimEnd().split("\n\n");

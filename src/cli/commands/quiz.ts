@@ -23,9 +23,7 @@ import { exitCode, reportError } from "../terminal/report-error.ts";
 import { writeOutput } from "../terminal/write-output.ts";
 import type { CommandDefinition } from "./command.ts";
 
-/**
- * The default numbers of quiz questions: for a quiz about one election, and for a printed quiz about random elections.
- */
+/** The default number of questions in a quiz about one election. */
 const questionsPerElection = 6;
 const questionsPerSheet = 10;
 
@@ -46,7 +44,6 @@ function addQuizOptions(command: Command): Command {
   return addTextOptions(own, formats);
 }
 
-/** Upper limit of `--questions`. */
 export const maxQuestions = 1000;
 
 function parseQuestions(text: string): number {
@@ -95,9 +92,7 @@ async function run(scenario: string | undefined, options: QuizOptions, context: 
   return isRight ? exitCode.done : exitCode.negative;
 }
 
-/**
- * Builds a quiz about one election. Returns `NoElection` for the logs of standalone servers, which hold no elections.
- */
+/** Builds a quiz about one election. Returns `NoElection` if the input is the log of a standalone server. */
 async function quizOnOneElection(
   scenario: string | undefined,
   options: QuizOptions,
@@ -176,7 +171,9 @@ function parseAnswers(text: string, questions: readonly QuizQuestion[]): (string
   return questions.map((_, at) => (answers[at] === "-" ? undefined : answers[at] || undefined));
 }
 
-/** Asks each question, and then the what-if question, whose answer is checked by simulating it. */
+/**
+ * Runs an interactive quiz: the multiple-choice questions, and then a free-text question about changing the scenario.
+ */
 async function runSession({ questions, of, cluster, open }: QuizPlan, session: PromptSession, io: Io): Promise<void> {
   const { texts } = session;
   const { right, asked, stopped } = await askQuestions(questions, of, session);

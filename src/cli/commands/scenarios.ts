@@ -91,7 +91,7 @@ function json(value: unknown): string {
   return `${JSON.stringify(value, undefined, 2)}\n`;
 }
 
-/** Formats the scenario that a name matches. If it matches several, lists them instead. */
+/** Formats the built-in scenario whose name contains `part`. If several names match, lists them instead. */
 function formatScenario(part: string, options: Options, language: Language): string {
   const names = findMatchingScenarios(part);
   if (names.length > 1) {

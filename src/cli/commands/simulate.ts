@@ -15,7 +15,7 @@ import { createTracePrinter, expectationExitCode } from "../terminal/trace-print
 import { writeOutput } from "../terminal/write-output.ts";
 import type { CommandDefinition } from "./command.ts";
 
-/** `zk-elect simulate [scenario]`: runs a scenario and prints the table of votes, the message tables or a trace. */
+/** `zk-elect simulate [scenario]`: simulates a scenario, and prints the election as tables or as a trace. */
 export const simulateCommand: CommandDefinition<string | undefined, SimulateOptions> = {
   define: () => {
     const command = new Command("simulate").argument("[scenario]").option("--play");

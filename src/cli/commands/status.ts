@@ -46,8 +46,8 @@ function parseTimeout(text: string): number {
 }
 
 /**
- * Parses the optional value of `--watch`, an interval in seconds. A value such as `zk1:2181` is treated as a server
- * address.
+ * Parses the optional value of `--watch`, an interval in seconds. In `--watch zk1:2181`, the value is really a server
+ * address, so it is returned in `servers`.
  */
 function parseWatch(value: string | true): { readonly intervalMs: number; readonly servers: readonly string[] } {
   if (value === true) return { intervalMs: 1000, servers: [] };
@@ -90,7 +90,8 @@ async function printScenario(
     io.stderr.write(`zk-elect: ${statusMessagesOf(language).yaml.impossible}\n`);
     return verdict === "problems" ? exitCode.negative : exitCode.undecided;
   }
-  // Also print the caveats to standard error. The YAML has them as comments, but the user does not see piped YAML.
+  // Print the warnings to standard error too. They are comments in the YAML, but the user will not see those if the
+  // output is piped.
   for (const caveat of scenario.caveats) io.notes.write(`zk-elect: ${caveat}\n`);
   await writeOutput(io, options.output, (output) => output.write(scenario.yaml));
   return verdictCode[verdict];

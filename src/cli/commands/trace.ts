@@ -32,7 +32,7 @@ interface TraceOptions extends Omit<TraceOutputOptions, "format"> {
    * `--replay`.
    */
   format: Format | "document";
-  /** Whether the user chose a format, as opposed to getting the default. */
+  /** Whether the user chose the format explicitly. */
   asked: boolean;
   list?: true;
   all?: true;
@@ -71,7 +71,8 @@ async function run(
   const { io } = context;
   if (args.length === 0 && !io.stdinIsPiped) throw new InputError([{ fault: ["noLogs"] }]);
   const asked = command.getOptionValueSource("format") !== "default";
-  // On a terminal, show log files as a table of votes by default. Piped input stays NDJSON, because it may never end.
+  // On a terminal, the default output is the election table. For piped input it is NDJSON, because the input may never
+  // end.
   const showsBoard = !asked && io.stdout.isTTY && isStdout(options.output) && args.length > 0 && !args.includes("-");
   const format = showsBoard ? "table" : options.format;
   return traceLogs(args.length === 0 ? ["-"] : args, { ...options, format, asked }, context);
@@ -107,7 +108,6 @@ async function traceLogs(args: readonly string[], options: TraceOptions, context
   return isRefused ? exitCode.badInput : code;
 }
 
-/** Rejects options that cannot be combined. */
 function checkConflicts({
   list: isList,
   replay: isReplay,
@@ -140,7 +140,6 @@ function parseNumber(text: string): number {
   throw optionValueError("election", ["electionNumber"], text);
 }
 
-/** The inputs for printing the output of `trace`: the open logs, which of their elections to print, and where. */
 interface PrintJob {
   readonly logs: OpenLogs;
   readonly wanted: ElectionFilter;
@@ -150,7 +149,7 @@ interface PrintJob {
   readonly selection: ElectionSelection;
 }
 
-/** Prints the selected elections in the chosen format: a trace, a table of votes, or message tables. */
+/** Prints the selected elections in the chosen format, such as NDJSON or the election table. */
 async function printElectionTrace(
   { logs, selection, wanted, options, output, notices }: PrintJob,
   context: CommandContext,
@@ -164,7 +163,7 @@ async function printElectionTrace(
     options.all ? "all" : wanted,
     (line) => printer.line(line),
     (found, all) => checkElectionsFound(found, all, selection, "--"),
-    // Only NDJSON can be streamed. A picture or a table needs every line first.
+    // Only NDJSON can be printed while the logs are still being read. Other formats need the whole trace first.
     format === "ndjson" ? () => output.flush() : undefined,
   );
   if (elections === 0) notices.note(messages.noElection);
@@ -174,7 +173,6 @@ async function printElectionTrace(
   return exitCode.done;
 }
 
-/** Lists the selected elections, one per line. */
 async function printElectionList(job: PrintJob, { io, language }: CommandContext): Promise<number> {
   const { options, output, notices } = job;
   const format = options.format === "markdown" || options.format === "csv" ? options.format : dataFormat(options);
@@ -187,8 +185,8 @@ async function printElectionList(job: PrintJob, { io, language }: CommandContext
     output.flush();
   });
   const isNone = tally.elections.length === 0;
-  // Print the list unless it was already streamed. Print nothing for an empty text list, because column names alone
-  // would mislead a script that counts lines.
+  // Plain text was already printed row by row, so print the other formats here. An empty text list gets no headings,
+  // because scripts may count its lines.
   if (printed === 0 && (format || !isNone)) output.write(formatElections(tally, language, format, width));
   notices.end();
   if (isNone) notices.note(notices.messages.noElection);

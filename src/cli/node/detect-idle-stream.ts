@@ -1,11 +1,12 @@
 /**
- * A stream counts as idle after this many ms without data. A busy program that writes to the stream usually pauses for
- * less.
+ * A stream counts as idle after this many ms without data. Shorter pauses are normal even while a program is still
+ * writing.
  */
 const idleMs = 1500;
 
 /**
- * Passes chunks through and adds an empty chunk whenever the stream is idle, so that readers can report on a live log.
+ * Passes a stream through, and yields an empty chunk whenever it is idle. With `tail -f`, this tells the caller to
+ * print its results so far.
  */
 export async function* markIdlePeriods(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   const rest = chunks[Symbol.asyncIterator]();

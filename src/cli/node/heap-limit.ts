@@ -7,7 +7,7 @@
  * The total input size in bytes above which the garbage collector is tuned. Smaller input needs little memory anyway.
  */
 const tuningThresholdBytes = 4 << 20;
-/** Size in bytes at which V8's young generation stops growing. */
+/** The size limit, in bytes, for V8's young generation (the part of the heap for new objects). */
 const maxYoungBytes = 16_000_000;
 
 type V8 = typeof import("node:v8");
@@ -16,7 +16,10 @@ let v8: V8 | undefined;
 let bytesRead = 0;
 let isCapped = false;
 
-/** Passes chunks through unchanged. Once enough bytes have been read, it tunes V8 for short-lived objects. */
+/**
+ * Passes a stream through unchanged. If the input turns out to be large, it tunes V8's garbage collector to use less
+ * memory.
+ */
 export async function* limitHeapGrowth(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   for await (const chunk of chunks) {
     if (bytesRead + chunk.length > tuningThresholdBytes) {
@@ -32,12 +35,12 @@ export async function* limitHeapGrowth(chunks: AsyncIterable<Uint8Array>): Async
 
 function collectSooner({ setFlagsFromString }: V8): void {
   setFlagsFromString("--heap-growing-percent=30");
-  // Turn off V8's pretenuring. The first records of a log live long, so V8 would allocate all later, short-lived
-  // records in the old generation too.
+  // V8 sees that the first log records live long, and assumes that later ones will too (pretenuring). That wastes
+  // memory, so turn it off.
   setFlagsFromString("--no-allocation-site-pretenuring");
 }
 
-/** Stops V8's young generation from growing once its size has reached `maxYoungBytes`. */
+/** Stops V8's heap for new objects (the young generation) from growing beyond `maxYoungBytes`. */
 function capYoungGeneration({ getHeapSpaceStatistics, setFlagsFromString }: V8): void {
   if (isCapped) return;
   const young = getHeapSpaceStatistics().find(({ space_name: name }) => name === "new_space");
@@ -53,8 +56,8 @@ function capYoungGeneration({ getHeapSpaceStatistics, setFlagsFromString }: V8):
 const largeEnsemble = 200;
 
 /**
- * Tunes V8 for the simulation of a large ensemble. V8 may otherwise allocate all short-lived notifications in the old
- * generation, which doubles both time and memory.
+ * Tunes V8's garbage collector for simulating a large ensemble. Otherwise V8 may treat the many short-lived vote
+ * messages as long-lived, which doubles time and memory.
  */
 export async function prepareHeapFor(servers: number): Promise<void> {
   if (servers <= largeEnsemble) return;

@@ -144,7 +144,7 @@ function isRegular(file: string): boolean {
 const maxNameBytes = 255;
 
 function find(file: string): "file" | "directory" | undefined {
-  // The argument may be an inline scenario that is too long for a file name. Skip `stat`, which would throw for it.
+  // The "file name" may really be a long scenario typed as an argument. `stat` would throw for such a long name.
   if (/\s/.test(file) && file.split(/[\\/]/).some((name) => Buffer.byteLength(name) > maxNameBytes)) return undefined;
   const found = fs.statSync(file, { throwIfNoEntry: false });
   if (!found) return undefined;
@@ -152,9 +152,8 @@ function find(file: string): "file" | "directory" | undefined {
 }
 
 /**
- * Creates a sink for standard output or standard error. Node's stream is opened only for a terminal, to get the width,
- * because opening the stream would make a pipe non-blocking. A width of 0, as under `script` or in a container, counts
- * as unknown.
+ * Creates a writer for standard output or standard error. `stream` is called only for a terminal, because accessing
+ * Node's stream makes a pipe non-blocking. Some containers report a terminal width of 0, which counts as unknown.
  */
 function createSink(fd: 1 | 2, stream: () => NodeJS.WriteStream): Sink {
   const isTTY = isTerminal(fd);
@@ -167,8 +166,8 @@ function createStdout(): Terminal {
 }
 
 /**
- * Shows text in ZK_ELECT_PAGER, PAGER or less, in that order, like git. Returns false if paging is disabled (an empty
- * value, `cat` or a dumb terminal) or the pager cannot be started.
+ * Shows text in the user's pager: ZK_ELECT_PAGER, or else PAGER, or else `less`. Returns false if the pager cannot be
+ * started or is disabled (empty, `cat`, or TERM=dumb).
  */
 async function page(text: string): Promise<boolean> {
   const { env } = process;
@@ -186,7 +185,9 @@ async function page(text: string): Promise<boolean> {
   return status !== 127 && status !== 126;
 }
 
-/** Wraps a sink so that write errors are ignored. A failure of standard error cannot be reported anywhere. */
+/**
+ * Wraps an output stream so that write errors are ignored. If standard error fails, there is nowhere to report that.
+ */
 function ignoreWriteErrors(to: Sink): Sink {
   const write = (text: string) => {
     try {
@@ -197,8 +198,8 @@ function ignoreWriteErrors(to: Sink): Sink {
 }
 
 /**
- * Returns the path of the lesson progress file. It follows the XDG Base Directory Specification, which ignores relative
- * paths.
+ * Returns the path of the file that stores lesson progress. A relative XDG_STATE_HOME is ignored, as the XDG
+ * specification requires.
  */
 function stateFile(): string | undefined {
   const { XDG_STATE_HOME: given = "", HOME: home = "" } = process.env;

@@ -4,8 +4,8 @@ import type { SecureContext } from "node:tls";
 import type { ClientOptions, Network, Reply, Request, Send } from "../../live/network.ts";
 
 /**
- * The maximum size of a server's response, in bytes. The largest real response is that to `mntr`: about 20 KB, or more
- * with many top-level znodes.
+ * The maximum size of a server's response, in bytes. Even `mntr` returns only about 20 KB, or more with many top-level
+ * znodes.
  */
 export const maxResponseBytes = 1 << 20;
 
@@ -38,8 +38,8 @@ async function send(request: Request, timeoutMs: number, secureContext: SecureCo
       socket.on("data", (chunk) => exchange.add(chunk));
       socket.on("end", () => exchange.end());
       socket.on("error", (error) => exchange.fail(error));
-      // Send only the four-letter command, without a newline. The server resets the connection if any bytes remain
-      // unread.
+      // Send the four-letter command without a newline. The server reads only four bytes, and any extra byte causes a
+      // connection reset.
       socket.write(request.word);
       return;
     }
@@ -95,8 +95,8 @@ class Exchange {
   fail(error: unknown): void {
     const code = errorCodeOf(error);
     if (this.#phase === "connecting") this.finish({ failure: "connect", code });
-    // An SSL error after the handshake is a TLS failure too. With TLS 1.3, the server rejects a client certificate only
-    // then.
+    // A TLS error can also come after the handshake: with TLS 1.3, that is when the server rejects a client
+    // certificate.
     else if (this.#phase === "handshake" || code.startsWith("ERR_SSL_")) this.finish({ failure: "tls", code });
     // The codes of Node's HTTP parser start with HPE.
     else if (code.startsWith("HPE_")) this.finish({ failure: "malformed" });
@@ -109,7 +109,10 @@ class Exchange {
   }
 }
 
-/** Returns only the code of an error, because its message can quote the server's certificate. */
+/**
+ * Returns an error's code, such as ECONNREFUSED. The message is not used, because it can contain text from the server's
+ * certificate.
+ */
 function errorCodeOf(error: unknown): string {
   return String((error as NodeJS.ErrnoException).code ?? "ERROR");
 }

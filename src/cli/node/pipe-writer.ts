@@ -1,7 +1,7 @@
 /** Uses Linux's /proc to detect whether another process writes to the pipe on standard input. */
 import { readdirSync, readFileSync, readlinkSync } from "node:fs";
 
-/** Mask for the access mode in a file's open flags: O_WRONLY or O_RDWR. */
+/** The bits in a file's open flags that mean write access: O_WRONLY and O_RDWR. */
 const writeModeMask = 0o3;
 
 /**

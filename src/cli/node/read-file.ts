@@ -3,16 +3,16 @@ import * as fs from "node:fs";
 
 /** Size of the first chunk, in bytes. It is large because the file type is detected from it. */
 const firstChunkBytes = 1 << 20;
-/** Size of later chunks, in bytes: small enough to stay in the CPU cache while they are searched. */
+/** Size of each chunk after the first, in bytes: small enough to stay in the CPU cache while it is searched. */
 const chunkBytes = 1 << 18;
-/** Number of chunks to read before yielding to the event loop, so that signals are handled. */
+/** After this many chunks, reading pauses briefly so that Node can handle signals such as Ctrl-C. */
 const chunksPerTick = 32;
-/** Chunks read so far from all files. The count is shared so that many short files also yield to the event loop. */
+/** The number of chunks read from all files together, so that reading many short files also pauses for signals. */
 let chunksRead = 0;
 
 /**
- * Yields a file's bytes in one reused buffer. A growing file is read only up to its size at the start. Regular files
- * are read synchronously, which is faster. Pipes are read asynchronously, because they can block for a long time.
+ * Yields a file's bytes in one reused buffer. Data appended after opening is not read. Regular files are read
+ * synchronously, which is faster. Pipes are read asynchronously, because they can block for a long time.
  */
 export async function* readFileBytes(file: string): AsyncGenerator<Uint8Array> {
   const found = fs.statSync(file);

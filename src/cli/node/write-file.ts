@@ -11,10 +11,10 @@ export function writeAll(fd: number, text: string): void {
       at += fs.writeSync(fd, bytes, at);
     } catch (error) {
       const { code } = error as NodeJS.ErrnoException;
-      // If the pipe is really a socket, a reader that exits with unread data causes ECONNRESET instead of EPIPE.
+      // Both codes mean that the program reading this output has exited. ECONNRESET occurs if the output is a socket.
       if (code === "EPIPE" || code === "ECONNRESET") throw new ClosedPipeError();
       if (code !== "EAGAIN") throw error;
-      // The pipe is full, and another process made it non-blocking. Wait briefly for the reader.
+      // EAGAIN means that the output is a non-blocking pipe and is full. Wait 5 ms, and try again.
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 5);
     }
   }
@@ -38,8 +38,8 @@ function createDirect(file: string): OutputFile {
 }
 
 /**
- * Creates an output file that is replaced atomically on commit. Until then, the data goes to an unlinked temporary
- * file, so a killed process leaves nothing behind.
+ * Creates an output file that replaces `target` atomically on commit. The temporary file is unlinked as soon as it is
+ * open, so a killed process leaves nothing behind.
  *
  * @param mode the permissions of the existing file, if there is one
  */

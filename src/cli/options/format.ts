@@ -19,7 +19,7 @@ const formatsByExtension: Readonly<Record<string, readonly string[]>> = {
   jsonl: ["ndjson"],
 };
 
-/** Returns the known format that a typed name or extension means. */
+/** Converts a format name that the user typed to one of the `known` formats. Example: `md` gives `markdown`. */
 export function resolveFormatName<T extends string>(typed: string, known: readonly T[]): T | undefined {
   const name = typed.toLowerCase();
   const others = Object.hasOwn(formatsByExtension, name) ? (formatsByExtension[name] ?? []) : [];
@@ -28,7 +28,7 @@ export function resolveFormatName<T extends string>(typed: string, known: readon
   return meant.flatMap((one) => known.find((each) => each === one) ?? [])[0];
 }
 
-/** Format names that other tools, such as kubectl, accept after `-o`. They are rejected as output file names. */
+/** Users of kubectl may type `-o yaml` to choose a format. Here `-o` names a file, so these words are rejected. */
 const foreignFormats: readonly string[] = ["yaml", "wide"];
 
 /** Extensions of image and document formats that zk-elect cannot write. */

@@ -33,7 +33,7 @@ export function resolveLanguage(lang: Language | undefined, env: Io["env"]): Lan
   return lang ?? languageOfLocale(env["ZK_ELECT_LANG"] || env["LC_ALL"] || env["LC_MESSAGES"] || env["LANG"] || "");
 }
 
-/** Finds the language in raw arguments, so that usage errors can be translated even if parsing fails. */
+/** Finds `--lang` in the unparsed arguments, so that even a parse error is shown in the user's language. */
 export function languageFromArgv(argv: readonly string[], env: Io["env"]): Language {
   const end = argv.indexOf("--");
   const options = end === -1 ? argv : argv.slice(0, end);

@@ -16,7 +16,7 @@ import { langOption } from "./language.ts";
 export const traceOutputFormats = ["table", "markdown", "csv", "ndjson", "json", ...pictureFormats, "html"] as const;
 export type Format = (typeof traceOutputFormats)[number];
 
-/** The options of the commands that print an election as a trace, a table of votes, or message tables. */
+/** The options of the commands that print an election as tables or as a trace. */
 export interface TraceOutputOptions {
   format: Format;
   output?: string;
@@ -26,9 +26,9 @@ export interface TraceOutputOptions {
   rounds?: { from: number; to: number };
   server?: number[];
   phases?: true;
-  /** `--messages`: show tables with every message instead of the single table of votes. */
+  /** `--messages`: show every message between the servers, instead of the summarized election table. */
   messages?: true;
-  /** Show every step, even in a long scenario. */
+  /** `--full`: show every scenario step, even in a long scenario. */
   full?: true;
   step?: number;
 }
@@ -71,9 +71,8 @@ export interface TextOptions<Format extends string> {
 }
 
 /**
- * Adds the `TextOptions` to a command. If both `--json` and `--format` are given, the last one wins. Every command
- * accepts the format `document` (JSON with `type` and `version`). If `formats` does not list that format, `json` is
- * used instead.
+ * Adds the `TextOptions` to a command. If both `--json` and `--format` are given, the last one wins. If `formats` lacks
+ * `document`, then `--format document` means `json`.
  *
  * @param formats the supported formats; the first is the default
  */
@@ -97,7 +96,6 @@ export function addTextOptions(command: Command, formats: readonly [string, ...s
     .option("--no-color");
 }
 
-/** Creates the `--output` option, which rejects an empty file name. */
 export function outputOption(): Option {
   return new Option("-o, --output <file>").argParser((file: string) => {
     if (file.trim() === "") throw optionValueError("output", ["fileName"], file);
@@ -105,12 +103,11 @@ export function outputOption(): Option {
   });
 }
 
-/** Creates the error for an invalid option value. */
 export function optionValueError(option: string, expected: MessagePart, found: string): InputError {
   return new InputError([{ path: `--${option}`, fault: ["expected", expected, ["written", quote(found)]] }]);
 }
 
-/** Returns a parser for `--format` that accepts the given formats and their file extensions. */
+/** Returns a parser for `--format`. It also accepts a file extension, such as `md` for `markdown`. */
 export function formatParser<T extends string>(known: readonly T[]): (text: string) => T {
   return (text) => {
     const format = resolveFormatName(text, known);
@@ -177,7 +174,6 @@ function colorLevel(wanted: boolean, terminal: boolean, env: Io["env"]): 0 | 1 {
   return terminal && env["TERM"] !== "dumb" ? 1 : 0;
 }
 
-/** Returns whether output goes to standard output: `--output` is absent or `-`. */
 export function isStdout(file: string | undefined): file is undefined | "-" {
   return file === undefined || file === "-";
 }

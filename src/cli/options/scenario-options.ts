@@ -21,8 +21,8 @@ const singleUseFlags = {
 type SingleUseFlag = keyof typeof singleUseFlags;
 
 /**
- * The scenario flags as Commander parses them. Each single-use flag keeps all its values, so that a repeated flag can
- * be reported. `steps` holds flags such as `--fail`, in command-line order.
+ * The scenario flags as Commander parses them. Even a flag such as `--servers` holds an array, so that giving it twice
+ * can be reported. `steps` holds flags such as `--fail`, in command-line order.
  */
 export type ScenarioOptions = { readonly [Flag in SingleUseFlag]?: readonly string[] } & {
   readonly steps?: readonly StepFlag[];
@@ -48,7 +48,7 @@ export function addScenarioOptions(command: Command): Command {
 /**
  * Converts parsed command-line options to scenario flags.
  *
- * @throws {InputError} for each single-use flag that was given twice
+ * @throws {InputError} if a flag such as `--servers` was given twice
  */
 export function toScenarioFlags(options: ScenarioOptions): ScenarioFlags {
   const flags: Record<string, string> = {};

@@ -1,6 +1,5 @@
 import type { Io } from "../../app/files/io-interface.ts";
 
-/** The user's saved progress in `zk-elect learn`. */
 export interface LessonProgress {
   /** The number of the most recently started lesson, or 0. */
   readonly at: number;
@@ -28,7 +27,6 @@ function isCount(value: unknown): value is number {
   return Number.isSafeInteger(value) && Number(value) >= 0;
 }
 
-/** Saves the progress and returns whether that succeeded. */
 export function saveProgress(progress: LessonProgress, io: Io): boolean {
   return io.remember(`${JSON.stringify({ version: 1, ...progress })}\n`);
 }

@@ -17,14 +17,14 @@ import { ProgressLine } from "./progress.ts";
 /** The maximum number of log files for which the same warning is printed. Further files are only counted. */
 const maxFilesPerWarning = 10;
 
-/** Adds to a command's context the ability to print progress and warnings while logs are read. */
+/** Extends a command's context so that it can print progress and warnings while logs are read. */
 export function withLogNotices(context: CommandContext): CommandContext & LogContext {
   return { ...context, createLogListener: () => new LogNotices(context) };
 }
 
 /**
- * Returns the message that says that the servers ran standalone, so their logs have no election. `records` are the log
- * lines that show it.
+ * Formats the message that the logs have no election because the servers ran standalone. `records` are the log lines
+ * that show standalone mode.
  */
 export function formatStandaloneNotice(records: NoElection["standalone"], language: Language): string {
   const [first] = records;
@@ -79,7 +79,6 @@ export class LogNotices implements LogListener {
     this.printError(formatLocatedError(error, this.#language));
   }
 
-  /** Prints a warning about a log file. The same warning is printed for at most `maxFilesPerWarning` files. */
   warn(warning: LogWarning): void {
     const { file, line, args } = warning;
     if (args[0] === "told") return;
@@ -90,7 +89,7 @@ export class LogNotices implements LogListener {
     this.note(formatProblem({ file, ...(line !== undefined && { line }), message }));
   }
 
-  /** Prints how many more files had each repeated warning. */
+  /** Prints a summary, such as "3 more files", for each warning that exceeded `maxFilesPerWarning`. */
   end(): void {
     this.progress.clear();
     for (const [message, { size }] of this.#files) {

@@ -16,7 +16,7 @@ export class Screen {
   readonly #typed: AsyncIterator<string>;
   /** The number of lines printed since the user last typed. */
   #used = 0;
-  /** The number of lines of the previous screen, including its prompt. */
+  /** The height of the last prompt together with the text above it, in lines. `erase` removes this many lines. */
   #previous = 0;
   #hasQuit = false;
 
@@ -26,7 +26,6 @@ export class Screen {
     this.#typed = splitIntoLines(io.stdin());
   }
 
-  /** Whether nothing has been printed yet. */
   get isEmpty(): boolean {
     return this.#used + this.#previous === 0;
   }
@@ -36,7 +35,7 @@ export class Screen {
     return Math.max(1, (this.#io.stdout.rows || Number.POSITIVE_INFINITY) - promptHeight);
   }
 
-  /** Returns the number of lines that the text takes. The terminal wraps a line that is too wide. */
+  /** Returns the number of terminal lines that the text needs, including wrapped lines. */
   heightOf(text: string): number {
     const columns = this.#io.stdout.columns || Number.POSITIVE_INFINITY;
     const lines = text.replace(/\n$/, "").split("\n");

@@ -32,8 +32,7 @@ export function protectInputs(io: Io): Io {
       const made = io.create(file);
       const commit = () => {
         try {
-          // Check again that the output file is not an input, because it may have been read after the output was
-          // opened.
+          // Check again, because the program may have read this file as an input since the output was opened.
           check(file);
         } catch (error) {
           made.discard();

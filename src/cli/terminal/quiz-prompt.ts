@@ -12,7 +12,6 @@ export interface PromptSession {
   readonly texts: QuizFormatter;
 }
 
-/** The user's result in a quiz or lesson. */
 export interface Score {
   readonly right: number;
   readonly asked: number;

@@ -10,13 +10,13 @@ interface BoardParts {
   readonly legend: string;
   readonly columnHeadings: string;
   readonly rows: readonly string[];
-  /** The text below the election table. This text starts with an empty line. */
+  /** The text below the election table, starting with an empty line. */
   readonly footer: string;
 }
 
 /**
- * Shows a rendered election table one row at a time, and the result at the end. Enter advances, a number jumps to that
- * row, and `q` quits. Text without an election table is shown one screen at a time.
+ * Shows an election table one row at a time, and then the result. Enter shows the next row, a number jumps to that row,
+ * and `q` quits. If `text` has no table, it is shown one screen at a time.
  */
 export async function playBoard(text: string, language: Language, io: Io): Promise<void> {
   const screen = new Screen(io, language);
@@ -35,12 +35,12 @@ export async function playBoard(text: string, language: Language, io: Io): Promi
 }
 
 /**
- * Renders the first `shown` rows of the election table. If the result is taller than the screen, the legend is dropped
- * first, and then the oldest rows.
+ * Renders the first `shown` rows of the election table. To fit the screen, it drops the legend, and then rows from the
+ * top.
  */
 function renderFrame({ legend, columnHeadings, rows }: BoardParts, shown: number, screen: Screen): string {
-  // Leave one spare line for the user's Enter. Otherwise the top of the frame would scroll away and could not be
-  // erased.
+  // Keep one line free, because pressing Enter adds a line. Otherwise the top of the table would scroll away and could
+  // not be erased.
   const fits = (frame: string) => screen.heightOf(frame) < screen.capacity;
   const from = (first: number) => columnHeadings + rows.slice(first, shown).join("");
   if (fits(legend + from(0))) return legend + from(0);
@@ -49,7 +49,6 @@ function renderFrame({ legend, columnHeadings, rows }: BoardParts, shown: number
   return from(first);
 }
 
-/** Matches ANSI colour escape sequences. */
 const colourEscape = /\p{Cc}\[[\d;]*m/gu;
 
 /** Splits a rendered election table into its parts. Returns undefined if the text has no such table. */
@@ -64,7 +63,7 @@ function splitBoard(text: string): BoardParts | undefined {
   const end = blank < 0 ? lines.length : blank;
   const rows: string[] = [];
   for (let at = head + 1; at < end; at++) {
-    // A line with no cells is the continuation of a wrapped row label.
+    // A long row label wraps onto extra lines, which have no cells. Join such a line to the row above.
     const isContinuation = rows.length > 0 && (plain[at]?.length ?? 0) <= labelWidth;
     rows.push(`${isContinuation ? rows.pop() : ""}${lines[at]}`);
   }

@@ -1,4 +1,7 @@
-/** Suggests commands to run next, below an election on a terminal. Prints nothing for a pipe or a file. */
+/**
+ * Prints suggestions for the next command to try, below the output of `simulate` and `explain`. They appear only on a
+ * terminal.
+ */
 
 import type { Example } from "../../locales/en/help.ts";
 import type { NoticeMessages } from "../../locales/en/notices.ts";
@@ -13,7 +16,7 @@ import { isStdout } from "../options/output-options.ts";
 import { formatExamples } from "../usage/help-format.ts";
 import type { CommandContext } from "./command-context.ts";
 
-/** The parts of an election's result that decide which follow-up commands are suggested, such as `--why-not 4`. */
+/** The facts about an election's result that are needed to suggest a command such as `explain --why-not 4`. */
 export interface ElectionEnding {
   readonly leader: number | null;
   /**
@@ -58,8 +61,8 @@ interface Shown {
   /** Whether the output already shows every message. */
   readonly messages: boolean;
   /**
-   * The cluster of the default example, if that example was run. The suggested commands then show the flags that define
-   * the same cluster.
+   * The cluster, if the user ran `simulate` without arguments. One suggestion then shows how to build that cluster with
+   * flags.
    */
   readonly fromFlags: Cluster | undefined;
 }
