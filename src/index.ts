@@ -3,7 +3,7 @@
 import { setErrorFormatter } from "./errors/default-messages.ts";
 import { formatErrorCode } from "./locales/format-error.ts";
 
-// The core reports errors as language-independent codes. The library formats them in English.
+// Make the library's errors show English messages instead of raw error codes.
 setErrorFormatter(formatErrorCode);
 
 export { builtin, readScenario } from "./app/protocols/scenarios.ts";

@@ -3,9 +3,8 @@ import type { ErrorCode, UnknownNameKind } from "./error-codes.ts";
 import { quote } from "./quote-value.ts";
 
 /**
- * Returns the known word closest to `word` if it is close enough to be a typo: at most one edit per three letters,
- * ignoring case. An edit is an insertion, a deletion, a substitution or a swap of two neighbours. On a tie, the first
- * word wins.
+ * Corrects a typo: returns the closest known word, ignoring case. It allows one mistake per three letters. On a tie,
+ * the first known word wins.
  */
 export function findClosestWord(word: string, known: readonly string[]): string | undefined {
   const typed = word.slice(0, 100).toLowerCase();
@@ -18,10 +17,7 @@ export function findClosestWord(word: string, known: readonly string[]): string 
   return best;
 }
 
-/**
- * Synonyms for "did you mean" suggestions. Each key is a zk-elect command, option, field or protocol name. Its value
- * lists the words that a user might type instead, such as "crash" for `fail`.
- */
+/** Words that a user might type instead of a zk-elect name. Example: "crash" leads to the suggestion `fail`. */
 const synonyms: Readonly<Record<string, string>> = {
   fail: "crash crashes kill stop down die dead shutdown terminate failure fault",
   start: "up boot launch begin",
@@ -54,7 +50,6 @@ const synonyms: Readonly<Record<string, string>> = {
 /** Maps systems that are not simulated to the protocol they use for elections. */
 const protocolOfSystem: Readonly<Record<string, string>> = { kraft: "raft", etcd: "raft", consul: "raft" };
 
-/** Abbreviations of protocol names. */
 const shortNames: Readonly<Record<string, string>> = {
   zk: "zookeeper",
   zab: "zookeeper",
@@ -82,7 +77,7 @@ function isSynonym(word: string, name: string): boolean {
   return Object.hasOwn(synonyms, name) && synonyms[name]?.split(" ").includes(word.toLowerCase()) === true;
 }
 
-/** The minimum length of an incomplete name for which completions are suggested. */
+/** The user must type at least this many characters before a name is completed. */
 const minPartialLength = 2;
 /** The maximum number of suggestions. If more words match, none is suggested. */
 const maxSuggestions = 3;
@@ -98,8 +93,8 @@ function findPartialMatches(word: string, known: readonly string[]): string[] {
 }
 
 /**
- * Returns the edit distance between two words: the number of insertions, deletions, substitutions and swaps of
- * neighbours (optimal string alignment).
+ * Counts the edits that turn `a` into `b` (optimal string alignment). An edit inserts, deletes or replaces a letter, or
+ * swaps two adjacent letters.
  */
 function editDistance(a: string, b: string): number {
   let before: number[] = [];

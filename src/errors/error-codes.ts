@@ -14,12 +14,12 @@ export type UnknownNameKind =
   | "step"
   | "term";
 
-/** A short form of a sorted sid list: a range without gaps, or the first few sids and whether more follow. */
+/** A list of server ids, shortened for a message: either a range ("1 to 9") or the first few ids. */
 export type SidSummary = { from: number; to: number } | { first: readonly number[]; more: boolean };
 
 /**
- * Every kind of input error, as a tuple of a code and its parameters. It is plain, language-neutral data. The messages
- * are in each language's `errors.ts`. Parameters taken from the user's input are already quoted.
+ * Every kind of input error, as a code followed by its parameters, such as `["noStep", 5, 3]`. Each language's
+ * `errors.ts` has the messages. Parameters taken from the user's input are already quoted.
  */
 export type ErrorCode = Readonly<
   // The following error codes are about a whole file.
@@ -30,27 +30,21 @@ export type ErrorCode = Readonly<
   | ["notLog"]
   | ["emptyFile"]
   | ["isLog"]
-  /** Error: the input is a server's reply to srvr, stat or mntr, which this command cannot use. */
+  /** The input is a server's reply to `srvr`, `stat` or `mntr`, which this command cannot use. */
   | ["isStatus"]
-  /**
-   * Error: the input configures Kafka without ZooKeeper (KRaft). `command` is a suggested command that simulates Raft
-   * instead.
-   */
+  /** The input configures Kafka without ZooKeeper (KRaft). The error suggests `command`, which simulates Raft. */
   | ["isKraft", command: string]
   /** A docker-compose file takes its server list from a variable that has no value. */
   | ["unfilledVariable", name: string]
   /** The input is a zoo.cfg template. `place` is its first unfilled placeholder. */
   | ["isTemplate", place: string]
-  /**
-   * Error: the input configures ClickHouse Keeper, a ZooKeeper replacement. `command` is a suggested command that
-   * simulates its election.
-   */
+  /** The input configures ClickHouse Keeper, not ZooKeeper. The error suggests `command`, which simulates Raft. */
   | ["isKeeper", command: string]
   | ["isDescription"]
   | ["isMarkup"]
   /** The input is in none of the scenario formats. `line` is its first line. */
   | ["noDescription", line: string]
-  /** Error: the input is the table of votes that zk-elect itself prints, not a scenario. */
+  /** The input is an election table that zk-elect printed, not a scenario. */
   | ["isBoard"]
   /** The input is a document such as a PDF or an Office file. */
   | ["isDocument", kind: string]
@@ -60,7 +54,6 @@ export type ErrorCode = Readonly<
   | ["notText"]
   | ["tooLong", max: number]
   | ["refused", reason: MessagePart]
-  /** The archive is truncated or damaged. */
   | ["brokenArchive"]
   | ["notWritten", reason: MessagePart]
   | ["cannotWrite", reason: MessagePart]
@@ -69,17 +62,13 @@ export type ErrorCode = Readonly<
   | ["badJson", expected: MessagePart, found: MessagePart]
   | ["badJsonText"]
   | ["deepJson", max: number]
-  /** Ends a long list of errors by saying that `count` further problems are not listed. */
+  /** Ends a long list of errors: `count` more problems are not shown. */
   | ["moreProblems", count: string]
   | ["yamlUnexpected", found: MessagePart]
-  /** Error: a YAML line has several fields, which is allowed only inside braces. */
+  /** A YAML line has several fields, but no braces around them. */
   | ["severalFields"]
-  /** Error: a comma is missing between two YAML fields or list items. */
   | ["yamlComma"]
-  /**
-   * Error: the input has a full-width character, as Chinese input methods produce. `plain` is the ASCII character to
-   * use instead.
-   */
+  /** The input has a full-width character, as typed on a Chinese keyboard. `plain` is its ASCII equivalent. */
   | ["fullWidthSign", found: string, plain: string]
   | ["noBlankBehindColon", field: string]
   | ["noBlankBehindDash"]
@@ -96,25 +85,19 @@ export type ErrorCode = Readonly<
   | ["secondDocument"]
   /** The file has more than one table of servers. */
   | ["secondTable"]
-  /**
-   * Error: a row in a table of servers, such as `#3,9`, is ambiguous. It could be a comment, or it could describe
-   * server 3.
-   */
+  /** A table row such as `#3,9` could be a comment, or could describe server 3. */
   | ["commentOrServer", row: string]
   | ["givenTwice", field: string]
-  /** Error: a table of servers has no zxid column. The unrecognized numeric column `column` may be meant as one. */
+  /** A table of servers has no zxid column, but the numbers in the unknown `column` may be zxids. */
   | ["maybeZxids", column: string]
 
   // The following error codes are about a scenario's fields and values.
   | ["unknown", kind: UnknownNameKind, word: string]
   | ["unknownOf", kind: UnknownNameKind, word: string, known: readonly string[]]
   | ["unknownNear", kind: UnknownNameKind, word: string, words: readonly string[]]
-  /**
-   * Error: the user named a system that is not simulated, such as etcd. `protocol` is the election protocol that this
-   * system uses, such as raft.
-   */
+  /** The user asked for a system that is not simulated, such as etcd. `protocol` is what it uses, such as raft. */
   | ["electsBy", system: string, protocol: string]
-  /** Error: a scenario field is at the top level, but belongs inside the field `owner`. */
+  /** A scenario has `field` at the top level, but it belongs inside the field `owner`. */
   | ["fieldOf", field: string, owner: string]
   | ["missing"]
   | ["missingField", expected: MessagePart]
@@ -168,7 +151,7 @@ export type ErrorCode = Readonly<
   | ["noServerLine"]
   /** A scenario field appears in a zoo.cfg. */
   | ["notInZooCfg"]
-  /** Error: a zoo.cfg line has a comment after its value, which ZooKeeper reads as part of the value. */
+  /** A zoo.cfg line ends with a comment, which ZooKeeper would read as part of the value. */
   | ["commentBehind"]
   | ["serversElsewhere", file: string]
   | ["sidAfterDot", max: number]
@@ -180,22 +163,16 @@ export type ErrorCode = Readonly<
   | ["weightAgain", sid: number]
 
   // The following error codes are about containers in Compose files and Kubernetes manifests.
-  /**
-   * Error: several containers have the same server id. `isUnset` is true if one container does not set its id and so
-   * gets the default.
-   */
+  /** Several containers have the same server id. `isUnset` is true if one of them got it as the default. */
   | ["sameId", id: string, containers: readonly string[], variable: string, isUnset: boolean]
   | ["idNotListed", container: string, id: string, sids: readonly number[]]
-  /** Error: two containers' server lists disagree about the servers in `sids`. */
+  /** Two containers' server lists disagree about the servers in `sids`. */
   | ["listsDiffer", containers: readonly string[], sids: readonly number[]]
   | ["podsUnlisted", replicas: number, listed: number]
 
   // The following error codes are about a scenario's steps and its initial leader.
   | ["listedTwice", sid: number]
-  /**
-   * Error: a `start` step gives its sids as a string. It is unclear whether the servers start together or one after
-   * another.
-   */
+  /** A `start` step has a string instead of a list, so it is unclear whether the servers start together. */
   | ["startUnclear", found: MessagePart]
   | ["alreadyUp", sid: number]
   | ["alreadyDown", sid: number]
@@ -204,17 +181,11 @@ export type ErrorCode = Readonly<
   | ["isDown", sid: number]
   | ["isUp", sid: number]
   | ["isNotPaused", sid: number]
-  /**
-   * Error: a scenario step restarts a server that has never started. If the step came from the command line, `word` is
-   * the flag to suggest instead.
-   */
+  /** A step restarts a server that has never started. `word` is the command-line flag to suggest instead, if any. */
   | ["startInstead", sid: number, word?: string]
   | ["resumeInstead", sid: number, word?: string]
   | ["restartCrashed", sid: number, word?: string]
-  /**
-   * Error: a flag such as `--restart` names servers that are still running. `flags` is a corrected command line that
-   * stops them first.
-   */
+  /** A flag such as `--restart` names running servers. The error suggests `flags`, which crash them first. */
   | ["failFirst", sids: readonly number[], flags: string]
   | ["pauseFirst", sids: readonly number[], flags: string]
   | ["reachObserver", sid: number, participants: SidSummary]
@@ -225,14 +196,13 @@ export type ErrorCode = Readonly<
   | ["leaderStarts", sid: number, by: MessagePart]
   | ["leaderDown", sid: number]
   | ["allDown"]
-  /** Error: a sentence refers to "the leader", but the input does not say which server that is. */
+  /** A scenario written in sentences mentions "the leader", but does not say which server that is. */
   | ["leaderUnsaid"]
-  /** Error: a sentence such as "two servers crash" does not say which servers. */
+  /** A sentence such as "two servers crash" does not say which servers. */
   | ["whichUnsaid", found: string]
-  /** Error: a scenario written in sentences makes more than `max` statements about the servers. */
+  /** A scenario written in sentences makes more than `max` statements about the servers. */
   | ["tooMuchSaid", max: number]
   | ["tooWordy", max: number]
-  /** Error: a sentence in the input, or a part of one, is not understood. */
   | ["unclearSentence", found: string]
   | ["unsettled", events: number, ms: number]
   | ["electionTooLarge", servers: number, maxEvents: number]
@@ -244,21 +214,18 @@ export type ErrorCode = Readonly<
   | ["flagTwice", first: string, second: string]
   | ["valueCount", values: number, servers: number, sids: SidSummary]
   | ["noScenario", name: string]
-  /** An option was given that exists only as a field in scenario files. */
+  /** The user passed a command-line option that exists only as a field of scenario files. */
   | ["fieldAsOption", option: string, field: string, example: string]
   | ["noScenarioTerm", name: string, command: string]
-  /**
-   * Error: the argument given as a scenario name looks like a server count or a list of zxids. `option` is the option
-   * that takes such a value.
-   */
+  /** The user typed numbers such as `5` as a scenario name. The error suggests `option`, such as `--servers 5`. */
   | ["noScenarioNumber", name: string, option: string]
   | ["noScenarioNear", name: string, meant: readonly string[]]
   | ["noBuiltin", name: string]
   | ["noBuiltinNear", name: string, meant: string]
   | ["noTrace"]
-  /** Error: a built-in scenario was given instead of a trace. `command` is a suggested command that runs it. */
+  /** The user passed a built-in scenario instead of a trace. The error suggests `command`, which runs it. */
   | ["scenarioAsTrace", name: string, command: string]
-  /** Error: a scenario or a log was given instead of a trace. `command` is a suggested command that reads it. */
+  /** The user passed a scenario or a log instead of a trace. The error suggests `command`, which reads it. */
   | ["otherThanTrace", kind: "description" | "log", command: string]
   | ["wholeTrace", format: string]
   | ["onlyScenario"]
@@ -268,7 +235,7 @@ export type ErrorCode = Readonly<
   | ["nobodyStarts", leader: number]
   | ["nobodyToStart"]
   | ["noLogFiles"]
-  /** Error: the logs come from several ensembles. `commands` has one suggested command per ensemble. */
+  /** The logs come from several ensembles. The error suggests one command per ensemble. */
   | ["severalEnsembles", commands: readonly string[]]
   | ["packed", kind: string, command: string]
   /** An archive is inside another archive. `command` unpacks the outer one. */
@@ -282,7 +249,7 @@ export type ErrorCode = Readonly<
   /** A piped archive is too large to buffer in memory. */
   | ["longPipe", megabytes: number]
   | ["notServerLog"]
-  /** Follows an error about a file, to say that `count` more files have the same problem. */
+  /** Ends a list of errors: `count` more files have the same problem. */
   | ["moreFiles", count: string]
   | ["noLogs"]
   /** The file does not exist, but `meant` has a similar name. */
@@ -299,22 +266,15 @@ export type ErrorCode = Readonly<
   | ["goesOnlyWith", option: string]
   /** The output file's extension does not match the output format. */
   | ["otherFormat", ending: string, format: string]
-  /** Error: the output file has the extension of a bitmap format, such as .png, which the command cannot write. */
+  /** The output file has a bitmap extension such as .png, but the command cannot write bitmaps. */
   | ["pixels", ending: string]
-  /** The output file is also an input file. */
   | ["outputIsInput"]
   | ["noCommand", name: string]
-  /**
-   * Error: a file or scenario name was given in place of a command name. `command` is a suggested command line that
-   * runs it.
-   */
+  /** The user typed a file or scenario name instead of a command. The error suggests `command`, which runs it. */
   | ["inputAsCommand", name: string, command: string]
-  /**
-   * Error: a question or a glossary term was given in place of a command name. `command` is a suggested command line
-   * that answers it.
-   */
+  /** The user typed a question or a term instead of a command. The error suggests `command`, which answers it. */
   | ["questionAsCommand", text: string, command: string]
-  /** A file was given as the value of an option. `command` is the corrected command line. */
+  /** The user wrote `--file x.yaml` or similar, but a file needs no option. `command` is the corrected command line. */
   | ["fileBehindOption", command: string]
   /** The input is a URL. `command` downloads it. */
   | ["isAddress", command: string]
@@ -322,10 +282,10 @@ export type ErrorCode = Readonly<
   | ["commandFirst", command: string]
   /** A value was given to an option that takes none. */
   | ["flagWithValue", option: string, value: string]
-  /** Error: the user separated an option's values with spaces. `option` is the corrected option to suggest. */
+  /** The user wrote `--zxid 8 7` or similar. `option` is the correct form, such as `--zxid 8,7`. */
   | ["valuesApart", option: string]
   | ["optionOf", option: string, commands: readonly string[]]
-  /** Error: the name given for the output file is the name of a format, so the user probably meant `--format`. */
+  /** The output file has the name of a format, such as `json`. The user probably meant `--format`. */
   | ["formatAsFile", name: string, format: string]
   | ["noArgument", name: string]
   | ["noOptionArgument", option: string]
@@ -336,7 +296,7 @@ export type ErrorCode = Readonly<
   | ["noAddress"]
   | ["tooManyAddresses", found: number, max: number]
   | ["notWithWatch", option: string]
-  /** A file has no PEM block with this label, such as CERTIFICATE. */
+  /** A certificate or key file has no `-----BEGIN …` block with this label, such as CERTIFICATE. */
   | ["notPem", label: string]
   | ["keyWithoutCert"]
   /** OpenSSL rejected the client certificate or its key with this error code. */
@@ -346,7 +306,7 @@ export type ErrorCode = Readonly<
   | ["notTrace", header: string]
   /** The trace starts with an event instead of its header. */
   | ["headless", header: string]
-  /** Error: the input is not a trace, but another JSON document that zk-elect writes. `type` is its type. */
+  /** The input is JSON output of zk-elect, but not a trace. `type` is the value of its `type` field. */
   | ["otherDocument", type: string]
   | ["emptyTrace"]
   | ["cutTrace"]

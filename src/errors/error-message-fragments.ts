@@ -1,28 +1,23 @@
-/** Language-neutral phrases used inside error messages: the expected value, the value found, or a system error. */
+/** A code for a phrase inside an error message, such as X or Y in "expected X, found Y". */
 export type MessagePart = Readonly<
-  /**
-   * A part of an error message that is not translated: literal text from the user, a parser or the operating system.
-   */
+  /** Text from the user, a parser or the operating system, which is printed without translation. */
   | ["written", text: string]
-  /** A part of an error message that refers to a line by its 1-based number. */
+  /** A reference to a line of the input, counted from 1. */
   | ["line", number: number]
   | ["nothing"]
   | ["emptyList"]
   | ["list"]
   | ["object"]
-  /**
-   * A part of an error message that describes an object by its first field names. `more` is true if it has further
-   * fields.
-   */
+  /** An object, described by the names of its first fields. `more` is true if it has further fields. */
   | ["objectWith", fields: readonly string[], more: boolean]
-  /** A part of an error message that names a JSON type or value, such as `number` or `null`. */
+  /** The name of a JSON type or value, such as `number` or `null`. */
   | ["json", name: string]
   | ["value"]
   | ["fieldName"]
   | ["commaOr", close: string]
   | ["end"]
   | ["clusterDescription"]
-  /** A part of an error message that asks for a YAML field with its value, such as `leader: 3`. */
+  /** The phrase for an expected YAML field, with an example such as `leader: 3`. */
   | ["field", example: string]
   | ["columnNames", example: string]
   | ["tableRow"]
@@ -78,7 +73,7 @@ export type MessagePart = Readonly<
   | ["hexZxid"]
   | ["fromZero"]
 
-  /** The operating system's own text for an error whose code (ENOENT and so on) has no translation here. */
+  /** The operating system's own error text. It is used if the error code (such as ENOENT) has no translation. */
   | ["system", text: string]
   | ["ENOENT"]
   | ["EISDIR"]

@@ -1,9 +1,7 @@
 import type { InputLocation } from "./input-error.ts";
 import { quote } from "./quote-value.ts";
 
-/**
- * The position of a value in parsed data: field names and list indexes from the root, such as `["servers", 2, "zxid"]`.
- */
+/** The field names and list indexes that lead to a value, such as `["servers", 2, "zxid"]`. */
 export type Path = readonly (string | number)[];
 
 /** Formats a path as `servers[2].zxid`. */
@@ -27,10 +25,7 @@ function index(part: string): string | number {
   return /^\d{1,9}$/.test(part) ? Number(part) : part;
 }
 
-/**
- * Converts a path such as `["servers", 2]` to an error location, `{ path: "servers[2]" }`. An empty path gives an empty
- * location.
- */
+/** Converts `["servers", 2]` to `{ path: "servers[2]" }`, and an empty path to `{}`. */
 export function pathToLocation(path: Path): InputLocation {
   return path.length > 0 ? { path: formatPath(path) } : {};
 }

@@ -1,16 +1,15 @@
-/** Masks secrets in the parts of the input that errors quote. */
+/** Hides passwords and other secrets when an error message quotes the user's input. */
 import { createExcerptMasker, maskSecrets, maskSecretsIn } from "../text/mask-secrets.ts";
 import { escapeControlCharacters } from "./quote-value.ts";
 
-/** Returns a copy of an error code or a located error with its secrets masked. */
+/** Returns a copy of an error, with passwords and other secrets hidden. */
 export function maskFault<T>(fault: T): T {
   return maskSecretsIn(fault, (text) => withinQuotes(text, maskSecrets) ?? maskSecrets(text));
 }
 
 /**
- * Masks secrets in the input excerpts that error messages quote. An excerpt is often a single token, without the key
- * (such as `password`) that marks it as a secret. This function therefore looks each excerpt up in the full input,
- * `source`.
+ * Hides secrets in errors that quote the input. A quoted word alone may not look like a secret. So this function finds
+ * the word in the whole input (`source`), where it may follow a key such as `password`.
  */
 export function maskFaultsBySource<T extends { readonly line?: number; readonly column?: number }>(
   faults: readonly T[],
@@ -27,8 +26,7 @@ export function maskFaultsBySource<T extends { readonly line?: number; readonly 
 }
 
 /**
- * Unquotes the JSON string `text`, applies `change` to its content, and quotes the result again. Returns undefined if
- * `text` is not a JSON string.
+ * Applies `change` to the text between the quotes of a JSON string. Returns undefined if `text` is not a JSON string.
  */
 function withinQuotes(text: string, change: (content: string) => string): string | undefined {
   if (!text.startsWith('"')) return undefined;

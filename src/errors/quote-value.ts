@@ -6,10 +6,7 @@ import type { MessagePart } from "./error-message-fragments.ts";
 const maxQuoted = 60;
 const maxShown = 20;
 
-/**
- * Describes a value for an error message. A string is quoted and a number is printed as it is. A list or an object is
- * described only by its type.
- */
+/** Describes a value for an error message. A list or an object is described by its type, not its content. */
 export function describeValue(value: unknown): MessagePart {
   if (value === null || value === undefined) return ["nothing"];
   if (Array.isArray(value)) return value.length === 0 ? ["emptyList"] : ["list"];
@@ -17,7 +14,6 @@ export function describeValue(value: unknown): MessagePart {
   return ["written", formatScalar(value)];
 }
 
-/** Formats a scalar value, quoting it if it is a string. */
 export function formatScalar(value: unknown): string {
   return typeof value === "string" ? quote(value) : shorten(String(value));
 }
@@ -38,7 +34,7 @@ export function escapeControlCharacters(text: string): string {
 const terminalControl = /[\x7f-\x9f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069\ufeff]/;
 const allTerminalControls = new RegExp(terminalControl, "g");
 
-/** Escapes the remaining terminal control characters in JSON. JSON.stringify escapes only those up to U+001F. */
+/** Escapes the characters above U+001F that can control a terminal. JSON.stringify leaves them unescaped. */
 export function escapeJsonForTerminal(json: string): string {
   return terminalControl.test(json) ? json.replace(allTerminalControls, (char) => escapeControlCharacters(char)) : json;
 }
@@ -48,7 +44,7 @@ function shorten(written: string): string {
   return text.length > maxQuoted ? `${text.slice(0, maxQuoted)}…` : text;
 }
 
-/** Summarizes sorted sids as a range if they are consecutive, and otherwise as the first few. */
+/** Shortens sorted server ids for a message: to a range if they are consecutive, otherwise to the first few. */
 export function summarizeSids(sids: readonly number[]): SidSummary {
   const [first, last] = [sids[0], sids.at(-1)];
   if (first !== undefined && last !== undefined && sids.length > 2 && last - first === sids.length - 1) {
@@ -57,9 +53,7 @@ export function summarizeSids(sids: readonly number[]): SidSummary {
   return { first: sids.slice(0, maxShown), more: sids.length > maxShown };
 }
 
-/**
- * Removes the `type` and `version` fields from a JSON document. `--json` prints this form, which predates those fields.
- */
+/** Removes `type` and `version` from a JSON document, because the older `--json` output does not have these fields. */
 export function omitTypeAndVersion<T extends { readonly type: string; readonly version: number }>({
   type,
   version,

@@ -4,8 +4,11 @@ type Leaders = readonly (number | null)[];
 
 export interface Verdict {
   /**
-   * `contradiction`: a logged vote or decision breaks the election algorithm. `unfinished`: the servers did not settle
-   * in time. `agreement`: neither happened, although timing may have made another server win.
+   * The result of comparing real servers with the simulation:
+   *
+   * - `contradiction`: a real server's vote or decision breaks the election algorithm.
+   * - `unfinished`: the real servers did not reach a stable state in time.
+   * - `agreement`: no problem was found. The leaders may still differ because of timing.
    */
   readonly kind: "agreement" | "contradiction" | "unfinished";
   readonly real: Leaders;
@@ -13,9 +16,9 @@ export interface Verdict {
 }
 
 /**
- * Judges a run. Both lists have the leader before the first step, and then the leader after each step.
+ * Decides whether real servers agree with the simulation.
  *
- * @param real shorter than `simulated` if the run did not finish
+ * @param real the leader before the first step and after each step; it ends early if the run did not finish
  * @param divergences the number of logged actions that break the election algorithm
  */
 export function judgeRun(real: Leaders, simulated: Leaders, divergences: number): Verdict {

@@ -4,7 +4,6 @@ import type { Server, Timing } from "../scenario/model/cluster.ts";
 /** The only address on which the lab listens. */
 export const loopback = "127.0.0.1";
 
-/** A member of a lab ensemble. */
 export type Member = Pick<Server, "sid" | "role" | "weight" | "group">;
 
 export type Ticks = Pick<Timing, "tickTime" | "initLimit" | "syncLimit">;
@@ -22,16 +21,13 @@ export interface Ports {
   readonly election: number;
   /** The AdminServer's port. It is unused unless an extra setting enables the AdminServer. */
   readonly admin: number;
-  /** A port for an extra `secureClientPort` setting. */
+  /** A spare port, in case the caller adds a `secureClientPort` setting. */
   readonly secure: number;
-  /**
-   * The ports of the proxies in front of this server. If the ensemble uses proxies, the other servers connect to these
-   * ports.
-   */
+  /** If the ensemble uses proxies, the other servers connect to these ports to reach this server. */
   readonly proxy: Pick<Ports, "quorum" | "election">;
 }
 
-/** Returns the lines of zoo.cfg that do not describe the members. Paths are relative to the server's folder. */
+/** Returns a zoo.cfg without its `server`, `group` and `weight` lines. Paths are relative to the server's folder. */
 export function buildServerSettings(ports: Ports, { tickTime, initLimit, syncLimit }: Ticks): string[] {
   return [
     `tickTime=${tickTime}`,
@@ -58,9 +54,9 @@ export function buildServerSettings(ports: Ports, { tickTime, initLimit, syncLim
 }
 
 /**
- * Returns the `server`, `group` and `weight` lines of one server's zoo.cfg.
+ * Returns the `server`, `group` and `weight` lines of a zoo.cfg.
  *
- * @param portsOf returns the ports at which that server reaches a member
+ * @param portsOf returns the ports to write into the line of server `sid`
  */
 export function buildMemberLines(
   members: readonly Member[],

@@ -24,12 +24,12 @@ export function buildDataFiles({ currentEpoch, acceptedEpoch, snapshot, log }: D
   return files;
 }
 
-/** The length of a StatPersisted record. All of its fields are 0 in a new tree. */
+/** The size of a znode's metadata (StatPersisted) in a snapshot. In an empty database, all these bytes are 0. */
 const statBytes = 60;
-/** The reference to the ACL that allows everything (ReferenceCountedACLCache.OPEN_UNSAFE_ACL_ID). */
+/** The id of the access control list that allows everything (ReferenceCountedACLCache.OPEN_UNSAFE_ACL_ID). */
 const openAcl = -1;
 
-/** Builds a snapshot of a new data tree (FileSnap.serialize). */
+/** Builds the snapshot file of an empty database (FileSnap.serialize). */
 function buildEmptySnapshot(): Uint8Array {
   const [sessions, acls] = [int32(0), int32(0)];
   const nodes = ["", "/zookeeper", "/zookeeper/config", "/zookeeper/quota"].map((path) =>
@@ -45,8 +45,8 @@ const logHeader = concat(utf8("ZKLG"), int32(2), int64(0));
 const endOfRecord = utf8("B");
 
 /**
- * Builds a transaction log (FileTxnLog.append). Each transaction only sets the data of the root node. The log is
- * therefore valid on top of an empty snapshot, whatever its first zxid is.
+ * Builds a transaction log (FileTxnLog.append). Each transaction only sets the root node's data, so it needs no earlier
+ * transaction.
  */
 function buildTransactionLog(zxids: readonly bigint[]): Uint8Array {
   const [session, cxid, time, version] = [int64(1), int32(0), int64(0), int32(0)];
@@ -61,7 +61,8 @@ function buildTransactionLog(zxids: readonly bigint[]): Uint8Array {
 /** Returns the zxid of the last complete transaction in a transaction log, or 0 if there is none. */
 export function parseLastLoggedZxid(log: Uint8Array): bigint {
   const view = viewOf(log);
-  // An entry starts with an 8-byte checksum and a 4-byte length. In the record, the zxid follows the session and cxid.
+  // Each entry starts with a checksum (8 bytes), a length (4), a session id (8) and a request number (4). Then comes
+  // the zxid.
   const [lengthOffset, recordOffset, zxidOffset] = [8, 12, 24];
   let last = 0n;
   for (let entry = logHeader.length; entry + recordOffset < log.length; ) {

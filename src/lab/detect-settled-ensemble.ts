@@ -1,4 +1,4 @@
-/** Decides when an ensemble has finished reacting to a step. It does not assume which server wins. */
+/** Detects when the servers have settled, that is, finished reacting to a scenario step. */
 import { isQuorum, supportOf } from "../trace/cluster/quorum.ts";
 import type { PeerState } from "../trace/format/events.ts";
 import type { Member } from "./config-files.ts";
@@ -12,7 +12,7 @@ export interface PeerStatus {
   readonly learners: readonly number[];
 }
 
-/** The groups of a network partition, or undefined if there is none. */
+/** The groups of sids into which the network is split, or undefined if it is not split. */
 export type Partition = readonly (readonly number[])[] | undefined;
 
 export function canReach(partition: Partition, from: number, to: number): boolean {
@@ -25,11 +25,11 @@ export function formsQuorum(members: readonly Member[], sids: readonly number[])
 }
 
 /**
- * Returns the leader of a settled ensemble. Returns null if the ensemble has settled without a leader, and undefined if
- * it has not settled yet.
+ * Checks whether the servers have reached a stable state, and returns:
  *
- * Settled with a leader: every server that can reach the leader is connected to it, and all other servers are LOOKING.
- * Settled without a leader: all servers are LOOKING, and none can reach a quorum.
+ * - the leader's sid, if all servers that can reach it are connected to it and the rest are LOOKING;
+ * - null, if all servers are LOOKING and none can reach a quorum;
+ * - undefined, if the state is not stable yet.
  *
  * @param active the servers that are running and not paused
  */
@@ -56,11 +56,14 @@ export function findSettledLeader(
   return isSettled ? leader.sid : undefined;
 }
 
-/** Matches a change of state (QuorumPeer.run), and the start or the end of a learner's connection (LearnerHandler). */
+/**
+ * Matches log lines in which a server changes state (QuorumPeer.run), or a follower or observer connects or disconnects
+ * (LearnerHandler).
+ */
 const statusLines =
   / - (?<state>LOOKING|FOLLOWING|LEADING|OBSERVING)$|\[LearnerHandler-(?<socket>[\w./]+:\d+):.*? - (?:Synchronizing with \w+ sid: (?<sid>\d+)|\*+ GOODBYE)/gm;
 
-/** Reads a server's current status from the log of its current process. */
+/** Reads a server's status from what it has logged since its last start. */
 export function parsePeerStatus(sid: number, log: string): PeerStatus {
   let state: PeerState | undefined;
   const learners = new Map<string | undefined, number>();
@@ -75,8 +78,8 @@ export function parsePeerStatus(sid: number, log: string): PeerStatus {
 }
 
 /**
- * Returns whether a server's log shows that it is still in a Zab phase before broadcast. Returns false for releases
- * before 3.6, which do not log the phases.
+ * Returns true if the log shows that the server has not yet reached "broadcast", the phase in which it serves clients.
+ * Always false before ZooKeeper 3.6, which does not log phases.
  */
 export function isBeforeBroadcast(log: string): boolean {
   const last = log.match(/ - Peer state changed: .*/g)?.at(-1);

@@ -1,6 +1,5 @@
 /**
- * Simulates a scenario as `zk-elect lab` would run it, so that an unsuitable scenario is rejected before any server
- * starts.
+ * Simulates a scenario before `zk-elect lab` starts any server, to reject it early if real servers cannot reproduce it.
  */
 import type { Cluster, Server } from "../scenario/model/cluster.ts";
 import type { ResultEvent } from "../trace/format/events.ts";
@@ -20,8 +19,8 @@ export function simulateEachStep(cluster: Cluster): ResultEvent[] {
 /**
  * Returns the first reason why real servers would not reproduce the scenario, or undefined.
  *
- * The lab deviates from a scenario in two ways: it runs every step until the servers have settled, and it may change
- * the zxids. The scenario is rejected if either deviation changes the simulated result.
+ * The lab lets every step run until the servers are stable, and it may use other zxids than the scenario. Neither
+ * change may affect the simulated result.
  *
  * @param servers the servers with the zxids that the lab gives them
  * @param expected the state after each step of the unchanged scenario
@@ -57,25 +56,20 @@ export function checkLabRun(
   return undefined;
 }
 
-/**
- * Serializes each server's state and leader, so that two results can be compared as strings. The leader of a LOOKING or
- * down server is ignored.
- */
+/** Returns each server's state and leader as one string, so that two results are easy to compare. */
 function rolesOf(result: ResultEvent | undefined): string {
   const roles = result?.servers.map(({ state, leader }) => [state, state !== "LOOKING" && state !== "DOWN" && leader]);
   return JSON.stringify(roles);
 }
 
-/** Returns whether the scenario has server `sid` running after the step with this index. */
+/** Returns whether server `sid` should be running after the scenario step at `index`. */
 function isMeantToRun({ leader, steps }: Cluster, sid: number, index: number): boolean {
   const kinds = steps.map(({ action }) => ("sids" in action && action.sids.includes(sid) ? action.kind : undefined));
   const last = kinds.slice(0, index + 1).findLast((kind) => kind !== undefined);
   return last === undefined ? leader !== null && !kinds.includes("start") : last !== "fail" && last !== "wipe";
 }
 
-/**
- * Returns whether the lab would treat a simulated state as settled. Returns false if a server in `active` has exited.
- */
+/** Returns whether the simulated servers are in a stable state. False if a server in `active` has exited. */
 function isSettled(cluster: Cluster, active: readonly Server[], result: ResultEvent | undefined, partition: Partition) {
   const servers = (result?.servers ?? []).filter(({ sid }) => active.some((server) => server.sid === sid));
   const learners = servers.filter(({ state }) => state === "FOLLOWING" || state === "OBSERVING");

@@ -1,9 +1,8 @@
 /**
- * Plans how to bring real servers into the initial state of a scenario that starts with a leader.
+ * Plans how to set up real servers for a scenario that starts with a leader.
  *
- * Writing data files is not enough, because a new leader starts a new epoch and synchronizes its followers. So the lab
- * first lets the scenario's leader win an election. It then sends writes until each server's zxid has the counter from
- * the scenario.
+ * Data files are not enough, because a new leader starts a new epoch and synchronizes its followers. So the lab lets
+ * that leader win an election, and then sends writes until each server has the intended zxid.
  */
 import type { Cluster, Server } from "../scenario/model/cluster.ts";
 import { sidsOf } from "../trace/cluster/sids.ts";
@@ -12,17 +11,17 @@ import type { Disk } from "./data-files.ts";
 import { canReach, formsQuorum } from "./detect-settled-ensemble.ts";
 import type { LabProblem } from "./lab-error.ts";
 
-/** The maximum number of writes in one step, or before the first step. More writes could take longer than syncLimit. */
+/** The maximum number of writes in one scenario step, or during setup. More could take longer than syncLimit. */
 export const maxWrites = 2000;
 
-/** The election and the writes that come before the first step. */
+/** The setup before a scenario's first step: an election, followed by some writes. */
 export interface Prelude {
   readonly leader: number;
   /** The data of each server before the initial leader is elected, keyed by sid. Only these servers are started. */
   readonly disks: ReadonlyMap<number, Disk>;
   /**
-   * The batches of writes that give the servers their zxids. `reach` lists the servers that receive a batch. Each batch
-   * reaches fewer servers than the previous batch.
+   * The writes that bring each server to its intended zxid, in batches. Only the servers in `reach` receive a batch, so
+   * the others fall behind.
    */
   readonly writes: readonly { readonly count: number; readonly reach: readonly number[] }[];
 }
@@ -53,14 +52,14 @@ export function checkInitialLeader(cluster: Cluster, leader: Server): LabProblem
 }
 
 /**
- * Plans the election and the writes that precede the first step (the "prelude"). Also returns the servers with the
- * zxids and epochs that they will really have at the first step.
+ * Plans the setup before a scenario's first step: an election, followed by some writes. Also returns the servers with
+ * the zxids and epochs that they have after this setup.
  */
 export function planPrelude(cluster: Cluster, leader: Server): { prelude: Prelude; servers: Server[] } {
   const running = findRunningServers(cluster);
   // An elected leader's epoch is at least 1.
   const epoch = Math.max(leader.epoch, 1);
-  // Add one write if any zxid has counter 0. Without a write, a follower's zxid would depend on when the follower
+  // Make sure that every server gets at least one write. Otherwise a follower's zxid would depend on when it
   // synchronized.
   const extraWrites = running.some(({ zxid }) => counterOf(zxid) === 0) ? 1 : 0;
   const counterFor = (server: Server) => {

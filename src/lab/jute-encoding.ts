@@ -22,7 +22,7 @@ export function int64(value: bigint | number): Uint8Array {
   return bytes;
 }
 
-/** Encodes a string without its length, as in a file's magic number. */
+/** Encodes a string without a length in front, as needed for a file signature such as "ZKSN". */
 export function utf8(text: string): Uint8Array {
   return new TextEncoder().encode(text);
 }

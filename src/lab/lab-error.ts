@@ -1,4 +1,4 @@
-/** The reasons why the lab cannot start or finish, as data. `locales/` has their messages. */
+/** The errors of `zk-elect lab`, which runs scenarios on real servers. Their messages are in `locales/`. */
 
 /** A reason why a scenario cannot be run on real servers. */
 export type Refusal =
@@ -7,18 +7,15 @@ export type Refusal =
   | { readonly kind: "fixed-setting"; readonly value: string | number }
   | { readonly kind: "network" | "crash-point" | "other-step" }
   | { readonly kind: "election-epoch" | "large-epoch"; readonly sid: number }
-  /** The initial leader's zxid would take more than `max` writes to reach. */
+  /** The initial leader's zxid is too high: real servers would need more than `max` writes to reach it. */
   | { readonly kind: "large-counter"; readonly max: number }
-  /**
-   * A step's fixed duration cannot be reproduced: the step ends before the servers have settled, or the result depends
-   * on its exact duration.
-   */
+  /** A scenario step must last exactly `ms`, but the lab can only wait until the servers are stable. */
   | { readonly kind: "exact-time"; readonly ms: number }
   | { readonly kind: "never-settles" }
-  /** Server `sid` has data that a follower of the initial leader could not have. */
+  /** The scenario starts with `leader`, but server `sid` has data that no follower of this leader could have. */
   | { readonly kind: "not-a-follower"; readonly sid: number; readonly leader: number }
   | { readonly kind: "leader-without-quorum" }
-  /** The lab would have to change the scenario's zxids, and that would change the result. */
+  /** Real servers cannot start with the scenario's exact zxids, and using other zxids would change the result. */
   | { readonly kind: "zxids-change-result" };
 
 export type LabProblem = (

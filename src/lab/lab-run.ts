@@ -1,13 +1,13 @@
 /** The result of running a scenario on real servers: the leaders and the logs. */
 export interface LabRun {
-  /** The leader before the first step, and after each step. The list ends early if the servers did not settle. */
+  /** The leader before the first scenario step, and after each step. The list ends early after a timeout. */
   readonly leaders: readonly (number | null)[];
   /** The logs of the servers that were started. */
   readonly logs: readonly {
-    /** The path within the lab's folder. */
+    /** The path of the log file, relative to the folder that holds all servers. */
     readonly file: string;
     readonly text: string;
-    /** The number of lines that were written before the first step. */
+    /** The number of log lines written during setup, before the first scenario step. */
     readonly preludeLines: number;
   }[];
 }

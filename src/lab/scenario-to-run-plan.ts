@@ -15,11 +15,11 @@ export interface Plan {
   readonly ticks: Ticks;
   /** Extra lines for every zoo.cfg. */
   readonly settings: readonly string[];
-  /** The disks to write before any server starts, by sid. Other servers start with an empty data folder. */
+  /** The data files to write before any server starts, by sid. Servers without an entry start with no data. */
   readonly disks: ReadonlyMap<number, Disk>;
   /** The election and writes that set up the initial leader. Present only if the scenario starts with a leader. */
   readonly prelude?: Prelude;
-  /** The zxid that each real server has at the first step. Empty if all zxids match the scenario. */
+  /** The zxids that the real servers start with. Empty if these are exactly the scenario's zxids. */
   readonly changedZxids: readonly { readonly sid: number; readonly zxid: bigint }[];
   readonly actions: readonly Action[];
   /** The simulation's leader before the first step, and after each step. */
@@ -47,8 +47,8 @@ export function planLab(cluster: Cluster): Plan {
   const hasOwnTicks = (["tickTime", "initLimit", "syncLimit"] as const).some(
     (name) => cluster.timing[name] !== defaultTiming[name],
   );
-  // Use a short syncLimit only if the servers must detect a pause or a partition. In other scenarios, a short limit
-  // would only risk timeouts on a busy machine.
+  // Use a short syncLimit only if the servers must notice a pause or a partition. It can cause false timeouts on a busy
+  // machine.
   const needsTimeout = cluster.steps.some(({ action }) => action.kind === "pause" || action.kind === "partition");
   const defaultTicks = needsTimeout ? labTicks : { ...labTicks, syncLimit: labTicks.initLimit };
   const isChanged = servers.some(({ zxid }, index) => zxid !== cluster.servers[index]?.zxid);
@@ -73,7 +73,7 @@ function isEmpty({ zxid, acceptedEpoch }: History): boolean {
   return zxid === 0n && acceptedEpoch === 0;
 }
 
-/** The maximum number of transactions in a log that the lab writes. A snapshot covers the earlier ones. */
+/** The maximum length of a generated transaction log, in transactions. Older ones count as part of the snapshot. */
 const maxLogged = 10_000;
 
 function toDisk({ currentEpoch, acceptedEpoch, snapshot, log: runs }: History): Disk {

@@ -1,4 +1,4 @@
-/** Finds the fields and steps of a scenario that real servers cannot be made to follow. */
+/** Finds the fields and steps of a scenario that cannot be run on real servers. */
 import type { Action, Cluster, Server } from "../scenario/model/cluster.ts";
 import { defaultCommitLogCount, defaultNetwork, defaultTiming } from "../scenario/model/defaults.ts";
 import { epochOf } from "../zxid.ts";
@@ -8,7 +8,7 @@ import type { LabProblem } from "./lab-error.ts";
 /** The maximum number of servers in a lab. Each server is a JVM that needs about 100 MB of memory. */
 const maxServers = 12;
 const maxSteps = 100;
-/** Java compares zxids as signed numbers, so an epoch must stay well below 2^31. */
+/** The epoch is the upper half of a zxid, which is a signed number in Java. So an epoch must stay well below 2^31. */
 const maxEpoch = 2 ** 30;
 
 /** Returns one problem for each unsupported field or step. */
@@ -33,8 +33,7 @@ export function findUnsupported(cluster: Cluster): LabProblem[] {
 
 function checkServer({ sid, zxid, acceptedEpoch, electionEpoch }: Server, hasLeader: boolean): LabProblem[] {
   if (Math.max(epochOf(zxid), acceptedEpoch) > maxEpoch) return [{ path: "servers", kind: "large-epoch", sid }];
-  // Real servers start with election epoch 0, or 1 after electing the initial leader. The lab cannot set a higher
-  // value.
+  // The lab cannot choose a real server's electionEpoch. It is 0, or 1 if an initial leader was elected.
   return electionEpoch > (hasLeader ? 1 : 0) ? [{ path: "servers", kind: "election-epoch", sid }] : [];
 }
 

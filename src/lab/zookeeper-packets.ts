@@ -21,8 +21,10 @@ export function buildWriteRequests(count: number): Uint8Array {
 export type Channel = "election" | "quorum";
 
 /**
- * Returns the sid of the server that opened a connection, or undefined if too few bytes have arrived. An election
- * connection starts with a QuorumCnxManager.InitialMessage, and a quorum connection with FOLLOWERINFO or OBSERVERINFO.
+ * Reads the sender's sid from the first bytes of a connection. Returns undefined if too few bytes have arrived.
+ *
+ * The first packet is a QuorumCnxManager.InitialMessage on the election port, and FOLLOWERINFO or OBSERVERINFO on the
+ * quorum port.
  */
 export function parseSender(channel: Channel, bytes: Uint8Array): number | undefined {
   if (channel === "election" && bytes.length < initialMessageLength(bytes)) return undefined;
@@ -39,8 +41,8 @@ function initialMessageLength(bytes: Uint8Array): number {
 }
 
 /**
- * Replaces the sender's address in the InitialMessage that starts an election connection. A receiver with a higher sid
- * connects back to that address. With the original address, that connection would bypass the proxies.
+ * Replaces the sender's address in the first packet of an election connection (InitialMessage). The receiver may
+ * connect back to that address, so it must be the address of a proxy.
  */
 export function replaceSenderAddress(bytes: Uint8Array, address: string): Uint8Array {
   return concat(bytes.subarray(0, addressOffset), withLength(address), bytes.subarray(initialMessageLength(bytes)));

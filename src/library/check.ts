@@ -6,8 +6,8 @@ import { resolveCluster, type Scenario, type ScenarioOptions } from "./scenario.
 export interface CheckOptions extends CheckSettings, Pick<ScenarioOptions, "set"> {}
 
 /**
- * Explores every order of messages in the last election of a scenario, like `zk-elect check`. Finding no violation is a
- * proof only if the result is `complete`, and only within the result's `bounds`.
+ * Tries every order of messages in a scenario's last election and reports safety violations, like `zk-elect check`. The
+ * search is exhaustive only if the result is `complete`, and only within the result's `bounds`.
  *
  * @returns the document of `zk-elect check --json`; each violation also has a `trace` for `table` and `explain`
  * @throws InputError for an invalid scenario or option, or a scenario without an election

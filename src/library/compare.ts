@@ -49,7 +49,6 @@ export async function compare(scenario: Scenario, options: CompareOptions = {}):
   return formatComparison(comparison, systems, format === "text" ? "table" : format, () => style);
 }
 
-/** Parses and validates protocol names, given as an array or as a comma-separated string. */
 function parseProtocols(protocols: string | readonly string[]): readonly string[] {
   const names = [protocols].flat().flatMap((name) => String(name).split(","));
   const unknown = names.filter((name) => !comparableProtocolNames.includes(name));

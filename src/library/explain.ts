@@ -101,7 +101,7 @@ function isRun(subject: Subject): subject is Run {
   return typeof subject === "object" && subject !== null && "events" in subject && "header" in subject;
 }
 
-/** Converts a boolean to the form of a command-line flag: true or undefined. */
+/** Converts false to undefined, which is the value of a command-line flag that was not given. */
 function flag(wanted: boolean | undefined): true | undefined {
   return wanted ? true : undefined;
 }

@@ -12,8 +12,8 @@ type Content = string | Uint8Array | AsyncIterable<Uint8Array>;
 export type Files = Readonly<Record<string, string | Uint8Array | AsyncIterable<Uint8Array>>>;
 
 /**
- * Opens a file that the library's caller passed in memory. Reading it throws an InputError if there is no such file, or
- * if it is not text or gzipped text.
+ * Opens one of the in-memory `files`. Reading throws an InputError if it is missing, or is neither text nor gzipped
+ * text.
  */
 export function openFile(file: string, files: Files, warn: (warning: LogWarning) => void): LogSource {
   return { file, chunks: rejectUnreadableFormats(file, bytesOf(file, files, warn)) };
@@ -42,8 +42,7 @@ async function* chunksOf(content: Content): AsyncGenerator<Uint8Array> {
 }
 
 /**
- * How many compressed bytes are written to the decompressor at a time. It is small so that the output of one write fits
- * in memory.
+ * Gzip data is decompressed in pieces of this many bytes. Small pieces limit memory use, because data can expand a lot.
  */
 const stepBytes = 16 << 10;
 

@@ -15,12 +15,15 @@ export interface TraceLogsOptions {
   readonly all?: boolean;
   /** Include only the election with this number, starting at 1. */
   readonly election?: number;
-  /** The time zone of timestamps that have none: an IANA name, or an offset from UTC in ms. Default: UTC. */
+  /**
+   * The time zone for timestamps without one: a name such as "Asia/Shanghai", or an offset from UTC in ms. Default:
+   * UTC.
+   */
   readonly zone?: Zone;
 }
 
 /**
- * Converts the elections in server logs to a trace, which `explain` and `table` accept like a simulated one.
+ * Converts the elections in server logs to a trace, which can be passed to `explain` and `table`.
  *
  * @throws InputError if no file is a server log, or if the requested election does not exist
  */
@@ -76,7 +79,6 @@ export async function diagnose(files: Files, options: DiagnoseOptions = {}): Pro
   return formatDiagnosis(diagnosis, format, () => style);
 }
 
-/** Throws an InputError if no files were given. */
 function checkFiles(files: Files): void {
   if (Object.keys(files ?? {}).length === 0) throw new InputError([{ path: "files", fault: ["emptyFile"] }]);
 }

@@ -18,11 +18,7 @@ export interface TextOptions {
   readonly ascii?: boolean;
 }
 
-/**
- * Checks that an output format is one of the `known` ones, and returns it.
- *
- * @throws InputError if it is not
- */
+/** Returns `format` if it is in `known`, and otherwise throws an InputError. */
 export function validateFormat<T extends string>(format: T, known: readonly T[]): T {
   if (known.includes(format)) return format;
   throw new InputError([{ path: "format", fault: unknownNameErrorCode("format", String(format), known) }]);

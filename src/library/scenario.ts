@@ -28,10 +28,7 @@ export interface ServerDescription {
   readonly group?: number;
 }
 
-/**
- * A network link. `from` and `to` give one direction, and an omitted end means all servers. `between` gives both
- * directions.
- */
+/** A network link: one-way with `from` and `to`, or two-way with `between`. Omit `from` or `to` to mean all servers. */
 export interface LinkDescription {
   readonly from?: number;
   readonly to?: number;
@@ -87,7 +84,7 @@ export interface ScenarioOptions {
 }
 
 /**
- * Resolves a scenario to a validated cluster, with the options applied.
+ * Loads and validates a scenario, and applies the options to it.
  *
  * @throws InputError with every problem and its path
  */
@@ -111,10 +108,10 @@ function toDescription(scenario: ClusterDescription | Cluster): Description {
   return canonicalize({ data: omitUndefined(scenario, maxCleanedDepth), faults: [], place: pathToLocation });
 }
 
-/** Maximum depth at which undefined fields are removed. Valid scenarios are shallower. */
+/** `omitUndefined` stops at this depth. No valid scenario is nested so deeply. */
 const maxCleanedDepth = 10;
 
-/** Returns a deep copy without the fields whose value is undefined, which callers use for omitted fields. */
+/** Returns a deep copy without undefined fields, so that `{ leader: undefined }` is treated like `{}`. */
 function omitUndefined(value: unknown, levels: number): unknown {
   if (typeof value !== "object" || value === null || levels === 0) return value;
   if (Array.isArray(value)) return value.map((item) => omitUndefined(item, levels - 1));

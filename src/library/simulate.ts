@@ -47,7 +47,7 @@ export async function run(scenario: Scenario, options: ScenarioOptions = {}): Pr
 }
 
 /**
- * Simulates a cluster under the named protocol, overriding the cluster's own.
+ * Simulates a cluster under the protocol `name`, ignoring `cluster.protocol`.
  *
  * @param name the protocol, such as `raft`
  * @param emit called with each event as it happens

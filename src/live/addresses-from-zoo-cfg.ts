@@ -9,7 +9,7 @@ const wildcard = /^(?:0\.0\.0\.0|\[[0:]+\])$/;
 const loopback = /^(?:localhost|127\.[\d.]+|\[::1\])$/i;
 
 /**
- * Returns one target per `server.N` line. A line with a wildcard host such as 0.0.0.0 names no machine, so it is skipped.
+ * Returns the address to query for each `server.N` line. Skips lines with a wildcard host such as 0.0.0.0.
  *
  * @throws InputError if an address is malformed
  */
@@ -30,8 +30,8 @@ export function readZooCfgTargets(text: string, file: string, tls: boolean): Tar
     ]);
   };
   const targets = properties.flatMap(toTarget);
-  // Drop the sid if several servers end up with the same address. This happens if they share a host: the file has one
-  // clientPort and does not say which server uses it.
+  // Servers on one host can get the same address here, because the file has only one clientPort. It is unknown which of
+  // them answers there, so drop the sid.
   return targets.map(({ sid, ...target }) =>
     sid === undefined || targets.filter(({ address }) => address === target.address).length > 1
       ? target
@@ -39,7 +39,7 @@ export function readZooCfgTargets(text: string, file: string, tls: boolean): Tar
   );
 }
 
-/** Returns whether a configuration sets the servers' timeouts. A dynamic configuration file does not. */
+/** Returns whether a configuration file sets `syncLimit`. A zoo.cfg.dynamic file does not. */
 export function hasTiming(text: string): boolean {
   return readProperties(text).some(({ key }) => key === "syncLimit");
 }

@@ -7,7 +7,7 @@ import { predictNextLeader } from "./predict-next-leader.ts";
 import { isServing, type ServerReport } from "./query-servers.ts";
 import type { StatusDocument, StatusNote } from "./status-json-types.ts";
 
-/** Maps each kind of status note to the verdict that it causes. Kinds that are not listed do not affect the verdict. */
+/** How each observation affects the overall health. Observations that are not listed here are harmless. */
 const verdictByNote: Partial<Record<StatusNote["kind"], "problems" | "undecided">> = {
   "several-leaders": "problems",
   standalone: "problems",
@@ -88,7 +88,10 @@ function followsAnotherLeader({ zxid = 0n, leaderSid }: ServerReport, leader: Se
   return namesAnother || epochOf(zxid) > epochOf(leader.zxid ?? 0n);
 }
 
-/** Compares the voters' sids only. Addresses may differ, as when a server lists itself as 0.0.0.0. */
+/**
+ * Returns whether the servers disagree about who the voters are. Addresses are ignored, because a server may list
+ * itself as 0.0.0.0.
+ */
 function doMembersDiffer(reports: readonly ServerReport[]): boolean {
   const voterSids = (members: readonly Member[]) => members.flatMap((member) => (isVoter(member) ? member.sid : []));
   return (
@@ -96,10 +99,7 @@ function doMembersDiffer(reports: readonly ServerReport[]): boolean {
   );
 }
 
-/**
- * Checks the servers' reports against the member list. Each server's role (voter or observer) must match the list. The
- * number of voters that the leader reports must match too.
- */
+/** Returns whether the servers' answers match the member list, both in their roles and in the number of voters. */
 function fitsMembership({ reports, leader, followers, membership, voters }: EnsembleView): boolean {
   const hasListedRole = ({ sid, state }: ServerReport) =>
     !membership ||
@@ -119,10 +119,7 @@ function findProblems(view: EnsembleView, hasConflicts: boolean): StatusNote[] {
   return [{ kind: "leader-not-seen", sid: others.length === 0 ? sid : null }];
 }
 
-/**
- * Returns informational notes for `status`. They say what could not be determined (such as sids), or explain values
- * that are easy to misread (such as zxids just after an election).
- */
+/** Returns notes that help to read the status but report no problem, such as "some sids are unknown". */
 function findLimits({ reports, leader, followers, membership, notAsked }: EnsembleView): StatusNote[] {
   const notes: StatusNote[] = [];
   const withoutSid = reports.filter((report) => isServing(report) && report.sid === undefined);

@@ -1,11 +1,11 @@
-/** Converts a live ensemble to a scenario, for the prediction and for `--format yaml`. */
+/** Converts a running ensemble to a scenario. `status` uses it to predict the next leader and for `--format yaml`. */
 import { compareZxids, epochOf, hexZxid } from "../zxid.ts";
 import type { Member, Membership } from "./membership.ts";
 import { areSidsKnown, type EnsembleView, isHierarchical } from "./merge-server-reports.ts";
 import { isServing, type ServerReport } from "./query-servers.ts";
 
 export interface SnapshotServer extends Member {
-  /** This ensemble member's status report. Undefined if none of the queried addresses is known to be this member. */
+  /** What this server answered. Undefined if no answer could be matched to its sid. */
   readonly report: ServerReport | undefined;
   readonly zxid: bigint;
   readonly isDown: boolean;
@@ -14,19 +14,19 @@ export interface SnapshotServer extends Member {
 export interface Snapshot {
   readonly servers: readonly SnapshotServer[];
   readonly leader: number;
-  /** The leader's epoch. It is also each follower's currentEpoch, even if the follower's zxid is from an earlier one. */
+  /** The leader's epoch. Every follower has it as its currentEpoch too, even if the follower's zxid is older. */
   readonly epoch: number;
   /** False if the real sids are unknown. The servers are then numbered in the order in which the user listed them. */
   readonly hasRealSids: boolean;
   readonly timing: Membership["timing"];
 }
 
-/** Returns the ensemble as a scenario. Returns undefined without a leader, or if it is not known which members are up. */
+/** Captures the ensemble's current state. Returns undefined if there is no leader, or if it is unclear who is up. */
 export function takeSnapshot(view: EnsembleView): Snapshot | undefined {
   const { leader, followers, membership, unmatched } = view;
   if (leader?.zxid === undefined) return undefined;
-  // If a server reported no zxid, assume that it has the highest zxid of any follower. The leader's zxid is only a
-  // fallback, because a newly elected leader can be ahead of all followers.
+  // For a server that reported no zxid, assume the highest zxid among the followers. Avoid the leader's zxid, which can
+  // be ahead of all followers just after an election.
   const zxids = followers.flatMap(({ zxid }) => zxid ?? []).sort(compareZxids);
   const assumedZxid = zxids.at(-1) ?? leader.zxid;
   const servers = (unmatched ? matchMembers(view) : listGivenServers(view))?.map((server) => ({
@@ -43,8 +43,8 @@ type Listed = Omit<SnapshotServer, "zxid">;
 
 /** Pairs each member with its report. A member that was not asked is assumed to be up. */
 function matchMembers({ reports, membership, notAsked, unmatched = [] }: EnsembleView): Listed[] | undefined {
-  // Give up if the members without a report are a mix of down servers and servers that were not queried. There is no
-  // way to tell which member is in which group.
+  // Some members without an answer are down, and others were never queried. Give up, because it is unknown which are
+  // which.
   if (notAsked > 0 && notAsked < unmatched.length) return undefined;
   const members = membership?.members ?? [];
   const unlistedObservers = reports.flatMap(({ sid, state }): Member[] =>
@@ -58,9 +58,7 @@ function matchMembers({ reports, membership, notAsked, unmatched = [] }: Ensembl
   });
 }
 
-/**
- * Builds the member list from the queried servers themselves. If their sids are not known, they are numbered from 1.
- */
+/** Treats the queried servers as the whole ensemble. If their sids are unknown, they are numbered from 1. */
 function listGivenServers(view: EnsembleView): Listed[] | undefined {
   const { reports, voters } = view;
   const givenVoters = reports.filter(({ state }) => state !== "OBSERVING").length;
@@ -75,7 +73,7 @@ function listGivenServers(view: EnsembleView): Listed[] | undefined {
   }));
 }
 
-/** Returns the snapshot in the form of a scenario file. */
+/** Converts the captured state of an ensemble to the fields of a scenario file. */
 export function toScenarioData({ servers, epoch, leader, timing }: Snapshot) {
   const down = servers.filter(({ isDown }) => isDown).map(({ sid }) => sid);
   return {

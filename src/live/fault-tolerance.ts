@@ -4,11 +4,11 @@ import { isVoter, type Member } from "./membership.ts";
 import { type EnsembleView, hasUnsyncedFollowers, isHierarchical } from "./merge-server-reports.ts";
 import type { QuorumStatus } from "./status-json-types.ts";
 
-/** Returns the quorum status of an ensemble that has a leader. */
+/** Returns how many voters are serving and how many more may fail. The ensemble must have a leader. */
 export function assessQuorum(view: EnsembleView): QuorumStatus {
   const { leader, followers, membership, voters, votersNotAsked } = view;
-  // There are two follower counts: `possible`, and the count that the leader reports. Use the lower count, because the
-  // leader keeps counting a paused follower for syncLimit ticks.
+  // The leader's own follower count can be too high: it includes a paused follower for syncLimit ticks. So limit it to
+  // the followers that answered plus the voters that were not queried.
   const possible = followers.length + votersNotAsked;
   const isKnown = votersNotAsked === 0 || leader?.synced !== undefined;
   const serving = isKnown ? 1 + Math.min(possible, leader?.synced ?? possible) : null;
@@ -17,10 +17,7 @@ export function assessQuorum(view: EnsembleView): QuorumStatus {
   return { voters, serving, mayFail: spare >= 0 ? spare : null, assumes };
 }
 
-/**
- * Returns how many more voters may fail before a hierarchical quorum is lost. Returns -1 if it is not known exactly
- * which voters are serving.
- */
+/** Returns how many more voters may fail in an ensemble with `group.N` lines, or -1 if it is unclear who is serving. */
 function countSpareInGroups(view: EnsembleView): number {
   const { leader, followers, membership, unmatched, votersNotAsked } = view;
   if (!membership || !unmatched || votersNotAsked > 0 || hasUnsyncedFollowers(view)) return -1;
@@ -29,9 +26,8 @@ function countSpareInGroups(view: EnsembleView): number {
 }
 
 /**
- * Returns the smallest number of server failures that destroys a hierarchical quorum
- * (QuorumHierarchical.containsQuorum). This assumes the worst case: the servers with the highest weight fail, in the
- * groups that are closest to losing their majority.
+ * Counts how many servers must fail, in the worst case, to break a quorum that uses groups and weights
+ * (QuorumHierarchical.containsQuorum).
  */
 export function countFailuresToLoseQuorum(voters: readonly Member[], isUp: (sid: number) => boolean): number {
   const sum = (numbers: readonly number[]) => numbers.reduce((total, number) => total + number, 0);

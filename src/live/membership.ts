@@ -7,15 +7,12 @@ export type Member = Pick<Server, "sid" | "role" | "group" | "weight">;
 export interface Membership {
   /** The members, sorted by sid. */
   readonly members: readonly Member[];
-  /** True if the source omits observers, groups and weights, as the AdminServer does. */
+  /** True if the list has only the voters, without observers, groups or weights. The AdminServer answers that way. */
   readonly votersOnly: boolean;
   readonly timing?: Pick<Timing, "tickTime" | "initLimit" | "syncLimit">;
 }
 
-/**
- * Maximum number of members to accept from a server. A longer list is ignored, so that a faulty response cannot start a
- * long simulation.
- */
+/** A member list longer than this is ignored, so that a faulty response cannot start a very long simulation. */
 const maxMembers = 255;
 
 /** Parses the server's own sid from its response to `conf` or `/commands/configuration`. */

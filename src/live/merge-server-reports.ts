@@ -13,23 +13,22 @@ export interface EnsembleView {
   /** The members according to the servers, or else according to the user's zoo.cfg. */
   readonly membership: Membership | undefined;
   /**
-   * The ensemble members whose sid appears in no server's report. Undefined if the member list is unknown, or if a
-   * serving server did not report its sid.
+   * The members whose sid no server reported. Undefined if the member list or the sid of a serving server is unknown.
    */
   readonly unmatched: readonly Member[] | undefined;
   /**
-   * The number of voters in the ensemble. It comes from the member list or from the leader's response to `mntr`. If
-   * neither is available, every queried server except an observer is assumed to be a voter.
+   * The number of voters, from the member list or the leader's `mntr` response. Without these, all queried servers
+   * except observers count as voters.
    */
   readonly voters: number;
   readonly areVotersAssumed: boolean;
-  /** The minimum number of ensemble members that were not queried, because the user did not give their addresses. */
+  /** At least this many members were not queried, because the user did not give their addresses. */
   readonly notAsked: number;
-  /** The maximum number of voters among the members counted in `notAsked` (those that were not queried). */
+  /** At most this many of the members that were not queried (`notAsked`) are voters. */
   readonly votersNotAsked: number;
 }
 
-/** @param configured the members in the user's zoo.cfg, if one was given */
+/** Combines the servers' answers. `configured` is the member list from the user's zoo.cfg, if one was given. */
 export function buildEnsembleView(reports: readonly ServerReport[], configured: Membership | undefined): EnsembleView {
   const leaders = reports.filter(({ state }) => state === "LEADING");
   const leader = leaders.length === 1 ? leaders[0] : undefined;
@@ -46,16 +45,15 @@ export function buildEnsembleView(reports: readonly ServerReport[], configured: 
     const notAsked = Math.max(0, voters - givenVoters);
     return { ...view, unmatched: undefined, notAsked, votersNotAsked: notAsked };
   }
-  // Find the members whose sid no server reported. A server that is not serving cannot report its sid, so it may be one
-  // of these members. The remaining ones were not queried.
+  // Find the members whose sid is in no answer. Each of them was either not queried or is not serving.
   const unmatched = membership.members.filter((member) => !reports.some(({ sid }) => sid === member.sid));
   const notAsked = Math.max(0, unmatched.length - withoutSid.length);
   return { ...view, unmatched, notAsked, votersNotAsked: Math.min(notAsked, unmatched.filter(isVoter).length) };
 }
 
 /**
- * Returns whether the leader reports fewer synchronized followers than expected. The expected number is the followers
- * that answered plus the voters that were not queried.
+ * Returns whether the leader reports fewer synchronized followers than it should have. Voters that were not queried are
+ * assumed to be followers.
  */
 export function hasUnsyncedFollowers({ leader, followers, votersNotAsked }: EnsembleView): boolean {
   return leader?.synced !== undefined && leader.synced < followers.length + votersNotAsked;

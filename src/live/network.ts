@@ -1,6 +1,6 @@
 /** The interface through which `status` reaches servers. `cli/node/network.ts` implements it. */
 
-/** One request on its own connection: a four-letter word, or a GET to an AdminServer. */
+/** A request to a server: a command such as `srvr`, or an HTTP GET to its AdminServer. Each opens a new connection. */
 export type Request = {
   /** A name or an IP address. An IPv6 address has no brackets. */
   readonly host: string;
@@ -9,10 +9,10 @@ export type Request = {
 } & ({ readonly word: string } | { readonly path: string; readonly credentials: string | undefined });
 
 /**
- * Why a request got no complete response. "connect": no connection was made. "silent": no byte arrived in time.
- * "closed": the server closed the connection without a byte. "incomplete": the response did not end in time.
- * "too-long": the response exceeded the size limit. "tls": the TLS handshake failed. "malformed": the response is not
- * one of ZooKeeper.
+ * Why a request got no complete response. "connect": no connection was made. "silent": nothing arrived in time.
+ * "closed": the server disconnected without answering. "incomplete": the response did not end in time. "too-long": the
+ * response exceeded the size limit. "tls": the TLS handshake failed. "malformed": the response is not in ZooKeeper's
+ * format.
  */
 export type RequestFailure = "connect" | "silent" | "closed" | "incomplete" | "too-long" | "tls" | "malformed";
 
@@ -32,7 +32,7 @@ export interface ClientOptions {
 }
 
 export interface Network {
-  /** Creates a client. Returns an error code of OpenSSL instead if the certificate or the key cannot be used. */
+  /** Returns a function that sends requests, or an OpenSSL error code if the certificate or the key is unusable. */
   createClient(options: ClientOptions): Promise<Send | string>;
   sleep(ms: number): Promise<void>;
   /** Returns the local time with its offset, such as 2026-11-22T09:54:13+08:00. */

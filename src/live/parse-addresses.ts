@@ -1,4 +1,4 @@
-/** Parses connect strings and AdminServer URLs into the servers to ask. */
+/** Parses the addresses that the user passes to `status`: lists such as `zk1:2181,zk2:2181`, and AdminServer URLs. */
 import { InputError } from "../errors/input-error.ts";
 import { quote } from "../errors/quote-value.ts";
 
@@ -10,7 +10,7 @@ export interface Target {
   readonly host: string;
   readonly port: number;
   readonly tls: boolean;
-  /** Present for an AdminServer: the path of its commands, and `user:password` if the URL had them. */
+  /** Set if the address is an AdminServer URL: its path, such as `/commands`, and any `user:password` in the URL. */
   readonly admin?: { readonly path: string; readonly credentials: string | undefined };
   /** The sid, if a zoo.cfg gives it. */
   readonly sid?: number;
@@ -43,20 +43,19 @@ export function parseHostPort(text: string, tls: boolean): Target | undefined {
   const [, name, ipv6, digits] = /^(?:(\w[\w.-]*)|\[([\da-f:.]+(?:%\w+)?)\])(?::(\d{1,5}))?$/i.exec(text) ?? [];
   const host = (name ?? ipv6)?.toLowerCase();
   const port = Number(digits ?? defaultClientPort);
-  // The system would read a bare number, such as a port without its host, as an IP address.
+  // Reject a host such as "2181". It is probably a port, but the system would read it as an IP address.
   if (host === undefined || /^\d+$/.test(host) || port < 1 || port > 65535) return undefined;
   return { address: `${ipv6 ? `[${host}]` : host}:${port}`, host, port, tls };
 }
 
 function parseUrl(text: string): Target | undefined {
-  // An unescaped "/", "?" or "#" in a password would turn the user name into the host.
+  // Reject a password with an unescaped "/", "?" or "#", because `new URL` would then read the user name as the host.
   if (/^\w+:\/\/.*[/\\?#].*@/s.test(text)) return undefined;
   try {
     const { protocol, hostname, port, origin, pathname, username, password } = new URL(text);
     const tls = protocol === "https:";
     const server = parseHostPort(`${hostname}:${port || (tls ? 443 : 80)}`, tls);
-    // Shorten the URL of a single command, such as /commands/stat, to /commands. Treat any other path as the server's
-    // admin.commandURL setting.
+    // Shorten a path such as /commands/stat to /commands. Keep any other path, because admin.commandURL can change it.
     const path = pathname.replace(/(?<=\/commands)\/.*|\/+$/, "") || "/commands";
     const credentials = username || password ? decodeURIComponent(`${username}:${password}`) : undefined;
     return (

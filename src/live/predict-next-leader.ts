@@ -15,7 +15,7 @@ export function predictNextLeader(view: EnsembleView): Prediction {
   const nobody = { address: null, sid: null, candidates: [], decidedBy: null, doubts };
   if (!snapshot || winner === undefined) return { outcome: "unknown", ...nobody };
   const elected = snapshot.servers.find(({ sid }) => sid === winner);
-  // If no quorum is left, doubts about zxids ("writes") and sids are irrelevant. They only affect which server wins.
+  // Uncertain zxids and sids only affect who wins. Leave these doubts out if there is no quorum, because nobody wins.
   const ofQuorum = doubts.filter((doubt) => doubt !== "writes" && doubt !== "sids");
   if (!elected) return { outcome: "no-quorum", ...nobody, doubts: ofQuorum };
 
@@ -56,8 +56,8 @@ function simulateCrash(snapshot: Snapshot): number | null | undefined {
 function findDoubts(view: EnsembleView): Doubt[] {
   const { reports, leader, followers, voters, votersNotAsked } = view;
   const notServing = voters - 1 - followers.length - votersNotAsked;
-  // Treat the missing voters as down only if the leader does not count them as synchronized followers. A server that is
-  // running but not serving may be LOOKING, so it could still vote.
+  // A voter that is not serving may still be alive and vote. Assume that it is down only if the leader's follower count
+  // confirms this, and no server answered "not serving" or "read-only".
   const areConfirmedDown =
     leader?.synced === followers.length &&
     !reports.some(({ state }) => state === "NOT_SERVING" || state === "READ_ONLY");
@@ -73,13 +73,13 @@ function findDoubts(view: EnsembleView): Doubt[] {
 }
 
 /**
- * Returns whether a write may be in progress. The reported zxids are then unreliable for a prediction: a server reports
- * its last processed zxid, but votes with its last logged zxid.
+ * Returns whether a write may be in progress. If so, a server may vote with a newer zxid (the last one logged) than it
+ * reported (the last one processed).
  */
 function mayBeWriting({ leader, followers }: EnsembleView): boolean {
   const zxid = leader?.zxid ?? 0n;
-  // Before the first write of an epoch, a follower's zxid may be lower than the leader's without any write in progress.
-  // The follower keeps its old zxid unless it was synchronized with a snapshot.
+  // A follower whose zxid differs from the leader's suggests a write in progress. Exception: until the first write
+  // after an election, an older zxid is normal.
   const differs = (own = 0n) => (isEpochStart(zxid) ? own > zxid : own !== zxid);
   return leader?.isBusy === true || followers.some((follower) => follower.isBusy || differs(follower.zxid));
 }

@@ -45,7 +45,6 @@ const failureStates: Partial<Record<ResponseError["kind"], ServerState>> = {
   closed: "NO_ANSWER",
 };
 
-/** Returns whether a server is a serving member of an ensemble. */
 export function isServing({ state }: { readonly state: ServerState | null }): boolean {
   return state === "LEADING" || state === "FOLLOWING" || state === "OBSERVING";
 }
@@ -55,10 +54,7 @@ export function queryStates(targets: readonly Target[], send: Send): Promise<Ser
   return Promise.all(targets.map((target) => queryState(target, send)));
 }
 
-/**
- * Sends follow-up commands, such as `conf` and `mntr`, and adds the results to the reports. Only servers that are
- * serving clients or are read-only are queried.
- */
+/** Asks for details with commands such as `conf` and `mntr`. Skips servers that are neither serving nor read-only. */
 export function queryDetails(reports: readonly ServerReport[], send: Send): Promise<ServerReport[]> {
   return Promise.all(
     reports.map((report) => (isServing(report) || report.state === "READ_ONLY" ? addDetails(report, send) : report)),
@@ -118,10 +114,7 @@ function ask({ host, port, tls, admin }: Target, command: string, send: Send): P
   return send({ host, port, tls, ...request });
 }
 
-/**
- * Matches the response lines that are worth parsing. It skips the hundreds of `zk_…` metrics in a response to `mntr`,
- * except for the two that are needed.
- */
+/** Matches the response lines to parse. Of the hundreds of `zk_…` metrics from `mntr`, it matches only two. */
 const wantedLine = /^(?!zk_)|^zk_(?:synced_followers|quorum_size)/;
 
 function parseResponse(text: string): StatusFields & { mode?: ServerMode | undefined } {

@@ -3,7 +3,7 @@ import { epochOf } from "../zxid.ts";
 import type { ServerReport } from "./query-servers.ts";
 import type { LeaderGap, StatusChange } from "./status-json-types.ts";
 
-/** The states of all servers. Each was sampled at some moment between `startMs` and `endMs`. */
+/** One round of queries to all servers. Each server answered at some time between `startMs` and `endMs`. */
 export interface Poll {
   readonly reports: readonly ServerReport[];
   readonly startMs: number;
@@ -13,10 +13,13 @@ export interface Poll {
 export class ChangeTracker {
   #previous: Poll | undefined;
   #lastWithLeader: Poll | undefined;
-  /** The poll at which the current period without a leader was first seen. */
+  /** The first poll that found the leader missing. Undefined while there is a leader. */
   #firstWithoutLeader: Poll | undefined;
 
-  /** Records a poll and returns the changes since the previous one. The reports must always be in the same order. */
+  /**
+   * Records a poll and returns what changed since the previous poll. Every poll must list the servers in the same
+   * order.
+   */
   add(poll: Poll): StatusChange[] {
     const previous = this.#previous;
     const changes = previous ? [...findStateChanges(previous, poll), ...this.#findLeaderChange(previous, poll)] : [];

@@ -2,8 +2,8 @@
 import type { RequestFailure } from "./network.ts";
 
 /**
- * NOT_SERVING: the server runs but serves no clients, as during an election. NO_ANSWER: it accepted the connection and
- * sent nothing. UNREACHABLE: no connection was made.
+ * A server's state. NOT_SERVING: it runs but serves no clients, as during an election. NO_ANSWER: it accepted the
+ * connection and sent nothing. UNREACHABLE: no connection was made.
  */
 export type ServerState =
   | ("LEADING" | "FOLLOWING" | "OBSERVING" | "STANDALONE" | "READ_ONLY")
@@ -26,7 +26,7 @@ export interface ServerStatus {
   readonly sid: number | null;
   /** The server's state. Null if the address answered, but the response could not be read. */
   readonly state: ServerState | null;
-  /** The last zxid that the server has processed, as "0x…". It may have logged later ones. */
+  /** The last zxid that the server has processed, as "0x…". Its transaction log may already have newer ones. */
   readonly zxid: string | null;
   readonly error: ResponseError | null;
 }
@@ -42,31 +42,30 @@ export interface QuorumStatus {
    */
   readonly mayFail: number | null;
   /**
-   * The assumptions behind the quorum figures. "majority": the quorum is assumed to be a simple majority. "members": in
-   * addition, the queried addresses are assumed to be the whole ensemble. Null if a configuration was read, so nothing
-   * was assumed.
+   * What had to be assumed to count the quorum. "majority": any majority of the voters is a quorum. "members": also,
+   * the given addresses are the whole ensemble. Null if a configuration was read, so nothing was assumed.
    */
   readonly assumes: "majority" | "members" | null;
 }
 
 /**
- * A reason to doubt a prediction. "writes": writes may be in progress. "sids": sids are not known. "members": the
- * members are not known. "not-asked": some voters were not given. "not-serving": a voter that was assumed to be down
- * may still vote. "unsynced": the leader does not count every follower as synchronized.
+ * A reason why the predicted leader may be wrong. "writes": writes may be in progress. "sids": the sids are unknown.
+ * "members": the member list is unknown. "not-asked": some voters were not queried. "not-serving": a voter that seems
+ * down may still vote. "unsynced": the leader reports too few synchronized followers.
  */
 export type Doubt = "writes" | "sids" | "members" | "not-asked" | "not-serving" | "unsynced";
 
 /** The simulated result of a crash of the leader. Timing can change the result of a real election. */
 export interface Prediction {
   /**
-   * The predicted result of the election. "tie" means that the candidate with the highest sid wins, but the sids are
-   * not known.
+   * The predicted result. "tie" means that several servers have the highest zxid. The highest sid would win, but the
+   * sids are unknown.
    */
   readonly outcome: "elected" | "tie" | "no-quorum" | "unknown";
   /** The address of the next leader. Null unless a server is elected and its address was given. */
   readonly address: string | null;
   readonly sid: number | null;
-  /** The addresses of the eligible followers with the highest zxid. */
+  /** The addresses of the followers that could win, because they have the highest zxid. */
   readonly candidates: readonly string[];
   /** Whether the predicted leader beats the runner-up by a higher zxid or by a higher sid. */
   readonly decidedBy: "zxid" | "sid" | null;
@@ -77,18 +76,15 @@ export interface Prediction {
 export type StatusNote =
   /** Several addresses answer as the leader. */
   | { readonly kind: "several-leaders"; readonly addresses: readonly string[] }
-  /** These servers run standalone, although several addresses or members were given. */
+  /** These servers run standalone, although they were expected to be part of an ensemble. */
   | { readonly kind: "standalone"; readonly addresses: readonly string[] }
   /** These servers have a later epoch than the leader, or name another leader. */
   | { readonly kind: "other-leader"; readonly addresses: readonly string[] }
   /** The servers report different members. */
   | { readonly kind: "members-differ" }
-  /**
-   * Some followers are not synchronized. The leader reports `synced` synchronized followers, but `followers` were
-   * expected.
-   */
+  /** Some followers are not synchronized. `synced` is the leader's count, and `followers` is the expected count. */
   | { readonly kind: "followers-missing"; readonly synced: number; readonly followers: number }
-  /** The servers that answered do not match the ensemble's member list, in their roles or in the number of voters. */
+  /** A server's role, or the number of voters, differs from what the ensemble's member list says. */
   | { readonly kind: "members-mismatch" }
   /** Several addresses report the same sid. */
   | { readonly kind: "duplicate-sid"; readonly addresses: readonly string[] }
@@ -96,22 +92,19 @@ export type StatusNote =
   | { readonly kind: "leader-not-seen"; readonly sid: number | null }
   /** At least `count` ensemble members were not queried, because their addresses were not given. */
   | { readonly kind: "not-asked"; readonly count: number }
-  /** Some serving servers did not report their sid. `refused` is true if conf is not in the whitelist. */
-  | { readonly kind: "no-sids"; readonly refused: boolean }
   /**
-   * Nothing has been written since the election. A follower can therefore be up to date although its zxid is lower than
-   * the leader's.
+   * Some servers are serving but did not report their sid. `refused` is true if a server does not allow the `conf`
+   * command.
    */
+  | { readonly kind: "no-sids"; readonly refused: boolean }
+  /** Nothing has been written since the election, so it is normal that a follower's zxid is lower than the leader's. */
   | { readonly kind: "new-epoch" }
-  /** Servers report their old roles for this long after a network partition: syncLimit times tickTime. */
+  /** After a network partition, servers may report outdated roles for up to `ms` (syncLimit times tickTime). */
   | { readonly kind: "partition-delay"; readonly ms: number | null }
-  /** Every server accepted the connection and sent nothing, which is also how a TLS port treats a plain request. */
+  /** Every server accepted the connection but sent nothing. The ports may expect TLS. */
   | { readonly kind: "maybe-tls" };
 
-/**
- * Lower and upper bounds on the time during which no server answered as the leader. The precision depends on the
- * polling interval.
- */
+/** How long the ensemble had no leader, as a minimum and a maximum. A shorter polling interval narrows the range. */
 export interface LeaderGap {
   readonly minMs: number;
   /** The upper bound on the time without a leader, in ms. Null if there was already no leader when watching began. */
@@ -126,8 +119,8 @@ export type StatusChange =
       readonly to: ServerState | null;
     }
   /**
-   * A leader was elected: either another server, or the same server with a new epoch. `gap` is the time without a
-   * leader. It is null if several leaders were seen just before.
+   * A leader was elected, possibly the same server again. `gap` is the time without a leader, or null if there were
+   * several leaders just before.
    */
   | { readonly kind: "leader"; readonly gap: LeaderGap | null }
   | { readonly kind: "no-leader" | "several-leaders" };
@@ -154,8 +147,8 @@ export interface StatusDocument {
   /** The server that would be elected if the leader crashed now. Null whenever `quorum` is null. */
   readonly next: Prediction | null;
   readonly notes: readonly StatusNote[];
-  /** With --watch: the local time of this line, such as 2026-11-22T09:54:13+08:00. */
+  /** With --watch: the local time of this update, such as 2026-11-22T09:54:13+08:00. */
   readonly at?: string;
-  /** With --watch: the changes since the previous line. Empty on the first line. */
+  /** With --watch: the changes since the previous update. Empty in the first update. */
   readonly changes?: readonly StatusChange[];
 }

@@ -1,4 +1,4 @@
-/** Accessors for each group of shared messages in a given language. */
+/** Functions that return one group of messages, such as the help or the errors, in a given language. */
 import type { TableCatalog } from "./en/tables.ts";
 import { type Language, sharedMessagesOf } from "./languages.ts";
 
@@ -14,7 +14,7 @@ export const protocolBoardMessagesOf = (language: Language) => sharedMessagesOf(
 export const protocolMessagesOf = (language: Language) => sharedMessagesOf(language).protocol;
 export const helpTopicsOf = (language: Language) => sharedMessagesOf(language).topics;
 
-/** The table messages of one language, together with that language's code. */
+/** The texts used in tables, in one language. */
 export interface TableMessages extends TableCatalog {
   readonly language: Language;
 }

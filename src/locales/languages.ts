@@ -1,6 +1,6 @@
 /**
- * The registry of languages. To add a language, add its folder and an entry here. A protocol that has no messages in a
- * language uses that language's fallback.
+ * The supported languages. To add one, add its folder and an entry here. If a protocol is not translated into a
+ * language, the `fallback` language is used.
  */
 import * as en from "./en/index.ts";
 import * as zhCN from "./zh-CN/index.ts";
@@ -13,13 +13,12 @@ interface MessageModule<Texts> {
 
 interface LanguageEntry<Code> {
   /**
-   * Matches the names for this language in `--lang` or a POSIX locale, without a charset or modifier. If several
-   * languages match, the last one in the table is used.
+   * Matches this language's name in `--lang` or in a locale, such as `zh_CN` (without `.UTF-8`). If several languages
+   * match, the last one wins.
    */
   readonly called: RegExp;
   /**
-   * The language's messages. If absent, the messages of the `fallback` language are used, converted to traditional
-   * characters if `script` is set.
+   * The language's messages. If absent, the `fallback` language is used, in traditional characters if `script` is set.
    */
   readonly texts?: MessageModule<en.SharedMessages>;
   readonly fallback?: Code;
@@ -32,7 +31,7 @@ const languageTable = defineLanguages({
   "zh-TW": { called: /^zh([-_]Hant([-_]\w+)?|[-_](TW|HK|MO))$/i, fallback: "zh-CN", script: "traditional" },
 });
 
-/** A supported language, as a BCP 47 tag. */
+/** The code of a supported language, such as "en" or "zh-CN" (a BCP 47 tag). */
 export type Language = keyof typeof languageTable;
 
 export const languages = Object.keys(languageTable) as readonly Language[];
@@ -59,7 +58,7 @@ export function sharedMessagesOf(language: Language): en.SharedMessages {
 }
 
 /**
- * Creates a function that returns a protocol's messages in a language, following fallbacks if needed.
+ * Creates a function that returns the messages for a language, or for its fallback if there is no translation.
  *
  * @param words one module per language; English is required
  */

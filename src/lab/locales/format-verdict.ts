@@ -2,9 +2,9 @@ import type { Verdict } from "../compare-with-simulation.ts";
 import type { LabMessages } from "./en/index.ts";
 
 /**
- * Formats a verdict as lines of text.
+ * Formats the comparison of real servers with the simulation.
  *
- * @param replay the report of `trace --replay` on the logs
+ * @param replay the output of `trace --replay` for the servers' logs
  */
 export function formatVerdict({ kind, real, simulated }: Verdict, replay: string, messages: LabMessages): string {
   const last = simulated.length - 1;

@@ -1,9 +1,9 @@
-/** Runs cleanup when the program is interrupted or exits, so that no server and no temporary folder outlives it. */
+/** Stops the servers and removes temporary folders when the program exits or is interrupted. */
 
 export interface Cleanup {
   /** Stops the processes, waits for them, and removes the files. */
   dispose(): Promise<void>;
-  /** Does as much of `dispose` as is possible without waiting. */
+  /** A synchronous version of `dispose`, which does not wait for the processes to end. */
   disposeNow(): void;
 }
 
@@ -13,8 +13,8 @@ const signals = ["SIGINT", "SIGTERM", "SIGHUP", "SIGQUIT"] as const;
 export function registerCleanup(cleanup: Cleanup): () => void {
   const onExit = () => cleanup.disposeNow();
   const onSignal = (signal: NodeJS.Signals) => {
-    // Clean up, and then raise the signal again. `dispose` has unregistered this handler by then, so the signal ends
-    // the program as a shell expects.
+    // After cleaning up, send the same signal again, so that the shell sees why the program ended. `dispose` has
+    // removed this handler by then.
     void cleanup.dispose().finally(() => process.kill(process.pid, signal));
   };
   process.on("exit", onExit);

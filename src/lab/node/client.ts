@@ -5,7 +5,7 @@ import { buildConnectRequest, buildWriteRequests } from "../zookeeper-packets.ts
 
 const answerTimeoutMs = 2000;
 
-/** Sends a four-letter word, and returns the answer. It is empty if the server is down or silent. */
+/** Sends a command such as `srvr` and returns the answer, or "" if the server is down or silent. */
 export function sendFourLetterWord(port: number, word: string): Promise<string> {
   return new Promise((resolve) => {
     let answer = "";

@@ -26,20 +26,20 @@ import { type PortBlock, reservePorts } from "./ports.ts";
 import { type Hold, Proxies } from "./proxies.ts";
 
 export interface EnsembleOptions {
-  /** The members, or a number n for the participants 1 to n. */
+  /** A list of servers, or their number: 3 means the voting servers 1, 2 and 3. */
   readonly members: number | readonly Member[];
   readonly ticks?: Ticks;
   /**
-   * Whether the servers connect to each other through proxies. `partition`, `hold` and the `reach` parameter of `write`
-   * require proxies. Without proxies, all servers have the same `server.N` lines.
+   * Connects the servers through proxies that can block traffic, as the methods `partition` and `hold` require. Without
+   * proxies, all servers have the same `server.N` lines.
    */
   readonly proxied?: boolean;
-  /** Returns extra lines for a server's zoo.cfg. They override the lab's own, which are in `buildServerSettings`. */
+  /** Returns extra lines for a server's zoo.cfg. They override the defaults from `buildServerSettings`. */
   readonly settings?: (server: LabServer) => readonly string[];
   readonly jvmOptions?: readonly string[];
   /** Jars to add to the class path, such as the servlet API that Debian's AdminServer lacks. */
   readonly extraJars?: readonly string[];
-  /** A new or empty folder to work in, which `dispose` keeps. By default, a temporary folder is used and removed. */
+  /** A new or empty folder for the servers' files, which is kept afterwards. Default: a temporary folder. */
   readonly keep?: string | undefined;
   /** The folder of a ZooKeeper release. */
   readonly zookeeper?: string | undefined;
@@ -50,12 +50,9 @@ export interface EnsembleOptions {
 }
 
 const pollEveryMs = 25;
-/**
- * How long to wait for the servers beyond ZooKeeper's own timeouts, in ms. It is long because JVMs start slowly on a
- * busy machine.
- */
+/** Extra waiting time on top of ZooKeeper's own timeouts, in ms. JVMs can start very slowly on a busy machine. */
 const patienceMs = 90_000;
-/** If no quorum is possible, how long the LOOKING servers are given to exchange votes, in ms. */
+/** How long the servers may exchange votes before the lab accepts that there is no leader, in ms. */
 const voteExchangeMs = 300;
 
 export class Ensemble {
@@ -120,7 +117,6 @@ export class Ensemble {
     }
   }
 
-  /** The client addresses of all servers, separated by commas. */
   get connectString(): string {
     return this.servers.map(({ address }) => address).join(",");
   }
@@ -131,7 +127,7 @@ export class Ensemble {
     return server;
   }
 
-  /** Returns the `server.N` lines and the other member lines of a server's zoo.cfg. */
+  /** Returns the `server`, `group` and `weight` lines for the zoo.cfg of server `reader`. */
   memberLines(reader: number): string[] {
     return buildMemberLines(this.#members, (sid) => {
       const { ports } = this.server(sid);
@@ -151,8 +147,7 @@ export class Ensemble {
   }
 
   /**
-   * Starts or restarts servers without waiting for an election. Use this method for a standalone server, or for a
-   * server that is expected to exit.
+   * Starts servers without waiting for an election. Use it for a standalone server, or one that is expected to exit.
    */
   async launch(sids: readonly number[]): Promise<void> {
     this.#checkNotDisposed();
@@ -163,8 +158,8 @@ export class Ensemble {
   }
 
   /**
-   * Starts or restarts servers, and waits until each has begun an election. The JVMs start up to a second apart, so the
-   * proxies delay the servers' votes until all the servers are ready.
+   * Starts servers, and waits until each has begun an election. JVMs start up to a second apart, so the proxies hold
+   * back all their votes until then.
    */
   async start(sids: readonly number[]): Promise<void> {
     const release = this.#proxies?.hold((_, from, to) => sids.includes(from) || sids.includes(to));
@@ -176,7 +171,7 @@ export class Ensemble {
     }
   }
 
-  /** Crashes servers with SIGKILL, and waits until they are gone. Traffic that the proxies hold for them is lost. */
+  /** Crashes servers with SIGKILL, and waits until they are gone. Their undelivered messages are lost. */
   async kill(sids: readonly number[]): Promise<void> {
     // Pause all these servers first, so that none of them can react to the crash of another.
     this.pause(sids);
@@ -193,7 +188,7 @@ export class Ensemble {
     for (const sid of sids) this.server(sid).resume();
   }
 
-  /** Lets servers reach each other only if they share a group. It replaces any earlier partition. */
+  /** Splits the network: only servers in the same group can reach each other. Replaces any earlier partition. */
   partition(groups: readonly (readonly number[])[]): void {
     const endPrevious = this.#endPartition;
     this.#partition = groups;
@@ -206,26 +201,23 @@ export class Ensemble {
     this.#endPartition();
   }
 
-  /**
-   * Delays the traffic between servers that the predicate `hold` selects. Returns a function that releases the traffic.
-   */
+  /** Holds back the traffic for which `hold` returns true, until the returned function is called. */
   hold(hold: Hold): () => void {
     if (!this.#proxies) throw new Error("holding back traffic needs an ensemble with the option `proxied`");
     return this.#proxies.hold(hold);
   }
 
   /**
-   * Sends `count` writes to the leader of a settled ensemble. Each write uses one zxid. Does nothing if there is no
-   * leader.
+   * Sends `count` writes to the leader, if there is one, and waits until they are committed. Each write uses one zxid.
    *
-   * @param reach if given, the method does not wait for a commit. It waits only until these servers and the leader have
-   * logged the writes. Use `hold` to keep the writes from reaching the other servers.
+   * @param reach if given, wait only until the leader and these servers have logged the writes. Use `hold` to block the
+   * other servers.
    */
   async write(count: number, reach?: readonly number[]): Promise<void> {
     const status = this.#readStatuses().find(({ state }) => state === "LEADING");
     if (!status || count === 0) return;
     const leader = this.server(status.sid);
-    // Ask `srvr` for the current zxid too, because a new leader's transaction log has no entry in the new epoch yet.
+    // A new leader's transaction log has no zxid of the new epoch yet, so ask the leader with `srvr` too.
     const shown = await this.waitFor("the leader's zxid", async () => /^Zxid: (\w+)/m.exec(await leader.ask("srvr")));
     const [committed, logged] = [BigInt(shown[1] ?? 0), leader.readLastLoggedZxid()];
     const last = (logged > committed ? logged : committed) + BigInt(count);
@@ -259,7 +251,7 @@ export class Ensemble {
   /**
    * Calls `check` until it returns a truthy value, and returns that value.
    *
-   * @param what names the wait in the error message
+   * @param what completes the error message "timed out while waiting for …"
    * @throws LabTimeout after 90 s plus twice ZooKeeper's own timeouts
    */
   async waitFor<T>(what: string, check: () => T | Promise<T>): Promise<Truthy<T>> {
@@ -274,7 +266,7 @@ export class Ensemble {
     throw new LabTimeout(`timed out while waiting for ${what}`);
   }
 
-  /** Waits for a time, which may be Infinity. It throws if the ensemble is disposed in the meantime. */
+  /** Waits for `ms`, which may be Infinity. Throws if `dispose` is called in the meantime. */
   async sleep(ms: number): Promise<void> {
     for (const end = performance.now() + ms; performance.now() < end; ) {
       this.#options.onWait?.();
@@ -283,7 +275,7 @@ export class Ensemble {
     }
   }
 
-  /** Kills all servers, closes all ports, and removes the folder unless it is to be kept. It can be called twice. */
+  /** Kills all servers, closes all ports, and removes the folder unless `keep` is set. Calling it twice is safe. */
   dispose(): Promise<void> {
     this.#disposed ??= (async () => {
       try {
@@ -312,8 +304,7 @@ export class Ensemble {
   }
 
   /**
-   * Returns whether the servers are serving clients, according to both `srvr` and their logs. The log line appears a
-   * moment after a server starts serving.
+   * Returns whether these servers serve clients. It checks their logs as well as `srvr`, because the logs lag a little.
    */
   async #areServing(sids: readonly number[]): Promise<boolean> {
     if (sids.some((sid) => isBeforeBroadcast(this.server(sid).readLog("latest")))) return false;

@@ -13,8 +13,8 @@ export interface Installation {
 type Environment = Readonly<Record<string, string | undefined>>;
 
 /**
- * The class path for Debian's package libzookeeper-java. The manifest of zookeeper.jar refers to all other libraries,
- * except those for logging.
+ * The class path for Debian's package libzookeeper-java. zookeeper.jar loads its other libraries itself, except those
+ * for logging.
  */
 const debianJars = ["zookeeper", "slf4j-log4j12", "log4j-1.2"].map((name) => `/usr/share/java/${name}.jar`);
 
@@ -39,11 +39,11 @@ export function findInstallation(folder: string | undefined, env: Environment): 
   return { java: dieWithParent(java, path), classPath };
 }
 
-/** On Linux, makes the kernel kill the JVM if this program is killed with SIGKILL and so cannot clean up. */
+/** Wraps the `java` command so that Linux kills the JVM when this program dies, even by SIGKILL. */
 function dieWithParent(java: string, path: readonly string[]): Installation["java"] {
   const setpriv = findProgram("setpriv", path);
   const options = ["--pdeathsig", "KILL"];
-  // Old versions of setpriv, and BusyBox's, lack the option.
+  // Test `--pdeathsig` first, because BusyBox and old versions of setpriv do not have it.
   const isSupported = setpriv && spawnSync(setpriv, [...options, "true"], { stdio: "ignore" }).status === 0;
   return isSupported ? [setpriv, ...options, java] : [java];
 }

@@ -26,7 +26,7 @@ export class LabServer {
   #condition: "down" | "running" | "paused" | "exited" = "down";
   #process: ChildProcess | undefined;
   #ended: Promise<unknown> = Promise.resolve();
-  /** The offset in `logFile` at which the output since the latest start begins. */
+  /** The position in `logFile` where the output of the current run begins. */
   #logOffset = 0;
 
   constructor(sid: number, labFolder: string, ports: Ports) {
@@ -56,13 +56,12 @@ export class LabServer {
     fs.rmSync(join(this.dataDir, "version-2"), { recursive: true, force: true });
   }
 
-  /** Returns the log of all the server's processes, or only of the latest one. */
+  /** Returns the server's whole log, or only the part since its latest start. */
   readLog(part: "all" | "latest" = "all"): string {
     if (!fs.existsSync(this.logFile)) return "";
     return fs.readFileSync(this.logFile).toString("utf8", part === "all" ? 0 : this.#logOffset);
   }
 
-  /** Returns the server's state according to its log. */
   readStatus(): PeerStatus {
     return parsePeerStatus(this.sid, this.readLog("latest"));
   }
@@ -75,12 +74,12 @@ export class LabServer {
     return zxids.reduce((last, zxid) => (zxid > last ? zxid : last), 0n);
   }
 
-  /** Sends a four-letter word such as `srvr`, and returns the answer. It is empty if the server is down or silent. */
+  /** Sends a command such as `srvr` and returns the answer, or "" if the server is down or silent. */
   ask(word: string): Promise<string> {
     return sendFourLetterWord(this.ports.client, word);
   }
 
-  /** Starts the process without waiting for it. Later options in `extraOptions` override the lab's own. */
+  /** Starts the process without waiting for it. `extraOptions` override the default JVM options. */
   launch({ java: [command, ...first], classPath }: Installation, extraOptions: readonly string[]): void {
     if (this.#condition === "running" || this.#condition === "paused") throw new Error(`S${this.sid} is running`);
     const log = fs.openSync(this.logFile, "a");

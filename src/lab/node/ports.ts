@@ -5,8 +5,8 @@ import { loopback, type Ports } from "../config-files.ts";
 import { LabError } from "../lab-error.ts";
 
 /**
- * The ports that labs use, divided into blocks. They are below the system's range for outgoing connections, so that no
- * such connection takes one. This matters because a server binds its quorum port only while it leads.
+ * The ports for lab servers, in blocks. They are below the range that the system uses for outgoing connections.
+ * Otherwise such a connection could take a quorum port, which a server opens only while it leads.
  */
 const range = { first: 10_000, blocks: 200, blockSize: 100 };
 const portsPerServer = 7;
@@ -18,7 +18,7 @@ export interface PortBlock {
   release(): void;
 }
 
-/** Reserves a block of ports. The lab keeps listening on the block's first port, so that other labs skip the block. */
+/** Reserves a block of ports. It keeps the block's first port open as a lock, so that parallel runs skip this block. */
 export async function reservePorts(servers: number): Promise<PortBlock> {
   const count = servers * portsPerServer;
   if (count >= range.blockSize) throw new RangeError(`a block of ports is too small for ${servers} servers`);

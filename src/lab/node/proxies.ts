@@ -13,8 +13,7 @@ const quorumRetryMs = 2000;
 const retryEveryMs = 20;
 
 /**
- * The undelivered data in one direction of a proxied connection. `isClosed` is true if the sender has closed the
- * connection.
+ * Data that a server has sent and the proxy has not delivered yet. `isClosed` is true if the sender has disconnected.
  */
 interface Pending {
   bytes: Uint8Array;
@@ -32,16 +31,13 @@ interface Connection {
   callee: Socket | undefined;
   readonly forward: Pending;
   readonly backward: Pending;
-  /**
-   * True after either server has crashed. The proxy then drops all data, and passes on only the closing of the
-   * connection.
-   */
+  /** True once either server has crashed. From then on, the proxy drops all data and only forwards the disconnect. */
   isLost: boolean;
 }
 
 /**
- * The TCP proxies in front of each server's election port and quorum port. A proxy can delay data and the closing of a
- * connection, and deliver both later, as TCP does after a partition.
+ * The TCP proxies in front of each server's election port and quorum port. They simulate a network partition by holding
+ * back data and disconnects, and delivering them later.
  */
 export class Proxies {
   readonly #ports: ReadonlyMap<number, Ports>;
@@ -50,7 +46,6 @@ export class Proxies {
   readonly #connections = new Set<Connection>();
   readonly #holds = new Set<Hold>();
 
-  /** @param ports each server's ports, by sid */
   constructor(ports: ReadonlyMap<number, Ports>) {
     this.#ports = ports;
   }
@@ -71,7 +66,7 @@ export class Proxies {
     return !(await Promise.all(opened.map(({ isListening }) => isListening))).includes(false);
   }
 
-  /** Delays the traffic that the predicate `hold` selects. Returns a function that releases the traffic. */
+  /** Holds back the traffic for which `hold` returns true, until the returned function is called. */
   hold(hold: Hold): () => void {
     this.#holds.add(hold);
     return () => {
@@ -80,7 +75,7 @@ export class Proxies {
     };
   }
 
-  /** Closes the proxies of a server that crashes, and drops everything that is in flight to and from that server. */
+  /** Closes the proxies of a crashed server, and drops all undelivered data to and from that server. */
   crash(sid: number): void {
     for (const listener of this.#listeners.get(sid) ?? []) listener.close();
     this.#listeners.delete(sid);
@@ -107,7 +102,7 @@ export class Proxies {
   }
 
   #read(connection: Connection, socket: Socket, pending: Pending): void {
-    // A "close" event follows every error.
+    // Errors need no handling here, because a "close" event always follows.
     socket.on("error", () => {});
     socket.on("data", (bytes) => {
       pending.bytes = concat(pending.bytes, bytes);

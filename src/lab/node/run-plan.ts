@@ -1,4 +1,4 @@
-/** Carries out a plan on real servers. */
+/** Runs the steps of a scenario on real servers. */
 import { relative } from "node:path";
 import type { Action } from "../../scenario/model/cluster.ts";
 import type { Prelude } from "../initial-leader.ts";
@@ -7,7 +7,7 @@ import type { LabRun } from "../lab-run.ts";
 import type { Plan } from "../scenario-to-run-plan.ts";
 import { Ensemble, type EnsembleOptions } from "./ensemble.ts";
 
-/** Creates the ensemble of a plan, with its data files. The caller must dispose it. */
+/** Creates the servers for a plan without starting them. The caller must call `dispose` on the result. */
 export async function createEnsembleFor(
   plan: Plan,
   options: Pick<EnsembleOptions, "keep" | "zookeeper" | "env" | "onWait"> = {},
@@ -17,7 +17,8 @@ export async function createEnsembleFor(
 }
 
 /**
- * Runs the prelude and the steps, and leaves the servers running. If a wait times out, it returns the run so far.
+ * Sets up the initial leader, if any, and runs the scenario steps. The servers keep running afterwards. After a
+ * timeout, returns the results so far.
  *
  * @param onStep called with the 0-based index of each step when it begins
  */
@@ -38,8 +39,8 @@ export async function runPlan(ensemble: Ensemble, plan: Plan, onStep: (index: nu
         leaders.push(leader);
         continue;
       }
-      // For a crash, pause or partition, release the delayed writes only after the fault. The fault can then drop those
-      // writes, as in the simulation.
+      // The proxies may still hold back earlier writes. Apply a crash, pause or partition first, so that those writes
+      // can get lost as in the simulation.
       const isFault = action.kind === "fail" || action.kind === "pause" || action.kind === "partition";
       if (!isFault) release();
       await perform(ensemble, action);
@@ -60,12 +61,12 @@ export async function runPlan(ensemble: Ensemble, plan: Plan, onStep: (index: nu
 }
 
 /**
- * Elects the initial leader, and sends the writes that give each server its zxid. Returns a function that releases the
- * delayed writes, so that lagging servers catch up.
+ * Elects the initial leader, and sends writes until each server has its intended zxid. Some servers are kept behind on
+ * purpose. Call the returned function to let them catch up.
  */
 async function runPrelude(ensemble: Ensemble, { leader, disks, writes }: Prelude): Promise<() => void> {
-  // Block all links except those of the intended leader until it is elected. It has the best vote, but could lose by
-  // starting slowly.
+  // The intended leader has the best vote, but could lose if it starts slowly. So keep the other servers from talking
+  // to each other until it is elected.
   const openAllLinks = ensemble.hold((_, from, to) => from !== leader && to !== leader);
   await ensemble.start([...disks.keys()]);
   await ensemble.waitFor("the first election", () => ensemble.server(leader).readStatus().state === "LEADING");
@@ -83,8 +84,8 @@ async function runPrelude(ensemble: Ensemble, { leader, disks, writes }: Prelude
 }
 
 /**
- * Sends writes that are logged but not committed. Only the leader and the servers in `reach` log them, and the
- * acknowledgements are delayed. Returns a function that releases all delayed traffic.
+ * Sends writes that reach only the leader and the servers in `reach`. They stay uncommitted until the returned function
+ * is called.
  */
 async function writeWithoutCommit(ensemble: Ensemble, leader: number | null, count: number, reach: readonly number[]) {
   const release = ensemble.hold(

@@ -6,7 +6,7 @@ import type { ServerStatus, StatusChange, StatusDocument, StatusNote } from "../
 import type { StatusMessages } from "./en/index.ts";
 import { statusMessagesOf } from "./messages.ts";
 
-/** Renders the summary, the table of servers, the problems, the outlook and the hints, with empty lines between them. */
+/** Renders the output of `status`: a summary, a table of servers, problems, the predicted next leader, and hints. */
 export function renderStatus(status: StatusDocument, style: Style): string {
   const { chalk, width } = style;
   const messages = statusMessagesOf(style.messages.language);
@@ -37,7 +37,7 @@ export function renderChanges(status: StatusDocument, style: Style): string {
       return `${server}  ${change.from ?? "?"} ${symbolsFor(style.ascii).arrow} ${change.to ?? "?"}`;
     }
     const gap = change.kind === "leader" ? change.gap : null;
-    // Round outwards to a tenth of a second, so that the bounds stay true.
+    // Round the minimum down and the maximum up, to tenths of a second, so that the real time stays between them.
     const max = gap?.maxMs == null ? null : Math.ceil(gap.maxMs / 100) / 10;
     const time = gap ? messages.gap(Math.floor(gap.minMs / 100) / 10, max) : "";
     return style.chalk.bold([describeLeader(status, messages), time].join(messages.space).trim());
@@ -71,7 +71,7 @@ function summarize(status: StatusDocument, messages: StatusMessages): string {
   return [describeLeader(status, messages), count].join(messages.space).trim();
 }
 
-/** The address is the last column, because it can be very long. */
+/** Renders the table of servers. The address comes last, because it can be very long. */
 function renderTable(servers: readonly ServerStatus[], { columns }: StatusMessages, { chalk }: Style): string[] {
   const head = [columns.sid, columns.state, columns.zxid, columns.address];
   const rows = servers.map(({ sid, state, zxid, address }) => [String(sid ?? "?"), state ?? "?", zxid ?? "-", address]);
@@ -89,7 +89,7 @@ function renderTable(servers: readonly ServerStatus[], { columns }: StatusMessag
   return [chalk.dim(align(head)), ...lines];
 }
 
-/** Returns one sentence per cause, naming all servers that do not serve for that cause. */
+/** Describes why servers are not serving. Servers with the same reason share one sentence. */
 function describeFailures(status: StatusDocument, messages: StatusMessages): string[] {
   const causeOf = ({ state, error }: ServerStatus) => JSON.stringify([state, error]);
   const serverByCause = new Map(status.servers.map((server) => [causeOf(server), server]));

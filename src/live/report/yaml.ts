@@ -3,9 +3,9 @@ import { type Snapshot, toScenarioData } from "../ensemble-to-scenario.ts";
 import type { StatusMessages } from "./en/index.ts";
 
 /**
- * Renders a snapshot as a scenario file, with each server's address in a comment.
+ * Renders the state of a running ensemble as a scenario file, with each server's address in a comment.
  *
- * @param caveats sentences for the comment at the top
+ * @param caveats warnings to put in a comment at the top
  */
 export function renderScenario(snapshot: Snapshot, caveats: readonly string[], messages: StatusMessages): string {
   const { servers, ...fields } = toScenarioData(snapshot);

@@ -4,7 +4,9 @@ import type { CrashPoint } from "../../scenario/model/cluster.ts";
 /** The phrase for each point at which a server can crash during synchronization. */
 export type CrashPointMessages = Readonly<Record<CrashPoint, string>>;
 
-/** Returns the phrase for a step's `at` field, or "" if it is not a known crash point. */
+/**
+ * Describes the moment at which a server crashes, given a scenario step's `at` field. Returns "" for an unknown value.
+ */
 export function formatCrashPoint(at: unknown, words: CrashPointMessages): string {
   return typeof at === "string" && Object.hasOwn(words, at) ? words[at as CrashPoint] : "";
 }
@@ -15,7 +17,7 @@ export function extractNumbers(value: unknown): number[] {
 }
 
 /**
- * Parses a `write` step: the number of transactions, and optionally the servers that receive them before the next step.
+ * Parses a `write` step. `count` is the number of writes. `reach` lists the servers that get them before the next step.
  */
 export function parseWriteStep(write: unknown): { count: number; reach?: number[] } {
   if (typeof write !== "object" || write === null) return { count: Number(write) };

@@ -4,7 +4,7 @@ import type { MessagePart } from "../../errors/error-message-fragments.ts";
 /** A language-independent message: a code followed by its arguments. */
 type CodedMessage = readonly [kind: string, ...data: unknown[]];
 
-/** Maps each code to its translation: a string if the code has no arguments, otherwise a function of them. */
+/** Maps each message code to its text. If the code has arguments, the text is a function that takes them. */
 export type MessagesByCode<Union extends CodedMessage> = {
   readonly [Each in Union as Each[0]]: Each extends readonly [string]
     ? string
@@ -15,7 +15,7 @@ export type MessagesByCode<Union extends CodedMessage> = {
 
 /** The error messages that every language must define. */
 export type ErrorMessages = MessagesByCode<ErrorCode>;
-/** The phrases within error messages that every language must define. */
+/** The phrases used inside error messages, such as "a list". Every language must define them all. */
 export type MessagePartCatalog = MessagesByCode<MessagePart>;
 
 /** Looks up a code in a message catalogue and formats it with its arguments. */

@@ -1,4 +1,2 @@
-/**
- * The classic five-server example as a command. Errors show it when a scenario written in sentences is not understood.
- */
+/** An example command. Errors suggest it when they cannot understand the user's description of a cluster. */
 export const flagExample = "zk-elect simulate --servers 5 --zxid 8,8,8,7,7 --leader 3 --fail 3,5";

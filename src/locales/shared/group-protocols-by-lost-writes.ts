@@ -3,8 +3,8 @@ import type { Difference, Group } from "../../compare/difference-types.ts";
 type Fate = Extract<Difference, { kind: "writes" }>["fates"][number]["is"];
 
 /**
- * Splits the compared protocols by what happened to a write. `committed` lists the protocols that lost a committed
- * write. `uncommitted` groups the other protocols by what happened to an uncommitted write.
+ * Separates the protocols that lose committed writes (`committed`) from the rest (`uncommitted`). The rest stay grouped
+ * by what they do with uncommitted writes.
  */
 export function splitWriteOutcomes(groups: readonly Group<Fate>[]) {
   const uncommitted = groups.filter(

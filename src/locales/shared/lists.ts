@@ -6,7 +6,7 @@ export function joinList(items: readonly (string | number)[], last: string): str
   return `${items.slice(0, -1).join(", ")}${last}${items.at(-1)}`;
 }
 
-/** Returns sorted server names such as "S1". Four or more consecutive sids become one range, joined by `to`. */
+/** Returns sorted server names. Four or more consecutive sids become a range, such as "S1-S4" if `to` is "-". */
 export function formatServerRanges(sids: readonly number[], to: string): string[] {
   const sorted = [...new Set(sids)].sort((a, b) => a - b);
   const texts: string[] = [];

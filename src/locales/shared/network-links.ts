@@ -1,6 +1,4 @@
-/**
- * A network link to describe in a message. Links are parsed defensively, because a trace's header may contain anything.
- */
+/** A network link between servers, as needed to describe it in a message. */
 
 export interface LinkName {
   /** The sid of the server at the sending end of the link, or absent for all servers. */
@@ -20,7 +18,7 @@ export interface SlowLinks {
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** Parses an unvalidated list of links. Two opposite directions are merged into one link with `both` set. */
+/** Parses a list of links, skipping invalid ones. The links 1→2 and 2→1 become one link with `both` set. */
 export function parseLinkNames(value: unknown): LinkName[] {
   const names: LinkName[] = [];
   for (const { from, to } of objectsIn(value)) {

@@ -3,7 +3,6 @@ export function formatThousands(count: number): string {
   return String(count).replace(/\B(?=(\d{3})+$)/g, ",");
 }
 
-/** A range of numbers: its minimum and maximum. */
 export type Span = readonly [least: number, most: number];
 
 /** Formats a range as "200 to 208", using the given separator, or as "200" if both ends are equal. */
@@ -11,7 +10,7 @@ export function formatSpan([least, most]: Span, to: string): string {
   return least === most ? String(least) : `${least}${to}${most}`;
 }
 
-/** Extracts the invalid input from the error message of Java's Integer.parseInt. Returns other messages unchanged. */
+/** Extracts `abc` from Java's error message `For input string: "abc"`. Returns other messages unchanged. */
 export function extractInvalidNumber(reason: string): string {
   return /^For input string: "(.*)"/.exec(reason)?.[1] ?? reason;
 }
@@ -28,8 +27,8 @@ const maxQuarters = 104;
 const maxDriftMs = 5000;
 
 /**
- * Formats a clock offset as a time zone difference, such as "5 h 30 min". Returns undefined unless the offset is close
- * to a whole number of quarter hours, because only then can a time zone explain it.
+ * Formats the difference between two clocks, such as "5 h 30 min". Returns undefined unless time zones can explain it:
+ * it must be close to a multiple of 15 minutes.
  */
 export function formatZoneDifference(ms: number): string | undefined {
   const quarters = Math.round(Math.abs(ms) / quarterMs);

@@ -21,26 +21,21 @@ export interface OutagePhaseMessages {
   readonly serving: (ms: string, leader: number) => string;
 }
 
-/** A summary of the outages that lasted until a scenario step restored servers or the network. */
+/** A summary of the outages that ended only when the scenario brought servers back or repaired the network. */
 export interface RevivedOutages {
-  /** The servers whose start, restart or resume ended the outage. Empty if this summary covers several outages. */
+  /** The servers that came back and so ended the outage. Empty if there were several outages. */
   readonly sids: readonly number[];
-  /**
-   * True if all of these outages ended because servers came back. False if any ended because the network was repaired.
-   */
+  /** True if every outage ended because servers came back, and none because the network was repaired. */
   readonly isServers: boolean;
-  /**
-   * The longest time that service took to resume after the servers or the network were restored. It is in ms, and
-   * already formatted.
-   */
+  /** The longest time from a repair until clients were served again. It is in ms, formatted for printing. */
   readonly ms: string;
   readonly times: number;
   readonly isEach: boolean;
 }
 
 /**
- * Splits outages into two kinds. `timed` lists the outages from which the ensemble recovered by itself. `revived`
- * summarizes the outages that lasted until a scenario step restored servers or the network.
+ * Splits outages by how they ended. In `timed` outages, the ensemble recovered by itself. In `revived` outages, the
+ * scenario had to bring servers back or repair the network.
  */
 export function splitOutages(outages: readonly Outage[]) {
   return { timed: outages.filter(({ revival }) => !revival), revived: summarizeRevivedOutages(outages) };
@@ -60,16 +55,14 @@ function summarizeRevivedOutages(outages: readonly Outage[]): RevivedOutages | u
   };
 }
 
-/** A summary of several outages. */
 export interface OutageTotal {
-  /** The duration of each outage if all are equal (`isEach`), otherwise their sum. In ms, already formatted. */
+  /**
+   * The outages' total duration, or the duration of one if all were equal (`isEach`). In ms, formatted for printing.
+   */
   readonly ms: string;
   readonly times: number;
   readonly isEach: boolean;
-  /**
-   * True if `ms` is only a lower bound. This happens if an outage was noticed through a timeout, and its real start is
-   * unknown.
-   */
+  /** True if `ms` is only a minimum, because a failure was noticed through a timeout and began at an unknown time. */
   readonly isMore: boolean;
 }
 

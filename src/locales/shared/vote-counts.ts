@@ -1,14 +1,14 @@
 import type { Support } from "../../trace/cluster/quorum.ts";
 import type { Vote } from "../../trace/format/events.ts";
 
-/** The servers that hold the same vote. */
+/** One candidate in an election, and the servers that vote for it. */
 export interface CandidateCount extends Support {
   readonly vote: Vote;
   readonly sids: readonly number[];
   readonly isEnough: boolean;
 }
 
-/** Returns true if there are several candidates, each has exactly one vote, and one vote is not enough to win. */
+/** Returns true if the votes are completely split: several candidates have one vote each, and nobody wins. */
 export function isOneEach(counts: readonly CandidateCount[]): boolean {
   return counts.length > 1 && counts.every(({ sids, isEnough }) => sids.length === 1 && !isEnough);
 }

@@ -1,8 +1,10 @@
 import type { Group } from "../../compare/difference-types.ts";
 
 /**
- * Splits protocols by how they watch znodes, and returns `[herd, line]`. In a herd, all servers watch the same znode.
- * In a line, each server watches only its predecessor. The last of `groups` fires the fewest watches, and is the line.
+ * Splits protocols into two lists. In the first, all servers watch the same znode. In the second, each server watches
+ * only the one before it.
+ *
+ * @param groups the protocols, grouped by how many watches they trigger, with the fewest last
  */
 export function groupByWatchPattern(groups: readonly Group<number>[]): readonly [herd: string[], line: string[]] {
   const names = (of: readonly Group<number>[]) => of.flatMap(({ protocols }) => protocols);

@@ -1,10 +1,7 @@
 /** Converts logs exported as CSV or TSV into one line of JSON per row. */
 import { parseShallowJson } from "../../text/json-depth.ts";
 
-/**
- * Patterns for the names of the message column and the time column in a CSV log export. They cover Kibana, Grafana,
- * CloudWatch, Splunk, Datadog and Azure.
- */
+/** Matches the name of the message column in CSV logs from Kibana, Grafana, CloudWatch, Splunk, Datadog and Azure. */
 const textNames =
   /^(?:@?message|_raw|line|log|msg|text|content|body|logmessage|logentry|textpayload|event\.original)$/i;
 const timeNames = /^(?:@?timestamp|_?time|date|datetime|timegenerated|timestamp ?\[?utc\]?)$/i;
@@ -16,8 +13,8 @@ interface Row {
 }
 
 /**
- * Returns the column separator if the input starts like a CSV or TSV log export, with a header that has a time column
- * and a message column. Otherwise returns undefined.
+ * Returns the column separator of a CSV or TSV log. Returns undefined unless the first line names a time column and a
+ * message column.
  */
 export function detectSeparator(head: string): string | undefined {
   const [first = ""] = head.replace(/^(?:\xef\xbb\xbf|\ufeff)/, "").split("\n", 1);
@@ -33,10 +30,7 @@ function cellsOf(line: string, separator: string): readonly string[] {
   return row?.cells.map((cell) => cell.trim()) ?? [];
 }
 
-/**
- * Converts each row of a CSV or TSV log export into a line of JSON, and returns those lines with their original line
- * numbers.
- */
+/** Converts each row of a CSV or TSV log to a line of JSON. `numbers` has the rows' line numbers in `text`. */
 export function csvToJsonLines(text: string, separator: string): { lines: string[]; numbers: number[] } {
   const [head, ...rows] = rowsIn(text.replace(/^\ufeff/, ""), separator);
   const names = (head?.cells ?? []).map((cell) => cell.trim());
@@ -54,7 +48,7 @@ export function csvToJsonLines(text: string, separator: string): { lines: string
   return { lines, numbers: rows.map(({ line }) => line) };
 }
 
-/** Parses a cell that holds a JSON object, such as labels. Other cells are returned unchanged. */
+/** Parses a cell that holds a JSON object. Other cells are returned unchanged. */
 function parseJsonCell(cell: string): unknown {
   return (cell.startsWith("{") ? parseShallowJson(cell) : undefined) ?? cell;
 }
@@ -69,7 +63,7 @@ function rowsIn(text: string, separator: string): Row[] {
       cell = text.slice(at + 1, end).replaceAll('""', '"');
       at = end + 1;
     }
-    // Read up to the next separator or line break. In a quoted cell, this adds any text after the closing quote.
+    // Read the unquoted text up to the next separator or line break.
     let end = at;
     while (end < text.length && text[end] !== separator && text[end] !== "\n") end++;
     cell += text.slice(at, end).replace(/\r$/, "");
@@ -84,9 +78,7 @@ function rowsIn(text: string, separator: string): Row[] {
   return rows;
 }
 
-/**
- * Returns the offset of the quote that closes a CSV cell. A doubled quote (`""`) is an escaped quote and is skipped.
- */
+/** Returns the offset of the quote that closes a CSV cell, skipping escaped quotes (`""`). */
 function endOfQuote(text: string, from: number): number {
   for (let at = text.indexOf('"', from); at >= 0; at = text.indexOf('"', at + 2)) if (text[at + 1] !== '"') return at;
   return text.length;

@@ -2,14 +2,11 @@
 import { parseShallowJson } from "../../text/json-depth.ts";
 import { jsonMessageOf, jsonTimeOf } from "../layout/json-line.ts";
 
-/**
- * The maximum size in bytes of a JSON, YAML or CSV log export that is converted in memory. Larger input is read line by
- * line without conversion.
- */
+/** JSON, YAML and CSV logs up to this many bytes are parsed as a whole. Larger files are read line by line. */
 export const maxLength = 64 << 20;
 const maxNesting = 12;
 
-/** Checks whether the input starts like a JSON document rather than with one object per line. */
+/** Returns true if the input looks like one big JSON document, and false if it has one JSON object per line. */
 export function isJsonDocument(head: string): boolean {
   const [first = "", second = ""] = head.split("\n", 40).filter((line) => /\S/.test(line));
   if (!/^(?:\xef\xbb\xbf)?\s*[{[]\s*(?:["[{]|$)/.test(first)) return false;
@@ -26,8 +23,8 @@ export interface ExportedRecords {
 }
 
 /**
- * Reads a stream into one buffer, up to `maxLength` bytes. For a longer stream, the result has `isWhole` set to false,
- * and its `rest` yields the unread chunks.
+ * Reads the input into one buffer, but stops after `maxLength` bytes. Then `isWhole` is false, and `rest` yields the
+ * remaining chunks.
  */
 export async function readWholeText(
   chunks: AsyncIterable<Uint8Array>,
@@ -102,8 +99,7 @@ function* walk(value: unknown, around: Fields, depth: number): Generator<Found> 
   const fields = value as Fields;
   const table = parseAzureRows(fields);
   const entries = Object.entries(table ? { rows: table } : fields);
-  // Look for log records nested in this object before treating the object itself as a record. An API response may wrap
-  // the records and have its own `message` field, such as "success".
+  // Look for nested log records first. The outer object may be an API response whose own `message` is just "success".
   const labels = Object.fromEntries(entries.filter(([, each]) => !containsRecords(each)));
   const within = entries
     .filter(([, each]) => containsRecords(each))
@@ -115,10 +111,7 @@ function* walk(value: unknown, around: Fields, depth: number): Generator<Found> 
   }
 }
 
-/**
- * Returns true if a JSON value may hold log records. This is the case if it contains, at any depth, an array of objects
- * or of arrays.
- */
+/** Returns true if a JSON value may hold log records: somewhere in it is a list of objects or of lists. */
 function containsRecords(value: unknown): boolean {
   if (Array.isArray(value)) return value.some((each) => typeof each === "object" && each !== null);
   return typeof value === "object" && value !== null && Object.values(value).some(containsRecords);

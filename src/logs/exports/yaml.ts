@@ -10,15 +10,13 @@ const textKey = /^ *(?:- +)?["']?(?:textPayload|message|@message|MESSAGE|log|lin
 const timeKey = /^ *(?:- +)?["']?(?:@?timestamp|time|ts|eventTime|receiveTimestamp)["']?: +["']?\d/im;
 
 /**
- * Checks whether the start of a file looks like a log exported as YAML. The first line must be a YAML field, and the
- * text must have both a message field and a time field.
+ * Returns true if a file starts like a log in YAML: it begins with a field, and has a message field and a time field.
  */
 export function isYamlExport(head: string): boolean {
   const begin = /^(?:\xef\xbb\xbf)?\s*(?:---\s*\n\s*)?([^\n]*)/.exec(head)?.[1] ?? "";
   return key.test(begin.replace(/\r$/, "")) && textKey.test(head) && timeKey.test(head);
 }
 
-/** Parses the records of a YAML export. Returns undefined if there are none. */
 export function parseYamlExport(text: string): ExportedRecords | undefined {
   const lines = text.replace(/^\ufeff/, "").split(/\r?\n/);
   const records: Record<string, string>[] = [];
@@ -32,8 +30,7 @@ export function parseYamlExport(text: string): ExportedRecords | undefined {
     }
     fields = {};
   };
-  // Track the position in the YAML: `path` holds the enclosing keys with their indentation, and `item` is the
-  // indentation of the list of log records.
+  // The YAML keys that enclose the current line, with their indentation.
   const path: { readonly indent: number; readonly name: string }[] = [];
   let item = Number.POSITIVE_INFINITY;
   for (let at = 0; at < lines.length; ) {
@@ -57,8 +54,7 @@ export function parseYamlExport(text: string): ExportedRecords | undefined {
     if (value === "" && key.test(lines[at] ?? "")) continue;
     const from = at;
     const more: string[] = [];
-    // Collect the remaining lines of a multi-line YAML value. These are the lines that are empty or indented further
-    // than the key.
+    // A YAML value continues on the following lines while they are empty or indented more than its key.
     while (at < lines.length && (/^\s*$/.test(lines[at] ?? "") || indentOf(lines[at] ?? "") > indent)) {
       more.push(lines[at++] ?? "");
     }

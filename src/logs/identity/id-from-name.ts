@@ -1,9 +1,6 @@
 /** Derives server ids from the names of files, hosts, containers and pods. */
 
-/**
- * Checks whether the server numbers in the file names start at 0, as in `zk-0.log`. Kubernetes numbers its pods that
- * way.
- */
+/** Returns true if the files are numbered from 0, as Kubernetes pods are (`zk-0.log`). */
 export function areNamesZeroBased(files: readonly string[]): boolean {
   return files.some((file) => sidFromName(file, false) === 0);
 }
@@ -20,7 +17,7 @@ const numberedName =
  * convention a pod's sid is its number plus one.
  */
 export function sidFromName(name: string, pod: boolean): number | undefined {
-  // Parse the name as a Docker Swarm task name, SERVICE.SLOT.ID. The sid is the number in SERVICE, or else SLOT.
+  // A Docker Swarm name has the form SERVICE.SLOT.ID. Use the number in SERVICE, or SLOT if SERVICE has none.
   const [, service, task] = /^(.+)\.(\d{1,3})\.[a-z\d]{20,}(?:@.*)?$/.exec(name) ?? [];
   if (service !== undefined) return sidFromName(service, pod) ?? Number(task);
   for (const part of name.split(/[/\\]/).reverse()) {
@@ -34,8 +31,7 @@ export function sidFromName(name: string, pod: boolean): number | undefined {
 const collectorUid = /_[\da-f]{8}-?[\da-f]{4,}/;
 
 /**
- * Returns a short server name to show to the user, such as "zk1" for "logs/zk1/zookeeper.log". This is the part of
- * `name` that has the server's number. Returns undefined if there is no such part.
+ * Returns a short server name, such as "zk1" for "logs/zk1/zookeeper.log". Undefined if `name` has no server number.
  */
 export function serverLabelFromName(name: string): string | undefined {
   const [task = name] = /^.+\.\d{1,3}(?=\.[a-z\d]{20,}(?:@.*)?$)/.exec(name) ?? [];

@@ -7,8 +7,7 @@ import type { Zone } from "../time/zone.ts";
 import { serverLabelFromName, sidFromName } from "./id-from-name.ts";
 
 /**
- * The maximum number of servers tracked in one log. The limit is reached only if text at the start of the lines was
- * mistaken for server names.
+ * The maximum number of servers tracked in one log file. It is reached only if other text is mistaken for server names.
  */
 export const maxServersPerLog = 1000;
 
@@ -20,13 +19,12 @@ export interface LineTime {
 }
 
 /**
- * What the log reader knows about one of the servers that write to a log file. A restart of the server does not create
- * a new object.
+ * What is known about one server that wrote lines in a log file. The object stays the same when the server restarts.
  */
 export interface LoggingServer {
   /**
-   * A number that identifies this server's lines in this log (`LogRecord.stream`). Undefined until it is certain that a
-   * different server wrote these lines than the lines before them.
+   * The number that marks this server's log records (`LogRecord.stream`). Undefined until it is certain that this
+   * server is different from the server `before`.
    */
   stream: number | undefined;
   readonly clock: YearAndZoneResolver;
@@ -34,16 +32,13 @@ export interface LoggingServer {
   sid: number | undefined;
   /** The time of this server's last log line that had a timestamp. */
   last: LineTime | undefined;
-  /**
-   * True if this server's log lines have a header (level, thread or class). In such a log, a line without a header
-   * continues the previous log message.
-   */
+  /** True if this server's log lines show a level, thread or class. A line without any is then a continuation line. */
   headed: boolean;
   /** The latest timestamp seen so far in this server's log lines, in ms since 1970. */
   latestMs: number;
   /**
-   * The sids of the peers that this server failed to connect to. They help to find the server's own id, because a
-   * server never connects to itself. Collected only while that id is unknown.
+   * The sids that this server failed to connect to while its own sid was unknown. They rule out wrong guesses, because
+   * a server never connects to itself.
    */
   readonly called: Set<number>;
   /**
@@ -52,46 +47,36 @@ export interface LoggingServer {
    */
   readonly early: Set<string>;
   /**
-   * Used if the file contains the same log twice: the time of the first copy's last line, in ms since 1970. Later lines
-   * with a time up to this one are skipped as duplicates.
+   * A file may contain the same log twice. This is the time at which the first copy ends, in ms since 1970. The second
+   * copy is skipped up to this time.
    */
   repeatedMs: number;
-  /**
-   * The server that wrote the log lines just before this server's first line. Set if another server's log may begin
-   * there, because a process starts or the time jumps backwards.
-   */
+  /** If several logs were joined into one file, the server that wrote the preceding log. It may be this same server. */
   readonly before: LoggingServer | undefined;
   /**
-   * True if this server is certainly not the server that wrote the preceding log lines. This is the case if its startup
-   * message has an earlier time than those lines.
+   * True if this server is certainly different from the server `before`, because it started while that one still
+   * logged.
    */
   readonly isOther: boolean;
-  /** Set if this object turns out to be a duplicate: the already known server that really wrote these log lines. */
+  /** Set if this object turns out to be a duplicate. It points to the original object for the same server. */
   same: LoggingServer | undefined;
 }
 
-/**
- * A group of servers whose log lines start with the same prefix, such as a container name. `current` is the server that
- * wrote the group's most recent line.
- */
+/** The servers whose log lines have the same prefix, such as a container name. `current` wrote the latest such line. */
 interface PrefixGroup {
   readonly prefix: string;
   readonly pod: boolean;
   readonly servers: LoggingServer[];
   current: LoggingServer;
-  /** The servers in this group whose id is still unknown. One is added wherever another server's log may begin. */
+  /** The servers with this prefix whose id is still unknown. */
   nameless: LoggingServer[];
 }
 
-/**
- * Matches a log message in which a server states its own id: "My id = 1", "my id = 5", "myId: 1", "(myId:1 --> sid:3)",
- * "myid=1", "3 (myid)", "Zookeeper ID 3" or "EXISTING_ID=3".
- */
+/** Matches a log message in which a server states its own id, such as "My id = 1", "3 (myid)" or "EXISTING_ID=3". */
 const ownIdMessage =
   /\b(?:my ?id ?[=:] {0,2}|Detected Zookeeper ID |EXISTING_ID=)(\d{1,16})\b|\b(\d{1,16}) (?:\(myid\)|is accepting connections now)/i;
 /**
- * Search keywords for log lines that are read only to learn which server wrote the log. Most of these lines contain the
- * server's id. The others supply the server and the time for an exception below them.
+ * Keywords of log lines that are read only to find out which server wrote the log.
  *
  * A short keyword slows the whole search, so keep these at least as long as the shortest keyword in `logs/patterns/`.
  */
@@ -114,7 +99,7 @@ const firstMessage = "Reading configuration from: ";
 export const maxClockJitterMs = 1000;
 /** Matches the heading that `head` and `tail` print before each file: "==> zk1/zookeeper.log <==". */
 const fileHeading = /^==> (\S.*) <==$/;
-/** Search keywords that find the `==> zookeeper.log <==` lines which `head` and `tail` print before each file. */
+/** Keywords that find lines such as `==> zookeeper.log <==`, which `head` and `tail` print before each file. */
 export const fileHeadingKeywords: readonly string[] = [".log <==", ".out <==", ".log.1 <=="];
 
 /** Tracks the servers that write to one log, and attributes each line to one of them. */
@@ -122,9 +107,7 @@ export class ServerAttribution {
   private readonly groups = new Map<string, PrefixGroup>();
   private count = 0;
   private loose: LoggingServer | undefined;
-  /**
-   * The file name in the last `==> name <==` line, which `head` and `tail` print when they concatenate several logs.
-   */
+  /** The file name from the latest `==> name <==` line, which `head` and `tail` print before each file. */
   private heading = "";
   private readonly nextStream: () => number;
   private readonly zone: Zone;
@@ -137,8 +120,8 @@ export class ServerAttribution {
   }
 
   /**
-   * Returns the server that wrote a log line. If the line shows no server id, returns the server of the previous line
-   * with the same prefix (such as a container name). Lines at the start of a log belong to the first id that appears.
+   * Returns the server that wrote a log line. A line without a server id belongs to the same server as the previous
+   * line with that prefix (such as "zk1 |").
    */
   of(line: Line): LoggingServer {
     const group = this.groupOf(line);
@@ -157,12 +140,10 @@ export class ServerAttribution {
   }
 
   /**
-   * Handles files in which the logs of several servers were concatenated. If a process starts at this line or the time
-   * jumps backwards, another server's log may begin here. In that case, returns a new server whose id is still unknown.
-   * Otherwise returns `server`.
+   * Detects where one server's log may end and another's begin: a process starts, or the time jumps back. Returns a new
+   * server with an unknown id at such a line, and `server` at any other line.
    *
    * @param server the result of `of` for this line
-   * @param ms the line's time, if it has one
    */
   next(server: LoggingServer, line: Line, ms: number | undefined): LoggingServer {
     if (line.myid !== undefined) return server;
@@ -189,8 +170,7 @@ export class ServerAttribution {
   }
 
   /**
-   * Assigns `sid` to the server that wrote the latest log lines, whose id was unknown until now. If the group already
-   * has a server with that sid, the two are merged.
+   * Sets the id of `group.current`, which was unknown so far. If another server in `group` has this id, merges the two.
    */
   private name(group: PrefixGroup, sid: number): void {
     const { current } = group;
@@ -213,15 +193,16 @@ export class ServerAttribution {
   private unite(group: PrefixGroup, server: LoggingServer, known: LoggingServer): void {
     server.same = known;
     known.last = server.last;
-    // Update the server's latest timestamp. If the server's clock was set back, use the new, earlier time.
+    // Keep the later timestamp, unless the same server's log just continues. An earlier time then means that its clock
+    // was set back.
     known.latestMs = known === server.before ? server.latestMs : Math.max(known.latestMs, server.latestMs);
     known.repeatedMs = Math.max(known.repeatedMs, server.repeatedMs);
     if (group.current === server) group.current = known;
   }
 
   /**
-   * Decides who wrote the log lines whose server id never appeared. By default, the server that wrote the lines before
-   * them is assumed. If the log rules that out, they count as a separate server.
+   * Decides who wrote the log lines that never showed a server id. If possible, it picks the server that wrote the
+   * lines above them. Otherwise it assumes a new server.
    */
   settle(): void {
     for (const group of this.groups.values()) this.settleIn(group);
@@ -241,14 +222,12 @@ export class ServerAttribution {
   }
 
   /**
-   * Guesses the ids of servers whose log lines never show one. The id is taken from the file name or the line prefix,
-   * such as "zk2".
+   * Guesses missing server ids from the file name or from a line prefix such as "zk2".
    *
-   * @param file the name of the log
-   * @param isFromZero true if the server numbers in the file names start at 0, as in pod names
+   * @param isFromZero true if the files are numbered from 0, like pods
    * @param pods the names that are known to be pods
    * @param unnamed the id to use if the name has no number
-   * @param said the servers that wrote a recognized message; all other servers are skipped
+   * @param said the servers that logged a known ZooKeeper message; only their ids are guessed
    * @returns each name that was tried, with the sid found in it, if any
    */
   resolve(

@@ -6,10 +6,7 @@ import { daysFromCivil } from "../time/zone.ts";
 const composeName = /^([\w.@-]+) +$/;
 /** The text after the timestamp in ZooKeeper's default layout, since 3.5. */
 const idBefore = " [myid:";
-/**
- * The text between the timestamp and the thread name in INFO and WARN log lines. Comparing these two strings first is
- * faster than the regular expression that covers all levels.
- */
+/** The two most common log levels, as they appear in a line. Comparing strings is faster than a regular expression. */
 const commonLevels = [" - INFO  [", " - WARN  ["];
 const level = / - (?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL) +\[/y;
 const classAtEnd = /:[\w.$]+@[\d?]+$/y;
@@ -49,7 +46,7 @@ export function parseDefaultLayout(text: string): Line | undefined {
   const to = text.indexOf("] - ", from);
   if (to < 0) return undefined;
   const place = text.slice(from, to);
-  // The line has a second bracketed field after the thread name. This fast parser does not support that layout.
+  // Leave lines with a second bracket, such as `[thread][other]`, to the general parser.
   if (place.includes("][")) return undefined;
   const colon = place.lastIndexOf(":");
   classAtEnd.lastIndex = colon;
@@ -67,7 +64,7 @@ export function parseDefaultLayout(text: string): Line | undefined {
   };
 }
 
-/** Parses the text between `from` and `to` as a server id. Returns undefined unless that text is at most 15 digits. */
+/** Parses the text between `from` and `to` as a server id of up to 15 digits. Returns undefined for other text. */
 function idAt(text: string, from: number, to: number): number | undefined {
   if (to - from > 15) return undefined;
   let id = 0;
@@ -78,17 +75,13 @@ function idAt(text: string, from: number, to: number): number | undefined {
   return id;
 }
 
-/**
- * Returns the offset of the thread name in a log line. `at` is where the log level (" - INFO  [") should begin. Returns
- * -1 if no level is there.
- */
+/** Skips the log level (" - INFO  [") at offset `at`, and returns the offset after it, or -1 if there is no level. */
 function threadOffset(text: string, at: number): number {
   for (const each of commonLevels) if (text.startsWith(each, at)) return at + each.length;
   level.lastIndex = at;
   return level.test(text) ? level.lastIndex : -1;
 }
 
-/** Returns the sid in a thread name, if any. */
 function idIn(thread: string): number | undefined {
   const myid = threadId.exec(thread)?.[1];
   return myid === undefined ? undefined : Number(myid);
@@ -120,8 +113,8 @@ function stampAt(text: string, from: number): Line["stamp"] {
   const two = (at: number) => text.charCodeAt(from + at) * 10 + text.charCodeAt(from + at + 1) - 528;
   const seconds = (two(11) * 60 + two(14)) * 60 + two(17);
   const ms = day.ms + seconds * 1000 + (text.charCodeAt(from + 20) - 48) * 100 + two(21);
-  // Join the timestamp from two short strings instead of slicing it from the line. In V8, a slice of more than 12
-  // characters keeps the whole line in memory, and timestamps are stored for a long time.
+  // Timestamps are stored for a long time, and in V8 a slice of over 12 characters keeps the whole line in memory. So
+  // join two short slices.
   const at = day.date + text.slice(from + 11, from + timeLength);
   return { at, local: ms, offset: undefined, yearless: undefined, tickMs: 1 };
 }

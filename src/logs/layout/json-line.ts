@@ -1,12 +1,8 @@
 /** Parses JSON log lines from Docker, journald, ECS, logstash, log4j2, Loki, filebeat and cloud consoles. */
 import { completeTimestamp, findTimestamps, type Timestamp, timestampFromEpochMs } from "../time/timestamp.ts";
 
-/** The fields extracted from a JSON log line. */
 export interface JsonLine {
-  /**
-   * The first line of the JSON record's message. It is usually a complete ZooKeeper log line, with its own time and
-   * level.
-   */
+  /** The first line of the message field. It is usually a complete ZooKeeper log line, with its own time and level. */
   readonly text: string;
   readonly below: readonly string[];
   readonly stamp: Timestamp | undefined;
@@ -20,8 +16,8 @@ export interface JsonLine {
 type Leaf = readonly [path: string, value: string | number];
 
 /**
- * Patterns for the field names in a JSON log record (message, time, thread and so on). A nested field has a dotted name
- * such as `kubernetes.pod_name`, and the patterns match the end of that name.
+ * Patterns for the field names in a JSON log record. They also match the end of a nested name, such as
+ * `kubernetes.pod_name`.
  */
 const fields = {
   text: /(?:^|\.)(?:log|MESSAGE|message|@message|msg|line|textPayload|event\.original|full_message|short_message|_raw|LogMessage|LogEntry|body|content|text)$/,
@@ -73,12 +69,10 @@ export function parseJsonLine(text: string): JsonLine | undefined {
   };
 }
 
-/** Returns the message of a log record, or undefined if the object has none. */
 export function jsonMessageOf(record: object): string | undefined {
   return textOf(leavesOf(record, "", 0));
 }
 
-/** Returns the timestamp of a log record as text, if it has one. */
 export function jsonTimeOf(record: object): string | undefined {
   return timeOf(leavesOf(record, "", 0))?.at;
 }
@@ -95,9 +89,7 @@ function tryParseJson(text: string): unknown {
   }
 }
 
-/**
- * Flattens nested JSON into a list of (dotted path, value) pairs. For example, `{ a: { b: 1 } }` gives `["a.b", 1]`.
- */
+/** Flattens nested JSON into pairs of path and value. Example: `{ a: { b: 1 } }` gives `["a.b", 1]`. */
 function leavesOf(value: unknown, path: string, depth: number): Leaf[] {
   if (typeof value === "string" || typeof value === "number") return [[path, value]];
   if (typeof value !== "object" || value === null || depth > maxNesting) return [];
@@ -109,7 +101,7 @@ function leavesOf(value: unknown, path: string, depth: number): Leaf[] {
   ) {
     return [[path, new TextDecoder().decode(Uint8Array.from(value as number[]))]];
   }
-  // Flatten an OpenTelemetry attribute, `{ key, value: { stringValue } }`, to a field named after its key.
+  // OpenTelemetry writes a field as `{ key: "host", value: { stringValue: "zk1" } }`. Treat that like `host: "zk1"`.
   const { key, value: own } = value as { key?: unknown; value?: unknown };
   if (typeof key === "string" && typeof own === "object" && own !== null) {
     return Object.values(own).flatMap((each) => leavesOf(each, `${path}.${key}`, depth + 1));

@@ -23,10 +23,7 @@ export function sanitizeLine(text: string): string {
   return /[^\0-\x7f]/.test(shown) ? translateOsMessages(shown) : shown;
 }
 
-/**
- * Returns the container name that docker compose puts before a log line, such as "zk1" in "zk1 | …". Returns undefined
- * if the line has no such name or contains JSON.
- */
+/** Returns "zk1" for a docker compose line such as "zk1 | …". Undefined if there is no prefix, or the line has JSON. */
 export function composePrefixOf(text: string): string | undefined {
   const name = matchAt(compose, text, 0)?.[1];
   return name === undefined || text.includes('{"') ? undefined : name;
@@ -41,7 +38,7 @@ function isPrintableAscii(text: string): boolean {
   return true;
 }
 
-/** Matches the line prefix of docker compose, and of Swarm, whose names contain "@". */
+/** Matches the prefix that docker compose or Swarm puts before each log line, such as "zk1 | ". */
 const compose = /([\w.@-]+) +\| ?/y;
 const pod = /\[pod\/([\w.-]+)\/[\w.-]+\] ?/y;
 const syslog =
@@ -49,10 +46,7 @@ const syslog =
 const syslogTag = / (\S+) [\w./-]+\[\d+\]: ?/y;
 const date =
   /\[?((\d{4})[-/](\d\d)[-/](\d\d)[ T](\d\d):(\d\d):(\d\d)(?:[.,](\d{1,9}))?(?: ?(Z|UTC|GMT|[+-]\d\d(?::?\d\d)?)(?![\w-]))?)\]? ?/y;
-/**
- * Matches text such as "stdout F ", which containerd and CRI-O write after their timestamp. F marks a full line and P a
- * partial one.
- */
+/** Matches text such as "stdout F ", which containerd and CRI-O add to each line (F: full line, P: partial line). */
 const cri = /(?:stdout|stderr) [FP](?::\S*)? /y;
 /** Matches a timestamp without a year. */
 const monthDay = /\[?((\d\d)[-/](\d\d)[ T](\d\d):(\d\d):(\d\d)(?:[.,](\d{1,9}))?)\]? /y;
@@ -70,22 +64,18 @@ const apacheLayout = new RegExp(
 const levelFirstLayout = new RegExp(` *(?:\\[myid[:=](\\d*)\\])?[ -]*(?:\\[(.*?)\\] +)?\\[?${levels}\\]?:? +`, "y");
 const threadFirst = /\[(.*?)\] +/y;
 /**
- * Matches a Java class name before a log message, such as "o.a.z.QuorumPeer - ". Apart from a few known classes, the
- * name must have dots or inner capitals, so that "Notification: " does not match.
+ * Matches a Java class name before a log message, such as "o.a.z.QuorumPeer - ". A plain word such as "Notification: "
+ * does not match, except for a few known classes.
  */
 const classFirst =
   /(?![A-Z]+ )((?:[\w$]+\.)+[A-Z][\w$]*|[A-Z][a-z\d_$]*[A-Z][\w$]*|Leader|Learner|Follower|Observer)(?<!Exception|Error)(?::\d+)?(?: -|:) /y;
 const classLast = / \(((?:[\w$]+\.)*[A-Z][\w$]*)(?::\d+)?\)(?: \[(.*)\])?$/;
-/**
- * Some log layouts put the class and thread name after the message. To save time, only this many characters at the end
- * of a line are searched for them.
- */
+/** Some logs put the class and thread at the end of a line. For speed, only this many final characters are searched. */
 const maxTrailingClassLength = 1000;
 const threadId = /\[myid=(\d+)\]/;
 
 /**
- * Parses a log line. If the line has no known layout, the whole line becomes the message. Examples are stack trace
- * lines and settings printed by a start script.
+ * Parses a log line. If it has no known layout, as in a stack trace, the whole line becomes the message.
  *
  * @param text a line that has been passed through {@link sanitizeLine}
  */
@@ -168,8 +158,7 @@ function parsePrefixes(text: string): { at: number; prefix: string; isPod: boole
 }
 
 /**
- * Extracts the thread name, server id and message from the part of a log line after the timestamp. Returns undefined if
- * no known layout matches.
+ * Parses the thread, server id and message that follow a log line's timestamp. Returns undefined for an unknown layout.
  */
 function parseHeader(
   text: string,

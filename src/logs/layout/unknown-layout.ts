@@ -9,24 +9,18 @@ import { translateGlibcMessages } from "../os-messages/glibc.ts";
 import { completeTimestamp, findTimestamps } from "../time/timestamp.ts";
 import { parseSid } from "./layouts.ts";
 
-/** In a log line with an unknown layout, the maximum number of characters examined before and after the message. */
+/** How many characters before and after a log message are searched for its time, thread and server. */
 const maxContextLength = 2000;
 /** The maximum length of a class or thread name. */
 const maxName = 200;
-/**
- * If a log line's layout is unknown, the parser has to guess where the message starts and ends. These are the maximum
- * numbers of start and end positions that it tries.
- */
+/** If a line's layout is unknown, the parser guesses where the message starts. It tries at most this many positions. */
 const maxStarts = 16;
 const maxEnds = 48;
 
 /** Matches a search command such as grep that was copied along with its output. */
 const searchCommand = /(?:^|[\s|$#>])(?:[ez]?grep|rg|findstr|Select-String) +\S/;
 
-/**
- * Matches text that ends inside the argument of `echo` or `printf`. A ZooKeeper message at that position is part of a
- * shell script, not of a log.
- */
+/** Matches text such as `echo "`. A ZooKeeper message after such text is part of a shell script, not of a log. */
 const printCommand = /(?:^|[\s;&({"'])(?:echo|printf) +(?:(?:-[neE]+|>&2) +)*(?:"[^"]*|'[^']*|[^"'|;&>]*)$/;
 
 /**
@@ -50,11 +44,7 @@ export class MessageFinder {
   readonly #patterns: readonly Pattern[];
   readonly #others: readonly string[];
 
-  /**
-   * Creates a finder for the messages in `patterns`.
-   *
-   * @param others keywords of further log lines, which are read only for the server id that they contain
-   */
+  /** Creates a finder for the messages in `patterns`. `others` are keywords of log lines that only show a server id. */
   constructor(patterns: readonly Pattern[], others: readonly string[]) {
     this.#patterns = patterns;
     this.#others = others;
@@ -64,13 +54,10 @@ export class MessageFinder {
    * Returns the known ZooKeeper message in a log line, or undefined if there is none.
    *
    * @param text a sanitized line
-   * @param patterns the message patterns to try
-   * @param thread the thread name. Pass it only if the line's header is already parsed, so that `text` starts with the
-   * message.
+   * @param thread the thread name. If it is given, `text` must start with the message, without the time and level.
    */
   find(text: string, patterns: readonly Pattern[], thread?: string): FoundMessage | undefined {
-    // Return early if the line is a copied command such as `grep LOOKING`. Also return if the header is already parsed
-    // and there is no pattern to try.
+    // Skip a pasted command such as `grep LOOKING`, which looks like a message but is not one.
     if (thread === undefined ? searchCommand.test(text) : patterns.length === 0) return undefined;
     let first = Number.POSITIVE_INFINITY;
     let [longest, reach]: [FoundMessage | undefined, number] = [undefined, 0];
@@ -81,8 +68,8 @@ export class MessageFinder {
         const { end = 0, ...found } = messageFrom(text, from, pattern, thread) ?? {};
         // One message can be a prefix of another, so the longest match wins.
         if (!("entry" in found) || end <= reach) continue;
-        // Accept a state name (LOOKING) or a `server.N=` setting as a message only if it directly follows a log header.
-        // Otherwise the state name may be part of a sentence, and the setting part of a list such as ZOO_SERVERS.
+        // "LOOKING" and `server.N=` also occur inside sentences and lists. Accept them as a message only directly after
+        // a log header, such as a level or thread.
         const { kind } = found.entry;
         if ((kind === "state" || kind === "member") && (first < at || !endsLikeHeader(text.slice(0, from)))) continue;
         [longest, reach] = [found, end];
@@ -100,10 +87,7 @@ export class MessageFinder {
     return false;
   }
 
-  /**
-   * Searches the text for the keywords of known log messages, and yields the position of each one found. The results
-   * are in the order of `patterns`.
-   */
+  /** Yields the position of each keyword of a known log message in `text`, in the order of `patterns`. */
   *#hits(text: string, patterns: readonly Pattern[]): Generator<Hit> {
     let isKnown = false;
     for (const pattern of patterns) {
@@ -111,7 +95,7 @@ export class MessageFinder {
         const at = findKeyword(word, text);
         if (at < 0 || at >= maxContextLength) continue;
         isKnown = true;
-        // A keyword may begin with spaces or punctuation that precede the message. Skip those characters.
+        // Skip any spaces or punctuation at the start of the keyword, because they are not part of the message.
         yield { at: at + Math.max(0, word.search(/\w/)), pattern };
       }
     }
@@ -135,8 +119,7 @@ function onlyId(text: string, at: number): FoundMessage {
 }
 
 /**
- * Yields the offsets at which a log message may start, given that one of its keywords is at offset `at`. The first is
- * `at` itself, followed by the start of each earlier word.
+ * Yields the offsets at which a log message may start: first its keyword at `at`, then each word before the keyword.
  */
 function* startsBefore(text: string, at: number): Generator<number> {
   yield at;
@@ -158,10 +141,7 @@ function* startsBefore(text: string, at: number): Generator<number> {
   }
 }
 
-/**
- * Matches a position where a log message may end, because something else begins there: a class, thread, time, quote,
- * escaped line break or exception.
- */
+/** Matches text that may come right after a log message, such as a class name, a timestamp, a quote or an exception. */
 const afterMessage =
   /\s+(?=\d{4}-\d\d-\d\d[T ]\d\d:)|\s+[([{]|\s{2,}|["'`<|,;)\]}]|\\[nrtu]|\s*(?=(?:javax?|org|com|io|sun|jdk)\.[\w.$]*(?:Exception|Error)\b)|\s+(?=[\w.-]+=)/g;
 
@@ -183,10 +163,7 @@ function messageFrom(
   return undefined;
 }
 
-/**
- * Yields the offsets at which a log message may end, given that `text` starts with the message. The first is the end of
- * the line, not counting a trailing class name. The others follow in descending order.
- */
+/** Yields the offsets at which the message at the start of `text` may end, beginning with the end of the line. */
 function* endsOf(text: string): Generator<number> {
   yield text.length - (trailingClass.exec(text.slice(-maxContextLength))?.[0].length ?? 0);
   const ends = [...text.slice(0, maxContextLength).matchAll(afterMessage)]
@@ -204,8 +181,7 @@ const classes =
 const onlyClass = new RegExp(`^${classes.source}:?$`);
 
 /**
- * Checks whether `before` ends like the header of a log line (a level, class or bracket) rather than like part of a
- * sentence.
+ * Returns true if `before` ends with something that usually precedes a log message, such as a level, class or bracket.
  */
 function endsLikeHeader(before: string): boolean {
   const [said = "", last = ""] = before.slice(-maxName).trimEnd().split(/\s+/).slice(-2);
@@ -215,15 +191,16 @@ function endsLikeHeader(before: string): boolean {
     /^\d*:?$/.test(last)
   )
     return true;
-  // The text ends like a log header if its last word ends in a level or class (`zk1:INFO`), or is a field such as
-  // `pod=zk-0`.
+  // Accept a last word such as `zk1:INFO`, `QuorumPeer` or `pod=zk-0`.
   const own = last.slice(last.lastIndexOf(":", last.length - 2) + 1).replace(/:$/, "");
   if (onlyLevel.test(own) || onlyClass.test(own) || /^[\w.-]+=\S+$/.test(last)) return true;
-  // The text also ends like a log header if its last two words are a class and a method name.
+  // Also accept a class name followed by a method name, such as `QuorumPeer run`.
   return onlyClass.test(said) && /^[a-z]\w*$/.test(last);
 }
 
-/** Builds a `Line` for the message between `from` and `to`, taking the other fields from the text around it. */
+/**
+ * Parses a log line whose message is between `from` and `to`. The time, thread and server come from the text around it.
+ */
 function lineAround(text: string, from: number, to: number): Line {
   const before = text.slice(Math.max(0, from - maxContextLength), from);
   const after = text.slice(to, to + maxContextLength);
@@ -252,10 +229,7 @@ function blankOutTimestamps(text: string, stamps: readonly { readonly from: numb
   return rest;
 }
 
-/**
- * Returns the thread name in a part of a log line. The name is in square brackets, which may be nested. If there is no
- * thread name, returns a class name instead.
- */
+/** Returns the thread name in `text`, which is usually in square brackets. Falls back to a class name. */
 function threadIn(text: string): string | undefined {
   const bracketed = [...groupsIn(text)].filter((group) => !/^\W*$|^\s*[\d:.,\s/-]+$/.test(group) && !isLabel(group));
   const thread = bracketed.find((group) => /myid=/.test(group)) ?? bracketed.at(-1);
@@ -278,7 +252,7 @@ function* groupsIn(text: string): Generator<string> {
   }
 }
 
-/** The text before a log message may name the server. At most this many of its words are used as the name. */
+/** A server name taken from the start of a log line has at most this many words. */
 const maxNames = 4;
 
 /** Words that often precede a message but do not identify a server. */
@@ -286,15 +260,13 @@ const commonWords =
   /^(?:stdout|stderr|main|java|caused|by|suppressed|exception|error|in|log|msg|message|level|trace|debug|info|warn|warning|error|fatal|time|timestamp|ts|logger|thread|app|utc|gmt|[a-z]?[ecmpj][sde]?t|mon|tue|wed|thu|fri|sat|sun|[周星期]*[一二三四五六日]|f|p|n|v\d+)$/i;
 
 /**
- * Extracts the server, container or file name from the start of a log line. The name is what remains after the times,
- * level, thread, class and numbers are removed.
+ * Extracts the server, container or file name from the start of a log line.
  *
  * @param text the text before the message, with its timestamps replaced by spaces
- * @param time the offset of the first timestamp. Bracketed text before that offset is a name, and after it a thread.
+ * @param time the offset of the first timestamp. `[zk1]` is a server name before the timestamp, and a thread after it.
  */
 function nameIn(text: string, time: number): string {
-  // Choose the pattern for a server name in brackets. If no timestamp follows the name, as in a stack trace, the name
-  // must end in a digit: `[zk1]`.
+  // Without a timestamp after it, a word in brackets could be a thread. Then accept only a name that ends in a digit.
   const inBrackets = time > 0 ? /^\s*\[([a-z][\w.@-]*)\]/i : /^\s*\[([a-z][\w.@-]*\d)\]/i;
   const named = /\bpod\/([\w.-]+)/.exec(text) ?? inBrackets.exec(time > 0 ? text.slice(0, time) : text);
   if (named?.[1] && !onlyLevel.test(named[1]) && !onlyClass.test(named[1])) return named[1];
@@ -322,7 +294,7 @@ function endOfName(text: string): number {
 const exceptions =
   /(?:^|[\s|:,=+>"\])])(?:Caused by: )?((?:[a-z_][\w$]*\.)+(?:[A-Z][\w$]*?)?(?:Exception|Error)\b(?:: [^"\\]*)?)/;
 
-/** Finds a Java exception in the text, and returns its class name and message. Returns undefined if there is none. */
+/** Returns the class name and message of a Java exception in `text`, or undefined if there is none. */
 export function findException(text: string): string | undefined {
   const said = exceptions
     .exec(text.slice(0, maxContextLength))?.[1]

@@ -1,11 +1,9 @@
 import type { Entry } from "../model/record.ts";
 
-/**
- * How long a LOOKING server needs, at most, to try to connect to all its peers, in ms. A single attempt can take 5 s.
- */
+/** Within this many ms, a LOOKING server has tried to connect to all its peers. One attempt can take 5 s. */
 const connectAllMs = 10_000;
 
-/** The maximum number of peers to remember. It limits memory use if a corrupt log contains very many different sids. */
+/** The maximum number of peers to remember, so that a corrupt log cannot use up the memory. */
 const maxSids = 1000;
 
 /**
@@ -14,12 +12,11 @@ const maxSids = 1000;
  */
 export class DialledPeerTracker {
   /**
-   * The sids of the peers that the server has heard from or tried to connect to since its last reconfiguration.
-   * Undefined if no reconfiguration has happened since the server started.
+   * The peers that the server has heard from or tried to reach since its last reconfiguration. Undefined until the
+   * first reconfiguration after a start.
    */
   #met: Set<number> | undefined;
 
-  /** Updates the set of contacted peers from the next parsed message in the server's log. */
   add(entry: Entry): void {
     if (entry.kind === "start") this.#met = undefined;
     else if (entry.kind === "reconfigured") this.#met = new Set();
@@ -30,10 +27,9 @@ export class DialledPeerTracker {
   }
 
   /**
-   * Returns the peers that seem to have been removed from the ensemble. A LOOKING server contacts every member, so
-   * these are the peers that it has not contacted since the last reconfiguration.
+   * Returns the `known` peers that were probably removed from the ensemble. A LOOKING server contacts every member, but
+   * it has not contacted these peers.
    *
-   * @param known the previously known peers
    * @param lookedMs how long the server has been LOOKING
    */
   missing(known: Iterable<number>, lookedMs: number): number[] {
@@ -42,8 +38,8 @@ export class DialledPeerTracker {
   }
 
   /**
-   * Checks whether this server has an election connection to the peer `sid`. Only then would it notice if the peer
-   * stopped.
+   * Returns whether this server has an election connection to `sid`. Without one, it cannot notice when that peer
+   * stops.
    */
   reaches(sid: number): boolean {
     return this.#met?.has(sid) ?? true;

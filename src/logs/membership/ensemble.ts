@@ -12,14 +12,10 @@ export interface Ensemble {
   readonly members: readonly Member[];
   /** The ensemble's membership over time, if reconfigurations change it. */
   readonly history?: MemberHistory | undefined;
-  /**
-   * The servers that stopped after a reconfiguration. Each key is the log record in which the leader closed its
-   * connection to such a server, and the value is that server's sid.
-   */
+  /** The sids of servers that stopped after a reconfiguration, keyed by the leader's log record of the disconnect. */
   readonly departures?: ReadonlyMap<LogRecord, number>;
 }
 
-/** A member of the ensemble as listed in a configuration file. */
 export type ConfiguredMember = Omit<Member, "inferred">;
 
 /**
@@ -38,8 +34,8 @@ export function inferEnsemble(
   latest: readonly ConfiguredMember[] = configured,
 ): Ensemble {
   const members = seen.list(configured.length > 0 ? new Set() : findZeroWeightServers(records));
-  // Return the members without a history if the logs show no reconfiguration. Do the same if the ensemble uses quorum
-  // groups (`group.N`), because logs do not show the groups.
+  // Build a membership history only if the logs show a reconfiguration. Skip it if there are `group.N` lines, because
+  // logs do not show groups.
   if (!isReconfigured(records) || latest.some(({ group }) => group !== undefined)) return { members };
   const all = sortByTime(records, (sid) => skew.get(sid) ?? 0);
   const history = buildMemberHistory(all, latest.length > 0 ? membershipOf(latest) : undefined);

@@ -24,26 +24,21 @@ export interface MemberHistory {
   readonly changes: readonly MemberChange[];
 }
 
-/**
- * If several servers log a reconfiguration within this many ms of each other, it counts as the same reconfiguration.
- */
+/** Reconfiguration messages within this many ms of each other are treated as one reconfiguration. */
 const sameChangeMs = 2000;
 
 /** The known membership during the period between two reconfigurations. */
 interface MembershipPeriod {
-  /**
-   * The log record of the reconfiguration that starts this membership period. Undefined for the period before the first
-   * one.
-   */
+  /** The log record of the reconfiguration that began this period. Undefined for the first period. */
   readonly record: LogRecord | undefined;
   readonly roles: ReadonlyMap<number, TraceServer["role"]>;
   readonly outsiders: ReadonlySet<number>;
-  /** True if the logs may not name every server that was a member during this period between reconfigurations. */
+  /** True if this period may have more members than the logs mention. */
   readonly isPartial: boolean;
 }
 
 /**
- * Checks whether the logs show a reconfiguration. Always false if some records have no timestamp, because the order of
+ * Returns whether the logs show a reconfiguration. Returns false if any timestamp is missing, because the order of
  * events is then unknown.
  */
 export function isReconfigured(records: readonly LogRecord[]): boolean {
@@ -52,8 +47,7 @@ export function isReconfigured(records: readonly LogRecord[]): boolean {
 }
 
 /**
- * Builds the history of an ensemble's membership from its logs. Returns undefined if every server was a member
- * throughout.
+ * Returns how the ensemble's members changed over time, or undefined if every server was always a member.
  *
  * @param last the final membership, if a configuration provides it
  */
@@ -63,18 +57,12 @@ export function buildMemberHistory(records: readonly OrderedRecord[], last?: Mem
   return eras.finish(last);
 }
 
-/**
- * What one server is doing at the current point in the logs. It is used to work out which servers are members of the
- * ensemble.
- */
+/** A server's state, as of the log record that was read last. */
 interface ServerActivity {
   state: PeerState | undefined;
-  /**
-   * True if the server has found a leader but is not serving yet. Only releases that log "Peer state changed" show
-   * this.
-   */
+  /** True if the server has found a leader but is not serving yet. Only "Peer state changed" log lines show this. */
   isJoining: boolean;
-  /** When the server entered its current state, in ms since 1970. `untilMs` is the time of its last log record. */
+  /** When the server entered its current state, in ms since 1970. */
   sinceMs: number;
   untilMs: number;
   readonly calls: DialledPeerTracker;
@@ -85,19 +73,14 @@ class MembershipHistoryBuilder {
   readonly #tracker = new MemberTracker();
   readonly #activities = new Map<number, ServerActivity>();
   readonly #eras: MembershipPeriod[] = [];
-  /**
-   * The servers that have left the ensemble. Maps each sid to the time at which its departure was detected, in ms. Only
-   * a log record after that time can make the server a member again.
-   */
+  /** When each former member was found to have left, by sid. Only a later log record can make it a member again. */
   readonly #former = new Map<number, number>();
   #ms = Number.NEGATIVE_INFINITY;
   #begun: { readonly record: LogRecord | undefined; ms: number } = { record: undefined, ms: Number.NEGATIVE_INFINITY };
 
   /**
-   * Updates the membership history with the next log record.
-   *
-   * @param timed the record with its time corrected for clock skew
-   * @param record the original record
+   * Processes the next log record. `timed` is a copy of `record` whose time is corrected for differences between
+   * clocks.
    */
   add(timed: LogRecord, record: LogRecord): void {
     const { sid, entry, ms } = timed;
@@ -109,9 +92,8 @@ class MembershipHistoryBuilder {
       calls: new DialledPeerTracker(),
     };
     this.#activities.set(sid, course);
-    // A reconfiguration message marks a real membership change only if the server is serving. A server that is LOOKING
-    // or still joining logs the message when it learns of an earlier change. A new ensemble also logs it for its first
-    // configuration.
+    // Count a "reconfigured" message only if the server is serving. A server that is starting or joining also logs it
+    // for an old configuration, or for the very first one.
     const isServing = course.state !== undefined && course.state !== "LOOKING" && !course.isJoining;
     if (entry.kind === "reconfigured" && isServing) {
       if (ms - this.#begun.ms > sameChangeMs) {
@@ -151,8 +133,8 @@ class MembershipHistoryBuilder {
       const others = sids.filter((sid) => sid !== own);
       return state === "LOOKING" ? calls.missing(others, untilMs - sinceMs) : [];
     });
-    // Treat a server that no peer tried to connect to as removed from the ensemble. Observers are an exception, because
-    // peers never connect to them.
+    // If a LOOKING server never contacted a peer, that peer was removed. This does not apply to observers, which are
+    // never contacted.
     const removed = uncalled.filter((sid) => this.#tracker.roleOf(sid) !== "observer");
     const former = [...this.#former].flatMap(([sid, ms]) => (this.#tracker.listedMs(sid) <= ms ? [sid] : []));
     const outsiders = new Set([...this.#tracker.outsiders.map(({ sid }) => sid), ...removed, ...former]);
@@ -181,10 +163,8 @@ function updateActivity(course: ServerActivity, { entry, ms }: LogRecord): void 
 }
 
 /**
- * Returns the ensemble's membership during one period between reconfigurations. If the logs may not mention every
- * member, the unmentioned servers of `next` are added.
- *
- * @param next the membership of the following period
+ * Returns the members during one period between reconfigurations. If the logs may have missed some, adds the members of
+ * the following period, `next`.
  */
 function membershipIn({ roles, outsiders, isPartial }: MembershipPeriod, next: Membership | undefined): Membership {
   const all = new Map(roles);

@@ -2,25 +2,20 @@
 import { isBetterVote } from "../../trace/cluster/vote-order.ts";
 import type { LoggedVote, LogRecord } from "../model/record.ts";
 
-/**
- * If a server receives a vote less than this many ms before it decides on a leader, the vote may not have been counted.
- */
+/** A server may not have counted a vote that arrived in the last `lateMs` before it chose a leader. */
 const lateMs = 100;
 
 /** The votes that a LOOKING server has cast and received in one election. */
 interface Ballots {
   readonly electionEpoch: number;
   own: LoggedVote | undefined;
-  /**
-   * The first vote that the server received for each candidate, with its arrival time, keyed by the candidate's sid.
-   */
+  /** For each candidate's sid, the first vote for it that this server received, and when it arrived. */
   readonly heard: Map<number, { readonly vote: LoggedVote; readonly ms: number }>;
 }
 
 /**
- * Infers from the logged votes which servers have weight 0. ZooKeeper never adopts a vote for such a server
- * (FastLeaderElection.totalOrderPredicate). So a server has weight 0 if it was the best candidate and still no other
- * server voted for it.
+ * Finds the servers that must have weight 0: they were the best candidate, but no other server voted for them.
+ * ZooKeeper never switches its vote to a server with weight 0 (FastLeaderElection.totalOrderPredicate).
  *
  * @param records the records of all servers, each server's in log order
  */
@@ -30,8 +25,8 @@ export function findZeroWeightServers(records: Iterable<LogRecord>): Set<number>
   const chosen = new Set<number>();
   for (const { sid, ms, tickMs = 1, entry } of records) {
     if (entry.kind === "failure" && entry.signature.endsWith("-stranger")) {
-      // The log says that a vote was ignored because its sender or its candidate is not a member. That explains why the
-      // candidate lost, so do not conclude that the candidate has weight 0.
+      // ZooKeeper ignored this vote because it is from or for a non-member. So the candidate lost for a reason other
+      // than weight 0.
       chosen.add(Number(entry.args["leader"] ?? entry.args["from"]));
     } else if (entry.kind === "notification" && entry.state === "LOOKING" && entry.myState === "LOOKING") {
       const { from, vote } = entry;

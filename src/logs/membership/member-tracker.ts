@@ -8,9 +8,8 @@ type Role = TraceServer["role"];
 export interface UnlistedServer {
   readonly sid: number;
   /**
-   * The version of the leader's configuration in which this server is missing, or 0 for a static zoo.cfg. Null if this
-   * server was itself the leader, and gave up the leadership because a reconfiguration removed it or changed its
-   * address.
+   * The version of the configuration that lacks this server, or 0 for a static zoo.cfg. Null if this server was the
+   * leader and resigned because of a reconfiguration.
    */
   readonly version: bigint | null;
   readonly record: LogRecord;
@@ -31,12 +30,12 @@ interface Listed {
 /** The maximum delay before a follower applies its leader's new configuration, in ms. */
 const lagMs = 2000;
 
-/** The maximum number of servers to track. It limits memory use if a corrupt log contains very many different sids. */
+/** The maximum number of servers to track, so that a corrupt log cannot use up the memory. */
 const maxSids = 1000;
 
 /**
- * Tracks which servers are members of the ensemble, based on log records. The records can be added in any order. If two
- * records disagree about a server, the later one is used.
+ * Tracks which servers are members of the ensemble. Log records can be added in any order: if two disagree, the one
+ * with the later timestamp wins.
  */
 export class MemberTracker {
   readonly #listed = new Map<number, Listed>();
@@ -54,13 +53,12 @@ export class MemberTracker {
   add(record: LogRecord, state: PeerState | undefined): void {
     const { entry, sid, ms, tickMs } = record;
     if (entry.kind === "notification") {
-      // A logged notification shows that its sender is a member, because a server logs notifications only from servers
-      // that it considers voters (FastLeaderElection.validVoter).
+      // The sender of a logged vote is a member, because servers log only votes from members
+      // (FastLeaderElection.validVoter).
       const role = entry.state === "OBSERVING" ? "observer" : "participant";
       if (entry.from !== sid) this.#lists(entry.from, role, ms);
     } else if (tickMs === Number.POSITIVE_INFINITY) {
-      // Skip a record without a timestamp. Without its time, it cannot be compared with other records about the same
-      // server.
+      // Skip a record without a timestamp, because it is unknown whether it is newer than other records.
       return;
     } else if (entry.kind === "learner") {
       if (entry.role !== null) this.#lists(entry.sid, entry.role, ms);
@@ -71,8 +69,8 @@ export class MemberTracker {
     } else if (entry.kind === "failure" && entry.signature === "handed-over") {
       this.#unlists(sid, null, record);
     } else if (entry.kind === "reconfigured" && state !== undefined && state !== "LOOKING") {
-      // Record the time of the membership change. LOOKING servers are excluded above, because they log a
-      // reconfiguration when they learn of an earlier one.
+      // A follower logs a reconfiguration up to `lagMs` after its leader. A LOOKING server is ignored, because it may
+      // be logging an old one.
       this.changedMs = Math.max(this.changedMs, state === "LEADING" ? ms : ms - lagMs);
     }
   }
@@ -88,8 +86,8 @@ export class MemberTracker {
   }
 
   /**
-   * The servers that a leader logged as missing from its configuration. Such a log message no longer counts after a
-   * later reconfiguration, or once the server is seen as a member.
+   * The servers that a leader logged as non-members. Such a log message expires at the next reconfiguration, or when
+   * the server is seen as a member.
    */
   get outsiders(): UnlistedServer[] {
     return [...this.#unlisted.values()].filter(({ sid, record: { ms } }) => {
@@ -101,7 +99,7 @@ export class MemberTracker {
     return [...this.#voters.values()];
   }
 
-  /** Returns true if the logs show that the server `sid` is currently not a member of the ensemble. */
+  /** Returns true if the logs show that server `sid` is currently not a member. */
   lacks(sid: number): boolean {
     return this.outsiders.some((one) => one.sid === sid);
   }

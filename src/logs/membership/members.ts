@@ -3,17 +3,11 @@ import type { LogRecord } from "../model/record.ts";
 
 /** A member of the ensemble, with the properties that affect elections. */
 export type Member = Pick<TraceServer, "sid" | "role" | "weight" | "group" | "member"> & {
-  /**
-   * True if the member was inferred from log messages and not read from a configuration. The list of members may then
-   * be incomplete.
-   */
+  /** True if this member is known only from log messages, so the member list may be incomplete. */
   readonly inferred: boolean;
 };
 
-/**
- * The kinds of log message that prove that their writer is a member of the ensemble. A server that is not a member
- * never gets past its startup messages.
- */
+/** The kinds of log message that only a member of the ensemble writes. A non-member stops during startup. */
 const memberOnlyKinds: ReadonlySet<LogRecord["entry"]["kind"]> = new Set([
   "look",
   "notification",
@@ -27,7 +21,6 @@ const memberOnlyKinds: ReadonlySet<LogRecord["entry"]["kind"]> = new Set([
   "unreachable",
 ] as const);
 
-/** The kinds of log message that reveal the state of the server that wrote them. */
 const stateRevealingKinds: ReadonlySet<LogRecord["entry"]["kind"]> = new Set([
   "look",
   "notification",
@@ -38,7 +31,7 @@ const stateRevealingKinds: ReadonlySet<LogRecord["entry"]["kind"]> = new Set([
   "exit",
 ] as const);
 
-/** How long a starting server needs, at most, to try to connect to every peer, in ms. The connection timeout is 5 s. */
+/** Within this many ms, a starting server has tried to connect to every peer. The connection timeout is 5 s. */
 const connectMs = 6000;
 
 /** Collects the members of an ensemble from a configuration, or else from the logs. */
@@ -49,7 +42,7 @@ export class Members {
   readonly #observers = new Set<number>();
   /** The servers whose host refused a connection, which means that the machine is up but the server is not. */
   readonly refused = new Set<number>();
-  /** The servers from which a notification was received. */
+  /** The servers from which a vote was received, according to the logs. */
   readonly heard = new Set<number>();
   /** The servers whose own logs are available. */
   readonly logged = new Set<number>();
@@ -58,16 +51,10 @@ export class Members {
   /** The time of each server's last start, in ms since 1970. */
   readonly #started = new Map<number, number>();
   /**
-   * True if the logs are known to mention every member. This is the case if a log shows a server starting and continues
-   * long enough for that server to contact all its peers.
+   * True if the logs mention every member. That is certain once a server has started and had time to contact all peers.
    */
   #mentionsAllMembers = false;
 
-  /**
-   * Creates a collector for the members of an ensemble.
-   *
-   * @param configured the servers in a configuration file, or an empty list if there is none
-   */
   constructor(configured: readonly Omit<Member, "inferred">[]) {
     this.#configured = new Map(configured.map((member) => [member.sid, { ...member, inferred: false }]));
   }
@@ -93,7 +80,8 @@ export class Members {
         this.#seen.add(entry.to);
         break;
       case "failure":
-        // "Have smaller server identifier" names a peer that this server connected to, so that peer is a member.
+        // The log message "Have smaller server identifier" names a peer that this server connected to, which must be a
+        // member.
         if (entry.signature === "smaller-id") this.#seen.add(Number(entry.args["sid"] ?? entry.args["to"]));
         break;
       case "unreachable":
@@ -123,7 +111,6 @@ export class Members {
     return this.#withLoggedState.has(sid) || this.heard.has(sid) || this.refused.has(sid);
   }
 
-  /** True if the logs show at least one ensemble member. */
   get hasAny(): boolean {
     return this.#seen.size > 0;
   }
@@ -136,8 +123,7 @@ export class Members {
   list(weightless: ReadonlySet<number>): Member[] {
     if (this.#configured.size > 0) return sorted([...this.#configured.values()]);
     const members = new Map(this.#echoed);
-    // Add the servers that the logs show to be members. If there are none, fall back to all servers that have a log. A
-    // log alone is weak evidence, because a non-member also logs its start.
+    // Prefer the servers that are proven members. If there are none, assume that every server with a log is a member.
     for (const sid of this.#seen.size > 0 ? this.#seen : this.logged) {
       const role = this.#observers.has(sid) ? "observer" : "participant";
       if (!members.has(sid)) members.set(sid, { sid, role, inferred: !this.#mentionsAllMembers });

@@ -7,14 +7,14 @@ import type { LogRecord } from "../model/record.ts";
 import type { OrderedRecord } from "../timeline/sort-by-time.ts";
 
 /**
- * A learner counts as stopped only if the logs continue for this many ms after the leader loses it. If the logs end
- * sooner, the whole ensemble may just be shutting down.
+ * A disconnected server counts as stopped only if the logs continue for this many ms. Otherwise the whole ensemble may
+ * just be shutting down.
  */
 export const minSurvivalMs = 3000;
 
 /**
- * Removes the "closing socket to learner" records that come before a log's first reconfiguration. Such records are
- * needed only after a reconfiguration, to detect servers that stop.
+ * Drops "closing socket to learner" records that come before the first reconfiguration. They only help to detect
+ * servers that stop after a reconfiguration.
  */
 export async function* filterDepartureRecords(batches: AsyncGenerator<LogRecord[]>): AsyncGenerator<LogRecord[]> {
   let isChanged = false;
@@ -27,15 +27,14 @@ export async function* filterDepartureRecords(batches: AsyncGenerator<LogRecord[
 }
 
 /**
- * Finds the learners that stopped running. A learner has stopped if the leader closed its connection and the learner's
- * process never appears again. Returns a map from the leader's log record to the learner's sid.
+ * Finds the followers and observers that stopped: the leader closed their connection, and their process never appears
+ * again. Returns their sids, keyed by the leader's log record.
  */
 export function findDepartures(records: readonly OrderedRecord[]): Map<LogRecord, number> {
   const endMs = records.at(-1)?.ms ?? 0;
   const found = new Map<LogRecord, number>();
   /**
-   * Maps each sid to whether the server's current process appears again later in the logs. The loop below fills it by
-   * scanning the records backwards.
+   * For each sid, whether the same process is still active later in the logs. The loop below reads the logs backwards.
    */
   const goesOn = new Map<number, boolean>();
   for (const { record, ms } of records.toReversed()) {

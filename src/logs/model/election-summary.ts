@@ -16,21 +16,15 @@ export interface ElectionSummary {
   /** The election's 1-based number among all elections in the logs. */
   readonly number: number;
   readonly start: LogPoint;
-  /**
-   * The log line at which the election was decided. It is a line of the leader's log, or of another server's log if the
-   * leader's is missing. Null if no leader was elected.
-   */
+  /** The log line that shows who won, from the leader's log if that is available. Null if no leader was elected. */
   readonly decided: LogPoint | null;
   /** When the last LOOKING server found a leader or stopped. Null if the election is still in progress. */
   readonly end: LogPoint | null;
-  /**
-   * The servers that were LOOKING in this election, each with its reason. They are listed in the order in which they
-   * started LOOKING.
-   */
+  /** The servers that were LOOKING in this election and why, in the order in which they started LOOKING. */
   readonly looking: readonly {
     readonly sid: number;
     readonly reason: StateReason;
-    /** Why the server started an election, in the words of its log. */
+    /** The reason for starting the election, quoted from the server's log. */
     readonly detail?: string;
   }[];
   /** The highest electionEpoch of any server in this election. */
@@ -39,14 +33,9 @@ export interface ElectionSummary {
     | {
         readonly kind: "elected";
         readonly leader: number;
-        /**
-         * The servers known to have voted for the leader when the election was decided. Other servers may have voted
-         * for the leader too.
-         */
+        /** The servers that are known to have voted for the leader by the time it won. There may have been more. */
         readonly supporters: readonly number[];
-        /**
-         * Other servers that were leading at the same time as this leader. This cannot happen within a single ensemble.
-         */
+        /** Other servers that were leading at the same time. In a single ensemble, this cannot happen. */
         readonly rivals?: readonly number[];
       }
     /** There was no election: the old leader left the ensemble and handed the leadership to `leader`. */
@@ -56,14 +45,8 @@ export interface ElectionSummary {
     /** The servers in `sids` follow a leader that the logs do not identify. */
     | { readonly kind: "unknown"; readonly sids: readonly number[] }
     | { readonly kind: "none" };
-  /**
-   * The log line at which a quorum had synchronized with the new leader. From then on, the ensemble serves clients
-   * again.
-   */
+  /** The log line at which a quorum had synchronized with the new leader, so that clients could be served again. */
   readonly established: LogPoint | null;
-  /**
-   * How long the ensemble could not accept writes, in ms. It is measured from the failure until a quorum had
-   * synchronized with the new leader. Absent if the logs do not show it.
-   */
+  /** How long the ensemble could not accept writes, in ms, from the failure until `established`. Absent if unknown. */
   readonly withoutServiceMs?: number;
 }

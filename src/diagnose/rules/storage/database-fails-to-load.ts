@@ -29,10 +29,7 @@ export const databaseRule: Rule<"database"> = {
   merge: mergeEmptyLogs,
 };
 
-/**
- * Merges the logged error about an empty transaction log with the finding from a directory listing, which names the
- * file.
- */
+/** Merges two findings about an empty transaction log: one from the server's log, and one from a directory listing. */
 function mergeEmptyLogs(
   finding: FindingOf<"database">,
   all: readonly FindingOf<"database">[],
@@ -48,8 +45,8 @@ function mergeEmptyLogs(
 }
 
 /**
- * Database problems that have the same name whether they are found in a log or in data files. Any other problems may be
- * different descriptions of one damaged file.
+ * One damaged file can cause two findings with different `problem` values, which then count as one fault. The problems
+ * in this set are exceptions: each is a fault of its own.
  */
 const epochProblems: ReadonlySet<DatabaseProblem> = new Set([
   "current-epoch",
@@ -57,7 +54,6 @@ const epochProblems: ReadonlySet<DatabaseProblem> = new Set([
   "no-snapshot",
 ] as const);
 
-/** A problem in the data files that prevents a server from loading them. */
 interface DataProblem {
   readonly problem: DatabaseProblem;
   readonly reason: string;
@@ -65,7 +61,7 @@ interface DataProblem {
   readonly empty?: readonly string[];
 }
 
-/** The epoch from which a new election overflows the signed 64-bit zxid. */
+/** The highest epoch that fits in a signed 64-bit zxid. One more election would overflow it. */
 const maxEpoch = 2 ** 31 - 1;
 
 /**
@@ -115,8 +111,7 @@ function findDataProblem(epochs: readonly EpochFile[], files: readonly DataFile[
       ...{ problem: "cut-short", reason: empty.evidence.file, evidence: [empty.evidence] },
       ...(empty.which === "log" && { empty: [empty.name] }),
     };
-  // Report a missing snapshot only if the epoch files were given too, which suggests that the input is the whole
-  // folder.
+  // Without epoch files, the user probably gave only part of the folder, so do not report a missing snapshot.
   const isWhole = epochs.length > 0 && files.every(({ which }) => which === "log");
   return isWhole ? { problem: "no-snapshot", reason: newest.evidence.file, evidence: [newest.evidence] } : undefined;
 }

@@ -22,7 +22,7 @@ export const diskFullRule: Rule<"disk-full"> = {
   ],
 };
 
-/** Reports full disks. It is a warning if the host's server still leads or follows, and otherwise an error. */
+/** Reports each full disk as an error, or as a warning if the server on that host still leads or follows. */
 function findFullDisks(facts: Facts): FindingOf<"disk-full">[] {
   const full = facts.machines.disks.map((one) => {
     const sids = serversOnHost(one.host, facts);

@@ -24,7 +24,9 @@ export const noDatabaseRule: Rule<"no-database"> = {
  */
 const noZxid = 0xffff_ffff_ffff_ffffn;
 
-/** Reports servers that may not vote because they have no database, but only if the other servers are not a quorum. */
+/**
+ * Reports servers that cannot vote because they have no database. Reports nothing if a quorum is possible without them.
+ */
 function findEmptyDatabases(facts: Facts): FindingOf<"no-database">[] {
   const { data, tallies, members, configs, logs } = facts;
   const said = tallies.of("no-database");

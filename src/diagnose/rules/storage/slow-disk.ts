@@ -15,14 +15,12 @@ export const slowDiskRule: Rule<"slow-disk"> = {
   check: ({ logs }) => findSlowDisks(logs),
 };
 
-/**
- * A single fsync that takes at least this many ms is reported. Shorter slow writes are reported only if they repeat.
- */
+/** One disk write (fsync) of this many ms causes a warning. Shorter slow writes must happen `manyFsyncs` times. */
 const longFsyncMs = 2000;
 
 const manyFsyncs = 3;
 
-/** Returns one finding for all slow disks. It also says if a leader lost its quorum at that time. */
+/** Returns one finding for all slow disks. If a leader lost its quorum while a disk was slow, the finding says so. */
 function findSlowDisks(logs: readonly ServerLog[]): FindingOf<"slow-disk">[] {
   const slow = logs.flatMap(({ sid, service: { slowDisk } }) => (slowDisk ? [{ sid, ...slowDisk }] : []));
   const reported = slow.filter(({ longestMs, count }) => longestMs >= longFsyncMs || count >= manyFsyncs);

@@ -16,15 +16,15 @@ export const standstillRule: Rule<"standstill"> = {
   servers: { cutOff: ({ sids }) => sids },
 };
 
-/** The shortest stall that is reported, in ms. Shorter ones are normal with a lot of data. */
+/** A server must hang for this many ms to be reported. Shorter pauses are normal if it has a lot of data. */
 const minStandstillMs = 60_000;
 
 function findStandstills({ logs }: Facts): FindingOf<"standstill">[] {
   return logs.flatMap((log): FindingOf<"standstill">[] => {
     const { sid, standstill, hasGaps } = log;
     const { data, leaving } = standstill;
-    // A long pause between two log lines proves a stall only if no lines are missing. In a short excerpt, a message
-    // about slow loading or saving must confirm the stall.
+    // A long pause in a log may only mean that lines are missing. Trust a short excerpt only if it also mentions slow
+    // loading or saving.
     const isWhole = !hasGaps && (data !== undefined || !isFragment(log));
     const own = leaving && isWhole && leaving.ms >= minStandstillMs ? leaving : undefined;
     const longest = own ?? (data && data.ms >= minStandstillMs ? data : undefined);

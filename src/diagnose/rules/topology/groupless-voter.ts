@@ -17,8 +17,7 @@ export const grouplessRule: Rule<"groupless"> = {
 function findServersWithoutGroup(config: ConfigFile, sids: readonly number[], facts: Facts): FindingOf<"groupless">[] {
   const { groups, weights, settings, isPartial } = config;
   if (groups.length + weights.size === 0 || settings.has("oraclePath") || isPartial) return [];
-  // Before 3.5, weights without groups are ignored. Since 3.5, any weight enables a hierarchical quorum, which needs
-  // groups.
+  // Before 3.5, ZooKeeper ignores `weight.N` lines if there are no `group.N` lines. Since 3.5, weights need groups.
   if (groups.length === 0 && isReleaseBefore("3.5", config, facts)) return [];
   const ids = membersOf(config)
     .filter(({ role, group }) => role === "participant" && group === undefined)

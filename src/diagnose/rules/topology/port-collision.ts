@@ -54,7 +54,7 @@ interface AssignedPort extends PortUse {
 function findRepeatedPorts(config: ConfigFile, owner: number | undefined): FindingOf<"port-collision">[] {
   const uses = [...config.servers.values()].flatMap(({ id, endpoints, clientPort, evidence }): AssignedPort[] =>
     endpoints.flatMap(({ host, quorumPort, electionPort }) => {
-      // 0.0.0.0 is a different host for each server.
+      // 0.0.0.0 means "my own host", so add the server id to keep the servers' hosts apart.
       const where = isWildcard(host) ? `${host} ${id}` : host;
       const use = (what: PortUse["what"], port: number): AssignedPort => ({ id, what, host: where, port, evidence });
       // Skip the client ports of containers, because each container has its own ports.
@@ -67,8 +67,7 @@ function findRepeatedPorts(config: ConfigFile, owner: number | undefined): Findi
   for (const use of all) places.set(`${use.host} ${use.port}`, [...(places.get(`${use.host} ${use.port}`) ?? []), use]);
   const sids = owner === undefined ? [] : [owner];
   const twice = [...places.values()].filter((group) => new Set(group.map(({ id, what }) => `${id} ${what}`)).size > 1);
-  // Lines whose quorum port equals their election port share one finding, because that mistake is usually in every
-  // line.
+  // A mistake such as `host:2888:2888` is usually repeated in every `server.N` line, so report it only once.
   const isOfLine = (group: readonly AssignedPort[]) =>
     group.map(({ id, what }) => `${id} ${what}`).join() === peerPortsKey(group[0]);
   return groupBy(twice, (group) => (isOfLine(group) ? String(group[0]?.port) : placeOf(group))).map((groups) => {
@@ -86,7 +85,7 @@ function findRepeatedPorts(config: ConfigFile, owner: number | undefined): Findi
   });
 }
 
-/** Returns a grouping key for the case that one server line uses the same port for quorum and election traffic. */
+/** Returns a key such as "1 quorum,1 election", which means that server 1 uses one port for both purposes. */
 function peerPortsKey(use: AssignedPort | undefined): string {
   return `${use?.id} quorum,${use?.id} election`;
 }
@@ -96,8 +95,8 @@ function placeOf([first]: readonly AssignedPort[]): string {
 }
 
 /**
- * Returns the `clientPort` setting as a port in use on the host of the file's own server. If that server is unknown,
- * the port is returned only if it collides with a port of every server.
+ * Returns the `clientPort` of `owner`, the server that uses this zoo.cfg. If `owner` is unknown, the port counts only
+ * if it also appears in every `server.N` line.
  */
 function ownClientPort(
   { settings, servers }: ConfigFile,
@@ -140,8 +139,8 @@ function findSharedClientPorts(facts: Facts): FindingOf<"port-collision">[] {
 }
 
 /**
- * Returns whether `one` only repeats the port collision in `other`. That is so if the same servers collide on their
- * election or client port in `one`, and on their quorum port in `other`.
+ * Detects a duplicate report. Servers that share a quorum port (`other`) often share an election or client port too
+ * (`one`).
  */
 function isOtherPortOfSameServers(one: Collision, other: Collision): boolean {
   const ids = ({ uses }: Collision, what: string) =>

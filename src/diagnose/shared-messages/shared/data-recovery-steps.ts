@@ -1,4 +1,4 @@
-/** The parts of the data procedures that are the same in every language. */
+/** Language-independent helpers for the instructions on how to recover lost data. */
 
 import { epochOf } from "../../../zxid.ts";
 import type { Finding } from "../../model/finding.ts";
@@ -14,11 +14,10 @@ export function numberSteps(steps: readonly string[]): string {
 }
 
 /**
- * Returns how to recognize the files that a server wrote after its data was overwritten.
+ * Returns how the user can find the files that a server wrote after its data was overwritten:
  *
- * If the old data is from a standalone server (epoch 0), the new files have a zxid `above` the old one. Otherwise zxids
- * may have been reused, and the new files are those written `since` the synchronization (null if the log has no
- * timestamps).
+ * - by zxid (`above`), if the old data is from a standalone server. Otherwise zxids may have been reused.
+ * - by time (`since`), which is null if the log has no timestamps.
  */
 export function findNewFiles({ had, last }: Overwritten): { above: string } | { since: string | null } {
   const zxid = BigInt(had);

@@ -1,4 +1,4 @@
-/** Returns the loopback address to which a real host name resolved, such as "127.0.1.1" for "zk2/127.0.1.1:3888". */
+/** Returns the IP address if a host name other than localhost resolved to loopback, as in "zk2/127.0.1.1:3888". */
 export function loopbackOf(address: string): string | undefined {
   return /^(?!localhost)[a-z][^/]*\/(127\.[\d.]+)/i.exec(address)?.[1];
 }
@@ -6,10 +6,7 @@ export function loopbackOf(address: string): string | undefined {
 /** Matches a wildcard address. A server that connects to such an address reaches its own host. */
 export const anywhere = /(?:^|\/)(?:0\.0\.0\.0|\[::\]|\[0(?::0){7}\]):/;
 
-/**
- * Suggests a quorum port and an election port for a server line that uses `port` for both. Returns "2888:3888" for
- * 3888, and otherwise `port` and a second port 1000 away.
- */
+/** Suggests two different ports for a `server.N` line that has `port` twice. Example: 2888 gives "2888:3888". */
 export function twoPorts(port: number): string {
   const apart = port < 64_000 ? 1000 : -1000;
   return port === 3888 ? "2888:3888" : `${port}:${port + apart}`;

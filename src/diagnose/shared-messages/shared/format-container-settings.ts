@@ -1,9 +1,10 @@
 import type { FindingOf } from "../../model/finding-helpers.ts";
 
 /**
- * Formats a server list for the image whose id variable is `id`.
+ * Formats a server list in the syntax that a Docker image expects.
  *
- * @param servers the hosts, with ports if these are not the defaults
+ * @param id selects the image by the name of its server id variable, such as ZOO_SERVER_ID
+ * @param servers the hosts, with ports unless these are 2888:3888
  */
 export function listFor(id: string, servers: readonly string[]): string {
   const places = servers.map((server) => (server.includes(":") ? server : `${server}:2888:3888`));
@@ -18,13 +19,10 @@ export function hostsIn(listed: readonly string[] = []): string[] {
   return hosts.length === listed.length ? hosts : [];
 }
 
-/** The value in Bitnami's Helm chart that lists the allowed four-letter words. */
+/** The setting of Bitnami's Helm chart that lists the allowed four-letter commands, such as `mntr`. */
 export const chartValue = "fourlwCommandsWhitelist";
 
-/**
- * Formats the whitelist for a compose file: `ZOO_4LW_COMMANDS_WHITELIST: "srvr, mntr"`. Always includes the default,
- * srvr.
- */
+/** Formats a Compose line such as `ZOO_4LW_COMMANDS_WHITELIST: "srvr, mntr"`. The default, srvr, is always included. */
 export function commandsFor(variable: string, commands: readonly string[]): string {
   const all = [...new Set(["srvr", ...commands])];
   return variable === "KAFKA_OPTS"
@@ -32,7 +30,9 @@ export function commandsFor(variable: string, commands: readonly string[]): stri
     : `${variable}: "${all.join(", ")}"`;
 }
 
-/** Returns `NAME="…"` with a server list in the format of the image. Uses example hosts if the real ones are not clear. */
+/**
+ * Returns a corrected server list for a Docker image, such as `ZOO_SERVERS="…"`. Unknown hosts become HOST1 to HOST3.
+ */
 export function correctedList({ name, id, addresses }: FindingOf<"bad-variable">): string {
   return `${name}="${listFor(id, addresses.length > 0 ? addresses : ["HOST1", "HOST2", "HOST3"])}"`;
 }
