@@ -10,10 +10,7 @@ export interface SearchProgress {
 
 export interface SearchOptions {
   readonly maxStates: number;
-  /**
-   * A bit mask of conditions, as returned by `Model.labelsOf`. The search stops at the first state that meets one of
-   * them.
-   */
+  /** The search stops at the first state that meets one of these conditions (a bit mask from `Model.labelsOf`). */
   readonly stopAt?: number;
   readonly onProgress?: ((progress: SearchProgress) => void) | undefined;
 }
@@ -70,8 +67,8 @@ export function searchBreadthFirst(model: Model, { maxStates, stopAt = 0, onProg
     return true;
   };
 
-  // Rebuild the list of actions that leads to a state. Only parent states are stored, so try each action on the parent.
-  // The first action that produces the state is the one that the search took.
+  // Returns the actions that lead to a state. Actions are not stored, so find the first one that turns the parent state
+  // into this state.
   const pathTo = (index: number): number[] => {
     if (index === 0) return [];
     const path = pathTo(store.parentOf(index));

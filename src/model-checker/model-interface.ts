@@ -15,10 +15,7 @@ export interface Model {
    * @throws IdOverflowError if the model needs an id that does not fit in 16 bits
    */
   apply(state: Uint16Array, action: number, next: Uint16Array): boolean;
-  /**
-   * Returns a state's labels as a bit mask. Each bit stands for a condition that holds in the state, such as a violated
-   * safety property.
-   */
+  /** Returns a bit mask of the conditions that hold in a state, such as "two servers are leading". */
   labelsOf(state: Uint16Array): number;
 }
 
@@ -31,9 +28,7 @@ export interface Exploration {
   readonly depth: number;
   /** True if every reachable state was visited. */
   readonly complete: boolean;
-  /**
-   * For each condition that was found (a bit of `Model.labelsOf`), the shortest known list of actions that leads to it.
-   */
+  /** Maps each condition found (a bit from `Model.labelsOf`) to the shortest known list of actions that reaches it. */
   readonly paths: ReadonlyMap<number, readonly number[]>;
 }
 

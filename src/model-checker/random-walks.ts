@@ -31,8 +31,8 @@ export function walkRandomly(
 }
 
 /**
- * Performs one random walk and returns its number of actions. `paths` holds the shortest known path to each condition
- * of `Model.labelsOf`, and is updated if this walk finds a shorter path.
+ * Performs one random walk and returns its number of actions. Updates `paths` if the walk finds a shorter way to a
+ * condition of `Model.labelsOf`.
  */
 function walkOnce(model: Model, random: () => number, paths: Map<number, readonly number[]>): number {
   let [state, next] = [model.initial.slice(), model.initial.slice()];

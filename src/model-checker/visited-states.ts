@@ -1,4 +1,4 @@
-/** Hash table slots per state when the store is full. */
+/** The hash table's maximum size, in slots per storable state. */
 export const slotsPerState = 1.4;
 
 /** Returns a 30-bit hash of a state. */
@@ -12,9 +12,8 @@ export function hashOf(state: Uint32Array): number {
 }
 
 /**
- * The set of states that a search has visited, in insertion order, with each state's parent. The arrays are allocated
- * once, at full size. A small search still uses little memory, because the operating system maps pages only when they
- * are written.
+ * The states that a search has visited, in order, each with its parent. The arrays are allocated at full size, but the
+ * operating system provides memory only for the parts that are written.
  */
 export class StateStore {
   size = 0;
@@ -24,9 +23,8 @@ export class StateStore {
   readonly #words: Uint32Array;
   readonly #parents: Uint32Array;
   /**
-   * A hash table with linear probing. A free slot is 0. In a used slot, the low bits hold the state's index plus one,
-   * and the high bits hold part of the state's hash. Comparing the hash bits first avoids reading most non-matching
-   * states.
+   * A hash table with linear probing; 0 marks a free slot. A slot's low bits hold the state's index plus one. Its high
+   * bits hold part of the state's hash, which rules out most other states without reading them.
    */
   readonly #slots: Int32Array;
   readonly #indexMask: number;
@@ -43,10 +41,7 @@ export class StateStore {
     this.#slotCount = Math.min(1 << 16, this.#slots.length);
   }
 
-  /**
-   * Loads the hash table slot for `hash` into the CPU cache. Prefetching several slots in a row is faster than separate
-   * lookups, because the memory reads overlap.
-   */
+  /** Loads the slot for `hash` into the CPU cache. Call it for several hashes in a row, so the memory reads overlap. */
   prefetch(hash: number): void {
     this.prefetched |= (this.#slots[hash % this.#slotCount] as number) & 1;
   }

@@ -8,12 +8,12 @@ import { isLinked } from "../render/election-table/network-faults.ts";
 import { actionsFor, type InsertedStep } from "./scenario-edits/edit-types.ts";
 
 /**
- * An unfinished action for which the user must click on more servers. A `cut` needs the other end of the link. A
- * `split` needs the servers on one side of the partition.
+ * An action that is waiting for the user to click servers: the other end of a link to `cut`, or one side of a network
+ * `split`.
  */
 export interface Picking {
   readonly kind: "cut" | "split";
-  /** The servers that the user has clicked so far, as column indexes. */
+  /** The servers clicked so far, as column indexes in the election table. */
   readonly columns: readonly number[];
 }
 
@@ -23,8 +23,8 @@ export function sidOf(name: string | undefined): number {
 }
 
 /**
- * Converts an action on the clicked servers to a scenario step that starts at the scene's time. Returns undefined if
- * the scene does not allow changes.
+ * Creates the scenario step for a user's action, such as crashing the clicked server. The step starts at the scene's
+ * time. Returns undefined if the scene does not allow changes.
  */
 export function toInsertedStep(
   action: { readonly kind: InsertedStep["kind"]; readonly columns: readonly number[] },
@@ -35,10 +35,7 @@ export function toInsertedStep(
   return moment && { kind: action.kind, sids, at: moment };
 }
 
-/**
- * Returns whether the user may click a server. While the user is cutting a link, the second server must still have a
- * working link to the first.
- */
+/** Checks whether the user may click a server. To cut a link, the two clicked servers must still be connected. */
 export function canPick(picking: Picking | undefined, column: number, { network }: Scene): boolean {
   const [first] = picking?.kind === "cut" ? picking.columns : [];
   if (first === undefined) return true;

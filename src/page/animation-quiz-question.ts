@@ -1,17 +1,18 @@
 import type { Animation, Scene } from "../render/animation/animation.ts";
 import type { PageMessages } from "../render/animation/page-data.ts";
 
-/** A question that the user answers before the next scene reveals and explains the answer. */
+/** A quiz question that asks the user to predict the next scene of the animation. */
 export interface Question {
   readonly text: string;
   readonly choices: readonly string[];
   readonly answer: string;
 }
 
-/** Maximum number of choices in a question. */
 const maxChoices = 5;
 
-/** Creates a question about the next scene, or returns undefined if that scene has nothing to predict. */
+/**
+ * Creates a quiz question that asks the user to predict the next scene. Returns undefined if there is nothing to ask.
+ */
 export function createSceneQuestion(
   animation: Animation,
   scene: Scene,

@@ -20,9 +20,9 @@ interface Props {
   readonly index: number;
   readonly messages: PageMessages;
   readonly isPlaying: boolean;
-  /** The selected server, in the form that the URL uses: a sid or a column heading. */
+  /** The selected server as written in the URL: its sid, or else its name. */
   readonly server: string | undefined;
-  /** A warning to show if some of the changes in the URL could not be applied. */
+  /** A warning to show if the URL holds scenario changes that could not be applied. */
   readonly notice: string | undefined;
   readonly onScene: (index: number) => void;
   readonly onServer: (server: string | undefined) => void;
@@ -33,10 +33,7 @@ interface Props {
    */
   readonly onChange: ((change: Change) => boolean) | undefined;
   readonly onUndo: (() => void) | undefined;
-  /**
-   * Called when the user steps back from the first scene, to open the lesson's text. `onAfterLast` opens the lesson's
-   * questions after the last scene.
-   */
+  /** Opens the lesson's text when the user steps back from the first scene. */
   readonly onBeforeFirst: (() => void) | undefined;
   readonly onAfterLast: (() => void) | undefined;
 }
@@ -46,7 +43,7 @@ export function Stage({ animation, index, messages, isPlaying, server, notice, .
   const [isQuiz, setQuiz] = useState(false);
   /** The scene for which a quiz question is currently shown, if any. */
   const [askedAt, setAskedAt] = useState<Scene | undefined>(undefined);
-  /** Whether the last answer was right, and the scene that reveals the answer. */
+  /** Whether the user's last quiz answer was right, and the scene in which to say so. */
   const [verdict, setVerdict] = useState<{ readonly at: Scene | undefined; readonly isRight: boolean }>();
   const [picking, setPicking] = useState<Picking | undefined>(undefined);
   const playButton = useRef<HTMLButtonElement>(null);
@@ -75,8 +72,7 @@ export function Stage({ animation, index, messages, isPlaying, server, notice, .
   };
   const change = (made: Change | undefined) => {
     const isMade = made !== undefined && on.onChange?.(made) === true;
-    // Move the focus to the play button, because the clicked button disappears. The space bar then pauses the
-    // animation.
+    // The clicked button disappears, so focus the play button. The space bar then pauses the animation.
     if (isMade) playButton.current?.focus({ preventScroll: true });
     return isMade;
   };
@@ -198,8 +194,8 @@ function readingMs({ caption }: Scene): number {
 const flightMs = 900;
 
 /**
- * Returns the scene from which to draw the servers' states. After the user steps forward, the previous scene is
- * returned until the animated votes have arrived.
+ * Returns the scene whose server states to draw. After a step forward, it stays `previous` until the moving votes have
+ * arrived.
  */
 function useArrivalDelay(scene: Scene, previous: Scene | undefined): Scene {
   const visited = useRef({ before: scene, now: scene });

@@ -9,10 +9,7 @@ import type { PageMessages } from "../render/animation/page-data.ts";
 import { labelWithCount } from "../render/election-table/table-types.ts";
 import { useSize } from "./cluster/use-size.ts";
 
-/**
- * The maximum number of table cells that are drawn. Older rows are omitted, so that a long run stays fast to step
- * through.
- */
+/** The maximum number of table cells to draw. Older rows are omitted, to keep long animations fast. */
 const maxCells = 200;
 /** At least this many rows are drawn, even if they exceed `maxCells`. */
 const minRows = 5;

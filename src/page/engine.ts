@@ -1,4 +1,4 @@
-/** The in-browser simulator: a bundle of ZooKeeper's election and the animation builder. The player calls it. */
+/** The simulator that runs in the browser: it turns a scenario into an animation. `player.tsx` loads it. */
 
 import { en as board } from "../locales/en/board.ts";
 import { zhCN as traditionalBoard } from "../locales/zh-CN/board.ts" with { script: "traditional" };
@@ -16,7 +16,7 @@ import type { Change } from "./scenario-edits/edit-types.ts";
 import { clusterToYaml } from "./scenario-edits/export-scenario-yaml.ts";
 import { runScenario } from "./scenario-edits/simulate-edited-scenario.ts";
 
-/** A simulated scenario, in the forms that the page shows and saves. */
+/** A simulated scenario, available as an animation, a scenario file and a trace. */
 export interface Run {
   /** The user's changes that were applied. Impossible changes are left out. */
   readonly changes: readonly Change[];

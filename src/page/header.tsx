@@ -18,10 +18,7 @@ interface Props {
   readonly onShare: (() => void) | undefined;
 }
 
-/**
- * The minimum number of scenario steps for which the header shows a step selector. With fewer steps, the user navigates
- * with the slider.
- */
+/** The header offers a list of the scenario steps only if there are at least this many. */
 const minStepsInList = 4;
 
 export function Header({ data, language, messages, title, show, steps, scene, ...on }: Props) {

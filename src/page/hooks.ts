@@ -5,10 +5,7 @@ import { type Address, formatAddress, parseAddress } from "./url-state.ts";
 /** Updates some fields of the page state in the URL. With `push`, the browser's Back button undoes the update. */
 export type Navigate = (fields: Address, mode?: "push") => void;
 
-/**
- * The delay in ms before the URL is updated. Browsers limit how often a page may replace its URL, and the user can step
- * through scenes quickly.
- */
+/** The delay in ms before the URL is updated, because browsers limit how often a page may change its URL. */
 const replaceDelayMs = 150;
 
 /**
@@ -47,7 +44,7 @@ const steppingKeys = ["ArrowLeft", "ArrowRight", "PageUp", "PageDown"];
 
 /** Calls the action for a pressed key, unless the focused control needs that key. */
 export function useKeys(actions: Readonly<Record<string, (() => void) | undefined>>): void {
-  // A layout effect installs the handler synchronously, so a key press never sees a stale scene.
+  // A layout effect replaces the key handler immediately, so a key press never acts on the previous scene.
   useLayoutEffect(() => {
     const onKey = (event: KeyboardEvent) => {
       const { key, target, ctrlKey, metaKey, altKey } = event;

@@ -17,13 +17,10 @@ import { ShareDialog } from "./share-dialog.tsx";
 import { Contents, listSteps } from "./table-of-contents.tsx";
 import { chooseLanguage, formatAddress } from "./url-state.ts";
 
-/**
- * If an animation has more scenario steps than this, the page opens with a table of contents, unless the URL names a
- * scene.
- */
+/** With more scenario steps than this, the page opens with a table of contents, unless the URL selects a scene. */
 const maxStepsWithoutContents = 12;
 
-/** The root component. It reads the address, and shows an animation, a lesson's text or a lesson's questions. */
+/** The root component. Depending on the URL, it shows an animation, a lesson's text or a lesson's questions. */
 export function Page({ data, engine }: { readonly data: PageData; readonly engine: Engine | undefined }) {
   const [isPlaying, setPlaying] = useState(false);
   const [isSharing, setSharing] = useState(false);
@@ -144,10 +141,10 @@ export function Page({ data, engine }: { readonly data: PageData; readonly engin
   );
 }
 
-/** Maximum number of runs that are kept, so that stepping, undoing and going back do not simulate again. */
+/** How many simulation results are cached, so that stepping, Undo and Back need no new simulation. */
 const maxCachedRuns = 8;
 
-/** Returns a function that simulates the scenario with some changes. */
+/** Returns a function that simulates the scenario with the user's changes, and caches the result. */
 function useRunner(engine: Engine | undefined, description: unknown): (changes: readonly Change[]) => Run | undefined {
   const runs = useMemo(() => new Map<string, Run | undefined>(), [description]);
   return (changes) => {

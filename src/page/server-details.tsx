@@ -1,6 +1,6 @@
 /**
- * The panel below the election table. It shows the scene's vote comparison and details of the selected server. If there
- * is neither, it shows the election rule.
+ * The panel below the election table. It shows how two votes compare, and details of the selected server. If there is
+ * nothing to show, it explains the election rule.
  */
 import { useState } from "preact/hooks";
 import type { Animation, Scene } from "../render/animation/animation.ts";

@@ -1,4 +1,3 @@
-/** The maximum number of results that `memoize` caches, and the maximum length of a cached key. */
 const maxEntries = 1000;
 const maxKeyLength = 1000;
 

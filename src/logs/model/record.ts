@@ -11,9 +11,8 @@ export interface LogRecord {
   /** The 1-based line number. */
   readonly line: number;
   /**
-   * Identifies the "stream" that this record belongs to. A stream is all lines that one server wrote to one log file.
-   * Most files have one stream, but docker compose output has one per server. The number is unique across all logs that
-   * are read together.
+   * A unique number for one server's lines in one log file (a "stream"). A file usually has one stream, but docker
+   * compose output has one per server.
    */
   readonly stream: number;
   /** The sid of the server that wrote the log line. */
@@ -22,7 +21,7 @@ export interface LogRecord {
   readonly at: string;
   /** The log line's timestamp in ms since 1970 (UTC), by the clock of the server that wrote it. */
   readonly ms: number;
-  /** The timestamp's resolution in ms: 1000 for whole seconds, Infinity without a timestamp, and undefined for 1 ms. */
+  /** The timestamp's precision in ms: 1000 for whole seconds, Infinity if there is no timestamp. Undefined means 1. */
   readonly tickMs?: number | undefined;
   readonly entry: Entry;
   /** The exception that is printed below the line, such as "java.net.ConnectException: Connection refused". */
@@ -39,8 +38,8 @@ export interface LoggedVote {
 }
 
 /**
- * The parsed meaning of a log line, such as "an election starts". Each `kind` stands for one message, however the
- * releases from 3.4 to 3.9 word it.
+ * The meaning of a log line, such as "an election starts". Releases 3.4 to 3.9 may word the same `kind` of message
+ * differently.
  */
 export type Entry =
   /** The process starts ("Starting quorum peer"). `isInferred` is set if the start was inferred from other lines. */
@@ -60,18 +59,12 @@ export type Entry =
       /** The state of the server that sent the notification. */
       readonly state: PeerState;
       readonly myState: PeerState;
-      /**
-       * The first ZooKeeper release that uses this notification's log format. The server that logged it runs this
-       * release or a later one.
-       */
+      /** The oldest ZooKeeper release that logs notifications in this format. */
       readonly release: "3.4.0" | "3.4.6" | "3.6.0";
-      /**
-       * Set if the notification's sender runs an older release than its receiver. The receiver then logs the message
-       * format version as 0.
-       */
+      /** Set if the logged "message format version" is 0, which means that the sender runs an older release. */
       readonly unversioned?: true;
     }
-  /** A new configuration took effect and reset the logical clock to 0 ("Restarting Leader Election"). */
+  /** A reconfiguration restarted the election and reset the electionEpoch to 0 ("Restarting Leader Election"). */
   | { readonly kind: "reconfigured" }
   /**
    * The server timed out waiting for votes: "Notification time out: 400". `next` is the next timeout in ms, already
@@ -91,8 +84,8 @@ export type Entry =
       readonly mode: "DIFF" | "SNAP" | "TRUNC" | null;
     }
   /**
-   * A learner starts synchronizing with the leader, up to `zxid` ("Getting a diff from the leader 0x…"). `zxid` is null
-   * if the message has none. Snapshot messages have none before 3.4.11, and from 3.5.0 to 3.5.4.
+   * A learner starts to synchronize with the leader: "Getting a diff from the leader 0x…". In SNAP mode, `zxid` is null
+   * before 3.4.11 and from 3.5.0 to 3.5.4, because those releases do not log it.
    */
   | { readonly kind: "sync"; readonly mode: "DIFF" | "SNAP" | "TRUNC"; readonly zxid: bigint | null }
   /**
@@ -108,11 +101,10 @@ export type Entry =
       readonly tookMs?: number;
     }
   /**
-   * The server stops following, observing or leading. `reason` is the logged reason, or "". `joining` is set if the
-   * stack trace shows that a learner had not finished joining its leader.
+   * The server stops following, observing or leading. `reason` may be "". `joining` is set if a learner was still
+   * connecting to its leader or synchronizing.
    *
-   * A learner that loses its leader logs two such entries. The first is "Exception when following the leader", with the
-   * exception in the record's `cause`. The second is a shutdown without a reason.
+   * A learner that loses its leader logs this twice: "Exception when following the leader", then "shutdown Follower".
    */
   | {
       readonly kind: "left";
@@ -130,9 +122,8 @@ export type Entry =
    */
   | { readonly kind: "unreachable"; readonly to: number; readonly address: string }
   /**
-   * A learner has connected to the leader ("Follower sid: 4 : info : …", "Synchronizing with Learner sid: 4").
-   * `unlisted` is set only if the learner is missing from the leader's configuration, and holds that configuration's
-   * version.
+   * A learner has connected to the leader: "Follower sid: 4 : info : …". If the leader's configuration does not list
+   * the learner, `unlisted` holds the version of that configuration.
    */
   | {
       readonly kind: "learner";
@@ -174,8 +165,8 @@ export type Entry =
 /** Describes how to find one kind of message in a log and how to parse it. */
 export interface Pattern {
   /**
-   * The keywords by which the log scanner finds this message. The message must always contain one of them, and each
-   * must have at least 8 characters. Only lines with a keyword are parsed, so specific keywords make reading faster.
+   * The search keywords for this message, each at least 8 characters long. The message must contain one of them. Rare
+   * keywords make reading faster.
    */
   readonly words: readonly string[];
   /**
@@ -187,7 +178,7 @@ export interface Pattern {
   readonly parse: (message: string, thread: string) => Entry | undefined;
 }
 
-/** A warning about the log files themselves, such as truncated lines. Its texts are in `src/locales/`. */
+/** A problem with a log file itself, such as truncated lines. The wording for the user is in `src/locales/`. */
 export interface LogWarning {
   readonly file: string;
   /** The 1-based line number. Absent if the warning concerns the whole file. */

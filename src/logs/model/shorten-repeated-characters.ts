@@ -3,15 +3,12 @@
  * on them. Cutting off the whole line instead would lose the end of a long Java command line or JSON object.
  */
 
-/**
- * Words and runs of spaces longer than this are shortened. The value is the length of the longest path that Linux
- * accepts.
- */
+/** Words and runs of spaces are shortened to this length, which still fits the longest Linux path. */
 export const maxRun = 4096;
 
 /**
- * Three character classes: word characters, spaces and separators. An overlong run of any one class is shortened.
- * Quotes, commas and semicolons are separators, so that compact JSON does not count as one long word.
+ * Three kinds of character: word characters, spaces and separators. Long runs of one kind are shortened. Separators end
+ * a word, so compact JSON is not treated as one long word.
  */
 const classes = ['[^\\s",;]', "[^\\S\\r\\n]", '[",;]'];
 const longRun = new RegExp(classes.map((one) => `(?<!${one})${one}{${maxRun + 1},}`).join("|"), "g");

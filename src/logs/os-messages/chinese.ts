@@ -73,10 +73,7 @@ function ordinal(digit: string): number {
   return digit === "" ? 0 : "一二三四五六七八九".indexOf(digit) + 1;
 }
 
-/**
- * The usual English message for each class of Java network exception. It is used if the logged message is in a language
- * that this program cannot translate.
- */
+/** The English message to assume for each Java network exception if its logged message cannot be translated. */
 const byClass: Readonly<Record<string, string>> = {
   "java.net.ConnectException": "Connection refused",
   "java.net.NoRouteToHostException": "No route to host",

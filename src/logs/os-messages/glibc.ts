@@ -330,7 +330,7 @@ const translations: Readonly<Record<string, readonly string[]>> = {
 const english = new Map(
   Object.entries(translations).flatMap(([text, others]) => others.map((other) => [other, text] as const)),
 );
-// Match the longest first, because one message can be a prefix of another.
+// Matches any translated message. Longer messages come first, because one message can start with another.
 const known = new RegExp(
   [...english.keys()]
     .sort((a, b) => b.length - a.length)

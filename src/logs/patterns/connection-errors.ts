@@ -34,11 +34,11 @@ export const connectionErrorPatterns: readonly Pattern[] = [
     ["We got a connection request from a server with our own ID"],
     /^We got a connection request from a server with our own ID/,
   ),
-  // A connection broke, and the peer has the same sid as this server (QuorumCnxManager.RecvWorker.run). Older releases
-  // accept a connection from such a peer.
+  // The peer of a broken connection has the same sid as this server (QuorumCnxManager.RecvWorker.run). Older releases
+  // accept connections from such a peer.
   defineFailure("own-id", ["Connection broken for id"], /^Connection broken for id (\d+), my id = \1(?!\d)/),
-  // A server closes the connection that it opened to a peer with a larger sid, and waits for that peer to connect back
-  // (QuorumCnxManager.startConnection since 3.5). Before 3.5, initiateConnection logs this with the peer's sid first.
+  // The server closes its connection to a peer with a larger sid, and waits for that peer to connect back. Logged by
+  // QuorumCnxManager.startConnection, or before 3.5 by initiateConnection, which prints the peer's sid first.
   defineFailure(
     "smaller-id",
     ["Have smaller server identifier"],
@@ -84,8 +84,8 @@ export const connectionErrorPatterns: readonly Pattern[] = [
     [", closing server connection"],
     /^Exception handling connection, addr: (?<address>[^\s,]+), closing server connection/,
   ),
-  // FIPS mode disables DIGEST-MD5 authentication (SecurityUtils.createSaslClient, since 3.9). Clients such as zkCli.sh
-  // log the same message starting with "Client", which the pattern excludes.
+  // FIPS mode disables DIGEST-MD5 authentication (SecurityUtils.createSaslClient, since 3.9). A message that starts
+  // with "Client" is skipped, because it comes from a client such as zkCli.sh.
   defineFailure(
     "fips-digest",
     ["because FIPS mode is enabled"],

@@ -1,10 +1,7 @@
 import { maskSecrets } from "../../text/mask-secrets.ts";
 import type { Entry, Pattern } from "../model/record.ts";
 
-/**
- * The maximum number of characters stored from a failure message. This is enough for the user to recognize the log
- * line.
- */
+/** Failure messages are cut to this many characters, which is enough for the user to recognize the log line. */
 const maxText = 300;
 
 /**
@@ -32,8 +29,9 @@ function shorten(text: string): string {
 }
 
 /**
- * A parsed log message with two extra fields taken from its thread name. `isClosed` is set if the server has no client
- * port. `handler` is the learner's address, if a leader's LearnerHandler thread logged the message.
+ * A parsed log message, plus two facts from its thread name:
+ * - `isClosed`: the server has no client port
+ * - `handler`: the address of the learner that this LearnerHandler thread serves
  */
 export type ThreadAwareEntry = Entry & { readonly isClosed?: true; readonly handler?: string };
 
@@ -44,11 +42,10 @@ export type ThreadAwareEntry = Entry & { readonly isClosed?: true; readonly hand
 const learnerHandlerThread = /^LearnerHandler-\/?(\S+:\d+)/;
 
 /**
- * Extends a log message pattern so that it also reads the thread name. The name can show a learner's address, or that
- * the server has no client port.
+ * Extends a pattern so that it also reads the thread name (see `ThreadAwareEntry`).
  *
- * Since 3.5.5, the name of the QuorumPeer thread contains the client ports. No other log text shows ports that are set
- * in `server.N` lines or dynamic configuration files.
+ * Since 3.5.5, the QuorumPeer thread's name includes the client ports. If a port is set in a `server.N` line, nothing
+ * else in the log shows it.
  */
 export function withClientPortCheck({ words, parse }: Pattern): Pattern {
   const isClosed = (thread: string) => thread.includes("(plain=disabled)(secure=disabled)");

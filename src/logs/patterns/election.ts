@@ -5,20 +5,17 @@ import type { Entry, Pattern } from "../model/record.ts";
 import { parseCountedVote, parseJavaLong, parseNotification, parseProposal, parseSending } from "./notification.ts";
 
 /**
- * Search keywords for the log messages that consist only of a state name, such as LOOKING.
+ * Search keywords for log messages that are just a state, such as LOOKING.
  *
- * Short keywords slow the whole search, so each name is extended with the character before it, such as a space or the
- * "m" of a colour code. ":LOOKING" must also end the line, because notifications contain that text too.
+ * Longer keywords are faster to find, so each includes the character before the state, such as a colour code's "m".
+ * ":LOOKING" also appears inside notifications, so it counts only at the end of a line.
  */
 const stateWords = ["LOOKING", "FOLLOWING", "LEADING", "OBSERVING"].flatMap((state) => [
   ...[" ", "m", "\t", "\n", '"', "=", "|", "]"].map((before) => `${before}${state}`),
   ...["\n", "\r"].map((end) => `:${state}${end}`),
 ]);
 
-/**
- * The patterns for the log messages of a normal election and synchronization. Failure messages are defined in other
- * files.
- */
+/** The patterns for the log messages of a normal election and synchronization. */
 export const electionPatterns: readonly Pattern[] = [
   { words: ["Notification: "], parse: (message) => parseNotification(message) ?? parseSending(message) },
   { words: ["Updating proposal: "], parse: parseProposal },
@@ -80,7 +77,7 @@ function parseTimeout(message: string): Entry | undefined {
   return match ? { kind: "timeout", next: Number(match[1]) } : undefined;
 }
 
-/** Parses the bare state name that QuorumPeer.run logs. */
+/** Parses a message that is just a state, such as "LOOKING" (QuorumPeer.run). */
 function parseState(message: string): Entry | undefined {
   const isState = /^(?:LOOKING|FOLLOWING|LEADING|OBSERVING)$/.test(message);
   return isState ? { kind: "state", state: message as PeerState } : undefined;
@@ -102,8 +99,8 @@ function parsePhase(message: string): Entry | undefined {
 }
 
 /**
- * Parses "Starting quorum peer" (QuorumPeerMain.runFromConfig). Since 3.5.5, the message includes the server's id. The
- * QuorumPeer thread logs the same text at DEBUG level, and that line is ignored.
+ * Parses "Starting quorum peer" (QuorumPeerMain.runFromConfig), which includes the myid since 3.5.5. Ignores the
+ * identical DEBUG message of the QuorumPeer thread.
  */
 function parseStart(message: string, thread: string): Entry | undefined {
   if (!/^Starting quorum peer(?:, myid=\d+)?$/.test(message)) return undefined;
@@ -126,8 +123,8 @@ function parseSync(message: string): Entry | undefined {
 }
 
 /**
- * Matches "Have quorum of supporters", which a new leader logs (Leader.startZkServer). Since 3.4.6, the message lists
- * the supporters' sids, with one list for each active configuration.
+ * Matches a new leader's "Have quorum of supporters" (Leader.startZkServer). Since 3.4.6, it lists their sids. During a
+ * reconfiguration, it has one list per configuration.
  */
 const supporters = new RegExp(
   `^Have quorum of supporters(?:, sids: \\[([\\d\\s,[\\]]*)\\])?; starting up and setting last processed zxid: ${long}$`,
@@ -140,7 +137,7 @@ function parseQuorum(message: string): Entry | undefined {
   return { kind: "quorum", sids: [...sids].sort((a, b) => a - b), zxid: parseJavaLong(match[2]) };
 }
 
-/** Loading a snapshot counts as slow from this many ms. Shorter load times are not recorded. */
+/** The time to load a snapshot is recorded only if it is at least this many ms. */
 const longLoadMs = 10_000;
 
 /** Parses "Snapshot loaded in … ms, highest zxid is …" (ZKDatabase.loadDataBase, since 3.6). */

@@ -1,15 +1,13 @@
 /**
- * Defines the pattern for logged errors whose effect lasts until the server restarts. Such an error is reported even if
- * it is far back in the log. No specific fix is known for these errors.
+ * Matches logged errors whose effect lasts until the server restarts. They are reported even if they were logged long
+ * ago. This tool knows no specific fix for them.
  */
 
 import type { Pattern } from "../model/record.ts";
 import { defineFailure } from "./define-log-pattern.ts";
 
-// The first words of the error messages whose effect lasts until the server restarts.
-//
-// The ZooKeeper classes that log them, in the order of this list: SecretUtils, X509Util, ZKConfig;
-// MetricsProviderBootstrap; NIOServerCnxnFactory, NettyServerCnxnFactory; ZooKeeperServer; FileTxnSnapLog;
+// The first words of each error message. The ZooKeeper classes that log them are, in order: SecretUtils, X509Util,
+// ZKConfig; MetricsProviderBootstrap; NIOServerCnxnFactory, NettyServerCnxnFactory; ZooKeeperServer; FileTxnSnapLog;
 // CommitProcessor; SaslServerCallbackHandler, SecurityUtils; ServiceUtils.
 const texts = [
   ...[

@@ -27,11 +27,11 @@ export const exitErrorPatterns: readonly Pattern[] = [
     ],
     /^(?:(?:Error: )?Could not find or load main class|错误[:：] ?找不到或无法加载主类|Error occurred during initialization of VM|(?!Caused by).*UnsupportedClassVersionError|There is insufficient memory for the Java Runtime|JAVA_HOME is (?:not|incorrectly) set|(?:Error: )?Exception thrown by the agent|(?:Error: )?JMX connector server communication error|Exception in thread "main" (?=javax?\.|com\.sun\.|sun\.|jdk\.|org\.(?:slf4j|eclipse\.jetty|apache\.(?:log4j|logging|jute|zookeeper\.(?!KeeperException)))|ch\.qos\.|io\.(?:netty|prometheus)\.)|Unrecognized (?:VM )?option|Invalid (?:maximum|initial) heap size|Could not create the Java Virtual Machine|Could not reserve enough space|Error opening zip file or JAR manifest missing|Failed to start thread .*pthread_create failed|java\.lang\.NullPointerException: Cannot invoke "jdk\.internal)/,
   ),
-  // A start script or one of its commands failed. This covers shell errors in container entry points, and errors from
-  // Bitnami, Strimzi, Confluent's dub, HBase's HQuorumPeer and Docker itself.
+  // A start script failed: a shell error, or an error from Docker, Bitnami, Strimzi, Confluent's dub or HBase's
+  // HQuorumPeer.
   //
-  // A grep error matches only if its path contains `/bin/../`, as the paths in zkServer.sh do. Other grep errors may
-  // come from a search that the user typed.
+  // An error from `grep` counts only if its path contains `/bin/../`, as in zkServer.sh. Otherwise the user may have
+  // run `grep` by hand.
   defineFailure(
     "script-failed",
     [
@@ -67,16 +67,14 @@ export const exitErrorPatterns: readonly Pattern[] = [
   // A `server.N` line is malformed (QuorumPeerConfig.parseProperties, up to 3.4). The server logs this and then fails
   // to start with a different error message.
   defineFailure("config-hint", [" does not have the form host:port"], /^\S.* does not have the form host:port/),
-  // A start script could not find a configuration file. This is the only line that says so: the server just logs that
-  // its configuration is invalid.
+  // A start script could not find a configuration file. The server itself only logs that its configuration is invalid.
   defineFailure(
     "config-hint",
     [": No such file or directory"],
     /^(?:(?:e?grep|awk|source|\.): |cat: can't open )['"‘]?(?=\/)(?!\S*log(?:4j|back))\S+\.(?:cfg|properties)['"’]?: No such file or directory$/,
   ),
-  // A thread died from an uncaught exception (NIOServerCnxnFactory, NettyServerCnxnFactory,
-  // ZooKeeperThread.handleException). The JVM's own "Exception in thread" also matches, but only for the thread names
-  // of a ZooKeeper server.
+  // A server thread died from an uncaught exception (NIOServerCnxnFactory, NettyServerCnxnFactory,
+  // ZooKeeperThread.handleException). The JVM's "Exception in thread" counts only if it names a ZooKeeper thread.
   defineFailure(
     "thread-died",
     ["Thread Thread[", "Exception occurred from thread", 'Exception in thread "'],
@@ -97,8 +95,7 @@ export const exitErrorPatterns: readonly Pattern[] = [
   ),
   // The JVM ran out of memory. The JVM prints this itself, or any thread logs it as an exception.
   defineFailure("out-of-memory", ["OutOfMemoryError"], /\bjava\.lang\.OutOfMemoryError(?:: (?<reason>.+))?/),
-  // The disk is full or read-only. This matches the exception line by itself, in case the log message above it is
-  // missing.
+  // The disk is full or read-only. The exception line is enough, because the log message above it may be missing.
   defineFailure(
     "disk-error",
     [": No space left on device", ": Read-only file system"],

@@ -24,8 +24,8 @@ const named = new RegExp(
 );
 
 /**
- * Matches the notification format up to 3.5. The epoch was added in 3.4, the format version in 3.4.6, and the
- * configuration version in 3.5.
+ * Matches a notification as logged up to 3.5: "Notification: 3 (n.leader), 0x0 (n.zxid), …". The peerEpoch was added in
+ * 3.4, the format version in 3.4.6, and the configuration version in 3.5.
  */
 const listed = new RegExp(
   `^Notification: (?:([0-9a-f]+) \\(message format version\\), )?${leader} \\(n\\.leader\\), ${long} \\(n\\.zxid\\), ` +
@@ -139,10 +139,7 @@ export function parseJavaLong(text: string | undefined): bigint {
   return BigInt.asUintN(64, BigInt(text as string));
 }
 
-/**
- * Parses a logged epoch. -1 is valid: a server that never had an epoch sends it. Returns undefined for a lower value or
- * an unsafe integer.
- */
+/** Parses a logged epoch, or returns undefined if it is out of range. A server without an epoch sends -1. */
 function epochOf(text: string | undefined): number | undefined {
   // Parse short input with Number, which is faster than BigInt. Nearly every epoch is short.
   const short = (text as string).length < 15;

@@ -4,13 +4,13 @@ import { defineFailure } from "./define-log-pattern.ts";
 /** Errors that a server survives but that indicate a fixable problem. */
 export const recoverableErrorPatterns: readonly Pattern[] = [
   // The dynamic configuration file could not be written (QuorumPeer.setLastSeenQuorumVerifier and setQuorumVerifier).
-  // The message "Error closing file" is also about this file, although it does not name it.
+  // "Error closing file" also means that file.
   defineFailure(
     "members-unwritten",
     ["Error writing next dynamic config file to disk", "Error closing file"],
     /^Error (?:writing next dynamic config file to disk|closing file):? ?$/,
   ),
-  // The server was given an older membership configuration than the one it has (QuorumPeer.setLastSeenQuorumVerifier).
+  // The server received a member list that is older than its own (QuorumPeer.setLastSeenQuorumVerifier).
   defineFailure(
     "members-stale",
     ["setLastSeenQuorumVerifier called with stale config"],
@@ -22,8 +22,8 @@ export const recoverableErrorPatterns: readonly Pattern[] = [
     ["Failed to write new file ", "Unable to delete tmp file ", "Unable to abort file "],
     /^(?:Failed to write new file (?<path>\S+)$|Unable to (?:delete tmp file(?: during abort)?|abort file) (?<file>\S+Epoch)\.tmp)/,
   ),
-  // A transaction log is damaged (LearnerHandler, TxnLogProposalIterator, Util.readTxnBytes). This message can also
-  // precede a failed start.
+  // A transaction log is damaged (LearnerHandler, TxnLogProposalIterator, Util.readTxnBytes). The server may then fail
+  // to start.
   defineFailure(
     "log-damaged",
     ["Last transaction was partial.", "Unable to read txnlog from disk"],
@@ -109,17 +109,17 @@ export const recoverableErrorPatterns: readonly Pattern[] = [
     ["No authentication provider for scheme: ", "Authentication failed for scheme: ", "from AuthenticationProvider: "],
     /^(?:No authentication provider for|Authentication failed for|Caught runtime exception from AuthenticationProvider:)(?: scheme:)? (?<path>\S+)/,
   ),
-  // A client gave an ensemble name that is not this ensemble's (EnsembleAuthenticationProvider.handleAuthentication,
-  // since 3.6).
+  // A client asked for an ensemble with a different name (EnsembleAuthenticationProvider.handleAuthentication, since
+  // 3.6).
   defineFailure(
     "ensemble-strange",
     ["Unexpected ensemble name: "],
     /^Unexpected ensemble name: ensemble name: (?<path>.*) client ip: /,
   ),
-  // The server failed to delete a transaction log file that is newer than the truncation point (FileTxnLog.truncate).
+  // The server could not delete a file while truncating its transaction log (FileTxnLog.truncate).
   defineFailure("log-uncut", ["Unable to truncate "], /^Unable to truncate (?<path>\S+)$/),
-  // The transaction log is too short: it ends before the zxid at which the snapshot's digest was computed
-  // (FileTxnSnapLog.restore, since 3.6).
+  // The transaction log is too short to verify the snapshot's checksum ("digest"). Logged by FileTxnSnapLog.restore
+  // since 3.6.
   defineFailure(
     "log-short",
     [" is not covering the snapshot digest"],
@@ -150,8 +150,8 @@ export const recoverableErrorPatterns: readonly Pattern[] = [
 ];
 
 /**
- * Parses the message "Got zxid X expected Y" as a missed proposal. Returns undefined unless X is higher than Y and both
- * are in the same epoch. The other cases are harmless: a first proposal or a repeated one.
+ * Parses "Got zxid X expected Y" if the follower missed a proposal: X is higher than Y, in the same epoch. ZooKeeper
+ * also logs this for a first or repeated proposal, which is harmless.
  */
 function parseGap(message: string): Entry | undefined {
   const [, epoch, got, next, due] =

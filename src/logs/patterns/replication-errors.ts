@@ -19,8 +19,8 @@ export const departurePatterns: readonly Pattern[] = [
 
 /** Messages about problems after a leader has been elected. */
 export const replicationErrorPatterns: readonly Pattern[] = [
-  // The server stopped leading or following because of an exception (QuorumPeer.run). On a leader, the exception shows
-  // which wait failed: Leader.getEpochToPropose or waitForEpochAck.
+  // An exception made the server stop leading or following (QuorumPeer.run). On a leader, it shows which step timed
+  // out: Leader.getEpochToPropose or waitForEpochAck.
   defineFailure("peer-exception", ["Unexpected exception"], /^Unexpected exception$/),
   // Learner.connectToLeader (LeaderConnector since 3.6): the connection to the leader's quorum port failed.
   defineFailure(
@@ -43,7 +43,7 @@ export const replicationErrorPatterns: readonly Pattern[] = [
   // Learner.syncWithLeader, since 3.6: the learner has finished synchronizing and starts serving.
   defineFailure("up-to-date", ["Learner received UPTODATE message"], /^Learner received UPTODATE message$/),
   ...departurePatterns,
-  // The leader is done with a learner's connection and logs "GOODBYE" (LearnerHandler.run). Every release logs this.
+  // The leader's connection to a learner has ended (LearnerHandler.run, in every release).
   defineFailure("goodbye", ["******* GOODBYE "], /^\*+ GOODBYE (?<address>\S+) /),
   // NIOServerCnxn, NettyServerCnxn: a client is rejected because the server has no leader or has not started.
   defineFailure("not-running", ["ZooKeeperServer not running", ": ZK down"], /ZooKeeperServer not running|: ZK down$/),
@@ -84,7 +84,7 @@ export const replicationErrorPatterns: readonly Pattern[] = [
     ["due to transaction timeout"],
     /^Closing connection to peer due to transaction timeout/,
   ),
-  // This leader may not commit transactions, because a reconfiguration has chosen another server as the next leader
+  // A reconfiguration chose another server as the next leader, so this leader may not commit transactions
   // (Leader.startZkServer, Leader.tryToCommit). Happens only with reconfigEnabled.
   defineFailure(
     "not-designated",
@@ -106,8 +106,8 @@ export const replicationErrorPatterns: readonly Pattern[] = [
     ["Connection request from old client"],
     /^Connection request from old client \/?(?<client>\S+):\d+; will be dropped/,
   ),
-  // A reconfiguration was refused (PrepRequestProcessor, since 3.5). The pattern also matches the errors that the
-  // client receives, because Kubernetes operators log those.
+  // A reconfiguration was refused (PrepRequestProcessor, since 3.5). The client's version of the error also matches,
+  // because Kubernetes operators log it.
   defineFailure(
     "reconfig-refused",
     [
@@ -120,7 +120,7 @@ export const replicationErrorPatterns: readonly Pattern[] = [
     ],
     /^(?:Reconfig operation requested but reconfig feature is (?<off>disabled)|Reconfig failed - .*must include (?<few>at least).*|Reconfig failed - .*|Incremental reconfiguration requested but .* has a (?<groups>non-majority) quorum system|No quorum of new config is connected.*|(?:org\.apache\.zookeeper\.)?KeeperException.* = (?:NewConfigNoQuorum|(?<auth>NoAuth) for \/zookeeper\/config))/,
   ),
-  // A learner acknowledged NEWLEADER for a different epoch than the leader's (Leader.waitForNewLeaderAck).
+  // A learner acknowledged the leader's NEWLEADER packet with the wrong epoch (Leader.waitForNewLeaderAck).
   defineFailure(
     "other-epoch",
     [" is from a different epoch"],
@@ -157,8 +157,8 @@ export const replicationErrorPatterns: readonly Pattern[] = [
     ["is less than our accepted epoch"],
     /^Proposed leader epoch (?<leader>\S+) is less than our accepted epoch (?<accepted>\S+)/,
   ),
-  // No key store is configured for TLS between servers (X509Util.createSSLContextAndOptionsFromConfig). Other missing
-  // stores are harmless: Java has a default trust store, and clients need no keys.
+  // TLS between servers has no key store (X509Util.createSSLContextAndOptionsFromConfig). Warnings about other stores
+  // are ignored: Java has a default trust store, and clients need no keys.
   defineFailure(
     "no-key-store",
     ["ssl.quorum.keyStore.location not specified"],
@@ -170,8 +170,8 @@ export const replicationErrorPatterns: readonly Pattern[] = [
   // A DIFF synchronization skipped a proposal (Learner.enforceContinuousProposal, since 3.9.4). The server then logs
   // "Exception when following the leader".
   defineFailure("sync-gap", ["DIFF sync got proposal 0x"], /^DIFF sync got proposal (?<got>0x[0-9a-f]+), last queued /),
-  // The server's data differs from the leader's after the same transactions (DataTree.compareDigest, since 3.6).
-  // DataTree.compareSnapshotDigests logs only the second text, "Digests are not matching", through RateLogger.
+  // The server's data differs from the leader's after the same transactions (DataTree.compareDigest and
+  // compareSnapshotDigests, since 3.6). RateLogger may add a prefix such as "[3 times] Message:".
   defineFailure(
     "digest",
     ["First digest mismatch on txn", "Digests are not matching"],
@@ -209,7 +209,7 @@ export const replicationErrorPatterns: readonly Pattern[] = [
     /^(?:Closing client connection due to .*SASL authentication|Client authentication scheme\(s\) .* does not match with any)/,
   ),
   // A client host exceeded maxClientCnxns (NIOServerCnxnFactory.run; AcceptThread.doAccept since 3.5; also
-  // NettyServerCnxnFactory since 3.6). Since 3.5, an error label and a repeat count may precede the text.
+  // NettyServerCnxnFactory since 3.6). Since 3.5, the message may have a prefix.
   defineFailure(
     "too-many-connections",
     ["Too many connections from "],

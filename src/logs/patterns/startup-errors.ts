@@ -27,11 +27,11 @@ const hostPattern = defineFailure(
 );
 
 /**
- * Matches the log messages of a server that fails to start. The cause can be the member list ("My id 2 not in the peer
- * list"), a data folder or the AdminServer.
+ * Matches the message of a server that fails to start, for example because of its member list, data folder or
+ * AdminServer.
  *
- * Logged by QuorumPeerMain.main, ZooKeeperServerMain.main and DataTree.createWatchManager, and for embedded servers by
- * Solr and Curator's TestingServer.
+ * Logged by QuorumPeerMain.main, ZooKeeperServerMain.main, DataTree.createWatchManager, Solr and Curator's
+ * TestingServer.
  */
 export const abortedPattern: Pattern = defineFailure(
   "aborted",
@@ -46,19 +46,19 @@ const configurationSignatures: ReadonlySet<string> = new Set([
   "peer-type",
 ]);
 
-/** Checks whether a log message is a configuration message that a server logs just before "Starting quorum peer". */
+/** Checks whether this is one of the configuration messages that come just before "Starting quorum peer". */
 export function isBeforeStart(entry: Entry): boolean {
   return entry.kind === "member" || (entry.kind === "failure" && configurationSignatures.has(entry.signature));
 }
 
 /** Messages about errors that prevent a server from starting or from taking part in elections. */
 export const startupErrorPatterns: readonly Pattern[] = [
-  // The server uses hierarchical quorums (QuorumHierarchical.parse). The message is just three numbers, so the search
-  // keyword is the class name. The numbers count the weights, the grouped servers and the groups.
+  // The server uses hierarchical quorums (QuorumHierarchical.parse). It logs only three counts (weights, grouped
+  // servers, groups), so the line is found by the class name.
   defineFailure("hierarchical", ["QuorumHierarchical"], /^\d+, \d+, \d+$/),
   ...ensembleIdentityPatterns,
   hostPattern,
-  // The server is starting (ServerCnxnFactory.initMaxCnxns, since 3.6). At log level WARN, no other line shows a start.
+  // The server is starting (ServerCnxnFactory.initMaxCnxns, since 3.6). This is the only sign of a start at WARN level.
   defineFailure("begins", ["maxCnxns is not configured"], /^maxCnxns is not configured/),
   // QuorumPeerMain.main: the exception below says what is wrong with zoo.cfg or myid (QuorumPeerConfig.parse).
   defineFailure("invalid-config", ["Invalid config, exiting abnormally"], /^Invalid config, exiting abnormally/),
@@ -97,8 +97,8 @@ export const startupErrorPatterns: readonly Pattern[] = [
     ["As I'm leaving the listener thread", "Leaving listener thread for address"],
     /^(?:As I'm leaving the listener thread.* any longer:?|Leaving listener thread for address) ?(?<address>\S*?)\.?(?: after \d+ errors\.)?(?: Use .*)?$/,
   ),
-  // The clientPort setting is absent (QuorumPeerConfig.parseProperties). This is also logged if the port is in the
-  // `server.N` line, so by itself it does not show a problem.
+  // The clientPort setting is absent (QuorumPeerConfig.parseProperties). This may be harmless, because the port can be
+  // in the `server.N` line instead.
   defineFailure("no-plain-port", ["clientPort is not set"], /^clientPort is not set/),
   defineFailure("no-secure-port", ["secureClientPort is not set"], /^secureClientPort is not set/),
   // The server binds its client port (NIOServerCnxnFactory.configure, NettyServerCnxnFactory.start).

@@ -3,7 +3,7 @@
 import type { Entry, Pattern } from "../model/record.ts";
 import { defineFailure } from "./define-log-pattern.ts";
 
-/** Matches a truncated notification. The vote is lost, but the sender's sid is captured if it is still there. */
+/** Matches a truncated notification, and captures the sender's sid if it was not cut off. */
 const notification = defineFailure(
   "half-notification",
   ["Notification: "],
@@ -22,8 +22,8 @@ const quorum = defineFailure(
 );
 
 /**
- * Matches "LEADING - LEADER ELECTION TOOK" and its variants (Follower.followLeader, Leader.lead). This line shows the
- * server's state in a log that was filtered for "leader", where the usual state line is missing.
+ * Matches "LEADING - LEADER ELECTION TOOK" and its variants (Follower.followLeader, Leader.lead). In a log filtered
+ * with `grep -i leader`, this line still shows the server's state.
  */
 const elected = defineFailure(
   "in-office",

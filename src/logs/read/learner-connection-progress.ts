@@ -13,18 +13,16 @@ const handles = /\bLearnerHandler\.run\(LearnerHandler\.java:(\d+)\)/;
 const frame = /^\W*(?:\S+ +\| +)?(?:at |\.\.\. )|Exception\b/;
 
 /**
- * Checks whether a stack frame's line number in LearnerHandler.java is where the leader reads a learner's first packet.
- * That packet identifies the learner. The first range of lines is for releases up to 3.5, and the second for later
- * ones.
+ * Checks whether this line of LearnerHandler.java reads a learner's first packet, which identifies the learner.
+ * Releases up to 3.5 do that before line 400, and later releases in lines 466 to 474.
  */
 function isFirstRead(line: number): boolean {
   return line < 400 || (line >= 466 && line <= 474);
 }
 
 /**
- * Checks the stack trace below a log message about a lost leader or learner. If the trace shows that the learner was
- * still connecting, returns the entry with a flag added. The flag is `joining` in a learner's log, and `args.unnamed`
- * in a leader's log.
+ * Marks a lost connection between leader and learner if its stack trace shows that the learner was still joining. Sets
+ * `joining` on a learner's entry, or `args.unnamed` on a leader's.
  */
 export function addJoinProgress(entry: Entry, below: LineLookahead | undefined): Entry {
   const isBroken = entry.kind === "failure" && entry.signature === "learner-broken";

@@ -1,6 +1,6 @@
 /**
- * Caches parsed lines. A long log repeats the same connection errors, votes and phases. A line that differs from a
- * cached one only in its timestamp is recognized by its bytes, without decoding or parsing.
+ * Caches parsed log lines, because a long log repeats the same messages. Lines are compared as bytes, ignoring their
+ * timestamps.
  */
 
 import type { FoundLine } from "../scan/line-scanner.ts";
@@ -10,10 +10,7 @@ import type { ParsedLine } from "./line-parser.ts";
 /** The maximum length of a cached line and the total cache size, in bytes. */
 const maxLineLength = 1000;
 const cacheBytes = 256 << 10;
-/**
- * The cache has 2^slotBits slots, selected by a line's hash. Each slot holds one line, and a new line replaces the old
- * one.
- */
+/** The cache has 2^slotBits slots. A line's hash selects its slot, and each slot holds one line. */
 const slotBits = 12;
 
 interface CachedLine {
@@ -31,20 +28,12 @@ export class LineCache {
   readonly #read: (line: FoundLine) => ParsedLine | undefined;
   readonly #time = new ByteTimestampParser();
   readonly #known = new Array<CachedLine | undefined>(1 << slotBits).fill(undefined);
-  /**
-   * For each cache slot, the hash of the last line that mapped to it. It is used to cache a line only when the line
-   * appears a second time.
-   */
+  /** The hash of the last line seen for each slot. A line is cached only when it appears a second time. */
   readonly #hashes = new Int32Array(1 << slotBits);
   readonly #kept = new DataView(new ArrayBuffer(cacheBytes));
   #filled = 0;
 
-  /**
-   * Creates an empty cache of parsed log lines.
-   *
-   * @param read parses a line that is not in the cache. It must return undefined unless the input is a single line of
-   * printable ASCII.
-   */
+  /** @param read parses an uncached line; it must return undefined unless given one log line of printable ASCII */
   constructor(read: (line: FoundLine) => ParsedLine | undefined) {
     this.#read = read;
   }
@@ -72,8 +61,8 @@ export class LineCache {
   }
 
   /**
-   * Checks that the line's timestamp is the only time in the line. Only such lines are cached, because a second time
-   * can affect which time zone the parser assumes.
+   * Checks that the line has only one timestamp. A line with two is not cached, because the second timestamp can change
+   * the time zone that the parser assumes.
    */
   #isOnlyStamp(line: FoundLine, { line: { stamp, prefix, thread, message }, cause }: ParsedLine): boolean {
     const { at, local } = this.#time;
@@ -107,8 +96,7 @@ export class LineCache {
   }
 
   /**
-   * Returns a copy of a cached line with the timestamp of the line being read. The fields are copied one by one, which
-   * is several times faster than an object spread.
+   * Copies a cached line and gives it the timestamp just parsed. Avoids object spread, which is several times slower.
    */
   #withCurrentTime({ read: { line, entry, cause, isGuessed, below }, behind }: CachedLine): ParsedLine {
     const { prefix, pod, myid, thread, message, headed, certain } = line;

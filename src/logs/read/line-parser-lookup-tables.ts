@@ -12,10 +12,7 @@ import { LineReader } from "./line-parser.ts";
 export interface LineParser {
   readonly lines: LineReader;
   readonly patterns: KeywordIndex;
-  /**
-   * The cache of parsed log lines. It handles only single lines of printable ASCII, and returns undefined for any other
-   * line.
-   */
+  /** The cache of parsed log lines. It returns undefined unless given one log line of printable ASCII. */
   readonly known: LineCache;
 }
 

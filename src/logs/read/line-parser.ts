@@ -7,7 +7,6 @@ import { translateGlibcMessages } from "../os-messages/glibc.ts";
 import { maxLookaheadLines } from "../scan/line-scanner.ts";
 import { completeTimestamp } from "../time/timestamp.ts";
 
-/** The result of parsing one log line. */
 export interface ParsedLine {
   readonly line: Line;
   /** The meaning of the log line, or undefined if its message is not a known one. */
@@ -16,17 +15,14 @@ export interface ParsedLine {
   readonly cause: string | undefined;
   /** True if the log line's layout is unknown, and its message was found by searching for known text. */
   readonly isGuessed: boolean;
-  /**
-   * Returns the lines of a stack trace that is embedded in this log line, as in JSON logs. Undefined if the log line
-   * has no embedded stack trace.
-   */
+  /** Gives access to a stack trace that is stored inside this log line, as in JSON logs. */
   readonly below: LineLookahead | undefined;
 }
 
-/** The minimum length of a server's log line. */
+/** A server's log line is assumed to have at least this many characters. */
 const minLineLength = 40;
 
-/** Matches a stack trace after an escaped line break. */
+/** Matches a stack trace whose line breaks are escaped, for example as `#012`. */
 const escapedStackTrace =
   /(?:#012|\\n)(?:#011|\\t|\s*)(?:at |Caused by: |(?:[a-z]\w*\.)+(?:[A-Z][\w$]*)?(?:Exception|Error)\b)/;
 
@@ -43,15 +39,11 @@ const frame = /^\s*(?:at |\.\.\. )|[\s|>](?:at [\w$./@-]+\(|\.\.\. \d+ )/;
 const bareStackTraceLine =
   /^\s*(?:at [\w$./@-]+\(|\.{3} \d+ |(?:Caused by: |Suppressed: )?(?:[a-z_]\w*\.)+(?:[A-Z][\w$]*)?(?:Exception|Error)\b)/;
 
-/**
- * Matches the start of a second log message within one line, which happens if a line break was lost. Such a message
- * starts with a timestamp, followed by a level, an id or a thread name.
- */
+/** Matches a timestamp that starts a second log message in the same line, because a line break was lost. */
 const joinedEntryStart =
   /(?<=[^\s[]\s*)(?=\[?\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(?:[.,]\d{3})?\]? *(?:\[|- *[A-Z]{4,5}\b|(?:INFO|WARN|ERROR|DEBUG)\b))/g;
 const level = /\b(?:INFO|WARN|ERROR|DEBUG|TRACE|FATAL)\b/;
 
-/** The maximum number of cached exceptions, and the maximum length of a cached line. */
 const maxCachedExceptions = 1000;
 const maxCachedLineLength = 1000;
 
@@ -64,42 +56,28 @@ export function isStackTraceLine(text: string): boolean {
 export class LineReader {
   readonly #patterns: readonly Pattern[];
   readonly #messages: MessageFinder;
-  /**
-   * Caches parsed exception lines. Maps a line's text to its prefix (such as a container name) and the exception in it.
-   */
+  /** Maps the text of an exception line to its parsed parts. `prefix` is the container or host name. */
   readonly #exceptionCache = new Map<string, { readonly prefix: string; readonly cause: string }>();
 
-  /**
-   * Creates a reader for the log messages in `patterns`.
-   *
-   * @param idWords keywords of further log lines, which are read only for the server id that they contain
-   */
+  /** @param idWords keywords of extra log lines that are read only because they show the server's id */
   constructor(patterns: readonly Pattern[], idWords: readonly string[]) {
     this.#patterns = patterns;
     this.#messages = new MessageFinder(patterns, idWords);
   }
 
-  /**
-   * Parses a log line and returns the result serialized as a string, so that two results are easy to compare. Returns
-   * undefined if the line has no known message.
-   */
+  /** Returns a log line's meaning as a string that is easy to compare, or undefined if the message is unknown. */
   says(text: string): string | undefined {
     const { entry } = this.read(text);
     return entry && serializeEntry(entry);
   }
 
-  /**
-   * Splits a line into the original log lines if their line breaks were lost, as happens in web forms and issue
-   * trackers.
-   */
+  /** Splits a line that holds several log messages. Web forms and issue trackers often lose line breaks. */
   linesIn(text: string): readonly string[] {
-    // Fast check: several log lines joined into one would repeat their first characters, usually the date. If those
-    // characters do not repeat, there is nothing to split.
+    // Shortcut: if the line's first characters (usually the date) do not appear again, it holds only one message.
     if (text.indexOf(text.slice(0, 8), minLineLength) < 0) return [text];
     const starts = [0];
     for (const { index } of text.matchAll(joinedEntryStart)) {
-      // Split at this timestamp only if the text before it is a whole log line, with a level and a known message.
-      // Otherwise that text is just a prefix added by a log forwarder.
+      // Split only after a complete log message. A log forwarder's prefix can also precede a timestamp.
       const before = text.slice(starts.at(-1), index);
       if (level.test(before) && this.#messages.knows(before)) starts.push(index);
     }
@@ -117,8 +95,7 @@ export class LineReader {
     if (!json) return this.#readWithEnds(text, patterns);
     const { line, ...read } = this.#read(sanitizeLine(json.text), this.#patterns);
     const { below } = json;
-    // Flag the layout as unknown only if the text inside the JSON record has its own timestamp. Text without one, such
-    // as a stack trace line from Docker, has no layout at all.
+    // Text without a timestamp, such as a stack trace line in Docker's JSON, does not count as an unknown layout.
     const isGuessed = read.isGuessed && line.stamp !== undefined;
     return {
       ...read,
@@ -128,7 +105,7 @@ export class LineReader {
     };
   }
 
-  /** Parses a line that may contain its stack trace after escaped line breaks, as rsyslog writes it. */
+  /** Parses a line that may also hold a stack trace, with line breaks escaped as rsyslog does (`#012`). */
   #readWithEnds(text: string, patterns: readonly Pattern[]): ParsedLine {
     const [first = text, ...below] = hasEscapedStackTrace(text) ? text.split(/#012|\\r?\\n|\\n/) : [text];
     if (below.length === 0) return this.#read(text, patterns);
@@ -144,8 +121,8 @@ export class LineReader {
         ? findException(line.message)
         : undefined;
     const known = { line, entry, cause, isGuessed: false, below: undefined };
-    // Return the parsed message, except for a failure message in a line whose header was not fully recognized. A
-    // failure pattern can match in the middle of a line, so the code below must still find where that message starts.
+    // A failure pattern can match in the middle of a line. If the line's layout is uncertain, continue below to find
+    // where the failure message starts.
     if (entry && (line.certain || entry.kind !== "failure")) return known;
     if (line.certain) {
       const found = this.#messages.find(line.message, patterns, line.thread);
@@ -161,22 +138,21 @@ export class LineReader {
   }
 
   /**
-   * Checks whether the last line of a log, which has no line break, may have been cut off. True if its message is
-   * unknown, or if appending a digit would change the parsed values.
+   * Checks whether a log's last line may have been cut off: its message is unknown, or it ends in a value that could
+   * have more digits.
    */
   isHalf(line: Line, entry: Entry | undefined): boolean {
     if (!entry) return true;
-    // Never treat a process exit message as cut off, even though its exit code may be incomplete.
+    // Accept an exit message even if its exit code may be incomplete.
     if (entry.kind === "exit") return false;
     const longer = matchPatterns({ ...line, message: `${line.message}1` }, this.#patterns);
     return longer !== undefined && serializeEntry(longer) !== serializeEntry(entry);
   }
 
   /**
-   * Returns the exception that is printed below a log line. If that exception has no message, its "Caused by" exception
-   * is returned instead. Lines from other servers are skipped.
+   * Returns the exception printed below a log line. An exception without a message is replaced by its "Caused by".
    *
-   * @param prefix the container or host name before the log line and its stack trace lines
+   * @param prefix the log line's container or host name; lines with a different name are skipped
    * @param isGuessed true if the log line's layout is unknown
    */
   causeBelow(prefix: string, isGuessed: boolean, below: LineLookahead): string | undefined {
@@ -187,8 +163,7 @@ export class LineReader {
       if (first !== undefined && text.includes("\tat ") && !/Exception|Error/.test(text)) continue;
       const known = isGuessed ? undefined : this.#exceptionCache.get(text);
       if (known?.prefix === prefix) return known.cause;
-      // Skip empty lines, which remain where a wrapped line was rejoined. Also skip lines that have only a symbol or a
-      // line number from a log viewer.
+      // Skip empty lines, and lines that have only a symbol or a log viewer's line number.
       if (/^\W*(?:\w|\d+)?\W*$/.test(text)) continue;
       // Parsing is slow, so first rule out lines from other servers and lines without an exception.
       const name = isGuessed ? undefined : composePrefixOf(text);
@@ -212,14 +187,13 @@ export class LineReader {
   }
 
   /**
-   * Returns a stack trace line without its prefix, such as a container name. Returns undefined if the line's prefix
-   * differs from `prefix`, because another server then wrote it.
+   * Removes `prefix`, such as a container name, from a stack trace line. Returns undefined if the line has another
+   * server's prefix.
    */
   #messageOf(text: string, prefix: string, isGuessed: boolean): string | undefined {
     const json = text.includes('{"') ? parseJsonLine(text) : undefined;
     if (json) return json.name === prefix ? parseLine(sanitizeLine(json.text)).message : undefined;
-    // Accept a stack trace line that has no prefix. If the prefix is part of the server's own log layout, only the
-    // first line of a message has it.
+    // Accept a stack trace line without a prefix. Some log layouts print the prefix only on a message's first line.
     if (bareStackTraceLine.test(text)) return text.trim();
     if (isGuessed) return containsName(prefix, text) ? (findException(text) ?? text) : undefined;
     const line = parseLine(text);
@@ -227,7 +201,6 @@ export class LineReader {
   }
 }
 
-/** Parses a log line's message with the first pattern that matches it. Returns undefined if none does. */
 function matchPatterns({ message, thread }: Line, patterns: readonly Pattern[]): Entry | undefined {
   for (const pattern of patterns) {
     const entry = pattern.parse(message, thread);
@@ -240,9 +213,7 @@ function hasEscapedStackTrace(text: string): boolean {
   return (text.includes("\\n") || text.includes("#012")) && escapedStackTrace.test(text);
 }
 
-/**
- * Checks whether `text` contains the server name `name`. If the name has several words, only the first is looked for.
- */
+/** Checks whether `text` contains the first word of the server name `name`. */
 function containsName(name: string, text: string): boolean {
   const [first = ""] = name.split(" ");
   const at = text.indexOf(first);

@@ -24,8 +24,7 @@ import { type LineParser, lineParserFor } from "./line-parser-lookup-tables.ts";
 import { WarningCollector } from "./warnings.ts";
 
 /**
- * One log file as a stream of byte chunks. The reader finishes with each chunk before it requests the next, so the
- * source may reuse its buffer.
+ * One log file as chunks of bytes. Each chunk is fully processed before the next is read, so a buffer may be reused.
  */
 export interface LogSource {
   /** The file as the user named it, or `-` for standard input. */
@@ -43,8 +42,8 @@ export interface ReadOptions {
   /** The sid to use for log records whose server cannot be identified. If omitted, such records are dropped. */
   readonly unnamed?: number;
   /**
-   * If true, and nothing else shows which server wrote a log, the server is guessed from the first vote in the log. A
-   * server normally receives its own vote first.
+   * If true, a log from an unknown server is attributed to the sender of its first vote. A server normally receives its
+   * own vote first.
    */
   readonly takesOwnVote?: boolean;
   /** True if the server numbers in file names start at 0, as in `zk-0.log`. By default, they start at 1. */
@@ -54,24 +53,18 @@ export interface ReadOptions {
    * one.
    */
   readonly pods?: ReadonlySet<string>;
-  /**
-   * Returns a new unique number to identify one server's lines in one log. All logs that are read together share this
-   * counter.
-   */
+  /** Returns a new value for `LogRecord.stream`. Logs that are read together must share this counter. */
   readonly nextStream: () => number;
   /** Called with the log's warnings, in line order, after it has been read. */
   readonly warn: (warning: LogWarning) => void;
 }
 
 /**
- * Log records are buffered until their server id and time are known. If more than this many are waiting, the missing
- * ids are guessed from file names and line prefixes.
+ * Log records are buffered until their server is known. If more than this many are waiting, the server is guessed from
+ * the file name or container name.
  */
 const maxPendingRecords = 20_000;
-/**
- * How many of a server's first log lines are remembered. If one of them appears again, the file contains the same log
- * twice.
- */
+/** How many of a server's first log lines are remembered, to detect a file that contains the same log twice. */
 const maxRememberedLines = 50;
 
 /**
@@ -113,24 +106,18 @@ interface PendingRecord {
   readonly cause: string | undefined;
 }
 
-/**
- * The kinds of log message that ZooKeeper may log with an exception. For all other kinds, an exception on the next line
- * is unrelated.
- */
+/** The kinds of log message that can have an exception below them. */
 const kindsWithException: ReadonlySet<Entry["kind"]> = new Set(["left", "exit", "broken", "unreachable", "failure"]);
 
-/**
- * The identifiers of failure messages that normally have no timestamp: output from scripts or the JVM, and lines within
- * a stack trace.
- */
+/** The failure messages that normally have no timestamp, because they come from a script, the JVM or a stack trace. */
 const neverTimed: ReadonlySet<string> = new Set(["caused-by", "script-failed", "no-jvm"]);
 
 /** The raw text of a line, with access to its neighbours. */
 type RawLine = Pick<FoundLine, "text" | "ended" | "before" | "after" | "throws">;
 
 /**
- * An empty set of neighbouring lines. It is used if several log messages were joined into one line, because a stack
- * trace below that line belongs only to the last message.
+ * A stand-in for "no lines above or below". If one line holds several messages, all but the last get this, because the
+ * stack trace below belongs to the last.
  */
 const noNeighbouringLines = { ended: true, before: () => undefined, after: () => undefined, throws: () => false };
 
@@ -146,24 +133,17 @@ class LogReader {
   private held: PendingRecord[] = [];
   private found = 0;
   private dropped = 0;
-  /**
-   * The first log line whose layout was not recognized, for a warning to the user. Holds the line number and the
-   * timestamp found in that line, if any.
-   */
+  /** The line number and timestamp of the first line with an unknown layout, for a warning. */
   private guessed: { readonly number: number; readonly at: readonly string[] } | undefined;
   private readonly noTime: LineTime;
   private readonly warnings = new WarningCollector();
   /**
-   * The log lines whose timestamp is earlier than that of the line before. `known` is the server that wrote the line
-   * before, and `server` is the server that wrote the line itself.
+   * The places where the log's time jumps backwards. `known` wrote the line before the jump, and `server` the line
+   * after it.
    */
   private readonly backwards: { known: LoggingServer; server: LoggingServer; line: number; backMs: number }[] = [];
 
-  /**
-   * Creates a reader for one log file.
-   *
-   * @param numberOf maps a line number in the repaired log (see `repairLog`) to the line number in the original file
-   */
+  /** @param numberOf maps a line number after `repairLog` to the line number in the original file */
   constructor(file: string, options: ReadOptions, parser: LineParser, numberOf: (line: number) => number) {
     this.file = file;
     this.lines = parser.lines;
@@ -192,8 +172,7 @@ class LogReader {
 
   end(): void {
     this.finder.end();
-    // Detect input that is not a log but perhaps a table of servers. Such input has no timestamps, and only `server.N=`
-    // lines or state names.
+    // `server.N=` lines or state names without timestamps may come from a table of servers instead of a log.
     const isTable = ({ entry, time }: PendingRecord) => (entry.kind === "member" || entry.kind === "state") && !time;
     if (this.held.length === this.found && (this.held.every(isTable) || this.held.every(isOrphanCause))) {
       [this.held, this.found] = [[], 0];
@@ -240,8 +219,8 @@ class LogReader {
     }
     const text = found.text();
     if (text.includes("\ufffd")) this.warnings.count("not-utf8", number);
-    // For a plain ASCII line, try only the patterns whose keywords were found in it. For other lines, try all patterns,
-    // because cleaning or translating the line can reveal more keywords.
+    // In a plain ASCII line, try only the patterns whose keywords were found. Any other line needs all patterns,
+    // because translating or cleaning it can reveal more keywords.
     const patterns = found.isPlain() ? this.patterns.of(found.words) : undefined;
     const texts = this.lines.linesIn(sanitizeLine(text));
     for (const [at, one] of texts.entries()) {
@@ -254,8 +233,8 @@ class LogReader {
     const { text, ended } = found;
     const isOfScript = entry?.kind === "failure" && entry.signature === "script-failed";
     if (isOfScript && isShellErrorReply(found.before(), text())) return;
-    // Remember the first line whose layout is unknown, to warn the user about it. Stack trace lines do not count.
-    // Neither does script output that only prints the server's id.
+    // Remember the first line with an unknown layout, for a warning. Skip stack traces, and script output that only
+    // shows the server's id.
     if (isGuessed && !this.guessed && !isStackTraceLine(text()) && (entry || line.stamp))
       this.guessed = { number, at: line.stamp?.at ? [line.stamp.at] : [] };
     const isLoose = !line.stamp && isInSortedExceptions(text(), found.after(1));
@@ -275,8 +254,7 @@ class LogReader {
       this.warnings.count(isMessagePrefix(line.message) ? "half-line" : "unknown-notification", number);
     }
     for (let count = 1; below && count <= maxLookaheadLines; count++) {
-      // Parse each line of a stack trace embedded in this log line, because it may hold a known message such as "Caused
-      // by".
+      // A stack trace stored inside this log line may contain known messages, such as "Caused by".
       const { entry: more } = this.lines.read(sanitizeLine(below(count) ?? ""));
       if (more) this.held.push({ server, line: number, time, entry: more, cause: undefined });
     }
@@ -307,18 +285,12 @@ class LogReader {
     return { server, time };
   }
 
-  /**
-   * Returns a placeholder server and a time for an exception line whose writer is unknown. This happens in a log that
-   * was piped through `sort`, which separates exceptions from their log messages.
-   */
+  /** Returns a placeholder server and a time for an exception that `sort` has separated from its log message. */
   private writtenByNobody(line: Line): Pick<PendingRecord, "server" | "time"> {
     return { server: this.attribution.nobody(), time: this.attribution.of(line).last };
   }
 
-  /**
-   * Adds a warning for each server whose clock went backwards. A backward jump between the lines of two different
-   * servers is ignored.
-   */
+  /** Warns once for each server whose own timestamps jump backwards. */
   private noteClocks(): void {
     const told = new Set<LoggingServer>();
     for (const { known, server, line, backMs } of this.backwards) {
@@ -330,9 +302,8 @@ class LogReader {
   }
 
   /**
-   * Guesses which server wrote a log. If the first notification in the log is a vote of its sender for itself, returns
-   * that sender's sid. A server normally receives its own vote first, because that vote bypasses the network
-   * (FastLeaderElection.WorkerSender).
+   * Guesses a log's sid from its first notification, if the sender votes for itself. A server normally receives its own
+   * vote first, because that vote bypasses the network (FastLeaderElection.WorkerSender).
    */
   private ownVoteOf(server: LoggingServer): number | undefined {
     for (const { entry, server: other } of this.held) {
@@ -343,10 +314,7 @@ class LogReader {
     return undefined;
   }
 
-  /**
-   * Derives the missing server ids from file names and line prefixes, and drops the log records that still have no id
-   * or time.
-   */
+  /** Guesses missing sids from file names and container names. Drops the records that still have no sid or time. */
   private resolve(): void {
     this.attribution.settle();
     const said = new Set(this.held.map(({ server }) => resolveMergedServer(server)));
@@ -370,8 +338,7 @@ class LogReader {
         isGeneratedHeadingName(name) && !this.file.endsWith(name) ? [] : [name.replace(/^pod\/(.*)\.log$/, "$1")];
       if (sid !== undefined) this.warnings.add("assumed-server", undefined, sid, ...shown);
     }
-    // Give each record without a timestamp, such as the output of a start script, the time of the same server's next
-    // record.
+    // A record without a timestamp, such as script output, takes the time of its server's next record.
     const next = new Map<LoggingServer, LineTime>();
     for (const held of this.held.toReversed()) {
       const server = resolveMergedServer(held.server);
@@ -404,17 +371,14 @@ function resolveMergedServer(server: LoggingServer): LoggingServer {
 
 const exceptionName = /^(?:[a-z]\w*\.)+(?:[A-Z][\w$]*)?(?:Exception|Error)\b/;
 
-/**
- * Checks whether two consecutive lines both start with an exception class. That suggests that the log was piped through
- * `sort`.
- */
+/** Detects two exception lines in a row, which suggests that the log was piped through `sort`. */
 function isInSortedExceptions(text: string, next: string | undefined): boolean {
   return next !== undefined && exceptionName.test(next) && exceptionName.test(text.replace("Caused by: ", ""));
 }
 
 /**
- * Checks whether a record is a "Caused by" line that is not enough to identify a server log. Such a line could come
- * from a client's stack trace. Only a ConfigException is specific to servers.
+ * Checks for a "Caused by" line that could also come from a client's log. A ConfigException can only come from a
+ * server.
  */
 function isOrphanCause({ entry }: PendingRecord): boolean {
   if (entry.kind !== "failure" || entry.signature !== "caused-by") return false;

@@ -8,17 +8,10 @@ export class WarningCollector {
   readonly #all: Warning[] = [];
   /** The warnings that are reported only once per log. */
   readonly #firsts = new Map<Kind, Warning>();
-  /**
-   * The warnings that can apply to many lines. For each kind, holds the first affected line and the number of affected
-   * lines.
-   */
+  /** For warnings that can apply to many lines: the first such line, and how many there are. */
   readonly #counted = new Map<Kind, { readonly line: number; count: number }>();
 
-  /**
-   * Adds a warning about the log.
-   *
-   * @param line the 1-based line number, or undefined for a warning about the whole log
-   */
+  /** @param line the 1-based line number, or undefined for a warning about the whole log */
   add(kind: Kind, line: number | undefined, ...args: LogWarning["args"]): void {
     this.#all.push({ kind, args, ...(line !== undefined && { line }) });
   }
@@ -34,7 +27,7 @@ export class WarningCollector {
     else this.#counted.set(kind, { line, count: 1 });
   }
 
-  /** Checks whether `count` has recorded at least one line for this kind of warning. */
+  /** Checks whether `count()` has been called with this kind of warning. */
   has(kind: Kind): boolean {
     return this.#counted.has(kind);
   }

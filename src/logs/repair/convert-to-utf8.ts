@@ -34,15 +34,14 @@ export async function* toSearchableUtf8(chunks: AsyncIterable<Uint8Array>): Asyn
 }
 
 /**
- * Larger input chunks are split into pieces of this many bytes. An archive may deliver a whole file as one chunk, which
- * would be too much for the steps that split the first chunk into lines.
+ * The maximum chunk size, in bytes. An archive may deliver a whole file as one chunk, but format detection is slow on a
+ * huge first chunk.
  */
 const maxChunkBytes = 1 << 20;
 
 async function* splitLarge(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   for await (const chunk of chunks) {
-    // The loop runs once even for an empty chunk. An empty chunk means that a live log has no new data, and it must be
-    // passed on.
+    // Pass on empty chunks too. They signal that a live log has no new data.
     for (let at = 0; at === 0 || at < chunk.length; at += maxChunkBytes) yield chunk.subarray(at, at + maxChunkBytes);
   }
 }

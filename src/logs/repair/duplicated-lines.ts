@@ -27,7 +27,7 @@ export function detectDuplication(lines: readonly string[], isBegin: IsBegin): "
 function arePairs(texts: readonly string[]): boolean {
   let [pairs, others] = [0, 0];
   for (let at = 0; at < texts.length; at++) {
-    // Count a line as duplicated only if it appears exactly twice. More copies mean that the server really repeated it.
+    // Count only lines that appear exactly twice. With more copies, the server itself repeated the line.
     if (texts[at] === texts[at + 1] && texts[at] !== texts[at + 2]) {
       pairs++;
       at++;
@@ -42,8 +42,7 @@ export function removeDuplicatedLines(
   which: "lines" | "entries",
   isBegin: IsBegin,
 ): AsyncGenerator<Uint8Array> {
-  // `entry` holds the lines of the last log message, including its stack trace. `again` counts how many of those lines
-  // have appeared a second time.
+  // `entry` is the last log message with its stack trace. `again` counts how many of its lines have been repeated.
   let entry: string[] = [];
   let again = 0;
   const take = (line: string): string => {

@@ -1,19 +1,16 @@
-/**
- * Repairs log lines that an email program wrapped inside the header. In such a log, the time, level or thread name is
- * on a different line than the message.
- */
+/** Repairs log lines that an email program wrapped inside the header (time, level, thread), before the message. */
 
 import { mapLines } from "./transform-each-line.ts";
 
 const quote = "(?:> ?)*";
 const stamp = "\\[?\\d{4}-\\d\\d-\\d\\d[ T]\\d\\d:\\d\\d:\\d\\d[.,\\d]*\\]?";
-/** Matches a line that has only a log header (time, id, level, thread) or the first part of one, and no message. */
+/** Matches a line that has all or part of a log header (time, id, level, thread), but no message. */
 const headerOnly = new RegExp(
   `^${quote} *${stamp}(?: +-?(?: *\\[myid:\\d*\\])?(?: *-)?(?: *[A-Z]{4,5})?(?: *\\[\\S+\\])?)? *-? *\\r?$`,
 );
 const continuation = new RegExp(`^${quote} *(?!${stamp})(?:- |\\[\\S+\\] +- |[A-Z]{4,5} +\\[)`);
 
-/** Checks whether any log line was wrapped within its header, that is, between the time, level, thread and message. */
+/** Checks whether any log line was wrapped inside its header (time, level, thread). */
 export function hasFoldedHeaders(lines: readonly string[]): boolean {
   return lines.some((line, at) => continuation.test(lines[at + 1] ?? "") && headerOnly.test(line));
 }

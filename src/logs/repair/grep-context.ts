@@ -10,8 +10,8 @@ export function isGrepExcerpt(lines: readonly string[]): boolean {
 const around = /^(?:(\S*?\.(?:log|out|txt)(?:\.\d+)?)-(?:(\d+)-)?|(\d+)-(?=\d{4}-\d\d-|\D))/;
 
 /**
- * Rewrites grep's prefix on context lines ("zk1.log-12-") to the form used on matching lines ("zk1.log:12:"). Otherwise
- * one file would seem to have two names. Also replaces each "--" separator with an empty line.
+ * Rewrites the prefix of grep's context lines from "zk1.log-12-" to "zk1.log:12:", so that all lines of a file show the
+ * same name. Also empties the "--" separator lines.
  */
 export function normalizeGrepPrefixes(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   const take = (line: string): string => {

@@ -8,10 +8,7 @@ import { mapLines } from "./transform-each-line.ts";
 
 /** Matches the first line of a java.util.logging entry, which ends with a class and a method and has no level. */
 const heading = /\d:\d\d:\d\d\b.* (?:[\w$]+\.)+[A-Z][\w$]* [\w$<>]+$/;
-/**
- * Matches the log level at the start of the second line of a java.util.logging entry, such as "INFO: ". The level can
- * be in any language.
- */
+/** Matches the level, such as "INFO: " in any language, that starts the second line of a java.util.logging entry. */
 const message = /^([^\s:[\]()]{2,40}) ?: (?=\S)/;
 
 /**

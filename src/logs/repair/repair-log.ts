@@ -22,9 +22,9 @@ import { detectWrapWidth, unwrapLines } from "./word-wrapped-lines.ts";
 
 /** How many lines at the start of a log are examined to decide which repairs it needs. */
 const maxLines = 400;
-/** The smallest terminal width, in columns, at which log lines are assumed to have been wrapped. */
+/** Terminals are assumed to be at least this many columns wide. */
 const minWidth = 40;
-/** The size limit, in bytes, for a log that has its newest line first. Such a log has to be reversed in memory. */
+/** The maximum size in bytes of a log that is sorted newest first, because it must be reversed in memory. */
 export const maxReversed = 256 << 20;
 
 /** A log with its lines restored to the form in which the server wrote them. */
@@ -149,10 +149,7 @@ function startsEntry(line: string): boolean {
   return /\d:\d\d:\d\d|^\s*\{"/.test(line.slice(0, frontLength));
 }
 
-/**
- * Matches a line that starts with a container or pod name from docker compose or kubectl. Such a line cannot be the
- * second half of a wrapped line.
- */
+/** Matches a line that starts with a container or pod name from docker compose or kubectl. */
 const containerPrefix = /^(?:(?:[\w.-]+ +\||\[pod\/[^\]\s]+\]) |[\w.-]+ exited with code \d)/;
 
 /** Matches a command such as `kubectl logs zk-0` that the user pasted between logs, without a shell prompt. */
@@ -169,9 +166,8 @@ function startsOwnLine(line: string): boolean {
 }
 
 /**
- * Returns the width at which a terminal wrapped the log's lines, or undefined if they are not wrapped. The width is the
- * length of the longest line, if most lines of that length continue on the next line. Text above the first log line is
- * ignored.
+ * Returns the width at which a terminal wrapped the log, or undefined if it is not wrapped. In a wrapped log, many
+ * lines have exactly the same maximum length and continue on the next line.
  */
 function detectTerminalWidth(lines: readonly string[], isWhole: (line: string) => boolean): number | undefined {
   const width = Math.max(0, ...lines.slice(Math.max(0, lines.findIndex(startsEntry))).map((line) => line.length));
@@ -208,8 +204,8 @@ async function* unwrapAtWidth(chunks: AsyncIterable<Uint8Array>, width: number):
 }
 
 /**
- * A log counts as sorted newest first only if its time decreases at least this many times. A clock that was set back
- * causes fewer decreases.
+ * A log counts as sorted newest first only if its time goes backwards at least this often. Fewer jumps may just be
+ * clock changes.
  */
 const minBackwardSteps = 4;
 
@@ -237,8 +233,7 @@ async function reverseLog(chunks: AsyncIterable<Uint8Array>, file: string): Prom
     if (length > maxReversed) throw new InputError([{ file, fault: ["newestFirstTooLarge", maxReversed >> 20] }]);
   }
   const log = Buffer.concat(held).toString("latin1");
-  // Add a final line break if it is missing. Otherwise `linesOf` would drop the last line, which in this newest-first
-  // log is the oldest message.
+  // `linesOf` drops a last line that has no line break, so add one.
   const lines = linesOf(log.endsWith("\n") ? log : `${log}\n`);
   const order = orderOf(lines);
   const text = order.map((at) => `${lines[at]}\n`);
@@ -252,9 +247,7 @@ async function* linesToChunks(lines: readonly string[]): AsyncGenerator<Uint8Arr
 const exceptionLine = /^(?:[a-z]\w*\.)+(?:[A-Z][\w$]*)?(?:Exception|Error)\b/;
 const frame = /^\s*(?:at [\w$./@-]+\(|\.\.\. \d)/;
 
-/**
- * Returns the line indexes of a newest-first log in chronological order. Each stack trace stays below its log message.
- */
+/** Returns the line indexes of a newest-first log, oldest message first. Each stack trace stays below its message. */
 function orderOf(lines: readonly string[]): number[] {
   const begins = lines.map(startsEntry);
   const all = [...lines.keys()].reverse();
@@ -267,10 +260,7 @@ function orderOf(lines: readonly string[]): number[] {
   return order;
 }
 
-/**
- * Checks whether every single line of a newest-first log was reversed, as `tac` does, so that stack traces are upside
- * down. Returns false if only the order of whole messages was reversed.
- */
+/** Checks whether the log was reversed line by line, as `tac` does, so that its stack traces are upside down. */
 function isReversedByLine(lines: readonly string[], begins: readonly boolean[]): boolean {
   if (!begins[0]) return true;
   if (!begins.at(-1)) return false;

@@ -5,10 +5,7 @@
 import { withMinFirstChunk } from "../../text/encoding.ts";
 import { mapLines } from "./transform-each-line.ts";
 
-/**
- * Matches the ESC character that starts a colour code. Also matches the text that `cat -v`, rsyslog and programming
- * languages print in its place, such as `^[` or `#033`.
- */
+/** Matches the ESC character of a colour code, also in printable forms such as `^[` (`cat -v`) or `#033` (rsyslog). */
 const escapeForms = "(?:\\^\\[|#033|\\\\u001[bB]|\\\\x1[bB]|\\\\033|\\\\e|\\xe2\\x90\\x9b|\\x1b)";
 const code = "(?:0?[01247]|[349]\\d|10[0-7])(?:;\\d{1,3})*";
 const colour = `${escapeForms}\\[(?:${code})?[mK]|\\[${code}m`;
@@ -38,36 +35,29 @@ const others = Object.keys(replacements).join("|");
 /** For each kind of markup: a pattern that detects it, and a pattern for the text to remove or replace. */
 const kinds: readonly (readonly [sign: RegExp, marks: string])[] = [
   [new RegExp(`(?!\\x1b)${escapeForms}\\[0?m|(?<!\\x1b)\\[0(?:;39)?m`), colour],
-  // Remove the columns that `aws logs get-log-events --output text` adds: the ingestion time before each log line, and
-  // the event time after it.
+  // Remove the timestamp columns that `aws logs get-log-events --output text` adds around each log line.
   [/^EVENTS\t\d+\t/m, "^EVENTS\\t(?:\\d+\\t)+|\\t\\d{13}(?=\\r?$)"],
   // Remove the ">" markers from a log that is quoted in an email.
   [/^(?:> ?)+(?=[^>]).*\d:\d\d:\d\d/m, "^(?:> ?)+"],
   [/<br ?\/?>\r?$|<\/(?:p|div|span|li|td)>\r?$/m, tag],
   [new RegExp(others), others],
-  // Collapse the double spaces that an editor leaves when it rejoins wrapped lines. ZooKeeper itself writes two spaces
-  // before "id" and "for", so those are no sign of such editing.
+  // Collapse the double spaces that an editor leaves when it joins lines. Double spaces before "id" and "for" do not
+  // trigger this, because ZooKeeper itself writes them.
   [/[a-z,] {2}(?!id\b|for\b)[a-z(]|\] - {2}[A-Z]/, "(?<=\\S) +(?= \\S)"],
 ];
 
 /** How many bytes at the start of a log are examined for markup. */
 const headLength = 32 << 10;
 
-/**
- * The escape sequence that `grep --color` prints after a highlighted match. Such highlighting must be removed, because
- * it can split a search keyword.
- */
+/** `grep --color` prints this after each match. Its colour codes must be removed, because they can split a keyword. */
 const afterWord = "\x1b[K";
 
 /** Matches a line number added by an editor or `cat -n`. */
 const numbered = /^ *(\d{1,6})(?:\t|[:.|] ?| {2,})/;
 
-/**
- * Detects a log in which every line starts with a line number, or every line is indented. Returns a list with one
- * pattern for that prefix, or an empty list.
- */
+/** If all lines are numbered or indented, returns a list with one pattern for that prefix. Otherwise returns []. */
 function detectLinePrefix(head: string): string[] {
-  // Split the start of the log into non-empty lines, without the last one, which may be incomplete.
+  // Leave out the last line, which may be incomplete.
   const lines = head
     .split("\n")
     .slice(0, -1)
@@ -80,8 +70,7 @@ function detectLinePrefix(head: string): string[] {
 }
 
 /**
- * Detects which kinds of markup (colour codes, HTML and so on) appear at the start of a log. Returns one regular
- * expression that matches all those kinds, or undefined if there is no markup.
+ * Returns one pattern for all markup at the start of a log, such as colour codes or HTML. Undefined if there is none.
  */
 function detectMarkup(begin: Uint8Array): RegExp | undefined {
   const bytes = Buffer.from(begin.buffer, begin.byteOffset, begin.length);

@@ -7,16 +7,10 @@ import { mapLines } from "./transform-each-line.ts";
 /** Matches a line that starts with a complete date, year first or year last, followed by a time. */
 const dated = /^(\W{0,3})((?:\d{4}([-/.])\d\d\3\d\d|\d\d([-/.])\d\d\4\d{4})[ T])\d\d:\d\d:\d\d/;
 const cut = /^([\d/.-]{0,9}[ T]|)\d\d:\d\d:\d\d/;
-/**
- * A truncated date is restored from a complete date on a later line. This is the maximum number of lines searched for
- * one.
- */
+/** How many lines below a truncated date are searched for a complete date to copy from. */
 const maxLinesToDate = 50;
 
-/**
- * Finds the log lines whose date is cut off at the start. Returns a map from each line's index to the missing
- * characters.
- */
+/** Finds lines that have lost the start of their date. Maps each such line's index to the missing characters. */
 export function findTruncatedDates(lines: readonly string[]): ReadonlyMap<number, string> {
   const missing = new Map<number, string>();
   for (const [at, line] of lines.entries()) {

@@ -40,7 +40,7 @@ export function joinSplitHeaders(
   return mapLines(chunks, take, () => above ?? "");
 }
 
-/** Removes from `line` the leading words that it has in common with `front`, such as a container name. */
+/** Removes the first words of `line`, such as a container name, if `front` starts with the same words. */
 function stripSharedPrefix(front: string, line: string): string {
   let common = 0;
   while (common < line.length && front[common] === line[common]) common++;

@@ -1,14 +1,11 @@
 /** Rejoins lines that an email program or a web page has word-wrapped to a fixed width. */
 import { mapLines } from "./transform-each-line.ts";
 
-/** The minimum width at which any program wraps lines. */
+/** Word wrapping is detected only at a width of at least this many columns. */
 const minWidth = 50;
 const minWrappedLines = 3;
 
-/**
- * A function that returns true if a line starts a new log message or is part of a stack trace. Such a line cannot be
- * the second half of a wrapped line.
- */
+/** True if the line starts a log message or is part of a stack trace, so it does not continue a wrapped line. */
 export type StartsOwnLine = (line: string) => boolean;
 
 function stripCarriageReturn(line: string): string {
@@ -25,20 +22,18 @@ function firstWord(line: string): string {
 }
 
 /**
- * Returns the width at which a log was word-wrapped, or undefined if it was not. Word wrapping is recognized by line
- * breaks that occur just where the next word would exceed the width.
+ * Returns the width at which a log was word-wrapped, or undefined if it was not. In such a log, lines break exactly
+ * where the next word would not fit.
  */
 export function detectWrapWidth(lines: readonly string[], isOwn: StartsOwnLine): number | undefined {
   const broken = lines.flatMap((line, at) => {
     const next = lines[at + 1] ?? "";
     return line.length >= minWidth / 2 && /^\S/.test(next) && !isOwn(next) ? [[line, next] as const] : [];
   });
-  // Ignore lines that are a single word when measuring the wrap width. A long word is never broken, so it can exceed
-  // the width.
+  // Skip lines with only one word. A long word is never split, so it can exceed the wrap width.
   const between = broken.filter(([line]) => line.includes(" "));
   const width = Math.max(0, ...between.map(([line]) => line.length));
-  // If most of the seemingly wrapped lines start with the same word as the next line, the log is not wrapped. It is
-  // repeated output, for example from a script that keeps restarting.
+  // Lines that keep starting with the same word are not wrapped text but repeated output, such as from a restart loop.
   if (broken.filter(([line, next]) => firstWord(line) === firstWord(next)).length * 2 > broken.length) return undefined;
   const isText =
     between.length * 3 >= broken.length && !broken.some((both) => /[^\P{Cc}\t\x80-\x9f]/u.test(both.join("")));

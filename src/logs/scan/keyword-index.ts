@@ -1,15 +1,12 @@
 import type { Pattern } from "../model/record.ts";
 
-/**
- * Two limits of the keyword index: the number of keywords in one log line, and the number of cached keyword
- * combinations. If either is exceeded, all message patterns are tried on the line.
- */
+/** If a log line has more keywords than this, all message patterns are tried on it. */
 const maxWords = 8;
 const maxTrieNodes = 1000;
 
 /**
- * A node in a trie of keyword combinations. `patterns` has the message patterns to try on a log line with these
- * keywords. `next` leads to the combinations with one more keyword.
+ * A cache entry for one combination of keywords. `patterns` can match a line that has those keywords. `next` leads to
+ * the combinations with one more keyword.
  */
 interface TrieNode {
   readonly numbers: ReadonlySet<number>;
@@ -18,8 +15,8 @@ interface TrieNode {
 }
 
 /**
- * Looks up which message patterns can match a log line, given the keywords found in that line. Usually only one or two
- * of the hundred patterns then need to run.
+ * Finds the message patterns that can match a log line, based on the line's keywords. This usually leaves one or two of
+ * about a hundred patterns.
  */
 export class KeywordIndex {
   /** All keywords to search for in a log. */
@@ -28,20 +25,16 @@ export class KeywordIndex {
   readonly #root: TrieNode = { numbers: new Set(), patterns: [], next: new Map() };
   #choices = 0;
 
-  /**
-   * Builds the index from the keywords of `patterns`.
-   *
-   * @param others extra search keywords that belong to no message pattern
-   */
+  /** @param others extra search keywords that belong to no message pattern */
   constructor(patterns: readonly Pattern[], others: readonly string[]) {
     this.#patterns = patterns;
     this.words = [...new Set([...patterns.flatMap((pattern) => pattern.words), ...others])];
   }
 
   /**
-   * Returns the message patterns that have one of the keywords found in a log line, in their original order.
+   * Returns the patterns that use any of the given keywords. The patterns keep their order of priority.
    *
-   * @param found the keywords in the line, as indexes into `words`
+   * @param found the keywords in a log line, as indexes into `words`
    */
   of(found: readonly number[]): readonly Pattern[] {
     if (found.length > maxWords) return this.#patterns;

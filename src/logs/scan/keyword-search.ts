@@ -13,10 +13,7 @@ interface KeywordFragment {
   readonly four: number;
   /** The offset of this four-byte fragment within its keyword. */
   readonly offset: number;
-  /**
-   * Four more bytes of the keyword, from its end. If the main fragment is already at the end, these are the first four
-   * bytes. They are compared before the whole keyword, to reject false matches quickly.
-   */
+  /** Another four bytes of the keyword, found at `otherOffset`. Comparing them first rejects false matches quickly. */
   readonly other: number;
   readonly otherOffset: number;
   readonly word: string;
@@ -28,21 +25,20 @@ interface KeywordFragment {
 
 type FragmentChains = readonly (KeywordFragment | undefined)[];
 
-/** The size of the table for 16-bit hashes: large enough to be sparse, and small enough for the CPU cache. */
+/** The number of slots in the hash table. Most stay empty, and the table still fits in the CPU cache. */
 const hashes = 0x10000;
 
 /**
  * Builds a function that searches bytes for all keywords at once.
  *
- * The search moves through the input in fixed steps and looks up four bytes in a hash table at each step. The step is
- * as large as possible without skipping a keyword: five bytes if the shortest keyword has eight. Fixed steps make the
- * lookups independent, so the CPU can overlap them.
+ * The search jumps through the input in fixed steps, and looks up the four bytes at each position in a hash table. The
+ * step is the shortest keyword's length minus 3, so no keyword can be skipped. Fixed steps let the CPU run several
+ * lookups in parallel.
  *
- * The table holds several four-byte fragments of each keyword, one for each position relative to the steps. Fragments
- * that are rare in `sample` are preferred.
+ * A keyword can start anywhere between two steps, so the table holds several four-byte fragments of each keyword.
  *
  * @param words the keywords as Latin-1 strings of at least 4 bytes
- * @param sample typical input, up to 64 KiB
+ * @param sample typical input, up to 64 KiB; fragments that are rare in it are preferred
  */
 export function createKeywordSearch(words: readonly string[], sample: Uint8Array): KeywordSearch {
   const step = Math.min(0xff, ...words.map(({ length }) => length - 3));
@@ -52,10 +48,7 @@ export function createKeywordSearch(words: readonly string[], sample: Uint8Array
 
 const sharedFinders = new WeakMap<readonly string[], KeywordSearch>();
 
-/**
- * Returns a cached keyword search for `words` that is not tuned to any particular log. It is used for short logs, where
- * tuning would cost more time than it saves.
- */
+/** Returns a cached, general-purpose keyword search. For a short log, building a customized one would take too long. */
 export function sharedFinder(words: readonly string[]): KeywordSearch {
   const find = sharedFinders.get(words) ?? createKeywordSearch(words, new Uint8Array(0));
   sharedFinders.set(words, find);
@@ -86,13 +79,9 @@ function hashAt(bytes: DataView, at: number): number {
   return Math.imul(bytes.getInt32(at, true), 0x9e3779b1) >>> 16;
 }
 
-/**
- * Scans forward from `from` in fixed steps, and returns the first offset whose four bytes may be part of a keyword.
- * Returns `end` if there is none.
- */
+/** Returns the next offset whose four bytes may belong to a keyword, or `end`. Advances `wide` bytes at a time. */
 function nextFragmentOffset(bytes: DataView, from: number, end: number, wide: number, places: Uint16Array): number {
-  // The bit masks here and below do not change any value. They only show V8 that the sums cannot overflow, which makes
-  // the loop faster. The loop is unrolled for the same reason.
+  // The bit masks change no value. They let V8 skip its overflow checks. The loop is also unrolled for speed.
   const step = wide & 0xff;
   let at = from & 0xffffff;
   for (const last = end - 3 * step - 4; at <= last; at = (at + step) & 0xffffff) {
@@ -119,10 +108,7 @@ function matchesAt(
   return true;
 }
 
-/**
- * Inserts a keyword match into `found`, keeping the list sorted by offset. The search does not always find matches in
- * offset order.
- */
+/** Inserts a keyword match into `found`, keeping the list sorted by offset. */
 function insert(found: number[], start: number, number: number): void {
   let at = found.length;
   while (at > 0 && (found[at - 2] as number) > start) at -= 2;
@@ -131,8 +117,8 @@ function insert(found: number[], start: number, number: number): void {
 }
 
 /**
- * Builds the hash table of four-byte keyword fragments. `parts` holds the buckets as linked lists. `places` maps each
- * hash to its index in `parts`, or to 0 if no fragment has that hash.
+ * Builds the hash table of four-byte keyword fragments. `parts[places[hash]]` is the linked list of the fragments with
+ * that hash. `places[hash]` is 0 if there are none.
  */
 function buildFragmentTable(
   words: readonly string[],

@@ -2,18 +2,15 @@ import { detectChineseEncoding } from "../../text/encoding.ts";
 import { shortenLongRuns } from "../model/shorten-repeated-characters.ts";
 import { createKeywordSearch, type KeywordSearch, sharedFinder } from "./keyword-search.ts";
 
-/** The maximum size of the line scanner's buffer, in bytes. */
 const maxBufferBytes = 2 << 20;
-/**
- * How many bytes of a log are buffered before the first keyword search. The search is tuned on the start of this data.
- */
+/** How many bytes of a log are buffered before the first keyword search. */
 const firstBytes = 1 << 20;
 /**
- * How many bytes of a log are searched at a time, except in the first search. The size is small enough for the CPU
- * cache, and lets parsed objects be garbage-collected early.
+ * How many bytes are read between keyword searches. Small chunks fit in the CPU cache, and their parsed objects are
+ * garbage-collected early.
  */
 export const chunkBytes = 256 << 10;
-/** How many bytes at the start of a log are used as a sample to tune the keyword search. */
+/** How many bytes at the start of a log are sampled to learn which parts of each keyword are rare. */
 const sampleBytes = 64 << 10;
 /** Lines are truncated after this many bytes. */
 export const maxLineBytes = 64 << 10;
@@ -23,8 +20,7 @@ export const maxLookaheadLines = 16;
 const newline = 10;
 const carriageReturn = 13;
 /**
- * Two log lines count as starting messages of the same server if they share the container name and this many bytes
- * after it. Those bytes are usually a "|" and the date.
+ * To recognize a container's next log message, compare its name and this many more bytes (usually "|" and the date).
  */
 const sharedPrefixBytes = 12;
 
@@ -51,8 +47,7 @@ export interface FoundLine {
   /** Returns the line that is `count` lines below, for 1 to `maxLookaheadLines`, or undefined if there is none. */
   after(count: number): string | undefined;
   /**
-   * Quickly checks whether this log line may have an exception below it. It looks for "Exception" or "Error" in the
-   * following lines, up to the same server's next message.
+   * Quickly checks whether "Exception" or "Error" appears below this log line, before the same server's next message.
    *
    * @param name the line's prefix, such as a container name, or ""
    */
@@ -65,10 +60,7 @@ export class LineScanner {
   private find: KeywordSearch | undefined;
   private readonly onLine: (line: FoundLine) => void;
   private readonly onLong: (number: number) => void;
-  /**
-   * The buffer of log bytes to scan. It starts empty and grows on demand, up to `maxBufferBytes`. This saves memory
-   * when thousands of short logs are open at once.
-   */
+  /** The log bytes to scan. The buffer grows only on demand, because thousands of short logs may be open at once. */
   private bytes = Buffer.from(new ArrayBuffer(0));
   private view = new DataView(this.bytes.buffer);
   private filled = 0;
@@ -77,9 +69,7 @@ export class LineScanner {
   private start = 0;
   /** The Chinese encoding of lines that are not valid UTF-8, once it has been detected. */
   private encoding: ReturnType<typeof detectChineseEncoding>;
-  /**
-   * The buffer offsets at which lines end: first the current line, then the lines below it that have been read so far.
-   */
+  /** The end offsets of the current line and of the lines below it that have already been read. */
   private readonly ends: number[] = [];
   /** The current matching line. The same object is reused for every line. */
   private readonly line = {
@@ -159,8 +149,8 @@ export class LineScanner {
   }
 
   /**
-   * Returns the buffer offset up to which lines can be scanned now, or 0 if none can. The last few lines must wait for
-   * more input, because a line or the stack trace below it may be incomplete.
+   * Returns the offset up to which the buffer can be scanned now, or 0. The last few lines are held back, because their
+   * stack traces may not have arrived yet.
    */
   private heldFrom(): number {
     let from = this.bytes.lastIndexOf(newline, this.filled - 1) + 1;
@@ -250,10 +240,7 @@ export class LineScanner {
     return false;
   }
 
-  /**
-   * Returns the offset of the next line break or letter "E", which may start "Exception" or "Error". Returns the end of
-   * the data if there is neither.
-   */
+  /** Returns the offset of the next line break or "E" (as in "Exception" or "Error"), or else the end of the data. */
   private nextOf(from: number): number {
     const { view, filled } = this;
     let at = from;
@@ -283,8 +270,7 @@ export class LineScanner {
     let at = start;
     for (; at + 4 <= end; at += 4) {
       const four = this.view.getInt32(at, true);
-      // Test four bytes at once. The addition and the first term set the top bit of a byte above 0x7e, and the
-      // subtraction sets that of a byte below 0x20.
+      // A byte outside 0x20 to 0x7e sets its top bit in at least one of these three terms.
       if (((four | (four + 0x01010101) | (four - 0x20202020)) & 0x80808080) !== 0) return false;
     }
     for (; at < end; at++) if (!isPrintable(this.bytes[at] as number)) return false;
@@ -293,8 +279,7 @@ export class LineScanner {
 
   private decoded(start: number, to: number, end: number): string {
     const text = this.bytes.toString("utf8", start, to);
-    // Keep the UTF-8 result if it has no invalid characters. Also keep it for a truncated line, where an invalid
-    // character may just be cut in half.
+    // Keep valid UTF-8. Also keep a truncated line, because its last character may just have been cut in half.
     if (!text.includes("\ufffd") || end - start > maxLineBytes) return text;
     this.encoding ??= detectChineseEncoding(this.bytes.subarray(start, to));
     return this.encoding ? new TextDecoder(this.encoding).decode(this.bytes.subarray(start, to)) : text;
@@ -328,7 +313,7 @@ export class LineScanner {
   }
 }
 
-/** Empties an array in place. Popping the items keeps its allocated capacity. */
+/** Empties an array with `pop`, which keeps its memory allocated for reuse. */
 function clearInPlace(list: number[]): number[] {
   while (list.length > 0) list.pop();
   return list;
@@ -344,7 +329,7 @@ function matchesAt(word: string, bytes: Uint8Array, from: number): boolean {
   return true;
 }
 
-/** Checks whether the `length` bytes at `from` equal those at `again`. */
+/** Checks whether two ranges of `length` bytes are equal. The ranges start at `from` and `again`. */
 function isRepeated(bytes: Uint8Array, from: number, again: number, length: number): boolean {
   for (let at = 0; at < length; at++) if (bytes[from + at] !== bytes[again + at]) return false;
   return true;

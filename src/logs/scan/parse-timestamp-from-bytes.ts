@@ -5,21 +5,18 @@ export const timestampLength = 23;
 /** The length of a timestamp without its millisecond digits. */
 const secondLength = 20;
 const toTheSecond = /^(\d{4})-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])[ T]([01]\d|2[0-3]):([0-5]\d):([0-5]\d)[,.]$/;
-/** Only this many bytes at the start of a log line are searched for the start of its timestamp. */
+/** A timestamp must start within this many bytes from the beginning of its log line. */
 const maxFront = 120;
 
 const colon = 58;
 const hyphen = 45;
 
 /**
- * Parses timestamps directly from bytes. It caches the last date and time up to the second, because consecutive log
- * lines usually differ only in the milliseconds.
+ * Parses timestamps directly from bytes. Consecutive log lines usually share the same second, so everything before the
+ * milliseconds is cached.
  */
 export class ByteTimestampParser {
-  /**
-   * The bytes of the last timestamp parsed, without its milliseconds. `#second` holds the same value as text, and
-   * `#secondMs` as ms since 1970.
-   */
+  /** The last timestamp without its milliseconds: as bytes, as text (`#second`) and as a number (`#secondMs`). */
   readonly #bytes = new DataView(new ArrayBuffer(secondLength));
   #second = "";
   #secondMs = 0;

@@ -7,15 +7,11 @@ export const outOfOrderMs = 1000;
 export class MonotonicClock {
   /** The time of the log's last record in ms, adjusted so that it never decreases. */
   last = Number.NEGATIVE_INFINITY;
-  /** The number of ms added to the log's timestamps to compensate for the server's clock being set back. */
+  /** The total ms by which the server's clock was set back. It is added to all later timestamps. */
   putBackMs = 0;
   readonly #slackMs: number;
 
-  /**
-   * Creates the clock for one log.
-   *
-   * @param slackMs a backward jump of up to this many ms does not count as a clock change
-   */
+  /** @param slackMs a backward jump of up to this many ms does not count as a clock change */
   constructor(slackMs = outOfOrderMs) {
     this.#slackMs = slackMs;
   }

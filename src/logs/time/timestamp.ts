@@ -1,20 +1,20 @@
 /** Parses the timestamp formats of logs and log forwarders. */
 import { dateOf, daysFromCivil, timeOfDay } from "./zone.ts";
 
-/** The timestamp of a log line. */
 export interface Timestamp {
   /** The timestamp as written in the line. */
   readonly at: string;
   /**
-   * The timestamp's local time in ms since 1970. If the timestamp has no year, year 0 is assumed. If it has no date at
-   * all, this is the ms since midnight.
+   * The local time in ms since 1970. A missing year counts as year 0. Without a date, this is the ms since midnight.
    */
   readonly local: number;
   /** The time zone offset in ms east of UTC, or undefined if the timestamp has none. */
   readonly offset: number | undefined;
   /**
-   * Undefined if the timestamp has a full date. If only the year is missing, this is the month (1 to 12). If the whole
-   * date is missing, this is the string "time".
+   * Shows what the timestamp lacks:
+   * - undefined: it has a full date
+   * - a month (1 to 12): it has no year
+   * - "time": it has no date at all
    */
   readonly yearless: number | "time" | undefined;
   /** The timestamp's resolution in ms: 1, or 1000 for whole seconds. */
@@ -73,8 +73,7 @@ export function findTimestamps(text: string): LocatedTimestamp[] {
     const [from, to] = [match.index, match.index + match[0].length];
     if (stamp && !found.some((other) => from < other.to && other.from < to)) found.push({ from, to, stamp });
   };
-  // Count the times of day (h:mm:ss) in the text. The loop below stops trying formats once it has found that many
-  // timestamps.
+  // Count the times (h:mm:ss), so that the loop below can stop once it has parsed them all.
   const clocks = text.match(/\d:\d\d:\d\d/g)?.length ?? 0;
   for (const form of clocks > 0 || /\d{8}/.test(text) ? forms : []) {
     // Use `exec` for speed. `matchAll` would copy the regular expression for every line, which takes longer than the
@@ -102,8 +101,7 @@ function toTimestamp(match: RegExpExecArray): Timestamp | undefined {
   const tickMs = f === undefined ? 1000 : 1;
   if (Number(h) > 23 || Number(m) > 59 || Number(s) > 60) return undefined;
   if (d === undefined && a === undefined) return { at, offset, tickMs, local: time, yearless: "time" };
-  // Decide whether a date such as 03/04/2026 has the month first. Assume the day is first, unless the second number is
-  // above 12 or the time has AM/PM, as in the US.
+  // Read 03/04/2026 as day/month, unless the date looks American: the second number exceeds 12, or the time has AM/PM.
   const isMonthFirst = Number(b) > 12 || (half !== undefined && Number(a) <= 12);
   const named = name === undefined ? Number(M) : monthNames.indexOf(name.slice(0, 3).toLowerCase()) + 1;
   const monthOfYear = a === undefined ? named : Number(isMonthFirst ? a : b);
@@ -151,10 +149,7 @@ export function parseZoneOffset(zone: string): number {
   return (match[1] === "-" ? -minutes : minutes) * 60_000;
 }
 
-/**
- * A quarter of an hour in ms. It is used to separate a time zone offset, which is a multiple of 15 minutes, from a log
- * forwarder's much shorter delay.
- */
+/** All time zone offsets are multiples of this many ms. */
 const quarterMs = 15 * 60_000;
 
 /**
@@ -175,15 +170,14 @@ export function completeTimestamp(own: Timestamp, outer: Timestamp | undefined):
 }
 
 /**
- * Adds a date to the timestamp `own`, which has only a time of day. The date comes from the log forwarder's timestamp
- * `outer`. The two are assumed to be less than 12 hours apart.
+ * Completes `own`, which is only a time of day, with the date from a log forwarder's timestamp `outer`. The two are
+ * assumed to be less than 12 hours apart.
  */
 function onDayOf(own: Timestamp, outer: Timestamp): Timestamp {
   const ofDay = ((outer.local % dayMs) + dayMs) % dayMs;
   const apart = own.local - ofDay;
   const nearest = apart - Math.round(apart / dayMs) * dayMs;
-  // Split the difference between the server's and the log forwarder's timestamps: whole quarter hours come from time
-  // zones, and the rest is the forwarding delay.
+  // Whole quarter hours between the two timestamps come from time zones. The remainder is the log forwarder's delay.
   const zones = Math.round(nearest / quarterMs) * quarterMs;
   return { ...own, local: outer.local + nearest - zones, offset: outer.offset, yearless: outer.yearless };
 }

@@ -3,8 +3,8 @@ import { daysFromCivil, offsetOf, type Zone } from "./zone.ts";
 
 const dayMs = 86_400_000;
 /**
- * If a log has no dates, a backward jump of more than this many ms means that a new day has begun. The value is more
- * than one hour, so that the end of daylight saving time does not count.
+ * In a log without dates, a jump back by more than this many ms starts a new day. It exceeds one hour, because daylight
+ * saving time also sets clocks back.
  */
 const newDayJumpMs = 2 * 3_600_000;
 
@@ -13,18 +13,11 @@ export class YearAndZoneResolver {
   private readonly zone: Zone;
   private year: number;
   private month = 0;
-  /**
-   * These two fields supply the date for a log that has only times of day. `days` counts the midnights passed so far,
-   * and `time` is the last time of day seen.
-   */
+  /** For a log without dates: the number of midnights passed so far. `time` is the last time of day seen. */
   private days = 0;
   private time = 0;
 
-  /**
-   * Creates a converter for the timestamps of one log.
-   *
-   * @param year the year of the log's first line, used if the timestamps have no year
-   */
+  /** @param year the year of the log's first line, used if the timestamps have no year */
   constructor(zone: Zone, year: number) {
     this.zone = zone;
     this.year = year;
@@ -47,8 +40,7 @@ export class YearAndZoneResolver {
   /** Assigns a date to a time of day. A large backward jump starts the next day. */
   private onDay(time: number): number {
     const first = daysFromCivil(this.year, 1, 1);
-    // Handle a line from just before midnight that a slow thread logged after the first line of the new day. Such a
-    // line belongs to the previous day.
+    // A slow thread can log 23:59:59 after another thread has logged 00:00:00. That line belongs to the previous day.
     if (this.days > 0 && time - this.time > dayMs - newDayJumpMs) return (first + this.days - 1) * dayMs + time;
     if (this.time - time > newDayJumpMs) this.days++;
     this.time = time;

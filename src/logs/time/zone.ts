@@ -2,17 +2,15 @@
 export type Zone = number | string;
 
 const formats = new Map<string, Intl.DateTimeFormat>();
-/**
- * A quarter of an hour in ms. A time zone's offset changes only at a full quarter hour, so offsets are cached per
- * quarter hour.
- */
+/** Offsets are cached per quarter hour, because a time zone changes its offset only on a full quarter hour. */
 const quarterMs = 15 * 60_000;
 const offsets = new Map<string, Map<number, number>>();
 
 /**
- * Returns a time zone's offset at a local time, in ms east of UTC.
+ * Returns a time zone's offset at a local time, in ms east of UTC. In the hour that repeats when clocks go back, either
+ * offset may be returned, depending on the zone.
  *
- * @param local the wall-clock time in ms since 1970; if it occurs twice, the later occurrence is used
+ * @param local the local time in ms since 1970
  * @throws RangeError for an unknown time zone
  */
 export function offsetOf(zone: Zone, local: number): number {

@@ -10,47 +10,35 @@ interface PendingRecords {
   readonly next?: PendingRecords | undefined;
 }
 
-/**
- * How many of a server's upcoming log records are searched when looking ahead, for example to find where the server
- * cast a vote.
- */
+/** How many of a server's upcoming log records are searched, for example for a vote that it cast. */
 const maxAhead = 500;
-/** The maximum number of a server's own votes that are remembered for ordering log records. */
+/** How many of each server's own votes are remembered. */
 const maxBallots = 64;
 
-/**
- * Tracks whether a server is LOOKING, and how many elections it has finished. It is used to order log records that have
- * the same timestamp.
- */
+/** How far a server's elections have progressed. Used to order log records with equal timestamps. */
 interface Progress {
   readonly isLooking: boolean;
-  /**
-   * The timestamp of the server's latest log record, in ms. `found` counts the elections that the server has finished
-   * with this same timestamp.
-   */
+  /** The timestamp of the server's last election start or end. `found` counts the elections that ended at that time. */
   readonly ms: number;
   readonly found: number;
 }
 
 /**
- * Orders log records by cause and effect. This is needed if the timestamps have only whole seconds or are missing.
- *
- * There are two rules. A vote is cast before it is received. All servers in an election finish it before the next
- * election's records begin.
+ * Orders log records by cause and effect, for logs with whole-second timestamps or none. The rules are:
+ * - A vote is cast before it is received.
+ * - All servers finish one election before the next election begins.
  */
 export class CausalOrder {
   /** The votes that each server has cast so far according to its own log, keyed by sid. */
   readonly #cast = new Map<number, Set<string>>();
   readonly #progress = new Map<number, Progress>();
-  /**
-   * For each server that is about to start LOOKING, keyed by sid: how many elections the other servers finish first.
-   * Only elections with the current timestamp are counted.
-   */
+  /** Maps each sid to the number of elections that must end before that server starts LOOKING (see `#joinsAfter`). */
   readonly #after = new Map<number, number>();
 
   /**
-   * Chooses which server's log supplies the next record of the merged timeline. Each item of `all` is a pair: a
-   * server's unmerged records, and the time of the first of them.
+   * Chooses the server whose next log record should be merged first.
+   *
+   * @param all for each server, its unmerged records and the time of its next record
    */
   first<T extends PendingRecords>(all: readonly (readonly [T, number])[]): [T, number] | undefined {
     let best: readonly [T, number] | undefined;
@@ -64,11 +52,10 @@ export class CausalOrder {
     return best && [...best];
   }
 
-  /** Updates the known votes and election progress with a log record that has been added to the merged timeline. */
+  /** Takes note of a log record that has just been merged: a vote cast, or an election started or finished. */
   note(record: LogRecord): void {
     const { sid, entry, ms } = record;
-    // Forget a server's votes when it restarts. A restart resets its logical clock, so new votes may look like earlier
-    // ones.
+    // A restarted server counts its electionEpoch from 0 again, so forget its old votes: new ones may look the same.
     if (entry.kind === "start") this.#cast.delete(sid);
     if (entry.kind === "notification" && entry.from === sid && entry.state === "LOOKING") {
       const cast = this.#cast.get(sid) ?? new Set();
@@ -88,9 +75,8 @@ export class CausalOrder {
   }
 
   /**
-   * Returns a sort key for a server's next log record. The record with the lowest key is merged first. Records of an
-   * earlier election have lower keys. Within one election, the votes come first, then the decision, then the records
-   * after it.
+   * Returns a sort key for a server's next log record; the lowest is merged first. Each election uses three consecutive
+   * keys: for the votes, for choosing the leader, and for what follows.
    */
   #rankOf({ records, at }: PendingRecords, all: readonly (readonly [PendingRecords, number])[]): number {
     const record = records[at] as LogRecord;
@@ -106,8 +92,8 @@ export class CausalOrder {
   }
 
   /**
-   * Returns how many elections the other servers finish before they receive the first vote of server `sid`. That server
-   * can only start LOOKING after those elections. Returns 0 if its vote arrives while another server is still LOOKING.
+   * Returns how many elections must end before server `sid` starts LOOKING. For example, if a peer chose its leader
+   * before it received a vote from `sid`, that election came first.
    */
   #joinsAfter(sid: number, all: readonly (readonly [PendingRecords, number])[]): number {
     let after = 0;
@@ -127,9 +113,9 @@ export class CausalOrder {
   }
 
   /**
-   * Checks whether a log record can be merged now, because the event that caused it has already been merged. A received
-   * vote must wait until the sender's log shows that the vote was cast. A broken connection must wait for the last
-   * record of the process at the other end.
+   * Checks whether the cause of a log record has already been merged:
+   * - for a received vote, the sender's record of casting it
+   * - for a broken connection, the last record of the process at the other end
    */
   #hasCause({ sid, entry, ms }: LogRecord, all: readonly (readonly [PendingRecords, number])[]): boolean {
     if (entry.kind === "broken") return !all.some(([other]) => other.sid === entry.to && endsWithin(other, ms));
@@ -163,8 +149,8 @@ function aheadOf({ records, at, next }: PendingRecords): readonly LogRecord[] {
 }
 
 /**
- * Checks whether a server's process is about to end: it still has unmerged log records, and none of them is later than
- * `ms`. Records after a restart are not counted.
+ * Checks whether a server's process is about to end: its remaining log records are all at or before `ms`. Records after
+ * a restart are ignored. Returns false if no records remain.
  */
 function endsWithin(coming: PendingRecords, ms: number): boolean {
   const ahead = aheadOf(coming);

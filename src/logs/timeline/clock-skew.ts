@@ -3,21 +3,15 @@ import { MonotonicClock } from "../time/monotonic-clock.ts";
 
 /** A receiver normally logs a vote within this many ms after the sender logs it. */
 const nearMs = 300;
-/** A sender may log its vote up to this many ms after a receiver logs it. */
+/** Logging can lag, so a receiver may log a vote up to this many ms before its sender does. */
 const maxLoggingLagMs = 20;
-/**
- * The tolerance when two servers' clocks are compared. The clocks count as equal if at most 1 in this many logged votes
- * suggests a difference.
- */
+/** Two servers' clocks count as equal if at most 1 in this many votes suggests otherwise. */
 const toleranceRatio = 10;
-/** A LOOKING server repeats its vote within this time, in ms. */
+/** A LOOKING server resends its vote, so a copy may arrive up to this many ms after the vote was cast. */
 const maxResendMs = 600_000;
-/** Clock differences below this, in ms, are ignored, because thread and network delays can be as large. */
+/** Clock differences below this many ms are ignored, because they may just be thread or network delays. */
 const minSkewMs = 100;
-/**
- * Two limits on the work of estimating clock skew. `maxSightings` limits the timestamps stored for one vote.
- * `maxCompared` limits the pairs of timestamps compared.
- */
+/** At most this many timestamps are stored per vote, and at most `maxCompared` pairs of timestamps are compared. */
 const maxSightings = 400;
 const maxCompared = 10_000;
 
@@ -25,11 +19,11 @@ const maxCompared = 10_000;
 type Sightings = Map<string, number[]>;
 
 /**
- * Estimates the clock differences between servers. It compares the time at which a server logged its own vote with the
- * time at which another server received that vote.
+ * Estimates the clock differences between servers, by comparing when a vote was cast and when it was received.
  *
  * @param records the records of all servers, each server's in log order
- * @returns for each sid, how many ms its clock is ahead of the clock of the lowest sid. Clocks that agree are omitted.
+ * @returns by sid, how many ms that server's clock is ahead of the server with the lowest sid. Equal clocks are
+ * omitted.
  */
 export function estimateClockSkew(records: Iterable<LogRecord>): Map<number, number> {
   const sightings = new Map<string, Sightings>();
@@ -76,8 +70,8 @@ function addSighting(sightings: Map<string, Sightings>, pair: string, ballot: st
 }
 
 /**
- * Returns how far each server's clock is ahead of the clock of the lowest sid. `compare` gives the difference between
- * two servers. If it has no result for a pair, the difference is added up through other servers.
+ * Returns how many ms each server's clock is ahead of the first server in `sids`. If `compare` has no result for S1 and
+ * S3, the differences S1 to S2 and S2 to S3 are added.
  */
 function fromPairs(
   sids: readonly number[],
@@ -103,14 +97,12 @@ function fromPairs(
 /** Returns how many ms the clock of `a` is ahead of that of `b`, or undefined if they exchanged no votes. */
 function estimatePairSkew(sightings: Map<string, Sightings>, a: number, b: number): number | undefined {
   const own = (sid: number) => sightings.get(`${sid} ${sid}`) ?? new Map<string, number[]>();
-  // Measure the apparent delay of votes in both directions. If the clock of `a` is ahead, votes to `a` seem slower by
-  // that amount, and votes to `b` seem faster.
+  // If the clock of `a` is 1 s ahead, votes to `a` seem to take 1 s longer, and votes to `b` 1 s less.
   const [toA, toB] = [delays(sightings.get(`${b} ${a}`), own(b)), delays(sightings.get(`${a} ${b}`), own(a))];
   const differences = [...toA.all, ...toB.all.map((delay) => -delay)].sort((one, other) => one - other);
   if (differences.length === 0) return undefined;
-  // Decide whether the two clocks agree. A late vote proves nothing, but a vote that seems to arrive before it was cast
-  // suggests clock skew. Such early votes are ignored if nearly all of the sender's logged votes arrived promptly. The
-  // early votes then come from an election that is missing from the sender's log.
+  // A vote that seems to arrive before it was cast suggests clock skew. But it may just belong to an election that is
+  // missing from the sender's log. So the clocks also count as equal if nearly all cast votes arrived promptly.
   const isLikely = (part: number, all: number) => (all - part) * toleranceRatio <= all;
   const isEqual = [toA, toB].every(
     ({ heard, possible, cast, answered }) => isLikely(possible, heard) || (answered > 0 && isLikely(answered, cast)),
@@ -121,10 +113,10 @@ function estimatePairSkew(sightings: Map<string, Sightings>, a: number, b: numbe
 }
 
 /**
- * Returns the largest group of numbers that lie close together. The numbers are estimates of one clock difference. On a
- * tie, the group nearest 0 is returned, because a small difference is more likely.
+ * Returns the largest group of similar estimates of a clock difference. On a tie, prefers the group nearest 0, because
+ * small differences are more likely.
  *
- * @param numbers in ascending order
+ * @param numbers the estimates in ms, in ascending order
  */
 function largestCluster(numbers: readonly number[]): readonly number[] {
   let best: readonly [from: number, to: number] = [0, 0];
@@ -139,12 +131,10 @@ function largestCluster(numbers: readonly number[]): readonly number[] {
 }
 
 /**
- * Compares the times at which one server cast its votes with the times at which another server received them. Returns:
- * - `all`: the delay in ms for each pair of a cast vote and an identical received vote
- * - `heard`: the number of received votes
- * - `possible`: how many of the received votes can be explained without clock skew
- * - `cast`: the number of votes that the sender cast
- * - `answered`: how many of the cast votes arrived promptly
+ * Compares when one server cast its votes (`noted`) with when another server received them (`heard`). Returns:
+ * - `all`: every delay in ms between casting a vote and receiving it
+ * - `heard`, `possible`: the number of votes received, and how many of them need no clock skew to explain
+ * - `cast`, `answered`: the number of votes cast, and how many of them arrived promptly
  */
 function delays(
   heard: Sightings | undefined,

@@ -4,20 +4,13 @@ import type { Entry, LogRecord } from "../model/record.ts";
 const portTaken = /BindException: Address already in use/;
 
 /**
- * Drops the log records of a process that exited at startup because its port was in use. Usually the user started the
- * same server twice, and the first process keeps running. If another program holds the port instead, the other servers'
- * logs still show that this server is down.
+ * Drops the log records of a process that could not start because its port was in use. Usually the user started the
+ * same server twice. If the server is really down, the other servers' logs still show that.
  */
 export async function* dropDuplicateStarts(batches: AsyncGenerator<LogRecord[]>): AsyncGenerator<LogRecord[]> {
-  /**
-   * The log records of each process that is still starting, keyed by `LogRecord.stream`. They are buffered until the
-   * log shows whether the start succeeded.
-   */
+  /** The records of each starting process, held until the start succeeds or fails. Keyed by `LogRecord.stream`. */
   const starting = new Map<number, LogRecord[]>();
-  /**
-   * The logs, by `LogRecord.stream`, in which a duplicate process has just failed to start. That process's "exit"
-   * record comes next and is dropped too.
-   */
+  /** The logs (`LogRecord.stream`) whose next "exit" record is dropped, because it belongs to the failed process. */
   const ending = new Set<number>();
   for await (const records of batches) {
     const all: LogRecord[] = [];
@@ -57,7 +50,7 @@ function isAborted(entry: Entry): boolean {
   return entry.kind === "failure" && entry.signature === "aborted";
 }
 
-/** Checks whether a log message shows that the process has finished starting: it has opened its ports or is exiting. */
+/** Checks whether a log message shows that the process is past its startup phase. */
 function isAfterStartup({ kind }: Entry): boolean {
   return kind !== "member" && kind !== "interval" && kind !== "failure";
 }

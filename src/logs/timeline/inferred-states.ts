@@ -2,18 +2,12 @@
 import type { LogRecord } from "../model/record.ts";
 import { StateInference } from "./state-inference.ts";
 
-/**
- * How many log records are read ahead when missing states are inferred. For example, a restart without a start line can
- * only be recognized from a later vote.
- */
+/** How many log records are read ahead. For example, sometimes only a later vote reveals a restart. */
 const lookaheadRecords = 100;
 
-/**
- * Adds records for the process starts, elections and state changes whose lines are missing from a log. These events are
- * inferred from the other lines.
- */
+/** Infers the process starts, elections and state changes that are missing from a log, and adds records for them. */
 export async function* addInferredStates(batches: AsyncGenerator<LogRecord[]>): AsyncGenerator<LogRecord[]> {
-  /** One `StateInference` for each server in the log, keyed by `LogRecord.stream`. */
+  /** Keyed by `LogRecord.stream`, which identifies one server's lines in the log. */
   const courses = new Map<number, StateInference>();
   const courseOf = ({ stream, sid }: LogRecord): StateInference => {
     if (!courses.has(stream)) courses.set(stream, new StateInference(sid));

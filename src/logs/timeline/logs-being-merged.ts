@@ -1,20 +1,15 @@
 /**
- * Divides the logs of a chronological merge into "active" logs, which are being merged, and "pending" logs, which begin
- * later. Only the active logs are searched for the next record. This keeps the merge fast with thousands of rolled
- * logs.
+ * Tracks which logs are being merged ("active") and which begin later ("pending"). Only active logs are searched for
+ * the next record, so the merge stays fast with thousands of files.
  */
 export class StreamQueue<T extends { readonly index: number }> {
   readonly #startMsOf: (stream: T) => number;
   readonly #active: T[] = [];
-  /** The logs that begin later and are not being merged yet. Once they are sorted, the earliest is last. */
+  /** The logs that begin later. Sorting puts the earliest one last. */
   readonly #pending: T[] = [];
   #isSorted = true;
 
-  /**
-   * Creates an empty queue.
-   *
-   * @param startMsOf returns the time of a log's first record. It is called only from `activateNext`.
-   */
+  /** @param startMsOf returns the time of a log's first record; called only from `activateNext` */
   constructor(startMsOf: (stream: T) => number) {
     this.#startMsOf = startMsOf;
   }

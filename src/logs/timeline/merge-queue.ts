@@ -5,9 +5,7 @@ import { CausalOrder } from "./causal-order.ts";
 import { StreamQueue } from "./logs-being-merged.ts";
 import type { TimedRecord } from "./timed-record.ts";
 
-/**
- * If a connection to a server breaks and a new connection is refused within this many ms, that server counts as dead.
- */
+/** A server counts as dead if it refuses a connection within this many ms after a connection to it broke. */
 const soonMs = 5000;
 /** How many of a server's upcoming log records are searched to find out which servers are up or down. */
 const maxAhead = 500;
@@ -15,10 +13,7 @@ const maxAhead = 500;
 const noServers: readonly number[] = [];
 
 interface Stream {
-  /**
-   * The position of this server log among all logs, in the order in which they were added. It decides the order of
-   * records with equal timestamps.
-   */
+  /** The order in which this log was added. It breaks ties between records with equal timestamps. */
   readonly index: number;
   readonly sid: number;
   /** The index of the log file that these records come from. */
@@ -40,33 +35,25 @@ interface Stream {
  */
 export class MergeQueue {
   readonly #streams = new Map<number, Stream>();
-  /**
-   * The buffered records of every log, with one entry per server and log file, in the order in which they were added.
-   */
+  /** One entry per server and log file, in the order in which they were added. */
   readonly #all: Stream[] = [];
   readonly #queue = new StreamQueue<Stream>((stream) => this.#timeOf(stream) as number);
-  /**
-   * The logs whose merging has not started yet, keyed by the server's sid. Every server that has a log has an entry,
-   * even if its list is now empty.
-   */
+  /** Each server's logs from which no record has been merged yet, keyed by sid. Empty lists stay in the map. */
   readonly #unclaimed = new Map<number, Stream[]>();
   readonly #aheadMs: (sid: number) => number;
   readonly #warn: (warning: LogWarning) => void;
-  /** By sid: the `LogRecord.stream` number of the log that is currently being merged for that server. */
+  /** Maps each sid to the log (`LogRecord.stream`) that is currently being merged for that server. */
   readonly #holders = new Map<number, number>();
   readonly #dead = new Set<number>();
   /**
-   * The state of the election connections. `#links.get(a).get(b)` is true if server a has heard from b, and false if
-   * that connection has since broken. Only servers whose start is in the logs have an entry.
+   * The election connections: `#links.get(a).get(b)` is true once server a has received a vote from b. It becomes false
+   * when that connection breaks. Server a has an entry only if its start was logged.
    */
   readonly #links = new Map<number, Map<number, boolean>>();
   /** The last server that logged that it was leading. */
   #leader: number | undefined;
   #log = 0;
-  /**
-   * True if some log timestamps have no milliseconds. Records are then ordered by cause and effect (`CausalOrder`), and
-   * `#now` holds the time assigned to the last merged record.
-   */
+  /** True if some timestamps have no milliseconds, so that `CausalOrder` must order the records. */
   #isCoarse = false;
   #now = Number.NEGATIVE_INFINITY;
   readonly #order = new CausalOrder();
@@ -78,11 +65,7 @@ export class MergeQueue {
     return this.#log;
   }
 
-  /**
-   * Creates an empty queue.
-   *
-   * @param aheadMs returns by how many ms a server's clock is ahead, to correct its timestamps
-   */
+  /** @param aheadMs returns by how many ms a server's clock is ahead, to correct its timestamps */
   constructor(aheadMs: (sid: number) => number, warn: (warning: LogWarning) => void) {
     this.#aheadMs = aheadMs;
     this.#warn = warn;
@@ -135,8 +118,7 @@ export class MergeQueue {
     const firstMs = this.#isCoarse ? this.#now : (first.ms as number);
     this.#advance(first);
     first.claimant ??= this.#claim(first, record, firstMs);
-    // Pass the record to the causal ordering, unless it comes from a second process that uses the same sid as another
-    // log.
+    // A `claimant` above 0 marks a second process with the same sid. Its records must not affect the order.
     if (this.#isCoarse && first.claimant === 0) this.#order.note(record);
     if (record.entry.kind === "unreachable") this.#refused.get(record.entry.to)?.delete(record);
     this.#dead.delete(record.sid);
@@ -149,8 +131,8 @@ export class MergeQueue {
   }
 
   /**
-   * Adds to the merge every waiting log whose first record could be the next one in time. A timestamp in whole seconds
-   * counts as any time within that second.
+   * Activates every waiting log that may hold the next record. A whole-second timestamp can mean any time in that
+   * second.
    */
   #activateDue(): void {
     let dueMs: number;
@@ -177,18 +159,15 @@ export class MergeQueue {
     return first;
   }
 
-  /**
-   * Returns the server log that supplies the next record, for logs whose timestamps have no milliseconds. The order is
-   * decided by cause and effect. Also stores that record's time in `#now`.
-   */
+  /** Returns the log that supplies the next record, judged by cause and effect. Sets `#now` to that record's time. */
   #firstByCause(): Stream | undefined {
     const open: [Stream, number][] = [];
     for (const stream of this.#queue.active) {
       const ms = this.#timeOf(stream);
       if (ms !== undefined && !this.#waits(stream, ms)) open.push([stream, ms]);
     }
-    // If a server's log was rolled, link its current file to the next file, so that looking ahead can continue there.
-    // `#waits` is called for its side effect, which sets the link.
+    // Link each server's current log file to its next one, so that looking ahead can continue there. Calling `#waits`
+    // sets the link.
     for (const sid of this.#holders.keys()) {
       const holder = this.#holderOf(sid) as Stream;
       if (holder.at === holder.records.length) continue;
@@ -203,18 +182,15 @@ export class MergeQueue {
     }
     const [first, shownMs] = this.#order.first(near) ?? [undefined, 0];
     if (!first) return undefined;
-    // Assign the record an exact time. The time must lie within the second that its timestamp shows, and should not
-    // precede the previous record. A record without a timestamp takes its time from the other logs.
+    // Give the record an exact time within its logged second, keeping the records in order if possible. A record
+    // without a timestamp takes its time from the other logs.
     const timed = near.filter(([stream]) => isTimed(stream)).map(([, ms]) => ms);
     const least = isTimed(first) || timed.length === 0 ? this.#now : Math.max(this.#now, Math.min(...timed));
     this.#now = Math.max(shownMs, Math.min(least, shownMs + tickOf(first) - 1));
     return first;
   }
 
-  /**
-   * Returns the time of the next record in a server's log, in ms. The time is corrected for clock skew, and is never
-   * earlier than that of the log's previous record.
-   */
+  /** Returns the time of a log's next record in ms, corrected for clock skew. Within a log, it never decreases. */
   #timeOf(stream: Stream): number | undefined {
     if (stream.ms !== undefined) return stream.ms;
     const record = stream.records[stream.at];
@@ -233,8 +209,7 @@ export class MergeQueue {
   }
 
   /**
-   * Checks whether this log file must wait for an earlier file of the same server. After a log is rolled, all records
-   * of the old file come first, even if the timestamps are equal.
+   * Checks whether an older log file of the same server must be merged first. If so, sets `next` on that older file.
    */
   #waits(stream: Stream, ms: number): boolean {
     if (stream.claimant !== undefined) return false;
@@ -250,9 +225,10 @@ export class MergeQueue {
   }
 
   /**
-   * Checks whether a server's log ends before another log of the same server begins. `first` is the other log's first
-   * record, and `ms` is that record's time. A small overlap is tolerated, except if `first` is a process start with a
-   * timestamp in whole seconds.
+   * Checks whether the log `stream` ends before another log of the same server begins. `first` is that other log's
+   * first record, and `ms` is its time.
+   *
+   * The logs may overlap by `outOfOrderMs`, unless `first` is a process start with a whole-second timestamp.
    */
   #endsBy(stream: Stream, ms: number, first: LogRecord | undefined): boolean {
     const last = lastOf(stream);
@@ -262,8 +238,8 @@ export class MergeQueue {
   }
 
   /**
-   * Makes this log the current log of its server, and returns 0. If another log with the same sid covers the same time,
-   * two processes are using that sid. In that case, warns and returns a number above 0 that identifies this extra log.
+   * Starts merging a log, and normally returns 0. If the log overlaps in time with the same server's current log, two
+   * processes share one sid. The method then warns and returns a `claimant` number above 0.
    */
   #claim(stream: Stream, record: LogRecord, ms: number): number {
     const { sid, file, line } = record;
@@ -287,14 +263,13 @@ export class MergeQueue {
   }
 
   /**
-   * Returns the sids of the servers whose death this log record reveals. A server counts as dead if a connection to it
-   * is refused and its own log ends or shows a restart.
+   * Returns the servers that this log record shows to be dead. A dead server refuses connections, and its own log ends
+   * or continues with a restart.
    */
   #deathsSeenBy(record: LogRecord, ms: number, stream: Stream): readonly number[] {
     const { entry } = record;
     const isLost = entry.kind === "broken" || entry.kind === "unreachable";
-    // A server connects to every peer when it starts or begins an election. Such a record can therefore reveal which
-    // peers are down.
+    // A server connects to every peer when it starts up or begins an election, which reveals the peers that are down.
     const begins = stream.claimant === 0 && (entry.kind === "start" || entry.kind === "look");
     if (!isLost && !begins) return noServers;
     const missed = isLost ? [entry.to] : this.#refusingServers(stream);
@@ -308,9 +283,8 @@ export class MergeQueue {
   }
 
   /**
-   * Checks whether a failed connection from server `by` to server `sid` means that `sid` is down. Returns false if `by`
-   * has never reached `sid`, while another running server is connected to `sid`. In that case, `by` probably has a
-   * wrong address.
+   * Checks whether server `sid` is really down, given that server `by` failed to connect to it. If `by` has never
+   * reached `sid` while another server is connected, `by` probably just has a wrong address.
    */
   #isMissed(sid: number, by: number): boolean {
     if (this.#links.get(by)?.has(sid) !== false) return true;
@@ -318,11 +292,9 @@ export class MergeQueue {
   }
 
   /**
-   * Returns the servers that must have died together with the leader. A running server would log the loss of its
-   * leader, but these servers log nothing.
+   * Returns the servers that must have died together with the leader, because they never log losing it.
    *
-   * @param isLater true if the leader died some time ago. If false, a log that just ends proves nothing, because more
-   * lines may still arrive.
+   * @param isLater true if the leader died some time ago. Only then does a log that simply ends count as a death.
    */
   #silentAfterLeaderDied(isLater: boolean): number[] {
     return [...this.#holders.keys()].filter((sid) => {
@@ -338,10 +310,7 @@ export class MergeQueue {
     );
   }
 
-  /**
-   * Returns a server's next unmerged log record. If the next records are the configuration messages of a restart,
-   * returns the `start` record that follows them.
-   */
+  /** Returns a server's next unmerged log record, skipping the configuration messages that precede a process start. */
   #nextOf(sid: number): LogRecord | undefined {
     const { records = [], at = 0 } = this.#holderOf(sid) ?? {};
     for (let next = at; next < Math.min(records.length, at + maxAhead); next++) {
@@ -354,8 +323,7 @@ export class MergeQueue {
 
   /** Looks ahead in one server's log, and returns the peers that refuse its next connection attempt. */
   #refusingServers({ records, at }: Stream): number[] {
-    // Skip the search unless some buffered record reports a refused connection to a server that may be down. Usually
-    // there is none.
+    // Shortcut for the usual case, in which none of the servers that refused connections can be newly dead.
     if (![...this.#refused.keys()].some((sid) => this.#mayBeGone(sid))) return [];
     const first = new Map<number, boolean>();
     for (const record of records.slice(at, at + maxAhead)) {
@@ -371,10 +339,7 @@ export class MergeQueue {
     return !this.#dead.has(sid) && this.#isSilent(sid);
   }
 
-  /**
-   * Checks whether nothing more will be read from the server's current process: the server has no log, its log has
-   * ended, or it restarts next.
-   */
+  /** Checks whether a server's process logs nothing more: it has no log, its log has ended, or a restart comes next. */
   #isSilent(sid: number): boolean {
     if (!this.#holderOf(sid)) return !this.#unclaimed.has(sid);
     const next = this.#nextOf(sid);
@@ -398,10 +363,7 @@ function tickOf({ records, at }: Stream): number {
   return records[at]?.tickMs ?? 1;
 }
 
-/**
- * Checks whether the next record of `stream` is on an earlier line than the next record of `other`. Returns false if
- * the two are in different files.
- */
+/** Checks whether the next record of `stream` is above the next record of `other` in the same file. */
 function isBefore(stream: Stream, other: Stream): boolean {
   return stream.log === other.log && (stream.records[stream.at]?.line ?? 0) < (other.records[other.at]?.line ?? 0);
 }
@@ -410,7 +372,6 @@ function lastOf({ records }: Stream): LogRecord | undefined {
   return records.at(-1);
 }
 
-/** Checks whether a record reports a refused connection. */
 function isRefused({ entry, cause = "" }: LogRecord): boolean {
   return entry.kind === "unreachable" && /refused/i.test(cause);
 }

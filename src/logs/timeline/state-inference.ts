@@ -6,7 +6,6 @@ type Notification = Extract<Entry, { kind: "notification" }>;
 /** How long a server with a quorum waits for a better vote before deciding, in ms (FastLeaderElection.finalizeWait). */
 const finalizeMs = 200;
 
-/** The kinds of log message that are about votes and their timeouts. */
 const voteKinds: ReadonlySet<Entry["kind"]> = new Set([
   "notification",
   "timeout",
@@ -25,18 +24,17 @@ export class StateInference {
   #logsOtherEntries = false;
   #logsVotes = false;
   /**
-   * The server's latest "New election" log record, while the first vote of that election has not been read yet. Once
-   * that vote is read, `#rounds` maps the record to the vote's electionEpoch.
+   * The latest "New election" record that is still waiting for the server's first vote. That vote's electionEpoch is
+   * then stored in `#rounds`.
    */
   #latest: LogRecord | undefined;
   readonly #rounds = new WeakMap<LogRecord, number>();
 
   #state: PeerState | undefined;
-  /** True if a "New election" record, logged or inferred, has been output for the current election. */
+  /** True once the current election has a "New election" record, logged or inferred. */
   #isBegun = false;
   /**
-   * True if the server has logged, since its last election, that it stopped following or leading. That explains the
-   * next election, so no restart needs to be inferred.
+   * True if the server logged that it stopped following or leading. That explains its next election without a restart.
    */
   #hasLeft = false;
   /** The server's own last vote in this election. */
@@ -48,16 +46,12 @@ export class StateInference {
   /** The last notification that the server logged in the current election. */
   #last: LogRecord | undefined;
   /**
-   * Buffered notifications that could belong to the current election or to the next one. They arrived after a pause
-   * during which the server may have chosen a leader. The server's next vote shows which election they belong to.
+   * Notifications that arrived after a pause, so they may belong to the next election. They are held until the server's
+   * next vote settles this.
    */
   readonly #held: LogRecord[] = [];
-  /** The sids of the servers that are known to be voters. */
   readonly #voters = new Set<number>();
-  /**
-   * The largest vote count that is known to be less than a majority. It is learned when a candidate has this many votes
-   * and the server still keeps waiting.
-   */
+  /** The highest vote count known to be short of a majority, because the server kept waiting at that count. */
   #tooFew = 1;
 
   constructor(sid: number) {
@@ -65,10 +59,7 @@ export class StateInference {
     this.#voters.add(sid);
   }
 
-  /**
-   * Looks at an upcoming record to learn which kinds of message this log contains. Call it for each record before
-   * passing the record to `take`.
-   */
+  /** Previews a record, to learn which kinds of message the log contains. Call it for each record before `take`. */
   expect(record: LogRecord): void {
     const { entry } = record;
     if (entry.kind === "notification") {
@@ -88,8 +79,8 @@ export class StateInference {
   }
 
   /**
-   * Appends `record` to the output list `all`, after any missing records that it implies. A notification is buffered
-   * instead if it is not yet clear which election it belongs to.
+   * Appends `record` to `all`, preceded by any records inferred from it. A notification is held back while it is
+   * unclear which election it belongs to.
    */
   take(record: LogRecord, all: LogRecord[]): void {
     if (this.#isUnclear(record)) {
@@ -98,8 +89,7 @@ export class StateInference {
     }
     const unsaid = this.#before(record);
     if (unsaid.length > 0 || this.#held.length > 0) {
-      // Output an inferred FOLLOWING or LEADING record before the buffered notifications. The server chose its leader
-      // before those notifications arrived.
+      // The server chose its leader before the held notifications arrived, so the inferred state goes first.
       const decided = unsaid.splice(0, unsaid[0]?.entry.kind === "state" ? 1 : 0);
       all.push(...decided, ...this.#held.splice(0), ...unsaid);
     }
@@ -126,8 +116,7 @@ export class StateInference {
         this.#start();
         return [];
       case "interval":
-        // If the log has no start lines, treat the minNotificationInterval message as a process start. A server logs
-        // that message only once, at startup.
+        // The minNotificationInterval message is logged only at startup, so it can replace a missing start line.
         return entry.which === "max" || this.#logsStart ? [] : [...this.#decide(record), ...this.#startAt(record)];
       case "look": {
         const isAgain = this.#impliesRestart(this.#rounds.get(record));
@@ -158,21 +147,16 @@ export class StateInference {
     return looks ? [{ ...record, entry: { kind: "look", zxid: null } }] : [];
   }
 
-  /**
-   * Returns the records to output when the log ends: the server's final state if it can be inferred, and any
-   * notifications that are still buffered.
-   */
+  /** Call at the end of the log. Returns the server's inferred final state, if any, and the remaining notifications. */
   finish(): LogRecord[] {
-    // Infer that the last election ended only if this server voted for the candidate that has the majority. Otherwise
-    // nothing shows that this server accepted that candidate as leader.
+    // Assume that the last election ended only if this server itself voted for the majority's candidate.
     const isChosen = this.#vote !== undefined && this.#vote.leader === this.#majority();
     return [...(isChosen ? this.#decide(undefined) : []), ...this.#held];
   }
 
   /** Handles a notification received while the server is not LOOKING. */
   #hear(record: LogRecord, { myState }: Notification): LogRecord[] {
-    // Detect a notification that arrives in a new election before this server has voted. The "my state" field of such a
-    // notification may still show the state from before the election, so it is ignored.
+    // Until the server has voted in a new election, "my state" may still show its old state, so ignore that field.
     const isLate = this.#state === "LOOKING" && this.#vote === undefined && myState !== "OBSERVING";
     const isNews = this.#state === undefined || this.#state === "LOOKING";
     return this.#logsState || isLate || !isNews ? [] : [this.#become(myState, record)];
@@ -186,12 +170,11 @@ export class StateInference {
     const isLater = record.ms >= (this.#last?.ms ?? record.ms) + finalizeMs;
     if (electionEpoch > this.#round && isLater) unsaid.push(...this.#decide(record));
     if (this.#isOwn(heard)) {
-      // Detect a vote that is identical to the server's previous vote. Such a vote is a resend and does not start a new
-      // election. In a new election, the zxid or an epoch would be different.
+      // An identical vote is only a resend. In a new election, the zxid or an epoch would differ.
       const isSame = this.#vote !== undefined && isEqual(vote, this.#vote);
       if (isSame && isLater) this.#wait();
-      // Detect a server that raised its electionEpoch only to match a vote that it received. It may then vote for
-      // itself again without starting a new election.
+      // A server that receives a higher electionEpoch adopts it and may vote for itself again. That is not a new
+      // election.
       const follows = electionEpoch > this.#round && this.#hasHeard(electionEpoch);
       const isFirst = leader === this.#sid && !isSame && !follows;
       if (isFirst && this.#vote && !this.#logsLook)
@@ -205,8 +188,7 @@ export class StateInference {
       this.#vote = vote;
       this.#round = electionEpoch;
     }
-    // Store the received votes only if the log lacks state lines or "New election" lines. The votes are needed only to
-    // infer those missing lines.
+    // The received votes are needed only to infer missing state lines or "New election" lines.
     if (!this.#logsState || !this.#logsLook) this.#heard.set(heard.from, heard);
     this.#last = record;
     return unsaid;
@@ -223,22 +205,18 @@ export class StateInference {
   }
 
   /**
-   * Checks whether the electionEpoch `round` shows that the server restarted, although the log has no start line. The
-   * electionEpoch always increases from one election to the next, unless the process restarts.
+   * Checks whether a new election's electionEpoch (`round`) reveals a restart that was not logged. Without a restart,
+   * each election has a higher electionEpoch than the one before.
    */
   #impliesRestart(round: number | undefined): boolean {
     return !this.#logsStart && !this.#hasLeft && round !== undefined && round <= this.#round;
   }
 
-  /**
-   * Checks whether this vote of the server marks the beginning of an election whose "New election" line is missing from
-   * the log.
-   */
+  /** Checks whether the server's own vote starts an election whose "New election" line is missing. */
   #begins({ leader }: Notification["vote"], { tickMs }: LogRecord): boolean {
     if (this.#state === "LOOKING") return true;
-    // Check whether the log may have been cut in the middle of an election. In that case, its first vote does not mark
-    // the start of an election. A log with only votes, or without timestamps, is assumed to be an excerpt that begins
-    // at an election's start.
+    // A normal log may begin in the middle of an election, so its first vote need not start one. An excerpt with only
+    // votes or without timestamps is assumed to begin at an election's start.
     const isCut = this.#logsOtherEntries && tickMs !== Number.POSITIVE_INFINITY;
     return this.#state === undefined ? !isCut && leader === this.#sid : !this.#logsLook && !this.#logsState;
   }
@@ -268,19 +246,15 @@ export class StateInference {
     this.#round = 0;
   }
 
-  /**
-   * Called when the server keeps waiting for votes. Records that the top candidate's current number of votes is not a
-   * majority.
-   */
+  /** Notes that the server kept waiting, so the highest vote count so far is not a majority. */
   #wait(): void {
     this.#tooFew = Math.max(this.#tooFew, this.#topCandidate()[1]);
   }
 
   /**
-   * Infers that the server has chosen a leader, for a log without state lines. Returns the inferred state record, or an
-   * empty list if no candidate has a majority.
+   * Infers from the votes that the server has chosen a leader. Returns a list with the missing state record, or [].
    *
-   * @param isSure true if the election must have ended, because the server is starting another one
+   * @param isSure true if the election must have ended; the top candidate then needs only two votes
    */
   #decide(next: LogRecord | undefined, isSure = false): LogRecord[] {
     if (this.#logsState || this.#state !== "LOOKING" || !this.#last) return [];
@@ -305,10 +279,7 @@ export class StateInference {
     return [...counts].sort(([, one], [, other]) => other - one)[0] ?? [undefined, 0];
   }
 
-  /**
-   * Creates a record for a state change that the log does not show. Its time lies between the election's last
-   * notification and the record `next`.
-   */
+  /** Creates a record for an inferred state change, timed between the election's last notification and `next`. */
   #become(state: PeerState, next: LogRecord | undefined): LogRecord {
     const last = this.#last ?? next;
     if (!last) throw new Error("a server found a leader in no line");

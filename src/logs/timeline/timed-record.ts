@@ -6,10 +6,9 @@ export interface TimedRecord {
   /** The time in ms since 1970 (UTC), corrected for clock skew. */
   readonly ms: number;
   /**
-   * Distinguishes processes that use the same sid at the same time. It is normally 0. Records from a second or third
-   * log with that sid get 1, 2 and so on.
+   * Normally 0. If several processes use one sid at the same time, the records of the extra ones get 1, 2 and so on.
    */
   readonly claimant: number;
-  /** The sids of the servers whose death this log record reveals, for example through a refused connection. */
+  /** The sids of the servers that this log record shows to be dead, for example by a refused connection. */
   readonly died?: readonly number[];
 }

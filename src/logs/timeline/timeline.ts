@@ -3,15 +3,12 @@ import { estimateClockSkew, toTimeOfDaySkew } from "./clock-skew.ts";
 import { MergeQueue } from "./merge-queue.ts";
 import type { TimedRecord } from "./timed-record.ts";
 
-/**
- * How many log records are read before the merge starts, to identify the servers and estimate their clock skew.
- * `totalReadAhead` is the limit for all logs together, and `readAheadPerLog` the limit for each.
- */
+/** How many log records are read in total before the merge starts, to identify the servers and estimate clock skew. */
 export const totalReadAhead = 200_000;
 export const readAheadPerLog = 20_000;
 /**
- * How many records of each log are buffered during the merge. At least half of them stay in the buffer, because a
- * server's upcoming records show whether it has died. A larger buffer would make V8's garbage collection slower.
+ * How many records of each log are read ahead during the merge, to see whether a server has died. The buffer is
+ * refilled when half empty. A larger one would slow garbage collection.
  */
 const laterReadAhead = 600;
 
@@ -37,8 +34,8 @@ export class Timeline {
   /** Maps each sid to the number of ms by which that server's clock is ahead. */
   skew: ReadonlyMap<number, number> = new Map();
   /**
-   * The clock differences to report to the user, in ms, keyed by sid. If the logs have no dates, whole days are left
-   * out. A difference of one day may only mean that one log begins after midnight.
+   * The clock differences to show to the user, in ms, keyed by sid. For logs without dates, whole days are removed,
+   * because one log may simply begin after midnight.
    */
   clocksApart: ReadonlyMap<number, number> = new Map();
 
@@ -81,8 +78,7 @@ export class Timeline {
   /** Yields all log records chronologically, in batches. An empty batch means that a live log has no new data yet. */
   async *read(): AsyncGenerator<readonly TimedRecord[]> {
     const isShort = ({ done, held }: Log) => !done && held < this.#window;
-    // Collect the logs that have more records to read and room in their buffer. The merge may have to pause until these
-    // logs are refilled.
+    // The logs whose buffers need refilling.
     let short = new Set(this.#logs.filter(isShort));
     let unfinished = this.#logs.filter(({ done }) => !done).length;
     for (;;) {
@@ -128,7 +124,6 @@ export class Timeline {
   }
 }
 
-/** Yields the records that were already read, and then the rest of the log. */
 async function* prependRecords(first: readonly LogRecord[], rest: RecordBatches): RecordBatches {
   if (first.length > 0) yield first;
   yield* rest;

@@ -1,7 +1,6 @@
 /**
- * Draws the cluster: servers, links, network partitions and votes in transit. The SVG attributes describe the final
- * picture, and page.css only adds the transitions. The picture is therefore also complete without animations, and when
- * saved as a PNG.
+ * Draws the cluster: servers, links, network partitions and moving votes. The SVG holds the finished picture, and
+ * page.css only animates it. It therefore also works without animation, and as a PNG.
  */
 import { useMemo } from "preact/hooks";
 import { type Animation, maxLinkedServers, type Scene } from "../../render/animation/animation.ts";

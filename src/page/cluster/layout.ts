@@ -15,21 +15,18 @@ export interface Box extends Point {
 }
 
 export interface ClusterLayout {
-  /** The centre of each server, by column. */
+  /** The centre of each server, in the order of the election table's columns. */
   readonly centres: readonly Point[];
   readonly radius: number;
   readonly width: number;
-  /** The area of each side of a split, from left to right. Empty if the network is not split. */
+  /** The area of each side of a network partition, from left to right. Empty if there is no partition. */
   readonly sides: readonly Box[];
 }
 
 const maxRadius = 48;
-/**
- * The margin between a server and the edge of the drawing area. It leaves room for the selection ring and the label
- * with the server's last write.
- */
+/** The margin around the servers. It leaves room for a server's selection ring and zxid label. */
 const padding = 13;
-/** The space between two sides of a split. */
+/** The space between two sides of a network partition. */
 const sideGap = 22;
 
 /**
@@ -42,7 +39,7 @@ export function layOutCluster(
   size: Pick<Box, "width" | "height">,
 ): ClusterLayout {
   const groups = sides.length > 0 ? sides : [Array.from({ length: count }, (_, column) => column)];
-  // Divide the width among the sides. One or two servers need a single column, and a larger ring needs more width.
+  // Divide the width among the sides of the partition. A side with three or more servers needs more width.
   const weights = groups.map(({ length }) => (length <= 2 ? 1 : Math.sqrt(length)));
   const unit = Math.max(0, size.width - sideGap * (groups.length - 1)) / weights.reduce((sum, weight) => sum + weight);
   let left = 0;
@@ -55,8 +52,8 @@ export function layOutCluster(
     const rings = areas.map((area, at) =>
       placeServers(groups[at]?.length ?? 0, area, radius, count > maxLinkedServers),
     );
-    // The minimum distance between neighbouring servers, in radii. Large servers need a larger distance, so the servers
-    // shrink before the room for messages does.
+    // The minimum distance between neighbouring servers, in radii. Large circles are allowed only with extra room for
+    // messages between them.
     const spacing = count > maxLinkedServers ? 2.3 : radius > 36 ? 3.4 : 2.8;
     const fitsWidth = areas.every(({ width }) => width >= 2 * radius + 8);
     if (radius > 4 && !(fitsWidth && rings.every((ring) => hasRoom(ring, spacing * radius)))) continue;
@@ -81,8 +78,7 @@ function hasRoom(points: readonly Point[], minDistance: number): boolean {
 }
 
 function placeServers(count: number, area: Box, radius: number, isGrid: boolean): Point[] {
-  // In a tall area, rotate a triangle of three servers to point sideways, away from the partition. That gives the
-  // servers more room.
+  // In a tall area, three servers fit better if their triangle points sideways, away from the partition.
   const isLeftmost = area.x <= area.width / 2;
   const turn = count === 3 && area.height > area.width ? (isLeftmost ? -Math.PI / 2 : -Math.PI / 6) : 0;
   const width = Math.max(0, area.width - 2 * (radius + padding));
@@ -108,7 +104,7 @@ function placeServers(count: number, area: Box, radius: number, isGrid: boolean)
   return xs.map((x, at) => ({ x, y: ys[at] ?? 0 }));
 }
 
-/** Scales values so that they span `length` around `middle`. */
+/** Scales and shifts values to fill a range of size `length` that is centred on `middle`. */
 function spread(values: readonly number[], middle: number, length: number): number[] {
   const [min, max] = [Math.min(...values), Math.max(...values)];
   return values.map((value) => Math.round(middle + (max === min ? 0 : ((value - min) / (max - min) - 0.5) * length)));
@@ -123,10 +119,7 @@ export function along(a: Point, b: Point, fraction: number): Point {
   return { x: a.x + (b.x - a.x) * fraction, y: a.y + (b.y - a.y) * fraction };
 }
 
-/**
- * Returns the start and end of the line between the edges of two servers' circles. `offset` shifts the line to the
- * right, as seen from `from`.
- */
+/** Returns the line from one server's circle to another's. `offset` shifts it to the right, as seen from `from`. */
 export function lineBetween({ centres, radius }: ClusterLayout, from: number, to: number, offset = 0): [Point, Point] {
   const [a = { x: 0, y: 0 }, b = a] = [centres[from], centres[to]];
   const length = distance(a, b) || 1;
@@ -145,7 +138,7 @@ export interface PlacedFlight {
   /** The end of the message's path: the edge of the receiver's circle, or the point at which a lost message stops. */
   readonly end: Point;
   readonly box: Box;
-  /** The text of the message's label. Empty if the text does not fit, and the message is drawn as a dot. */
+  /** The text of the message's label. If no text fits, this is "" and the message is drawn as a dot. */
   readonly text: string;
 }
 
@@ -160,14 +153,12 @@ const restingPlaces = {
   arrived: [0.66, 0.58, 0.5, 0.74, 0.42, 0.34, 0.26, 0.18],
 };
 
-/**
- * If a scene has more messages than this, their lines are drawn thin, and all labels are abbreviated in the same way.
- */
+/** If a scene has more messages than this, their lines are thin, and either all labels are shortened or none. */
 export const maxSingleFlights = 12;
 
 /**
- * Places the label of each message so that it covers no server and no other label. The full text is tried first, then
- * the short text, and then a dot.
+ * Places each message's label so that it covers no server or other label. A label that does not fit is shortened or
+ * becomes a dot.
  */
 export function placeFlights(
   flights: readonly Flight[],
@@ -236,10 +227,7 @@ function isFree(box: Box, taken: readonly Box[], { centres, radius, width }: Clu
   return Math.abs(box.x - width / 2) <= (width - box.width) / 2 && !taken.some(overlaps) && !centres.some(coversServer);
 }
 
-/**
- * Returns the largest box for the label that shows a server's last write. The label sits on the bottom edge of the
- * server's circle.
- */
+/** Returns the space available for a server's zxid label, on the bottom edge of its circle. */
 export function logLabelBox({ x, y }: Point, radius: number): Box {
   return { x, y: y + radius - 1, width: radius * 1.7, height: 17 };
 }

@@ -20,16 +20,13 @@ import {
 
 interface Look {
   readonly colour: Colour;
-  /** The text colour of a message's label, if the label is filled. If absent, the label is only outlined. */
+  /** The text colour on a filled label. If absent, the label has only an outline. */
   readonly onColour?: Colour;
   /** The symbol at the end of a message's line. If absent, the line ends at the message's label. */
   readonly end?: "arrow" | "bar" | "cross";
 }
 
-/**
- * How a message is drawn for each outcome. The outcomes differ in shape as well as in colour, for readers who cannot
- * distinguish the colours.
- */
+/** The style for each outcome of a message, such as adopted or lost. The shapes differ too, for colour-blind users. */
 const looks: Readonly<Record<Fate, Look>> = {
   sent: { colour: "text" },
   adopted: { colour: "changed", onColour: "onChanged", end: "arrow" },
@@ -95,7 +92,7 @@ function Label({ flight: { from, to, fate }, start, box: { x, y, width, height }
   const { colour, onColour } = looks[fate];
   const isFilled = onColour !== undefined || text === "";
   return (
-    // Hide a lost message that is drawn as a dot once it reaches the cross that marks the loss.
+    // A lost message without a label ends up invisible, so that only its cross remains.
     <g
       class="flight"
       opacity={fate === "lost" && text === "" ? 0 : 1}
@@ -124,8 +121,7 @@ function Label({ flight: { from, to, fate }, start, box: { x, y, width, height }
 export function FlightLegend({ scene, messages }: { readonly scene: Scene; readonly messages: PageMessages }) {
   const { flights = [] } = scene;
   const fates = [...new Set(flights.map(({ fate }) => fate))];
-  // For protocols other than ZooKeeper, show the message type in the legend, because it may not fit on the message's
-  // label.
+  // In protocols other than ZooKeeper, a message's label may not fit in the drawing, so show it in the legend too.
   const kind = flights.find(({ short }) => short === undefined)?.text;
   return (
     <p class="legend quiet">
@@ -150,7 +146,7 @@ export function arrowheadPath(start: Point, tip: Point, size = 13): string {
   return `M${beside(start, tip, 0, 0)}L${beside(start, tip, size, size / 2)}L${beside(start, tip, size, -size / 2)}Z`;
 }
 
-/** Returns the coordinates of the point that lies `back` px before the end of a line and `aside` px to its side. */
+/** Returns "x y" for the point `back` px before the end of a line and `aside` px to the side of it. */
 function beside(start: Point, end: Point, back: number, aside: number): string {
   const length = distance(start, end) || 1;
   const [dx, dy] = [(end.x - start.x) / length, (end.y - start.y) / length];

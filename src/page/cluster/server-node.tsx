@@ -10,16 +10,16 @@ interface Props {
   readonly cell: BoardCell;
   readonly column: number;
   readonly layout: ClusterLayout;
-  /** The label with the server's last write. */
+  /** The label that shows the zxid of the server's last write. */
   readonly log: string | undefined;
-  /** Whether the server waits for a better vote. */
+  /** True while the server has a quorum but still waits for a better vote before it decides. */
   readonly isWaiting: boolean;
   readonly isMarked: boolean;
   /** Called when the user clicks the server. Undefined if the server cannot be clicked now. */
   readonly onPick: (() => void) | undefined;
 }
 
-/** The minimum radius of a server's circle, in px, at which its name, its state and its last write are each shown. */
+/** The minimum radius of a server's circle, in px, for showing its name, its state and its zxid (`log`). */
 const minRadius = { name: 12, state: 20, log: 31 };
 
 /** One server of the cluster drawing: a circle with its name and its state or vote. It is also a button. */
@@ -106,7 +106,7 @@ function LogLabel({ text, radius }: { readonly text: string; readonly radius: nu
   );
 }
 
-/** Replaces spaces with no-break spaces, at which `fitText` does not wrap. */
+/** Replaces spaces with no-break spaces, so that `fitText` keeps the text on one line. */
 function onOneLine(text: string): string {
   return text.replaceAll(" ", "\u00a0");
 }

@@ -5,7 +5,7 @@ interface Size {
   readonly height: number;
 }
 
-/** Returns a ref and its element's size in drawing units. A unit is 1/16 rem, so drawings grow with the text. */
+/** Returns a ref and the size of its element, in units of 1/16 rem. Drawings therefore grow with the font size. */
 export function useSize() {
   const ref = useRef<HTMLDivElement>(null);
   const [size, setSize] = useState<Size | undefined>(undefined);

@@ -30,8 +30,8 @@ export function applyChange(original: Cluster, change: Change): Cluster | undefi
 }
 
 /**
- * Returns the cluster with a new zxid for one server. A plain number such as `9` replaces only the counter and keeps
- * the epoch, because the page usually shows only the counter.
+ * Returns the cluster with a new zxid for one server. A plain number such as `9` changes only the zxid's counter, not
+ * its epoch, because the page usually shows only the counter.
  */
 function withZxid(cluster: Cluster, { sid, zxid: text }: ChangedZxid): Cluster | undefined {
   const server = cluster.servers.find((one) => one.sid === sid);
@@ -64,8 +64,7 @@ function withStep(cluster: Cluster, change: InsertedStep): Cluster | undefined {
   if (!isPossible) return undefined;
   for (const step of cluster.steps.slice(count)) {
     const skipped = new Set<unknown>();
-    // Find the servers to which this step no longer applies. Each error's path ends with the server's index in the
-    // step.
+    // Find the servers for which this step has become impossible. An error's `path` ends with the index into `sids`.
     checkStepPreconditions(conditions, [step], {}, ({ path }) => skipped.add(path.at(-1)));
     const later =
       "sids" in step.action
@@ -93,10 +92,7 @@ function actionOf({ kind, sids }: InsertedStep): Action | undefined {
   };
 }
 
-/**
- * Returns a step that ends after `ms`. A `wait` step also gets a shorter wait, because it would otherwise run past that
- * limit.
- */
+/** Cuts a scenario step short after `ms`. For a `wait` step, the waiting time is shortened too. */
 function endAfter({ action }: Step, ms: number): Step {
   return { action: action.kind === "wait" ? { ...action, ms: Math.min(action.ms, ms) } : action, forMs: ms };
 }

@@ -25,8 +25,8 @@ export interface ChangedZxid {
 export type Change = InsertedStep | ChangedZxid;
 
 /**
- * The actions that are possible for a server in each state. A `stopped` server refuses to start with the data on its
- * disk, so no action is possible.
+ * What the user can do to a server in each state. `stopped` means that the server cannot start with the data on its
+ * disk.
  */
 export const actionsFor: Readonly<Record<Presence, readonly ServerAction[]>> = {
   off: ["start"],
@@ -37,8 +37,8 @@ export const actionsFor: Readonly<Record<Presence, readonly ServerAction[]>> = {
 };
 
 /**
- * Adds a change to the user's list of changes. A new step removes the user's later steps, because they may no longer
- * make sense.
+ * Adds a change to the user's list. Inserting a step discards the steps that the user inserted at later times, because
+ * they may no longer make sense.
  */
 export function addChange(changes: readonly Change[], added: Change): Change[] {
   const stays = (old: Change) =>
@@ -55,10 +55,7 @@ export function findSceneAfter(scenes: readonly Scene[], change: Change): number
   return index < 0 ? scenes.length - 1 : index;
 }
 
-/**
- * Returns the index of the last scene at or before the time of a change. `scenes` must come from the run without that
- * change.
- */
+/** Returns the index of the scene to show after undoing a change. `scenes` must be simulated without that change. */
 export function findSceneBefore(scenes: readonly Scene[], change: Change): number {
   if (change.kind === "zxid") return 0;
   const { steps, ms = Number.POSITIVE_INFINITY } = change.at;
@@ -69,8 +66,8 @@ export function findSceneBefore(scenes: readonly Scene[], change: Change): numbe
 }
 
 /**
- * Formats the user's changes for the URL, as in `zxid-4-9,fail-5@1,cut-1-2@2-1ms`. The number after `@` is the number
- * of scenario steps that precede the change.
+ * Formats the user's changes for the URL, as in `zxid-4-9,fail-5@1,cut-1-2@2-1ms`. Here, `fail-5@1` crashes S5 after
+ * scenario step 1. `@2-1ms` means 1 ms into step 2.
  */
 export function formatChanges(changes: readonly Change[]): string {
   const format = (change: Change) => {

@@ -33,8 +33,8 @@ export function runScenario(description: unknown, requested: readonly Change[]):
     cluster = changed ?? cluster;
     return changed !== undefined;
   });
-  // Without changes, simulate only on demand. The page may already have the animation, and a large simulation would
-  // delay its start.
+  // Without changes, the page may already have the animation. So simulate only on demand, to keep the page's start
+  // fast.
   if (changes.length === 0) return { cluster, changes, trace: () => recordTrace(original) };
   try {
     const trace = recordTrace(cluster);
