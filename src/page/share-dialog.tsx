@@ -1,4 +1,4 @@
-/** The dialog with everything that reproduces the run: its link, its command and scenario file, and downloads. */
+/** The Share dialog. It offers a link, a command and files with which someone else can repeat the simulation. */
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { PageMessages } from "../render/animation/page-data.ts";
 import { saveText, toSafeFileName } from "./download-file.ts";

@@ -1,7 +1,7 @@
 import type { Scene } from "../render/animation/animation.ts";
 import type { PageMessages } from "../render/animation/page-data.ts";
 
-/** The label of a step, and the index of its first scene. */
+/** One line in an animation's table of contents: a step's label and the index of the step's first scene. */
 export interface StepEntry {
   readonly label: string;
   readonly scene: number;

@@ -3,16 +3,13 @@
 export interface Address {
   /** What the page shows: a scenario's name, or a lesson's number, starting at 1. */
   readonly show?: string | undefined;
-  /** The user's changes to the scenario, such as `fail-5@2`. `formatChanges` writes this string. */
+  /** The user's changes to the scenario, such as `fail-5@2`, as written by `formatChanges`. */
   readonly changes?: string | undefined;
   /** The number of the current scene, starting at 1. If absent, a lesson shows its introductory text. */
   readonly scene?: string | undefined;
   /** The string "questions" if the page shows a lesson's questions. */
   readonly part?: string | undefined;
-  /**
-   * The sid of the selected server. For a column that is not a server, such as the ZooKeeper service, this is the
-   * column's heading.
-   */
+  /** The selected column of the table: a server's sid, or the heading of another column, such as ZooKeeper's. */
   readonly server?: string | undefined;
   readonly lang?: string | undefined;
 }
@@ -31,8 +28,10 @@ export function formatAddress(address: Address): string {
 }
 
 /**
- * Chooses the page's language. The language in the URL (`named`) takes precedence. Next comes the language that the
- * page was generated in (`written`), unless that is English. Last come the browser's preferences.
+ * Chooses the page's language, in this order:
+ * 1. the language in the URL (`named`)
+ * 2. the language that the page was generated in (`written`), unless it is English
+ * 3. the browser's preferred languages
  */
 export function chooseLanguage(named: string | undefined, written: string, preferred: readonly string[]): string {
   const fromTag = (tag = "") => {

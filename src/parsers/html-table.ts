@@ -13,8 +13,8 @@ const entities: Readonly<Record<string, string>> = {
 };
 
 /**
- * Converts HTML table rows to tab-separated lines, keeping their line numbers where possible. Returns undefined if the
- * text is not HTML with a table.
+ * Converts each HTML table row to a tab-separated line, at the same line number if possible. Returns undefined if the
+ * text is not HTML or has no table.
  */
 export function htmlTablesToText(text: string): string | undefined {
   if (!/<t[dh]\b/i.test(text) || !/^\s*</.test(text)) return undefined;

@@ -10,21 +10,21 @@ import { quote } from "../errors/quote-value.ts";
 import { maxDepth } from "../text/json-depth.ts";
 
 /**
- * Records the offset of every value in a JSON text, for error locations. It uses parallel arrays, which take much less
- * memory than one object per value.
+ * Records where each value starts in a JSON text, so that errors can point to it. Parallel arrays take much less memory
+ * than one object per value.
  */
 class ValueOffsets {
-  /** For each JSON value, in text order: its field name or array index within its parent. */
+  /** The field name or list index of each JSON value, in text order. */
   readonly #names: (string | number)[] = [];
   readonly #offsets: number[] = [];
   readonly #keyOffsets: (number | undefined)[] = [];
   /**
-   * For each JSON value, in text order: the index just past its last nested value. It is used to skip from a value to
-   * its next sibling.
+   * Lets a search skip nested JSON values: `#ends[i]` is the index of the first value that follows value `i` and is not
+   * inside it.
    */
   readonly #ends: number[] = [];
 
-  /** Records where a JSON value starts, and returns the index to pass to `close` when the value ends. */
+  /** Records where a JSON value starts. Returns an index to pass to `close` when the value ends. */
   open(offset: number, name: string | number = "", keyOffset?: number): number {
     this.#names.push(name);
     this.#offsets.push(offset);
@@ -48,8 +48,8 @@ class ValueOffsets {
   }
 
   /**
-   * Returns the index under which the field or list item `name` of `parent` was recorded. If a field appears twice, the
-   * last one is returned.
+   * Finds the field or list item `name` inside the value `parent`, and returns its array index. If a field appears
+   * twice, the last one wins.
    */
   #childOf(parent: number, name: string | number): number | undefined {
     const end = this.#ends[parent] ?? 0;
@@ -68,16 +68,15 @@ export interface ParsedJson {
    */
   data: unknown;
   /**
-   * Returns the offset in the text of the value at `path`. With `key`, returns the offset of that field's name within
-   * the value. If the path does not exist, returns the offset of its nearest existing parent.
+   * Returns where the value at `path` starts in the text. If `key` is given, points to that field name inside the
+   * value. For a missing path, points to the nearest parent that exists.
    */
   offset(path: Path, key?: string): number;
-  /** The duplicate keys, each with the offset of its repetition. */
+  /** The keys that appear twice in one object. `offset` points to the later one. */
   repeated: { path: Path; key: string; offset: number }[];
   bigints: { path: Path; value: bigint; offset: number }[];
 }
 
-/** A JSON syntax error, with its error code and its offset in the text. */
 export class JsonSyntaxError extends Error {
   readonly fault: ErrorCode;
   readonly offset: number;
@@ -108,13 +107,12 @@ export function readJson(text: string): ParsedJson {
   return { data, repeated, bigints, offset: (path, key) => places.nearestOffset(path, key) };
 }
 
-/** A recursive descent parser for one text. `at` is the current offset. */
+/** A recursive descent JSON parser. `at` is the current offset in the text. */
 class JsonReader {
   places = new ValueOffsets();
   readonly repeated: ParsedJson["repeated"] = [];
   readonly bigints: ParsedJson["bigints"] = [];
   private readonly text: string;
-  /** Path of the value that is being read. */
   private readonly path: (string | number)[] = [];
   private at = 0;
 
@@ -133,7 +131,7 @@ class JsonReader {
     return isObject && /[{,]/.test(this.text[this.at] ?? "") ? this.objects() : this.fail(["end"]);
   }
 
-  /** Parses a sequence of top-level objects, such as JSON Lines, as an array. */
+  /** Parses several JSON objects in a row, as in JSON Lines, and returns them as an array. */
   private objects(): unknown[] {
     for (const found of [this.repeated, this.bigints]) found.length = 0;
     this.places = new ValueOffsets();
@@ -176,8 +174,8 @@ class JsonReader {
   }
 
   private object(): Record<string, unknown> {
-    // Create an object without a prototype. Object.create(null) is avoided, because V8 stores its result as a hash
-    // table, which takes several times the memory.
+    // Create an object without a prototype. `Object.create(null)` would take several times the memory, because V8
+    // stores it as a hash table.
     const object = Object.setPrototypeOf({}, null) as Record<string, unknown>;
     this.items("}", () => {
       const offset = this.at;
@@ -198,7 +196,7 @@ class JsonReader {
     return array.slice();
   }
 
-  /** Parses comma-separated items, from the opening bracket at the current offset to the bracket `close`. */
+  /** Parses the comma-separated items of an object or array, including its brackets. Calls `item` for each one. */
   private items(close: "}" | "]", item: () => void): void {
     this.at += 1;
     this.match(blank);

@@ -1,7 +1,4 @@
-/**
- * A very long YAML list that was counted without the YAML parser. The parser needs several seconds for a megabyte of
- * list items.
- */
+/** A YAML list that is too long to parse. The YAML parser needs several seconds for a megabyte of list items. */
 
 interface LongList {
   readonly count: number;
@@ -11,16 +8,14 @@ interface LongList {
 
 interface Extent {
   readonly count: number;
-  /** The offset just after the end of the YAML list. */
   readonly end: number;
 }
 
 /**
- * Removes an overlong list from a YAML text, so that the rest can be parsed quickly. If the top-level field `field` has
- * more than `maxItems` items, they are replaced with spaces. Returns undefined if the list is shorter, or if its items
- * cannot be counted without the YAML parser.
+ * Replaces the items of a very long YAML list with spaces, so that the rest of the text parses quickly. Returns
+ * undefined if the list has at most `maxItems` items, or is too complex to count.
  *
- * @param field the field's name, which must consist of letters only
+ * @param field the top-level field that holds the list; letters only
  */
 export function blankLongList(text: string, field: string, maxItems: number): LongList | undefined {
   if (text.length < 2 * maxItems) return undefined;
@@ -29,7 +24,7 @@ export function blankLongList(text: string, field: string, maxItems: number): Lo
   const start = head.index + head[0].length;
   const isFlow = text[start] === "[";
   const list = isFlow ? measureFlowList(text, start) : measureBlockList(text, start);
-  // Leave the list alone if it is short, or if it may define an anchor (`&`) that the rest of the document refers to.
+  // Keep a short list. Also keep a list that contains `&`, because it may define a YAML anchor that is used elsewhere.
   if (!list || list.count <= maxItems || text.slice(start, list.end).includes("&")) return undefined;
   const placeholder = `${isFlow ? "[]" : "- 0"} `.padEnd(list.end - start - 1);
   return { count: list.count, text: `${text.slice(0, start)}${placeholder}\n${text.slice(list.end)}` };
@@ -39,8 +34,8 @@ function measureBlockList(text: string, start: number): Extent | undefined {
   const lineStart = text.lastIndexOf("\n", start) + 1;
   const indent = text.slice(lineStart, start);
   if (indent.trim() !== "") return undefined;
-  // Matches a line that starts a new list item or ends the list. Such a line is indented no further than the list's
-  // dashes, and is not blank or a comment.
+  // Matches a line that starts a list item or ends the list. Skips blank lines, comments, and lines indented deeper
+  // than the list's dashes.
   const outerLine = new RegExp(`^( {0,${indent.length}})(?:(-)(?!\\S)|[^\\s#])`, "gm");
   outerLine.lastIndex = lineStart;
   let count = 0;
@@ -56,8 +51,8 @@ function measureFlowList(text: string, start: number): Extent | undefined {
   token.lastIndex = start;
   let [count, depth] = [1, 0];
   for (let found = token.exec(text)?.[0]; found !== undefined; found = token.exec(text)?.[0]) {
-    // Stop counting at a comment, a single-quoted string or a string with escapes. Commas and brackets inside them
-    // would make the count wrong.
+    // Give up at a comment, a single-quoted string or a string with escapes. A comma inside one would be miscounted as
+    // a list separator.
     if (found === '"' || found === "'" || found === "#") return undefined;
     if (found === "[" || found === "{") depth++;
     else if (found === "," && depth === 1) count++;

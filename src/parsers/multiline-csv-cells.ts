@@ -1,9 +1,9 @@
-/** Matches a line break, or a whole cell in double quotes with a separator on at least one side. */
+/** Matches a line break, or a CSV cell in double quotes. The cell must be next to a comma, semicolon or tab. */
 const breakOrCell = /\n|(?<=[,;\t])"[^"]*(?:""[^"]*)*"(?=[,;\t]|$)|^"[^"]*(?:""[^"]*)*"(?=[,;\t])/gm;
 
 /**
- * Returns CSV with each row on one line: a line break in a quoted cell becomes a space.
- * Empty lines follow such a row, so that later rows keep their line numbers.
+ * Replaces line breaks inside quoted CSV cells with spaces, so that each row is one line. Adds an empty line after the
+ * row for each removed break, so that later rows keep their line numbers.
  */
 export function joinQuotedLines(text: string): string {
   if (!text.includes('"')) return text;

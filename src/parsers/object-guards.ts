@@ -1,9 +1,8 @@
-/** Returns true for an object that is not an array. */
 export function isMapping(input: unknown): input is Record<string, unknown> {
   return typeof input === "object" && input !== null && !Array.isArray(input);
 }
 
-/** Returns a parsed value as an object, or an empty object if it is not a mapping. */
+/** Returns `value` if it is an object with fields. For anything else, including an array, returns `{}`. */
 export function fieldsOf(value: unknown): Record<string, unknown> {
   return isMapping(value) ? value : {};
 }

@@ -10,7 +10,7 @@ export interface Property {
   column: number;
 }
 
-/** The characters that count as whitespace: all Unicode whitespace, or only the three that Java accepts. */
+/** Two definitions of whitespace: any Unicode whitespace, or only Java's space, tab and form feed. */
 const whitespace = { any: "\\s", java: " \\t\\f" } as const;
 
 /**

@@ -3,8 +3,7 @@
 export type ServerRole = "leader" | "follower" | "observer" | "standalone" | "read-only";
 
 /**
- * A server's state, according to its response to a status command such as `srvr`. Besides the roles, there are three
- * values:
+ * A server's state, as shown by a status command such as `srvr`. It is a role such as "leader", or one of these:
  * - "not-serving": the server runs but does not serve requests
  * - "refused": the command is not whitelisted
  * - "alive": the server runs, but the response does not show its role
@@ -15,8 +14,8 @@ const roles = "(leader|follower|observer|standalone|read-only)";
 const refused = /^(\w{4}) is not executed because it is not in the whitelist/;
 
 /**
- * Patterns that recognize a server's state in a line of its status response. Each is paired with the state that it
- * means. "role" means that the pattern captures the state, such as "leader".
+ * Pairs of a server state and the pattern that detects it in a status response. For "role", the state is the word that
+ * the pattern captures, such as "leader".
  */
 const modes: readonly (readonly [ServerMode | "role", RegExp])[] = [
   ["not-serving", /This ZooKeeper instance is not currently serving requests/],
@@ -28,8 +27,8 @@ const modes: readonly (readonly [ServerMode | "role", RegExp])[] = [
 ];
 
 /**
- * Returns the server's role or status from one line of its response to a status command, or undefined if the line shows
- * neither.
+ * Reads the server's state, such as "leader", from one line of a status response. Returns undefined if the line shows
+ * no state.
  */
 export function parseServerMode(line: string): ServerMode | undefined {
   for (const [mode, pattern] of modes) {
@@ -39,12 +38,9 @@ export function parseServerMode(line: string): ServerMode | undefined {
   return undefined;
 }
 
-/**
- * The values in a server's response to a status command such as `srvr` or `mntr`. A value that the response does not
- * contain is absent.
- */
+/** The values found in a server's response to a status command such as `srvr` or `mntr`. */
 export interface StatusFields {
-  /** The last zxid that the server has processed. It may have logged later ones. */
+  /** The last zxid that the server has processed. Its transaction log may already contain newer ones. */
   zxid?: bigint;
   /** The number of znodes. */
   nodes?: number;
@@ -68,7 +64,7 @@ const counts = [
   ["outstanding", /^Outstanding: (\d+)|"outstanding_requests" ?: ?(\d+)/],
 ] as const;
 
-/** Returns the values, such as the zxid, in one line of a server's response to a status command. */
+/** Extracts values such as the zxid from one line of a status response. */
 export function parseStatusFields(line: string): StatusFields {
   const fields: StatusFields = {};
   const zxid = /^Zxid: (0x[0-9a-f]+)|"last_processed_zxid" ?: ?(\d{1,20})/.exec(line);

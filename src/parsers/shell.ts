@@ -7,8 +7,8 @@ const assignment = /^\s*(?:export +|local +|readonly +)?(\w+)=(?:"([^"$`]*)"|'([
 const loop = /\bfor (\w+) in ([^;]+?) *(?:; *do\b.*)?$/;
 
 /**
- * Substitutes shell variables in the command on lines `from` to `to`, using the assignments on earlier lines. If the
- * command is inside a `for` loop, returns one copy of it for each iteration.
+ * Expands the shell variables in the command on lines `from` to `to`. The values come from earlier lines. Inside a
+ * `for` loop, returns one copy of the command per iteration.
  */
 export function unrollLoop(lines: readonly string[], from: number, to: number): string[][] {
   const own = lines.slice(from, to + 1);
@@ -27,7 +27,7 @@ export function unrollLoop(lines: readonly string[], from: number, to: number): 
 }
 
 function expandLine(line: string, values: readonly (readonly [string, string])[]): string {
-  // Collect the shell variables. If one is assigned several times, the last value wins.
+  // If a shell variable is assigned several times, the last value wins.
   const known = new Map(values);
   const named = expandVariables(line, known);
   return named.replace(/\$\(\( *(\w+) *([+-]) *(\w+) *\)\)/g, (written, one: string, sign: string, other: string) => {

@@ -31,13 +31,12 @@ export interface Row {
   readonly cells: readonly Cell[];
   /** The line number, counted from 1. */
   readonly line: number;
-  /** True if the row's line contains at least one cell separator. */
   readonly isSeparated: boolean;
 }
 
 /**
- * Builds a table row from the given cell values, for input that is not laid out as a table. Errors about any of the
- * cells will point to offset `at` in `text`.
+ * Builds a table row from plain strings, for input that is not a table. Every cell gets the position `at` in `text`,
+ * for error messages.
  */
 export function rowFromCells(text: string, at: number, cells: readonly string[]): Row {
   const place = positionAt(text, at);
@@ -60,7 +59,7 @@ export function parseRow(written: string, number: number, { pattern, isFrame }: 
     const indent = cell.length - cell.trimStart().length;
     cells.push({ text: stripCellMarkup(cell.trim()), line: number, column: begin + indent + 1 });
   };
-  // Find the separators, skipping quoted cells, which may contain the separator.
+  // Split the line at each separator, except inside a quoted cell.
   for (const { 0: part, index } of line.matchAll(new RegExp(`"(?:[^"]|"")*"|${pattern.source}`, "gu"))) {
     if (part.startsWith('"')) continue;
     add(index);

@@ -1,13 +1,12 @@
 /**
- * Turns YAML syntax errors into clear error messages. The YAML parser's own messages use grammar terms, and it often
- * reports several errors for one typo.
+ * Turns YAML syntax errors into clear messages. The YAML parser's own messages are technical, and it often reports
+ * several errors for one typo.
  */
 import type { YAMLError } from "yaml";
 import type { ErrorCode } from "../errors/error-codes.ts";
 import { escapeControlCharacters, quote } from "../errors/quote-value.ts";
 import { maxDepth } from "../text/json-depth.ts";
 
-/** An error in a YAML text, with its offset. */
 export interface YamlProblem {
   readonly offset: number;
   readonly fault: ErrorCode;
@@ -22,8 +21,8 @@ const asciiEquivalents: Readonly<Record<string, string>> = {
 const fullWidth = new RegExp(`[${Object.keys(asciiEquivalents).join("")}]`);
 
 /**
- * Finds the first punctuation typo that YAML would silently read as text: a full-width character, `=` instead of `:`,
- * or a missing space after `:` or `-`.
+ * Finds the first punctuation typo that YAML would accept as plain text. Examples: `leader=3`, `leader:3`, or a
+ * full-width colon.
  */
 export function findPunctuationTypo(text: string, fields: ReadonlySet<string>): YamlProblem | undefined {
   let offset = 0;
@@ -123,7 +122,7 @@ function nextField(text: string, offset: number): number {
   return found ? offset + found.index + 1 : offset;
 }
 
-/** Returns the offset of the last quotation mark before `offset`, which is the one that was never closed. */
+/** Returns the offset of the last quotation mark before `offset`. It is used to locate an unclosed string. */
 function quoteBefore(text: string, offset: number): number {
   return Math.max(text.lastIndexOf('"', offset - 1), text.lastIndexOf("'", offset - 1), 0);
 }

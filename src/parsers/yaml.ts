@@ -9,18 +9,18 @@ export interface ParsedYaml {
   /** The parsed value, or undefined if there are errors. Integers beyond 2^53 are bigints. */
   data: unknown;
   errors: readonly YamlProblem[];
-  /** Set if the text is not valid YAML syntax, which may mean that it was never meant as YAML. */
+  /** Set if the text has a YAML syntax error. The text may then be in some other format. */
   isBroken?: true;
   /**
-   * Returns the offset in the text of the value at `path`. With `key`, returns the offset of that field's name within
-   * the value. If the path does not exist, returns the offset of its nearest existing parent.
+   * Returns where the value at `path` starts in the text. If `key` is given, points to that field name inside the
+   * value. For a missing path, points to the nearest parent that exists.
    */
   offset(path: Path, key?: string): number;
 }
 
 type Yaml = typeof import("./yaml-parser.ts");
 
-/** Limit on alias expansion. Nested aliases can expand one line to gigabytes. */
+/** Limits how often YAML aliases (`*name`) are expanded. Nested aliases can turn one line into gigabytes. */
 export const maxAliases = 1000;
 
 export async function readYaml(text: string): Promise<ParsedYaml> {
@@ -31,8 +31,8 @@ export async function readYaml(text: string): Promise<ParsedYaml> {
     intAsBigInt: true,
     merge: true,
     stringKeys: true,
-    // Turn off the YAML parser's check for duplicate keys. It takes quadratic time, which means seconds for a few
-    // thousand keys. `repeatedFields` finds the duplicates instead.
+    // The YAML parser needs seconds to check a few thousand keys for duplicates, so `repeatedFields` checks them
+    // instead.
     uniqueKeys: false,
     prettyErrors: false,
     logLevel: "error",
@@ -42,8 +42,8 @@ export async function readYaml(text: string): Promise<ParsedYaml> {
   if (syntaxErrors.length > 0) return { ...failed(...syntaxErrors), isBroken: true };
   try {
     const data = toPlainData(document.toJS({ maxAliasCount: maxAliases }));
-    // Check the nesting depth again, on the parsed value. The earlier check of the raw text can miss nesting that is
-    // hidden by aliases or by brackets in strings.
+    // Check the nesting depth of the parsed value too. Aliases, or brackets inside strings, can fool a check of the raw
+    // text.
     if (isValueTooDeep(data)) return failed({ offset: 0, fault: ["deepYaml", maxDepth] });
     return { data, errors: [], offset: (path, key) => nearestOffset(yaml, document, path, key) };
   } catch (error) {
@@ -74,8 +74,8 @@ function repeatedFields(yaml: Yaml, node: unknown): YamlProblem[] {
 }
 
 /**
- * Returns the offset at which a YAML text is nested deeper than `maxDepth`, or undefined if it never is. Brackets,
- * repeated list dashes and indentation all count, even inside quotes.
+ * Returns the offset where a YAML text is first nested deeper than `maxDepth`, or undefined. Counts brackets, list
+ * dashes and indentation, even inside quotes.
  */
 function tooDeep(text: string): number | undefined {
   const dashes = text.search(new RegExp(`(?:[-?:][ \\t]+){${maxDepth + 1}}`));
@@ -106,7 +106,8 @@ function tooIndented(text: string): number | undefined {
 class AliasInItself extends Error {}
 
 /**
- * Copies parsed data, converting bigints to numbers if they fit exactly. Objects shared through aliases stay shared.
+ * Copies parsed YAML and converts small bigints to numbers. An object that several aliases refer to is copied only
+ * once.
  */
 function toPlainData(value: unknown, copies = new Map<object, unknown>()): unknown {
   if (typeof value === "bigint") {
@@ -143,7 +144,9 @@ function start(yaml: Yaml, node: unknown): number | undefined {
   return yaml.isNode(node) ? node.range?.[0] : undefined;
 }
 
-/** Returns the key and value nodes of a map field, or the node of a list item. An alias is resolved to its anchor. */
+/**
+ * Looks up the field name or list index `part` in the YAML node `parent`. If `parent` is an alias, follows it first.
+ */
 function child(
   yaml: Yaml,
   document: Document,

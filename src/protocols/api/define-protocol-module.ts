@@ -1,13 +1,13 @@
 /**
- * Bundles a protocol's rules (its simulation) with its presenter (its tables and explanation). The protocol's extension
- * of the scenario format is defined separately.
+ * Bundles a protocol's algorithm with its presenter, which renders the tables and the explanation. The protocol's
+ * scenario options are defined separately.
  */
 
 import type { Message, Protocol, UntimedEvent } from "../../simulation/protocol-runner/protocol-interface.ts";
 import type { OwnEvent } from "../../trace/format/protocol-events.ts";
 import type { Fact, Presenter } from "./presenter-interface.ts";
 
-/** A protocol's rules and presenter, with their protocol-specific types erased. */
+/** A protocol's algorithm and presenter. They are typed with `any`, so that all protocols fit one interface. */
 export interface ProtocolModule {
   // biome-ignore lint/suspicious/noExplicitAny: only the protocol itself knows its types
   readonly protocol: Protocol<any, any, any, any>;
@@ -15,7 +15,7 @@ export interface ProtocolModule {
   readonly presenter: Presenter<any, any>;
 }
 
-/** Checks at compile time that the rules and the presenter use the same event type, then erases the types. */
+/** Bundles a protocol's algorithm and presenter. The compiler checks that both use the same event type. */
 export function defineProtocolModule<
   S,
   M extends Message,

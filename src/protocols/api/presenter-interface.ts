@@ -1,4 +1,4 @@
-/** The interface through which a protocol provides the schemas of its trace events, its tables and its explanation. */
+/** The interface that each protocol implements to validate, print and explain its traces. */
 import type { Summary } from "../../compare/run-summary-type.ts";
 import { protocolMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
@@ -10,34 +10,28 @@ import type { LineSchema } from "../../trace/format/schema.ts";
 import type { Segment } from "../../trace/view/indexed-trace.ts";
 
 /**
- * The data of one sentence of an explanation, independent of language. `kind` selects the message that formats it, and
- * the other fields are the message's parameters.
+ * One sentence of an explanation, as data that can be printed in any language. `kind` selects the message, and the
+ * other fields fill it in.
  */
 export interface Fact {
   readonly kind: string;
 }
 
 /**
- * One entry of an explanation: the data of a sentence (`fact`) and the numbers of the trace lines that it is based on.
- * The trace's header is line 1.
+ * One sentence of an explanation (`fact`), with the numbers of the trace lines that prove it. The trace's header is
+ * line 1.
  */
 export interface Statement<F extends Fact> {
   readonly fact: F;
   readonly lines: readonly number[];
 }
 
-/** One section of an explanation: a heading, such as a scenario step or a Raft term, and the entries below it. */
+/** One section of an explanation: a heading, such as a scenario step, and the sentences below it. */
 export interface Part<F extends Fact> {
   readonly heading: F;
-  /**
-   * If this section of the explanation describes a scenario step, the step's start time in ms. Times within the section
-   * are relative to it.
-   */
+  /** The start time, in ms, of the scenario step that this section describes. The section's times count from here. */
   readonly at?: number;
-  /**
-   * The entries of this section of the explanation, one per sentence. An optional label, such as a sid, is printed
-   * before the sentence.
-   */
+  /** The sentences of this section. A `label`, such as a sid, is printed before its sentence. */
   readonly told: readonly (Statement<F> & { readonly label?: string })[];
 }
 
@@ -45,30 +39,27 @@ export interface ProtocolExplanation<F extends Fact> {
   /** The main answer: which server leads and by which rule, or why there is no leader. */
   readonly answer: Statement<F>;
   readonly parts: readonly Part<F>[];
-  /**
-   * The explanation's closing notes: how current releases differ from the articles that describe the protocol, and what
-   * the simulation omits.
-   */
+  /** The notes at the end of the explanation: what has changed in current releases, and what the simulation omits. */
   readonly today: readonly F[];
 }
 
 /**
- * The functions that turn the data of an explanation (`Fact`) into sentences, one per `kind`. The type ensures that
- * every language covers every kind.
+ * For each kind of `Fact`, a function that formats it as a sentence. The type forces every language to cover every
+ * kind.
  */
 export type FactMessages<F extends Fact> = { readonly [K in F["kind"]]: (fact: Extract<F, { kind: K }>) => string };
 
 /**
- * The functions that turn the data of an explanation (`Fact`) into the sentences of the short explanation. A kind
- * without a function uses the sentence of the full explanation. A function returns undefined to omit its sentence.
+ * Functions that format a `Fact` for the short explanation. A function can return undefined to omit the sentence. If a
+ * kind has no function, the full explanation's sentence is used.
  *
- * `isNew(rule)` returns true only on the first call for a rule, so that each rule is explained once.
+ * `isNew(rule)` is true only the first time, so that each election rule is explained once.
  */
 export type ShortFactMessages<F extends Fact> = {
   readonly [K in F["kind"]]?: (fact: Extract<F, { kind: K }>, isNew: (rule: string) => boolean) => string | undefined;
 };
 
-/** A sentence of the explanation (`text`) that applies to all of the servers in `sids`. */
+/** One sentence that applies to several servers. */
 export interface ServerGroupFact {
   readonly sids: readonly number[];
   readonly text: string;
@@ -80,9 +71,7 @@ export type Section<E extends OwnEvent> = Segment<ProtocolEvent<E>>;
 export interface BoardOptions {
   readonly language: Language;
   readonly signs: Symbols;
-  /**
-   * Whether the election table shows every scenario step in full, instead of shortening a long run to fit the screen.
-   */
+  /** Whether to show every scenario step in full. Otherwise a long election table is shortened to fit the screen. */
   readonly full: boolean;
   /** If set, the election table shows only this scenario step (numbered from 1). */
   readonly step: number | undefined;
@@ -93,8 +82,8 @@ export interface BoardOptions {
 /**
  * Renders and explains the traces of one protocol.
  *
- * @template E the type of the trace events that only this protocol emits
- * @template F the type of the data from which the sentences of its explanation are formatted
+ * @template E the protocol's own trace events
+ * @template F the sentences of its explanation, as data
  */
 export interface Presenter<E extends OwnEvent, F extends Fact> {
   /** Schemas of the trace events that only this protocol emits. */
@@ -113,12 +102,12 @@ export interface Presenter<E extends OwnEvent, F extends Fact> {
   explain(trace: ProtocolTrace<E>): ProtocolExplanation<F>;
   words(language: Language): FactMessages<F>;
   /**
-   * The protocol's messages for the short explanation. If this field is present, `explain` prints the short explanation
-   * unless `--full` or `--source` is given.
+   * Provides the short explanation. If this is set, the `explain` command is short unless the user passes `--full` or
+   * `--source`.
    */
   readonly short?: {
     words(language: Language): ShortFactMessages<F>;
-    /** Returns sentences that explain, for each server that is not the leader at the end, why it is not. */
+    /** Returns sentences that say why each losing server is not the leader. */
     others(trace: ProtocolTrace<E>, language: Language): readonly ServerGroupFact[];
   };
   /** Summarizes a trace for `compare`. The trace may lack `message` events. */

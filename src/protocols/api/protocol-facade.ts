@@ -20,7 +20,10 @@ export type Source =
       /** Name of the file or stream that the trace is read from, for error messages. */
       readonly name: string;
       readonly protocol: string;
-      /** Batches of trace lines, header first. A truncated trace yields its usable lines and then throws. */
+      /**
+       * The trace's lines in batches, starting with the header. If the trace is cut off, iteration throws after the
+       * last usable line.
+       */
       readonly lines: AsyncIterable<readonly NumberedTraceLine<AnyLine>[]>;
     };
 
@@ -40,7 +43,6 @@ export interface TableOptions {
   readonly command?: string | undefined;
 }
 
-/** Options of the `explain` command. */
 export interface ExplainOptions {
   /**
    * The output format of `explain`. There are two JSON formats: `document` has the same shape for all protocols, and
@@ -56,28 +58,22 @@ export interface ExplainOptions {
   /** Print the full explanation, including every vote comparison. */
   readonly full?: true | undefined;
   readonly step?: number | undefined;
-  /**
-   * After each sentence of the explanation, list the trace lines that it is based on and the matching methods in the
-   * real software's source code.
-   */
+  /** Show the evidence for each sentence: the trace lines, and the methods in the real software's source code. */
   readonly source?: true | undefined;
 }
 
-/** Callbacks that `explain` needs from the application, for handling scenarios and reporting to the user. */
+/** Functions that the application passes to `explain`. */
 export interface ExplainTools {
-  /** Returns the output style. It is a function so that messages are loaded only for text output. */
+  /** Returns the style for text output. It is a function so that JSON output does not have to load translations. */
   readonly style: () => Style;
   readonly normalize: (description: Description) => Cluster;
   readonly applyChanges: (cluster: Cluster, changes: readonly Change[]) => Cluster;
   /**
-   * Returns command-line arguments that reproduce the cluster. If arguments cannot describe it, returns the text of a
-   * scenario file instead.
+   * Returns the command-line arguments that describe the cluster. If that is not possible, returns the text of a
+   * scenario file.
    */
   readonly argumentsFor: (cluster: Cluster) => readonly string[] | string;
-  /**
-   * Tells the user that the trace is truncated after `line`, and that the scenario in the trace's header is therefore
-   * simulated again.
-   */
+  /** Tells the user that the trace is cut off after `line`, so its scenario is simulated again. */
   readonly runsAgain: (line: number) => void;
 }
 
@@ -85,19 +81,13 @@ export interface ExplainResult {
   readonly text: string;
   /** False if the scenario has an expectation that was not met. */
   readonly met: boolean;
-  /**
-   * The leader and the servers' states at the end of the simulation. Present only if a cluster (not a trace) was given
-   * and the short explanation was printed.
-   */
+  /** The final leader and server states. Set only if the input was a cluster and the short explanation was printed. */
   readonly outcome?: Pick<AnyResult, "leader" | "servers">;
 }
 
 /** Collects a trace line by line and renders it once it is complete. */
 export interface TracePrinter {
-  /**
-   * Adds one line of the trace to the printer. Returns the rendered output after the trace's last line, and undefined
-   * before that.
-   */
+  /** Adds one line of the trace. Returns undefined until the last line, and then the rendered output. */
   add(line: AnyLine): string | undefined;
 }
 
@@ -107,8 +97,8 @@ export interface MeasuredRuns {
    * Simulates the cluster once and measures the run.
    *
    * @param seed the random seed for the network and the timers
-   * @param again true for every run after the first; such runs only contribute to the statistics
-   * @returns the measurements; `drawn` is true if randomness was used, so another seed may give another result
+   * @param again true from the second run on; these runs are used only for statistics
+   * @returns the measurements; `drawn` is true if the run used randomness
    */
   run(seed: number, again?: true): { readonly run: Run; readonly drawn: boolean };
 }
@@ -117,11 +107,11 @@ export interface ProtocolService {
   readonly name: string;
   readonly questions: readonly ProtocolQueryOption[];
   /**
-   * Simulates the steps of the cluster's scenario. The same cluster always gives the same events and result.
+   * Simulates the cluster's scenario. The same cluster always gives the same events and result.
    *
    * @param emit called with each event as it happens
-   * @param options `keepsEvents`: the caller keeps the events in memory, which limits how many a `wait` step may add
-   * @throws InputError if the run exceeds the event limit, or a `wait` step would exceed it
+   * @param options set `keepsEvents` if the caller stores all events; this limits the events of a `wait` step
+   * @throws InputError if the run has, or would have, too many events
    */
   simulate(cluster: Cluster, emit?: (event: AnyEvent) => void, options?: { readonly keepsEvents: boolean }): AnyResult;
   /**

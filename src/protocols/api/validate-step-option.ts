@@ -1,9 +1,9 @@
 import { InputError } from "../../errors/input-error.ts";
 
 /**
- * Checks that the scenario step requested with `--step` exists in the trace.
+ * Validates the `--step` option.
  *
- * @throws InputError if the trace has fewer steps than the requested number
+ * @throws InputError if the trace does not have that many scenario steps
  */
 export function checkStep(step: number | undefined, { steps }: { readonly steps: readonly unknown[] }): void {
   if (step !== undefined && step > steps.length) {

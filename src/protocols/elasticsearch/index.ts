@@ -10,7 +10,7 @@ import { fullMessagesOf } from "./presenter/messages.ts";
 import { shortExplanation } from "./presenter/short-explanation.ts";
 import { renderSection } from "./presenter/tables-per-scenario-step.ts";
 
-/** The rules and presenter of Elasticsearch's Zen discovery. */
+/** Zen discovery, Elasticsearch's master election: its algorithm, tables and explanation. */
 export const elasticsearch = defineProtocolModule(zen, {
   schemas,
   columns: csvColumns,

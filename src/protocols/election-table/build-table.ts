@@ -2,11 +2,8 @@
  * Builds the election table for every protocol except ZooKeeper's own. The table shows an election on one screen, with
  * one column per server and time running downwards.
  *
- * This file builds the shared parts: the headline, the initial row, one row per step, rows for leader changes, notes on
- * overlapping leaders, and the closing line. It also collapses long runs and handles `--step` and `--full`.
- *
- * A protocol supplies the rest in a `BoardExtension`. Only `leaderTitle`, `above` and `below` are required. Without
- * `cell`, a running server is shown as leading, following, observing or waiting.
+ * This file builds what all protocols share, such as the headline and the rows for leader changes. Each protocol
+ * supplies the rest in a `BoardExtension`.
  */
 
 import { boardMessagesOf, protocolBoardMessagesOf } from "../../locales/index.ts";
@@ -33,8 +30,8 @@ import type { BoardExtension } from "./protocol-specific-content.ts";
 import { type BoardContext, buildChapter, type Chapter, cellsAt } from "./scenario-step-rows.ts";
 
 /**
- * Renders a trace as an election table, with the headline above it and the notes below it. The caller must have checked
- * that the scenario step `step` exists.
+ * Renders a trace as an election table, with a headline above and notes below. The caller must check that `step`
+ * exists.
  */
 export function renderProtocolBoard<E extends OwnEvent>(
   trace: ProtocolTrace<E>,
@@ -80,15 +77,12 @@ export function renderProtocolBoard<E extends OwnEvent>(
   ];
 }
 
-/**
- * An election table with more rows than this repeats the result below it, because the headline may have scrolled out of
- * view.
- */
+/** If the election table has more rows than this, the result is repeated below it. */
 const maxRowsWithoutRepeat = 12;
 
 /**
- * Returns the election table's first row, which shows the servers' states before the first scenario step shown. Returns
- * no row if no server had started by then.
+ * Returns the election table's first row, which shows the servers' initial states. Returns no row if no server has
+ * started yet.
  */
 function firstRow<E extends OwnEvent>([first]: readonly Chapter<E>[], context: BoardContext<E>): BoardRow[] {
   const { view, words } = context;
@@ -97,7 +91,7 @@ function firstRow<E extends OwnEvent>([first]: readonly Chapter<E>[], context: B
   return isUp ? [{ label: words.first, cells: cellsAt(index, context), line: view.lineBefore(index) }] : [];
 }
 
-/** Marks cells that are unchanged from the row above, so that they are dimmed. Also sanitizes all cell text. */
+/** Dims each cell that has the same text as the cell above it. Also sanitizes the text of all cells. */
 function dimUnchangedCells(rows: readonly BoardRow[]): BoardRow[] {
   return rows.map((row, at) => ({
     ...row,
@@ -109,8 +103,7 @@ function dimUnchangedCells(rows: readonly BoardRow[]): BoardRow[] {
 }
 
 /**
- * Builds the heading of a merged table column. Server headings such as "S1" and "S2" are combined into one list, and
- * any other headings follow it.
+ * Builds one heading for several merged columns. The servers come first, as one list, followed by any other headings.
  */
 function joinHeadings(heads: readonly string[], columns: (sids: readonly number[]) => string): string {
   const sids = heads.flatMap((head) => (/^S\d+$/.test(head) ? [Number(head.slice(1))] : []));

@@ -5,17 +5,14 @@ import type { OwnEvent } from "../../trace/format/protocol-events.ts";
 import { lineOf } from "../../trace/view/indexed-trace.ts";
 import type { Chapter } from "./scenario-step-rows.ts";
 
-/** Maximum number of rows of the election table that fit on a screen together with the text above and below it. */
+/** Maximum number of election table rows that fit on one screen, leaving room for the text around the table. */
 export const maxScreenRows = 20;
-/**
- * Number of scenario steps at the start of a long run that stay in the election table when the middle steps are
- * omitted.
- */
+/** When the election table omits the middle of a long run, it still shows this many steps at the start. */
 const leadingStepCount = 3;
 
 /**
- * Shortens the election table to fit the row limit `most`. The last election keeps all its rows, and every other
- * scenario step is reduced to one row.
+ * Shortens the election table to `most` rows. The last election keeps all its rows, and every other scenario step gets
+ * one row.
  */
 export function collapseChapters<E extends OwnEvent>(
   chapters: readonly Chapter<E>[],

@@ -21,8 +21,8 @@ export function describeOutcome<E extends OwnEvent>(
 }
 
 /**
- * Describes the scenario's only step, such as the leader's crash. The headline starts with this text if the scenario
- * has no title. Returns undefined unless exactly one step is shown.
+ * Describes what happens, such as the leader's crash, for the headline of a scenario without a title. Returns undefined
+ * unless exactly one scenario step is shown.
  */
 export function describeSubject<E extends OwnEvent>(
   chapters: readonly Chapter<E>[],
@@ -71,8 +71,8 @@ export function describeLeaderlessTime<E extends OwnEvent>(
 }
 
 /**
- * Returns a predicate that tests whether a period (such as a time without a leader) ends during the given scenario
- * steps. A period that never ends belongs to the last step of the trace.
+ * Returns a function that tests whether a period, such as a time without a leader, ends during the given scenario
+ * steps. A period that never ends belongs to the last step.
  */
 function endsIn<E extends OwnEvent>(
   chapters: readonly Chapter<E>[],
@@ -82,7 +82,7 @@ function endsIn<E extends OwnEvent>(
   return ({ ended }) => (ended ? ended.index >= from && ended.index < to : to === view.trace.events.length);
 }
 
-/** Returns the duration of a period of the trace in ms, or undefined if the period lasts to the end of the trace. */
+/** Returns a period's duration in ms, or undefined if it lasts to the end of the trace. */
 function lengthOf({ began, ended }: Span): number | undefined {
   return ended && ended.event.t - (began?.event.t ?? 0);
 }

@@ -1,29 +1,26 @@
 import type { AnyEvent } from "../../trace/format/protocol-events.ts";
 import type { Segment, TraceView } from "../../trace/view/indexed-trace.ts";
 
-/** A moment at which the set of leaders changes. */
+/** A moment at which a server becomes leader or stops leading. */
 export interface LeaderChange {
-  /** Index of the trace event with which this leader change begins. */
+  /** Index of the first trace event of this leader change. */
   readonly index: number;
   /**
-   * Index of the trace event at which the new leaders take over. It is later than `index` if the change begins with the
-   * old leader stepping down.
+   * Index of the trace event at which the new leader takes over. It is later than `index` if the old leader stepped
+   * down first.
    */
   readonly electedAt: number;
   readonly elected: readonly number[];
-  /** The sids of the servers that stopped leading in this leader change. */
+  /** The sids of the servers that stopped leading. */
   readonly left: readonly number[];
 }
 
-/**
- * If a new leader is elected within this many ms after the old one steps down, the election table shows both in one
- * row.
- */
+/** If one leader steps down and the next is elected within this many ms, both share one row of the election table. */
 const takeoverWindowMs = 100;
 
 /**
- * Finds the leader changes during one scenario step. Ignores a server that leads for less than 1 ms. Also ignores the
- * direct effect of the step itself, such as stopping a leader or resuming a paused leader.
+ * Finds the leader changes during one scenario step. Ignores a server that leads for less than 1 ms. Also ignores
+ * changes that the step itself makes, such as stopping or resuming a leader.
  */
 export function findLeaderChanges<E extends AnyEvent>(view: TraceView<E>, segment: Segment<E>): LeaderChange[] {
   const changes: (LeaderChange & { readonly t: number })[] = [];
@@ -44,8 +41,8 @@ export function findLeaderChanges<E extends AnyEvent>(view: TraceView<E>, segmen
 }
 
 /**
- * Finds the times at which a server starts or stops leading. Returns one entry per millisecond, with the indexes of the
- * first and last such trace event.
+ * Finds each millisecond in which a server starts or stops leading. `first` and `last` are the indexes of the trace
+ * events for these changes.
  */
 function findLeadershipBoundaries<E extends AnyEvent>(view: TraceView<E>, { from, to }: Segment<E>) {
   const moments = new Map<number, { readonly t: number; readonly first: number; last: number }>();

@@ -25,10 +25,7 @@ export interface BoardContext<E extends OwnEvent> {
   readonly own: ProtocolBoardMessages;
 }
 
-/**
- * A row of the election table that may not have its cells yet. Missing cells are filled in later, with the servers'
- * states just before the next row begins.
- */
+/** An election table row whose cells may still be missing. They are filled in later from the servers' states. */
 type PlannedRow = { readonly index: number; readonly label: string } | ProtocolRow;
 
 export function buildChapter<E extends OwnEvent>(
@@ -42,8 +39,8 @@ export function buildChapter<E extends OwnEvent>(
   const drafts: PlannedRow[] = [
     ...ownRows,
     ...changes.map(({ index: began, electedAt, elected, left }) => {
-      // Decide where to put the row for this leader change. The protocol may add rows (such as Raft terms) between the
-      // old leader stepping down and the new election. In that case, put the leader change after those rows.
+      // Keep the rows in time order. Rows for the election itself, such as Raft terms, must come before the row of the
+      // new leader.
       const isBetween = ownRows.some((row) => row.index >= began && row.index < electedAt);
       const index = isBetween ? electedAt : began;
       return { index, label: elected.length > 0 ? (part.elected ?? own.elected)(elected) : own.stepsDown(left) };
@@ -57,7 +54,7 @@ export function buildChapter<E extends OwnEvent>(
     const until = all[at + 1]?.index ?? segment.to;
     return { ...rowOf(draft, until, context), ...(within && { within }), line: view.lineBefore(until) };
   });
-  // Drop the last row of the scenario step, which says who still leads, if its cells are the same as in the row above.
+  // The step's last row says who still leads. Drop it if it only repeats the row above.
   if (last && "cells" in last && view.leadersAt(segment.to).length > 0 && isRepeated(rows)) rows.pop();
   return { segment, label, rows, elected: changes.flatMap(({ elected }) => elected).reverse() };
 }
@@ -97,8 +94,9 @@ function stepLabel<E extends OwnEvent>(
 }
 
 /**
- * Returns the cells of one row of the election table: the state of each column just before the trace event at `index`.
- * Cells in `instead` replace those of the servers with the same sid.
+ * Returns one row of election table cells, showing the state just before the trace event at `index`.
+ *
+ * @param instead cells that override the normal ones, by sid
  */
 export function cellsAt<E extends OwnEvent>(
   index: number,

@@ -2,11 +2,11 @@
  * One server running Curator 5.9's LeaderLatch or LeaderSelector. Each server creates an ephemeral sequential znode.
  * The owner of the lowest znode leads, and every other server watches the znode just before its own.
  *
- * Both recipes give up leadership when the connection is SUSPENDED (StandardConnectionStateErrorPolicy). For the
- * selector, this assumes a LeaderSelectorListenerAdapter that responds to interrupts.
+ * A leader gives up when its connection is SUSPENDED (StandardConnectionStateErrorPolicy). For LeaderSelector, this
+ * assumes a LeaderSelectorListenerAdapter that responds to interrupts.
  *
- * Simplification: after getting a new session, a server creates a znode immediately. Curator first looks for the old
- * one.
+ * After getting a new session, a simulated server creates a znode immediately. Real Curator first looks for its old
+ * znode.
  */
 import type { Input } from "../../../simulation/protocol-runner/protocol-interface.ts";
 import { clientStep, clientWithLeader, type SessionNews } from "../../zookeeper-based/algorithm/client-session.ts";
@@ -33,8 +33,8 @@ interface Draft {
 }
 
 /**
- * Handles one input of a server that takes part in the election, such as a message or a timer. Returns the server's new
- * state and the effects to carry out.
+ * Handles one input of a server, such as a message or a timer. Returns the new state and the effects, such as messages
+ * to send.
  */
 export function contenderStep(contender: Contender, input: Input<CuratorMessage>): ContenderStep {
   if (input.kind === "initial-leader") return withLeader(contender, input.leader, input.up);
@@ -50,7 +50,9 @@ export function contenderStep(contender: Contender, input: Input<CuratorMessage>
   return draft;
 }
 
-/** Returns the initial queue: the leader first, then the other running servers in sid order. */
+/**
+ * Returns the servers in the order of their initial znodes: the leader first, then the other running servers by sid.
+ */
 export function initialQueue(leader: number, up: readonly number[]): number[] {
   return [leader, ...up.filter((sid) => sid !== leader)];
 }
@@ -78,8 +80,8 @@ function withLeader(contender: Contender, leader: number, up: readonly number[])
 
 function onSessionChange(draft: Draft, news: SessionNews): void {
   if (draft.contender.role === "OBSERVING") {
-    // This server has left the election, but may still have a znode. That happens if a LeaderSelector was interrupted
-    // while disconnected. Delete the znode after reconnecting (LockInternals.deleteOurPathQuietly).
+    // A LeaderSelector that left the election while disconnected could not delete its znode. Delete it now
+    // (LockInternals.deleteOurPathQuietly).
     if (news === "reconnected") deleteZnode(draft);
     else if (news === "expired") draft.contender = { ...draft.contender, node: null };
     return;
@@ -94,8 +96,8 @@ function onSessionChange(draft: Draft, news: SessionNews): void {
       break;
     case "reconnected":
       if (draft.contender.creating) break;
-      // After reconnecting, a LeaderLatch keeps its place in the queue (LeaderLatch.handleStateChange). A
-      // LeaderSelector was interrupted by the lost connection, so it queues again.
+      // After reconnecting, a LeaderSelector loses its place in the queue. A LeaderLatch keeps its place
+      // (LeaderLatch.handleStateChange).
       if (selector) requeue(draft);
       else listQueue(draft);
       break;
@@ -120,7 +122,7 @@ function onReply(draft: Draft, reply: Reply): void {
       if (reply.path === draft.contender.before?.path) waitBehind(draft, reply.znode?.owner ?? null);
       break;
     case "failed":
-      // The preceding znode was already deleted, so check the queue again.
+      // The znode that this server wanted to watch is already gone, so read the queue again.
       if (reply.request === "get" && reply.path === draft.contender.before?.path) listQueue(draft);
       break;
     case "watch":
@@ -160,8 +162,8 @@ function becomeLeader(draft: Draft): void {
   if (options.recipe === "LeaderLatch") return;
   draft.contender = { ...draft.contender, turns: turns + 1 };
   emitEvent(draft, { type: "turn", sid: draft.contender.sid, change: "begins" });
-  // Start the timer that ends the server's turn as leader, but only for its first turn in a scenario step. A second
-  // turn lasts until the next step, or the servers would take turns forever.
+  // Only a server's first turn as leader in a scenario step is ended by a timer. Otherwise the servers would take turns
+  // forever.
   if (turns === 0) draft.effects.push({ kind: "timer", name: "turn", ms: options.turnMs });
 }
 
@@ -172,8 +174,8 @@ function waitBehind(draft: Draft, owner: number | null): void {
 }
 
 /**
- * Ends a LeaderSelector's turn as leader, when takeLeadership returns. Deletes its znode and, with autoRequeue, queues
- * again (LeaderSelector.doWork).
+ * Ends a LeaderSelector's turn as leader (LeaderSelector.doWork). The server deletes its znode. With autoRequeue, it
+ * then rejoins the queue.
  */
 function endTurn(draft: Draft): void {
   const { role, options } = draft.contender;
@@ -189,8 +191,8 @@ function requeue(draft: Draft): void {
 }
 
 /**
- * Resets the count of the server's turns as leader at the start of each scenario step. A server that led twice in the
- * previous step may still be leading without a timer. In that case, starts the timer that ends its turn.
+ * Resets the server's count of turns as leader. If it is still leading without a time limit, starts the timer that ends
+ * its turn.
  */
 function onScenarioStepStart(draft: Draft): void {
   const { role, options, turns } = draft.contender;
@@ -198,7 +200,7 @@ function onScenarioStepStart(draft: Draft): void {
   if (role === "LEADING" && turns > 1) draft.effects.push({ kind: "timer", name: "turn", ms: options.turnMs });
 }
 
-/** Gives up leadership, or stops waiting for the preceding znode. */
+/** Makes the server stop leading, or stop waiting in the queue. */
 function stopLeadingOrWaiting(draft: Draft, reason: "suspended" | "session-expired" | "closed"): void {
   const { role, sid, options } = draft.contender;
   if (role === "LEADING" && options.recipe === "LeaderSelector") {
@@ -211,9 +213,9 @@ function stopLeadingOrWaiting(draft: Draft, reason: "suspended" | "session-expir
 }
 
 /**
- * Handles the `close` command (LeaderLatch.internalClose). A latch releases its znode only on close or when its session
- * ends. It deletes the znode and then removes its watch (WatcherRemoveCuratorFramework.removeWatchers). An interrupted
- * selector leaves its watch in place (LockInternals).
+ * Handles the `close` command: the server leaves the election and deletes its znode (LeaderLatch.internalClose). A
+ * LeaderLatch then removes its watch (WatcherRemoveCuratorFramework.removeWatchers). A LeaderSelector does not
+ * (LockInternals).
  */
 function close(draft: Draft, sids: unknown): void {
   if (!Array.isArray(sids) || !sids.includes(draft.contender.sid)) return;

@@ -48,13 +48,13 @@ export const curator: Protocol<CuratorState, CuratorMessage, CuratorEvent, Curat
     return { state: role, leader: role === "LEADING" ? sid : null, behind: before?.owner ?? null };
   },
   quietMs({ options: { sessionTimeout, turnMs } }: Ensemble<CuratorOptions>) {
-    // Wait for one session timeout, so that an idle session can expire. Add two ping intervals, so that a reconnecting
-    // client can learn of the expiry.
+    // Wait long enough for a session to expire or a leader's turn to end. Add two ping intervals, so that a client can
+    // learn that its session expired.
     return Math.max(sessionTimeout, turnMs) + 2 * pingIntervalMs(sessionTimeout);
   },
   outcome,
-  // Tests whether the cluster is idle for good. A LeaderLatch is idle once the sessions are stable, because it only
-  // waits for replies and watches. A LeaderSelector never counts as idle, because a timer ends each turn as leader.
+  // Tests whether nothing more will happen. With LeaderLatch, that is true once the sessions are stable. With
+  // LeaderSelector it is never true, because the servers keep taking turns.
   atRest(view, { options }, latencyMs) {
     const { states } = view;
     const service = states.get("zookeeper");
@@ -123,11 +123,11 @@ function nameOf(path: string): string {
 }
 
 /**
- * Determines the result of a Curator election. The leader is the running server that owns the first znode and considers
- * itself leader.
+ * Determines the result of a Curator election. The leader must be running, own the first znode, and consider itself
+ * leader.
  *
- * `eligible` lists the servers that could be leader. Only running servers that can reach ZooKeeper qualify. The list
- * holds the first such server in the queue, or all such servers if none is queued yet.
+ * `eligible` holds the first queued server that is running and can reach ZooKeeper. If there is none, it lists every
+ * running server that could join the queue.
  */
 function outcome(
   { states, running, reachable }: ClusterView<CuratorState>,

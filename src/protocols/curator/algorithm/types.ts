@@ -8,23 +8,23 @@ export interface CuratorOptions {
   readonly recipe: "LeaderLatch" | "LeaderSelector";
   /** The session timeout in ms, as granted by the ZooKeeper server. */
   readonly sessionTimeout: number;
-  /** How long a server leads before it hands over, in ms: the duration of takeLeadership (LeaderSelector only). */
+  /** How long each server stays leader, in ms (LeaderSelector only). This is the duration of takeLeadership. */
   readonly turnMs: number;
   /** Whether a server rejoins the queue after its turn as leader (LeaderSelector only). */
   readonly autoRequeue: boolean;
 }
 
 /**
- * Curator asks for 60 s (CuratorFrameworkFactory.DEFAULT_SESSION_TIMEOUT_MS). A ZooKeeper server grants 2 to 20 ticks
- * (ZooKeeperServer.getMinSessionTimeout, getMaxSessionTimeout), which is 4 to 40 s with the usual tickTime of 2 s.
+ * Curator asks for a 60 s session timeout, but ZooKeeper grants at most 20 ticks: 40 s with the usual tickTime. See
+ * CuratorFrameworkFactory.DEFAULT_SESSION_TIMEOUT_MS and ZooKeeperServer.getMaxSessionTimeout.
  */
 export const defaultSessionTimeoutMs = 40_000;
 
 export type CuratorMessage = Request | Reply;
 
 /**
- * The state of a server in a Curator election. OBSERVING means that it has left the election: it was closed, or it has
- * led once and does not rejoin the queue.
+ * The state of a server in a Curator election. OBSERVING means that the server has left the election, for example after
+ * `close`.
  */
 export type Role = "LOOKING" | "FOLLOWING" | "LEADING" | "OBSERVING" | "DOWN";
 
@@ -37,9 +37,9 @@ export interface Contender {
   readonly role: Role;
   /** Path of this server's znode, or null if it has none or has not received the path yet. */
   readonly node: string | null;
-  /** Whether a request to create the znode is awaiting its reply. */
+  /** Whether this server has asked ZooKeeper to create its znode and is waiting for the reply. */
   readonly creating: boolean;
-  /** The preceding znode in the queue, which this server watches, and its owner. */
+  /** The znode just ahead of this server in the queue. This server watches it. */
   readonly before: { readonly path: string; readonly owner: number | null } | null;
   /** Number of times that this server has become leader in the current scenario step (LeaderSelector only). */
   readonly turns: number;
@@ -82,16 +82,16 @@ export type CuratorEvent = ZnodeEvent | QueueEvent | TurnEvent | CuratorRoleEven
 export type CuratorEffect = Effect<CuratorMessage, CuratorEvent>;
 export type CuratorStep = Step<CuratorState, CuratorMessage, CuratorEvent>;
 
-/** Returns the path of the znode under which the servers queue. */
+/** Returns the parent path of the znodes that form the election queue. */
 export function parentOf({ recipe }: CuratorOptions): string {
   return recipe === "LeaderLatch" ? "/latch" : "/selector";
 }
 
 /**
- * Returns the path prefix of the queue znodes (LeaderLatch.LOCK_NAME, InterProcessMutex.LOCK_NAME).
+ * Returns a queue znode's path without its sequence number (LeaderLatch.LOCK_NAME, InterProcessMutex.LOCK_NAME).
  *
- * Real Curator also prepends `_c_<UUID>-`, so that it can find its znode after a lost reply (ProtectedUtils). This does
- * not affect the order, which depends only on the trailing number (LockInternals.getSortedChildren).
+ * Real Curator starts the name with `_c_<UUID>-`, to find its znode after a lost reply (ProtectedUtils). The order
+ * depends only on the sequence number (LockInternals.getSortedChildren).
  */
 export function prefixOf(options: CuratorOptions): string {
   return `${parentOf(options)}/${options.recipe === "LeaderLatch" ? "latch-" : "lock-"}`;

@@ -47,8 +47,8 @@ function wasInterrupted(trace: CuratorTrace): boolean {
 }
 
 /**
- * Returns "again" if servers that use Curator's LeaderSelector rejoin the queue after leading, and "once" if they do
- * not. Returns null if the scenario uses LeaderLatch.
+ * Returns whether a LeaderSelector rejoins the queue after leading ("again") or not ("once"). Returns null for
+ * LeaderLatch.
  */
 function requeueModeOf(trace: CuratorTrace): RequeueMode | null {
   const { recipe, autoRequeue } = optionsOf(trace);
@@ -85,8 +85,8 @@ function partOf(trace: CuratorTrace, step: CuratorStep, inTurns: RequeueMode | n
     ...(inTurns
       ? turnFacts(step, options.turnMs, inTurns)
       : [...wakeUpFacts(step), ...newLeaderFacts(step), ...waitingFacts(step)]),
-    // With LeaderSelector, passing leadership to the next server always leaves a few ms without a leader. Report only
-    // gaps longer than one turn as leader, which mean that a server failed.
+    // With LeaderSelector, every normal handover leaves a few ms without a leader. Report only gaps longer than
+    // `turnMs`, which mean that a server failed.
     ...leaderlessGapFacts(trace, step).filter(
       ({ fact }) => !inTurns || (fact.kind === "gap" && fact.ms > options.turnMs),
     ),
@@ -101,10 +101,7 @@ function queueFacts({ events, lineOf }: CuratorStep): Statement<CuratorFact>[] {
   return sids.length === 0 ? [] : [{ fact: { kind: "line", sids }, lines: [lineOf(at)] }];
 }
 
-/**
- * Returns the explanation's entries about leaders that gave up after losing their connection, and about servers that
- * closed their latch or selector.
- */
+/** Reports leaders that gave up after losing their connection, and servers that left the election with `close`. */
 function stopFacts({ events, lineOf, start, step }: CuratorStep, silence: number): Statement<CuratorFact>[] {
   const resumed = parseSidList(step.action["resume"]);
   return (events as readonly TracedCuratorEvent[]).flatMap((event, at): Statement<CuratorFact>[] => {
@@ -121,9 +118,7 @@ function stopFacts({ events, lineOf, start, step }: CuratorStep, silence: number
   });
 }
 
-/**
- * Returns one explanation entry for each znode that was deleted from the queue, naming the servers whose watches fired.
- */
+/** Reports each znode that was deleted from the queue, and which servers' watches fired. */
 function wakeUpFacts({ events: any, lineOf }: CuratorStep): Statement<CuratorFact>[] {
   const events = any as readonly TracedCuratorEvent[];
   return events.flatMap((event, at): Statement<CuratorFact>[] => {
@@ -151,7 +146,7 @@ function newLeaderFacts({ events: any, lineOf, start }: CuratorStep): Statement<
   });
 }
 
-/** Returns an explanation entry for each server that starts watching the znode ahead of its own in the queue. */
+/** Reports each server that starts watching the znode ahead of it in the queue. */
 function waitingFacts({ events: any, lineOf }: CuratorStep): Statement<CuratorFact>[] {
   const events = any as readonly TracedCuratorEvent[];
   return events.flatMap((event, at): Statement<CuratorFact>[] => {
@@ -167,20 +162,19 @@ function waitingFacts({ events: any, lineOf }: CuratorStep): Statement<CuratorFa
 function turnFacts({ events: any, lineOf }: CuratorStep, ms: number, inTurns: RequeueMode): Statement<CuratorFact>[] {
   const events = any as readonly TracedCuratorEvent[];
   const began = events.flatMap((event, at) => (event.type === "turn" ? [{ event, line: lineOf(at) }] : []));
-  // List the servers in the order in which they lead, beginning with the server that was leading when the scenario step
-  // began.
+  // List the servers in the order in which they lead, including the leader at the start of the scenario step.
   const order = began.filter(({ event }, at) => event.change === "begins" || at === 0).map(({ event }) => event.sid);
   const last = began.at(-1)?.event;
   if (order.length === 0) return [];
-  // Find the server that leads for the second time in this scenario step, if any. It stays leader until the next step.
+  // A server that becomes leader twice in one scenario step stays leader until the next step. Find that server.
   const turnsOfLast = began.filter(({ event }) => event.change === "begins" && event.sid === last?.sid).length;
   const holds = last?.change === "begins" && turnsOfLast > 1 ? last.sid : null;
   return [{ fact: { kind: "turns", order, ms, holds, inTurns }, lines: began.map(({ line }) => line) }];
 }
 
 /**
- * Summarizes a Curator trace for `compare`. With LeaderSelector, each turn as leader counts as one election attempt.
- * With LeaderLatch, an attempt is counted each time a server checks whether it is first in the queue.
+ * Summarizes a Curator trace for `compare`. One election attempt is one turn as leader (LeaderSelector), or one check
+ * of the queue (LeaderLatch).
  */
 export function summarize(trace: CuratorTrace): Summary {
   const events = trace.events as readonly TracedCuratorEvent[];
@@ -199,8 +193,10 @@ export function summarize(trace: CuratorTrace): Summary {
 }
 
 /**
- * Returns true for an event that results from a server checking its position in the queue. After such a check, the
- * server becomes leader, sets a watch, or finds that the preceding znode is already gone.
+ * Whether the event shows that a server checked its place in the queue. A check has one of three results:
+ * - the server becomes leader
+ * - it watches the znode ahead of it
+ * - it finds that this znode is already gone
  */
 function isLeadershipCheck(event: TracedCuratorEvent): boolean {
   if (event.type === "state") return event.to === "LEADING";

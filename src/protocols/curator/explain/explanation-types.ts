@@ -7,26 +7,23 @@ export type CuratorTrace = ProtocolTrace<TracedCuratorEvent>;
 
 export type CuratorFact =
   | SessionFact
-  /**
-   * Server `leader` leads because it owns the first znode in the queue. `inTurns` says whether a LeaderSelector rejoins
-   * the queue after leading; it is null for a LeaderLatch.
-   */
+  /** Server `leader` leads because it owns the first znode in the queue. `inTurns` is null for a LeaderLatch. */
   | { readonly kind: "leads"; readonly leader: number; readonly znode: string; readonly inTurns: RequeueMode | null }
   /** There is no leader. `down`: all servers are down. `empty`: the queue is empty. */
   | { readonly kind: "nobody"; readonly down: boolean; readonly empty: boolean }
   /** The servers in Curator's queue when the scenario step begins, in order. */
   | { readonly kind: "line"; readonly sids: readonly number[] }
   /**
-   * The znode of server `gone` was deleted. `woken` lists the servers that were watching it. `asleep` is the number of
-   * other servers in the queue.
+   * The znode of server `gone` was deleted, which notified the servers in `woken`. `asleep` counts the queued servers
+   * that were not notified.
    */
   | { readonly kind: "woken"; readonly gone: number; readonly woken: readonly number[]; readonly asleep: number }
   | { readonly kind: "first"; readonly sid: number; readonly since: number; readonly znode: string }
   /** Server `sid` is waiting in the queue directly behind server `behind`. */
   | { readonly kind: "behind"; readonly sid: number; readonly behind: number }
   /**
-   * Leader `sid` gave up leadership `since` ms into the scenario step, after `silence` ms without hearing from
-   * ZooKeeper.
+   * Leader `sid` gave up after hearing nothing from ZooKeeper for `silence` ms. `since` is the time in ms since the
+   * scenario step began.
    */
   | { readonly kind: "stopped"; readonly sid: number; readonly since: number; readonly silence: number }
   /** A paused leader resumed and kept leading for `ms`, until its connection was reported as SUSPENDED. */
@@ -40,11 +37,11 @@ export type CuratorFact =
       readonly inTurns: RequeueMode;
     }
   | { readonly kind: "keeps" }
-  /** A closing note of the explanation, which says when a LeaderLatch gives up leadership by itself. */
+  /** A note that says when a LeaderLatch gives up leadership by itself. */
   | { readonly kind: "policy" }
   /**
-   * A closing note of the explanation, which says when a LeaderSelector gives up leadership. `interrupted` is true if a
-   * leader was interrupted in this run.
+   * A note that says when a LeaderSelector gives up leadership. `interrupted` is true if a leader was interrupted in
+   * this run.
    */
   | { readonly kind: "listener"; readonly interrupted: boolean }
   | { readonly kind: "names"; readonly znode: string }
@@ -73,10 +70,7 @@ export interface QueuePlace {
   readonly znode: string;
 }
 
-/**
- * Returns Curator's queue of znodes before and after the given events. It is read from the first and the last `queue`
- * event.
- */
+/** Returns Curator's queue of znodes at the start and at the end of the given events. */
 export function findQueues(events: CuratorTrace["events"]): {
   readonly before: readonly QueuePlace[];
   readonly after: readonly QueuePlace[];

@@ -77,8 +77,8 @@ function cellOf(
 }
 
 /**
- * Returns a row of the election table for each znode that was deleted from the queue because its session expired. A
- * server that closes its latch gets no row, because the next server takes over immediately.
+ * Returns one election table row for each znode that was deleted because its session expired. A `close` gets no row,
+ * because the next server takes over immediately.
  */
 function rowsOf(view: View, range: Range, words: ZnodeBoardMessages): ProtocolRow[] {
   const gone = serviceEventsOfType(view, "znode", range).filter(

@@ -65,8 +65,8 @@ interface ZnodeHistory extends QueuePlace {
 }
 
 /**
- * Returns the history of each znode in Curator's queue. The events of a server are added to the history of its newest
- * znode.
+ * Lists what happened to each znode in Curator's queue. A server's own events, such as a crash, are listed under its
+ * newest znode.
  */
 function buildZnodeHistories(events: readonly TracedCuratorEvent[]): ZnodeHistory[] {
   const lines: ZnodeHistory[] = [];

@@ -6,9 +6,11 @@ interface Candidate {
 }
 
 /**
- * Sorts candidates, best first. The `version` order prefers the newest cluster state and then the lowest id
- * (ElectMasterService.MasterCandidate.compare, 5.0 to 6.8). The `id` order uses only the lowest id
- * (ElectMasterService.electMaster, up to 1.3). A node that has just started has no cluster state yet.
+ * Sorts the candidates for master, best first.
+ * - `version`: newest cluster state, then lowest id (ElectMasterService.MasterCandidate.compare, 5.0 to 6.8)
+ * - `id`: lowest id only (ElectMasterService.electMaster, up to 1.3)
+ *
+ * A node that has just started has no cluster state yet.
  */
 export function rankCandidates(candidates: readonly Candidate[], order: "id" | "version"): Candidate[] {
   const byId = (a: Candidate, b: Candidate) => a.sid - b.sid;
@@ -20,13 +22,13 @@ type Choice =
   | { readonly why: "too-few"; readonly chosen: null };
 
 /**
- * Chooses a master after a ping round.
+ * Chooses a master after pinging the other nodes.
  *
- * If other nodes report existing masters, chooses the master with the lowest id
- * (ElectMasterService.tieBreakActiveMasters). That master can be joined only if it answered the ping itself.
+ * An existing master is preferred. Of several, the lowest id wins (ElectMasterService.tieBreakActiveMasters). It can be
+ * joined only if it answered the ping.
  *
- * If no master is reported, chooses the best candidate. This requires at least `need` candidates
- * (ElectMasterService.hasEnoughCandidates, electMaster).
+ * Otherwise the best candidate wins, if there are at least `need` candidates (ElectMasterService.hasEnoughCandidates,
+ * electMaster).
  *
  * @param masters the masters that other nodes report, in id order and excluding this node
  */

@@ -7,10 +7,7 @@ export type Reason =
   | "restart"
   | "elected"
   | "joined"
-  /**
-   * The node's connection to its master broke. Elasticsearch's MasterFaultDetection detects this case. It also detects
-   * `master-silent`, `no-longer-master` and `not-in-cluster`.
-   */
+  /** The node's connection to its master broke (MasterFaultDetection). */
   | "master-crashed"
   | "master-silent"
   | "no-longer-master"
@@ -52,7 +49,7 @@ export interface PingRoundEvent {
   readonly why: "named" | "unreachable" | "first" | "too-few";
 }
 
-/** A node that elected itself counts the joins that it has received (NodeJoinController). */
+/** A node that wants to become master counts the join requests, which act as votes (NodeJoinController). */
 export interface JoinsEvent {
   readonly type: "joins";
   readonly sid: number;
@@ -62,7 +59,7 @@ export interface JoinsEvent {
   readonly need: number;
 }
 
-/** An attempt to join or become master failed, so the node starts pinging again. */
+/** The node failed to join a master or to become master, so it starts pinging again. */
 export interface RetryEvent {
   readonly type: "again";
   readonly sid: number;
@@ -79,7 +76,7 @@ export interface NodesEvent {
   readonly nodes: readonly number[];
 }
 
-/** A fault detection ping to node `from` timed out. */
+/** Node `from` did not answer a health check ping in time. */
 export interface UnansweredPingEvent {
   readonly type: "unanswered";
   readonly sid: number;
@@ -113,8 +110,8 @@ export interface SteppedDownEvent {
   readonly sid: number;
   readonly why: "not-enough-nodes" | "failed-to-publish" | "older-state" | "told-to";
   /**
-   * Number of master-eligible nodes that still supported the master when it stepped down, including the master. A
-   * supporting node is one that is still in the cluster, or that acknowledged the published cluster state.
+   * Number of master-eligible nodes that were still in the master's cluster, including the master. For
+   * `failed-to-publish`, only the nodes that acknowledged the new cluster state count.
    */
   readonly have: number;
   readonly need: number;

@@ -1,7 +1,7 @@
 /**
- * Fault detection between a master and its nodes (NodesFaultDetection, MasterFaultDetection). In real Elasticsearch,
- * both sides ping regularly. In the simulation, the master's pings serve as its heartbeat, and a node pings the master
- * only after a timeout.
+ * How a master and its nodes detect each other's failure (NodesFaultDetection, MasterFaultDetection). In real
+ * Elasticsearch, both sides ping regularly. In the simulation only the master does; a node pings only when the master
+ * is silent.
  */
 import type { Reason } from "./events.ts";
 import { maxPingsFromAnotherMaster } from "./options.ts";
@@ -19,8 +19,8 @@ import {
 } from "./state.ts";
 
 /**
- * Sends a periodic ping from the master to a node. The ping is repeated every interval until it is answered. This
- * models TCP retransmission: a timeout means that no message got through at all.
+ * Sends the master's regular ping to a node, and repeats it until it is answered. The repeats model TCP retransmission,
+ * so losing one message does not cause a timeout.
  */
 export function pingNode(node: Node, to: number): ZenStep {
   if (node.role.kind !== "master" || !members(node).includes(to)) return idle(node);
@@ -42,7 +42,9 @@ function retryPing({ version, options }: Node, to: number, attempt: number): Zen
   ];
 }
 
-/** Handles a node's reply to the master's ping: resets its timers and its count of missed pings. */
+/**
+ * Handles a node's reply to the master's ping. The master restarts its timers for that node and forgets missed pings.
+ */
 export function onNodeAlive(node: Node, from: number): ZenStep {
   const { role } = node;
   if (role.kind !== "master" || !members(node).includes(from)) return idle(node);
@@ -52,7 +54,10 @@ export function onNodeAlive(node: Node, from: number): ZenStep {
   return { state: { ...node, role: { ...role, unanswered } }, effects };
 }
 
-/** Handles a ping timeout on the master: pings the node again, or removes it after the last retry. */
+/**
+ * Handles a node that did not answer the master's ping in time. The master pings again, or removes the node after the
+ * last retry.
+ */
 export function onNodeTimeout(node: Node, from: number): ZenStep {
   const { role } = node;
   if (role.kind !== "master" || !members(node).includes(from)) return idle(node);
@@ -101,9 +106,9 @@ export function onPingFromMaster(node: Node, from: number, version: number, atte
 }
 
 /**
- * Handles a ping that a master receives from another master. The first few such pings are ignored, because they may be
- * stale (NodeFaultDetectionListener.onPingReceived). After that, the master with the older cluster state must step
- * down. On a tie, the sender of the ping steps down (ZenDiscovery.handleAnotherMaster).
+ * Handles a ping that shows that there are two masters. The first few pings are ignored, because they may be stale
+ * (NodeFaultDetectionListener.onPingReceived). Then the master with the older cluster state steps down. On a tie, the
+ * sender does (ZenDiscovery.handleAnotherMaster).
  */
 function onPingFromOtherMaster(node: Node, other: number, otherVersion: number): ZenStep {
   const { role, sid, version } = node;
@@ -117,14 +122,13 @@ function onPingFromOtherMaster(node: Node, other: number, otherVersion: number):
   return chainSteps(told, (state) => ({ state, effects: [{ kind: "send", to: other, message: { kind: "rejoin" } }] }));
 }
 
-/** Steps down at another master's request (RejoinClusterRequestHandler). Does nothing if no longer master. */
+/** Makes a master step down because another master asked it to (RejoinClusterRequestHandler). */
 export function onRejoinRequest(node: Node): ZenStep {
   return node.role.kind === "master" ? stepDown(node, "told-to", countEligible(node, members(node))) : idle(node);
 }
 
 /**
- * Handles a node's timeout while it waits to hear from its master. The node pings the master again, or treats the
- * master as failed after the last retry.
+ * Handles a master that has been silent for too long. The node pings it, or treats it as failed after the last retry.
  */
 export function onMasterTimeout(node: Node): ZenStep {
   const { role, sid } = node;
@@ -157,7 +161,7 @@ export function onMasterAlive(node: Node, from: number): ZenStep {
   return { state: { ...node, role: { ...role, unanswered: 0 } }, effects: resetMasterTimeout(node) };
 }
 
-/** Starts looking for a new master if the node was following the lost one (ZenDiscovery.handleMasterGone). */
+/** Starts looking for a new master, if this node was following `master` (ZenDiscovery.handleMasterGone). */
 export function onMasterGone(node: Node, master: number, reason: Reason): ZenStep {
   if (node.role.kind !== "following" || node.role.master !== master) return idle(node);
   return chainSteps(changeRole(node, { kind: "pinging", answers: null }, reason, master), startPingRound);

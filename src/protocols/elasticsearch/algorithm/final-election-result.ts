@@ -3,14 +3,14 @@ import { rankCandidates } from "./choose-master.ts";
 import type { ZenOptions } from "./options.ts";
 import { countEligible, isEligible, masterOf, type Node, stateOf } from "./state.ts";
 
-/** Returns a node's entry in the trace's result line. */
+/** Returns a node's final status, for the last line of the trace. */
 export function status(node: Node) {
   return { state: stateOf(node), leader: masterOf(node), version: node.version };
 }
 
 /**
- * Returns how many ms must pass without activity before the simulation ends a scenario step: one fault detection
- * interval plus one ping round. Longer timers are marked `awaited`, so the simulation waits for them anyway.
+ * A scenario step ends after this many ms of inactivity. Timers that take longer are marked `awaited`, so the
+ * simulation still waits for them.
  */
 export function quietMs({ options }: Ensemble<ZenOptions>): number {
   return options.faultDetection.interval + options.pingTimeout;
@@ -19,11 +19,11 @@ export function quietMs({ options }: Ensemble<ZenOptions>): number {
 /**
  * Determines the result of an Elasticsearch election. `masters` lists all running masters.
  *
- * The leader is a master that can reach enough master-eligible followers, counting itself. If several masters qualify,
- * the master with the most followers wins. On a tie, the lowest id wins.
+ * The `leader` is the master that reaches the most followers; on a tie, the lowest id. It must reach minimumMasterNodes
+ * master-eligible nodes, including itself.
  *
- * `eligible` lists the nodes that could be leader. For each side of a network partition, this is the side's current
- * master. If a side has no master but enough master-eligible nodes, it is the side's best candidate.
+ * `eligible` lists who could lead each large enough side of a network partition: its master, or else its best
+ * candidate.
  */
 export function outcome({ states, running, reachable }: ClusterView<Node>): Outcome {
   const up = [...states.values()].filter(({ sid }) => running(sid));

@@ -16,7 +16,7 @@ export function findMaster(node: Node): ZenStep {
     seen.filter(({ sid }) => isEligible(node, sid)),
     order,
   );
-  // Ignore reports that this node is the master: their senders have not yet noticed that it stepped down.
+  // Ignore nodes that report this node as their master. They have not yet noticed that it stepped down.
   const named = heard.flatMap(({ master }) => (master === null || master === node.sid ? [] : [master]));
   const masters = [...new Set(named)].sort((a, b) => a - b);
   const choice = chooseMaster(masters, heard, candidates, need);
@@ -36,10 +36,7 @@ function actOnChoice(node: Node, { why, chosen }: ReturnType<typeof chooseMaster
   return chainSteps(refuseJoins(node), (state) => requestJoin(state, chosen));
 }
 
-/**
- * Records the result of a ping round and counts how many consecutive rounds had the same result. The simulation does
- * not wait for rounds that only repeat a result.
- */
+/** Counts how many ping rounds in a row had the same result, so that the simulation can stop waiting for a change. */
 function recordRoundResult(node: Node, { sees, versions, masters, chosen }: PingRoundEvent): Node {
   const result = JSON.stringify([sees, node.options.order === "version" && versions, masters, chosen]);
   const times = node.last.result === result ? node.last.times + 1 : 1;

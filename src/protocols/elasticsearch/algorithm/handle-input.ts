@@ -50,7 +50,7 @@ function withLeader(node: Node, master: number, up: readonly number[]): ZenStep 
   return { state, effects: nodes.flatMap((sid) => (sid === master ? [] : startFaultDetection(node, sid))) };
 }
 
-/** Steps down if the master has too few eligible nodes, which can happen with a scenario's initial master. */
+/** Makes a master step down if it has too few master-eligible nodes. A scenario can start in that state. */
 function stepDownIfTooFewNodes(node: Node): ZenStep {
   if (node.role.kind !== "master") return idle(node);
   const have = countEligible(node, members(node));
@@ -93,7 +93,7 @@ function receive(node: Node, from: Address, message: ZenMessage): ZenStep {
   }
 }
 
-/** Handles an expired timer. A timer name may end in a space and a suffix, such as the sid in `ping 3`. */
+/** Handles an expired timer. Some timer names include a number, such as the sid in `ping 3`. */
 function onTimer(node: Node, timerName: string): ZenStep {
   const [name, sid] = timerName.split(" ");
   switch (name) {

@@ -1,11 +1,10 @@
-/** Join requests, which act as votes (ZenDiscovery.joinElectedMaster, NodeJoinController). */
+/** A node votes for a master by asking to join it (ZenDiscovery.joinElectedMaster, NodeJoinController). */
 import type { RetryEvent } from "./events.ts";
 import { joinAttempts, joinRetryDelayMs } from "./options.ts";
 import { startPingRound } from "./pinging.ts";
 import { abandonElection, publish, startFaultDetection } from "./publishing.ts";
 import { chainSteps, countEligible, idle, isRedundant, members, type Node, type ZenStep } from "./state.ts";
 
-/** Sends a join request to the chosen master and starts the join timeout. */
 export function requestJoin(node: Node, master: number, refusals = 0): ZenStep {
   return {
     state: { ...node, role: { kind: "joining", master, refusals } },
@@ -16,7 +15,10 @@ export function requestJoin(node: Node, master: number, refusals = 0): ZenStep {
   };
 }
 
-/** Handles a refused join (NotMasterException): retries a few times, because the chosen node may yet become master. */
+/**
+ * Handles a refused join request (NotMasterException). The node retries a few times, because its chosen node may soon
+ * become master.
+ */
 export function onJoinRefused(node: Node, from: number): ZenStep {
   if (node.role.kind !== "joining" || node.role.master !== from) return idle(node);
   const refusals = node.role.refusals + 1;
@@ -42,7 +44,9 @@ export function restartPinging(node: Node, why: RetryEvent["why"]): ZenStep {
   );
 }
 
-/** Starts waiting for joins after the node has chosen itself. Joins that arrived earlier count too. */
+/**
+ * The node has chosen itself as master and now waits for join requests, which act as votes. Earlier requests count too.
+ */
 export function electSelf(node: Node): ZenStep {
   const ms = Math.floor(node.options.joinTimeout / 2);
   const waiting: Node = { ...node, role: { kind: "elected" } };
@@ -52,8 +56,11 @@ export function electSelf(node: Node): ZenStep {
 }
 
 /**
- * Handles a join request. A master adds the node, a self-elected node counts the join, and a node that is still pinging
- * stores it for later. Any other node refuses.
+ * Handles a join request, depending on this node's role:
+ * - a master adds the sender to its cluster
+ * - a node that wants to become master counts it as a vote
+ * - a node that is still pinging keeps it for later
+ * - any other node refuses it
  */
 export function onJoinRequest(node: Node, from: number): ZenStep {
   const joins = node.joins.includes(from) ? node.joins : [...node.joins, from];
@@ -72,8 +79,8 @@ export function onJoinRequest(node: Node, from: number): ZenStep {
 }
 
 /**
- * Counts the joins of master-eligible nodes, including this one, and publishes a cluster state if there are enough
- * (NodeJoinController.checkPendingJoinsAndElectIfNeeded).
+ * Counts this node's votes: itself and the master-eligible nodes that asked to join. With enough votes, it publishes a
+ * cluster state (NodeJoinController.checkPendingJoinsAndElectIfNeeded).
  */
 function countJoins(node: Node, from: readonly number[]): ZenStep {
   const nodes = [node.sid, ...node.joins].sort((a, b) => a - b);
@@ -87,17 +94,17 @@ function countJoins(node: Node, from: readonly number[]): ZenStep {
   return have < need ? counted : chainSteps(counted, (state) => publish(state, nodes));
 }
 
-/** Abandons the election if too few joins arrived in time. The timeout is ignored once publishing has started. */
+/**
+ * Abandons the election because too few nodes asked to join in time. Does nothing if the node is already publishing a
+ * cluster state.
+ */
 export function onJoinTimeout(node: Node): ZenStep {
   return node.role.kind === "elected" && node.publication === null
     ? abandonElection(node, "too-few-joins")
     : idle(node);
 }
 
-/**
- * Handles the loss of node `gone` while this node is trying to become master. The join request from `gone` no longer
- * counts as a vote.
- */
+/** Removes the vote of node `gone`, which disconnected while this node was trying to become master. */
 export function onJoinerGone(node: Node, gone: number): ZenStep {
   const joins = node.joins.filter((sid) => sid !== gone);
   const next = { ...node, joins };

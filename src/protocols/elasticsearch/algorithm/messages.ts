@@ -5,8 +5,7 @@ interface Ping {
   readonly kind: "ping";
   readonly round: number;
   /**
-   * Set if the sender's earlier ping rounds kept giving the same result. The simulation then treats the ping and its
-   * reply as heartbeats, and does not wait for them.
+   * Set if the sender keeps pinging with the same result. The simulation does not wait for such a ping or its reply.
    */
   readonly vain?: true;
 }
@@ -29,7 +28,10 @@ interface JoinRefused {
   readonly kind: "join-refused";
 }
 
-/** Phase one of publishing a cluster state (PublishClusterStateAction). Only its node list is modelled. */
+/**
+ * A master sends a new cluster state to its nodes (PublishClusterStateAction, phase one). Only the node list is
+ * modelled.
+ */
 interface Publish {
   readonly kind: "publish";
   readonly version: number;
@@ -41,15 +43,15 @@ interface PublishAck {
   readonly version: number;
 }
 
-/** Phase two of publishing (PublishClusterStateAction): enough nodes have the state, so the receiver can apply it. */
+/** Tells a node to apply the new cluster state, because enough nodes have it (PublishClusterStateAction, phase two). */
 interface Commit {
   readonly kind: "commit";
   readonly version: number;
 }
 
 /**
- * A master checks that a node is alive (NodesFaultDetection). The simulation treats the first attempt as a routine
- * heartbeat, and retries as ordinary messages.
+ * A master checks that a node is alive (NodesFaultDetection). The first attempt is a heartbeat, so it does not keep the
+ * simulation running.
  */
 interface NodePing {
   readonly kind: "node-ping";
@@ -57,7 +59,7 @@ interface NodePing {
   readonly attempt: number;
 }
 
-/** A node checks that its master is alive after a timeout (MasterFaultDetection). */
+/** A node checks that its silent master is still alive (MasterFaultDetection). */
 interface MasterPing {
   readonly kind: "master-ping";
 }
@@ -66,12 +68,12 @@ interface Alive {
   readonly kind: "node-alive" | "master-alive";
 }
 
-/** A negative reply to a node's ping: the sender is not a master, or the node is not in its cluster. */
+/** Tells a node that its master is no longer master, or has removed the node from the cluster. */
 interface PingRejected {
   readonly kind: "not-master" | "not-in-cluster";
 }
 
-/** Tells the receiver, one of two masters, to step down (ZenDiscovery.RejoinClusterRequest). */
+/** One master tells a second master to step down (ZenDiscovery.RejoinClusterRequest). */
 interface Rejoin {
   readonly kind: "rejoin";
 }

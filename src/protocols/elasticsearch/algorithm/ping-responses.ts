@@ -1,11 +1,10 @@
-/** One node's answer to a ping. */
 export interface PingAnswer {
   readonly sid: number;
   readonly master: number | null;
   readonly version: number;
 }
 
-/** The answers in a round of pings, newest first. A linked list lets a node add an answer without copying the others. */
+/** The answers to a node's pings, newest first. It is a linked list, so that adding an answer copies nothing. */
 export type Answers = { readonly newest: PingAnswer; readonly earlier: Answers } | null;
 
 /** Returns each node's newest answer, by sid. */
@@ -17,7 +16,6 @@ export function answersBySid(answers: Answers): Map<number, PingAnswer> {
   return bySid;
 }
 
-/** Removes all answers of one node. */
 export function withoutAnswersOf(answers: Answers, sid: number): Answers {
   const others = [...answersBySid(answers).values()].filter((heard) => heard.sid !== sid);
   return others.reduceRight<Answers>((earlier, newest) => ({ newest, earlier }), null);

@@ -2,7 +2,10 @@
 import { answersBySid, type PingAnswer } from "./ping-responses.ts";
 import { chainSteps, idle, isRedundant, masterOf, type Node, withRole, type ZenEffect, type ZenStep } from "./state.ts";
 
-/** Starts a ping round. Within pingTimeout, each node is pinged up to three times, until it answers. */
+/**
+ * Starts a ping round, in which this node asks all other nodes for their master. A silent node is pinged up to three
+ * times within pingTimeout.
+ */
 export function startPingRound(node: Node): ZenStep {
   const state: Node = {
     ...node,
@@ -20,7 +23,7 @@ export function startPingRound(node: Node): ZenStep {
   return chainSteps({ state, effects }, sendPings);
 }
 
-/** Effects that cancel all timers of the current attempt to find, join or follow a master. */
+/** Effects that cancel a node's timers for finding, joining or following a master. */
 export const endAttempt: readonly ZenEffect[] = ["round", "ask 2", "ask 3", "join", "joins", "commit", "master"].map(
   (name) => ({ kind: "cancel", name }),
 );

@@ -1,4 +1,4 @@
-/** Publishing a master's cluster state to its nodes (PublishClusterStateAction), and handling failures to publish. */
+/** How a master sends a new cluster state to its nodes (PublishClusterStateAction), and what happens if that fails. */
 import type { SteppedDownEvent } from "./events.ts";
 import { commitTimeoutMs } from "./options.ts";
 import { endAttempt, startPingRound } from "./pinging.ts";
@@ -16,7 +16,7 @@ import {
   type ZenStep,
 } from "./state.ts";
 
-/** Publishes a new cluster state with the given nodes. It replaces any publication that is not yet committed. */
+/** Publishes a new cluster state that lists `nodes`. It replaces any earlier state that is not yet committed. */
 export function publish(node: Node, nodes: readonly number[]): ZenStep {
   const version = (node.publication ?? node).version + 1;
   const effects: ZenEffect[] = [
@@ -28,8 +28,8 @@ export function publish(node: Node, nodes: readonly number[]): ZenStep {
 }
 
 /**
- * Handles a node's acknowledgement of a published cluster state, and commits the state once enough nodes have
- * acknowledged it. A node that acknowledges after the commit is sent its commit message immediately.
+ * Records that a node has acknowledged the new cluster state. Once enough nodes have, the master commits it. A node
+ * that acknowledges later gets its commit message at once.
  */
 export function onPublishAck(node: Node, from: number, version: number): ZenStep {
   const { publication } = node;
@@ -41,8 +41,8 @@ export function onPublishAck(node: Node, from: number, version: number): ZenStep
 }
 
 /**
- * Handles a node's refusal of a published cluster state, which means that it has another master. Publishing fails if
- * too few master-eligible nodes are left to acknowledge.
+ * Records that a node has refused the new cluster state, usually because it follows another master. Publishing fails if
+ * too few master-eligible nodes remain.
  */
 export function onPublishRefused(node: Node, from: number, version: number): ZenStep {
   if (node.publication?.version !== version) return idle(node);
@@ -52,7 +52,10 @@ export function onPublishRefused(node: Node, from: number, version: number): Zen
   return countEligible(node, left) < node.options.minimumMasterNodes ? onPublishFailed(next) : idle(next);
 }
 
-/** Steps down or abandons the election, after commit_timeout expired or too many nodes refused. */
+/**
+ * Handles a new cluster state that too few nodes accepted within commit_timeout. A master steps down, and a candidate
+ * abandons its election.
+ */
 export function onPublishFailed(node: Node): ZenStep {
   if (node.publication === null) return idle(node);
   const have = countEligible(node, node.publication.acked);
@@ -81,7 +84,10 @@ function becomeMaster(node: Node): ZenStep {
   };
 }
 
-/** Returns the timers for monitoring a node: the next ping and its timeout (NodesFaultDetection). */
+/**
+ * Returns the master's two timers for node `sid`: when to ping it next, and when that ping times out
+ * (NodesFaultDetection).
+ */
 export function startFaultDetection({ options }: Node, sid: number): ZenEffect[] {
   const { interval, timeout } = options.faultDetection;
   return [
@@ -95,8 +101,8 @@ export function stopFaultDetection(sids: readonly number[]): ZenEffect[] {
 }
 
 /**
- * Makes a master step down and look for another master (ZenDiscovery.rejoin). Real nodes learn of this from the reply
- * to their next ping (MasterFaultDetection). Here the master notifies them, so those pings need not be simulated.
+ * Makes a master step down and look for another master (ZenDiscovery.rejoin). The simulated master tells its nodes
+ * directly. Real nodes find out with their next ping (MasterFaultDetection).
  */
 export function stepDown(node: Node, why: SteppedDownEvent["why"], have: number): ZenStep {
   const { sid, options } = node;
@@ -107,7 +113,7 @@ export function stepDown(node: Node, why: SteppedDownEvent["why"], have: number)
   return chainSteps({ state, effects: [{ kind: "event", event }, ...effects, ...ended, ...told] }, startPingRound);
 }
 
-/** Abandons a failed self-election: refuses the pending joins and starts a new ping round. */
+/** Gives up trying to become master. The node refuses the pending join requests and starts pinging again. */
 export function abandonElection(node: Node, why: "too-few-joins" | "failed-to-publish"): ZenStep {
   const event = { type: "again", sid: node.sid, chosen: node.sid, why } as const;
   const told: ZenEffect = { kind: "event", event, ...(isRedundant(node) && { redundant: true as const }) };
@@ -120,8 +126,8 @@ export function refuseJoins(node: Node): ZenStep {
 }
 
 /**
- * Handles a published cluster state. A node without a master accepts it from any sender. Otherwise it must come from
- * the node's own master and must not be older (ZenDiscovery.validateStateIsFromCurrentMaster).
+ * Accepts or refuses a new cluster state (ZenDiscovery.validateStateIsFromCurrentMaster). A node without a master
+ * always accepts. Any other node accepts only from its own master, and refuses outdated versions.
  */
 export function onStatePublished(node: Node, from: number, version: number, nodes: readonly number[]): ZenStep {
   const master = masterOf(node);
@@ -131,7 +137,7 @@ export function onStatePublished(node: Node, from: number, version: number, node
   return { state, effects: [{ kind: "send", to: from, message: { kind, version } }] };
 }
 
-/** Handles a commit: applies the acknowledged cluster state and starts following its sender. */
+/** Handles a master's commit message. The node applies the new cluster state and follows that master. */
 export function onStateCommitted(node: Node, from: number, version: number): ZenStep {
   const { pending } = node;
   if (pending?.from !== from || pending.version !== version || node.role.kind === "master") return idle(node);
@@ -157,8 +163,8 @@ export function resetMasterTimeout({ options }: Node): ZenEffect[] {
 }
 
 /**
- * Makes a master publish a cluster state without the lost node, or step down if too few master-eligible nodes remain
- * (NodeRemovalClusterStateTaskExecutor).
+ * Makes a master publish a cluster state without node `gone`. If too few master-eligible nodes remain, the master steps
+ * down instead (NodeRemovalClusterStateTaskExecutor).
  */
 export function removeNode(node: Node, gone: number): ZenStep {
   const nodes = members(node).filter((sid) => sid !== gone);

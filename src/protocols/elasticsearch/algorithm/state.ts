@@ -11,14 +11,13 @@ import type { ZenMessage } from "./messages.ts";
 import type { ZenOptions } from "./options.ts";
 import type { Answers } from "./ping-responses.ts";
 
-/** A node's current role, with the data that belongs to that role. */
 export type Role =
   | { readonly kind: "down" }
   /** The node has no master and is collecting ping replies. */
   | { readonly kind: "pinging"; readonly answers: Answers }
   /** The node has asked to join `master` and has been refused `refusals` times. */
   | { readonly kind: "joining"; readonly master: number; readonly refusals: number }
-  /** The node has chosen itself and is waiting for joins. */
+  /** The node has chosen itself as master and is waiting for other nodes to join it. */
   | { readonly kind: "elected" }
   | { readonly kind: "following"; readonly master: number; readonly unanswered: number }
   /** The node is master. `pings` counts the pings received from another master. */
@@ -27,7 +26,7 @@ export type Role =
 /** Number of consecutive unanswered pings, by sid. Responsive nodes have no entry. */
 export type MissedPings = Readonly<Record<number, number>>;
 
-/** The state of one node. It knows which nodes are configured and master-eligible, but not which are running. */
+/** The state of one Elasticsearch node. A node knows which other nodes exist, but not which are running. */
 export interface Node {
   readonly sid: number;
   readonly options: ZenOptions;
@@ -44,7 +43,7 @@ export interface Node {
   readonly nodes: readonly number[];
   /** The nodes that asked to join while this node had no master (NodeJoinController's election context). */
   readonly joins: readonly number[];
-  /** The cluster state being published, or null if everything is committed. */
+  /** The new cluster state that this node has sent out but not yet committed, or null if there is none. */
   readonly publication: Publication | null;
   /** A cluster state that this node has acknowledged but that is not yet committed. */
   readonly pending: (ClusterState & { readonly from: number }) | null;
@@ -74,8 +73,8 @@ export function createInitialNodes({ servers, leader, options }: Ensemble<ZenOpt
   return new Map(
     servers.map(({ sid, zxid }) => {
       const peers = sids.filter((other) => other !== sid);
-      // A node that is running when the scenario begins takes its cluster state version from its zxid's counter. The
-      // version is at least 1, because 0 means that a node has no cluster state.
+      // Use the counter part of the zxid as the node's initial cluster state version. It must be at least 1, because 0
+      // means "no cluster state".
       const version = Math.max(1, counterOf(newest !== undefined && newest < zxid ? newest : zxid));
       return [sid, { ...blank, sid, options, peers, eligible, version }];
     }),
@@ -92,16 +91,15 @@ const blank = {
   last: { result: "", times: 0 },
 } as const;
 
-/**
- * Returns a node's state after a crash. The version becomes 0: a node counts as having no cluster state until it
- * recovers one.
- */
+/** Returns a node's state after a crash. Its cluster state version becomes 0, which means "no cluster state". */
 export function crash({ sid, options, peers, eligible, round }: Node): Node {
   const { role, nodes, joins, publication, pending, last } = blank;
   return { sid, options, peers, eligible, role, round, version: 0, nodes, joins, publication, pending, last };
 }
 
-/** Returns the node with another role. This runs once per ping, and listing the fields is much faster than a spread. */
+/**
+ * Returns a copy of the node with a new role. This runs once per ping, so it lists the fields: a spread is much slower.
+ */
 export function withRole(node: Node, role: Role): Node {
   const { sid, options, peers, eligible, round, version, nodes, joins, publication, pending, last } = node;
   return { sid, options, peers, eligible, role, round, version, nodes, joins, publication, pending, last };
@@ -116,7 +114,6 @@ export function members(node: Node): readonly number[] {
   return (node.publication ?? node).nodes;
 }
 
-/** Counts the master-eligible nodes among `sids`. */
 export function countEligible(node: Node, sids: readonly number[]): number {
   return sids.filter((sid) => node.eligible.has(sid)).length;
 }
@@ -127,7 +124,7 @@ export function masterOf({ sid, role }: Node): number | null {
   return role.kind === "following" ? role.master : null;
 }
 
-/** Maps the node's role to a trace state. A data-only node that has a master is OBSERVING. */
+/** Returns the node's state as shown in the trace, such as LEADING. A data-only node that has a master is OBSERVING. */
 export function stateOf(node: Node): ActorState {
   switch (node.role.kind) {
     case "down":
@@ -141,7 +138,7 @@ export function stateOf(node: Node): ActorState {
   }
 }
 
-/** Changes the node's role, and emits a `state` event if its trace state changes too. */
+/** Changes the node's role. Emits a `state` event only if `stateOf` changes too, such as from LOOKING to LEADING. */
 export function changeRole(node: Node, role: Role, reason: Reason, master?: number): ZenStep {
   const next = { ...node, role };
   const [from, to] = [stateOf(node), stateOf(next)];
@@ -151,23 +148,20 @@ export function changeRole(node: Node, role: Role, reason: Reason, master?: numb
   return { state: next, effects: [{ kind: "event", event }] };
 }
 
-/**
- * Runs two handlers in sequence. `step` is the result of the first handler, and `next` is called with its node state.
- * Returns the final state and the effects of both handlers.
- */
+/** Calls `next` with the node state from `step`. Returns the new state, with the effects of both `step` and `next`. */
 export function chainSteps(step: ZenStep, next: (node: Node) => ZenStep): ZenStep {
   const { state, effects } = next(step.state);
   return { state, effects: [...step.effects, ...effects] };
 }
 
-/** Returns the result of a handler that has no effects: just the given node state. */
+/** Wraps a node state as a result with no effects (no messages, timers or events). */
 export function idle(state: Node): ZenStep {
   return { state, effects: [] };
 }
 
 /**
- * Whether more than two consecutive ping rounds had the same result. The simulation does not wait for further such
- * rounds.
+ * Whether the node's last three ping rounds all had the same result. The simulation then stops waiting for this node's
+ * pings.
  */
 export function isRedundant({ last }: Node): boolean {
   return last.times > 2;

@@ -9,15 +9,15 @@ import type { ZenTrace } from "./collect-facts.ts";
 export const ordersByStateVersion = oncePerTrace((trace: ZenTrace): boolean => {
   const given = trace.header.cluster["elasticsearch"];
   if (typeof given === "object" && given !== null && "order" in given) return given.order === "version";
-  // Detect a trace written by zk-elect 0.1, which ranked candidates by id by default. In such a trace, some candidates
-  // are not sorted by cluster state version.
+  // Detect a trace from zk-elect 0.1, which ranked candidates by id. Its candidates are not always sorted by cluster
+  // state version.
   const isOld = viewOf(trace)
     .ofType("pinged")
     .some(({ event: { versions } }) => versions.some((version, at) => version > (versions[at - 1] ?? version)));
   return defaultOrder === "version" && !isOld;
 });
 
-/** Whether the cluster state version affected the ranking: versions are compared, and they were not all equal. */
+/** Whether the candidates were ranked by cluster state version, and their versions differed. */
 export function isDecidedByStateVersion(trace: ZenTrace, versions: readonly number[]): boolean {
   return ordersByStateVersion(trace) && versions.some((version) => version !== versions[0]);
 }

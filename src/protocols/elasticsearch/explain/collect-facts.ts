@@ -1,7 +1,4 @@
-/**
- * Converts the Elasticsearch events of a scenario step into the entries of the explanation, each with the trace lines
- * that it is based on.
- */
+/** Turns the Elasticsearch events of one scenario step into sentences for the explanation. */
 
 import type { ProtocolTrace } from "../../../trace/format/protocol-events.ts";
 import type { Occurrence } from "../../../trace/view/event-position.ts";
@@ -12,10 +9,9 @@ import type { ZenFact } from "./explanation-types.ts";
 
 export type ZenTrace = ProtocolTrace<ZenEvent & { readonly t: number }>;
 export type ZenStatement = Statement<ZenFact>;
-/** An Elasticsearch event with its time. */
 type TimedZenEvent = ZenEvent & { readonly t: number };
 
-/** Lists the events in a range with their positions, skipping `step`, `message` and `settled` events. */
+/** Lists the nodes' events in a range of the trace. Skips `step`, `message` and `settled` events. */
 export function listZenEvents(
   trace: ZenTrace,
   { from, to }: Range = { from: 0, to: trace.events.length },
@@ -31,8 +27,8 @@ export function listZenEvents(
 }
 
 /**
- * Converts a range of trace events into entries of the explanation, in order of first occurrence. Entries that say the
- * same about different nodes are merged.
+ * Turns a range of trace events into sentences for the explanation. If several nodes did the same thing, they share one
+ * sentence.
  */
 export function collectFacts(trace: ZenTrace, { from, to }: Range): ZenStatement[] {
   const told: ZenStatement[] = [];
@@ -50,8 +46,8 @@ export function collectFacts(trace: ZenTrace, { from, to }: Range): ZenStatement
 }
 
 /**
- * Extra data for explaining a trace event: the ms since the scenario step began, and the number of the node's pings
- * that went unanswered.
+ * Extra data about a trace event. `afterMs` is the time since the scenario step began. `tries` counts the node's
+ * unanswered pings.
  */
 interface EventContext {
   readonly afterMs: number;
@@ -106,16 +102,13 @@ function stateFact(
     case "not-in-cluster":
       return master === undefined ? undefined : { kind: "lost", sids: [sid], master, why: reason, ...counts };
     default:
-      // Other state changes get no explanation entry: their reason is either reported by a separate event or unknown to
-      // this version of zk-elect.
+      // Other state changes get no sentence. Either a separate event reports them, or this version of zk-elect does not
+      // know their reason.
       return undefined;
   }
 }
 
-/**
- * Appends an entry to the explanation, or merges it into an earlier entry that differs only in its nodes, time or
- * repeat count.
- */
+/** Adds a sentence to the explanation. Similar sentences are merged, such as the same event on two nodes. */
 function addOrMerge(told: ZenStatement[], fact: ZenFact, line: number): void {
   const at = told.findLastIndex((earlier) => mergeKey(earlier.fact) === mergeKey(fact));
   const earlier = told[at];
@@ -124,8 +117,8 @@ function addOrMerge(told: ZenStatement[], fact: ZenFact, line: number): void {
 }
 
 /**
- * Returns a key that is equal for explanation entries that can be merged. It ignores the affected nodes, the time and
- * the repeat count.
+ * Returns a key that is equal for sentences that can be merged. It ignores which nodes were affected, when, and how
+ * often.
  */
 function mergeKey(fact: ZenFact): string {
   return JSON.stringify({ ...fact, sids: null, nodes: null, times: null, afterMs: null });

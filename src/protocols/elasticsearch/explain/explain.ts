@@ -7,8 +7,8 @@ import type { NotMaster, ZenFact } from "./explanation-types.ts";
 import { findMasterOverlaps, sidesAt } from "./overlapping-masters.ts";
 
 /**
- * Builds the explanation of an Elasticsearch trace: the master and why it won, what happened in each scenario step, why
- * the other nodes lost, and notes on current releases.
+ * Builds the explanation of an Elasticsearch trace: which node is master and why, and what happened in each scenario
+ * step.
  */
 export function explain(trace: ZenTrace): ProtocolExplanation<ZenFact> {
   return {
@@ -18,7 +18,6 @@ export function explain(trace: ZenTrace): ProtocolExplanation<ZenFact> {
   };
 }
 
-/** Counts the master-eligible nodes. */
 export function countEligibleNodes({ header }: ZenTrace): number {
   return header.cluster.servers.filter(({ role }) => role !== "observer").length;
 }
@@ -30,8 +29,8 @@ export function minimumMasterNodesOf(trace: ZenTrace): number {
 }
 
 /**
- * Finds the last election that node `master` won. Returns the ping round in which the node chose itself, the number of
- * nodes that joined it, and the related trace lines.
+ * Finds the last election that `master` won. Returns its last ping round, its number of votes (`have`), and the trace
+ * lines.
  */
 function electionOf(trace: ZenTrace, master: number) {
   const own = listZenEvents(trace).filter(({ event }) => "sid" in event && event.sid === master);
@@ -112,8 +111,8 @@ function overlapPart(trace: ZenTrace): Part<ZenFact>[] {
 }
 
 /**
- * Returns the section of the explanation that says why each of the other nodes is not master. It is omitted unless the
- * trace ends with exactly one elected master.
+ * Returns the explanation's section on why the other nodes are not master. Returns it only if the trace ends with
+ * exactly one elected master.
  */
 function othersPart(trace: ZenTrace): Part<ZenFact>[] {
   const [side, another] = sidesAt(trace, trace.events.length);

@@ -1,13 +1,13 @@
-/** The data from which the sentences of an Elasticsearch explanation are formatted, independent of language. */
+/** The sentences of an Elasticsearch explanation, as data that can be printed in any language. */
 import type { NodeRemovedEvent, PingRoundEvent, RetryEvent, SteppedDownEvent } from "../algorithm/events.ts";
 
-/** A master and the nodes that accept it, including the master itself. */
+/** A master and the nodes that follow it. `nodes` includes the master. */
 export interface Side {
   readonly master: number;
   readonly nodes: readonly number[];
 }
 
-/** The data of a sentence about a ping round that ended with the same result for all nodes in `sids`. */
+/** The nodes in `sids` each pinged the other nodes, and all got the same result. */
 export interface RoundFact extends Pick<PingRoundEvent, "sees" | "versions" | "masters" | "need" | "chosen" | "why"> {
   readonly kind: "round";
   readonly sids: readonly number[];
@@ -22,9 +22,9 @@ export type NotMaster =
   | "data-only"
   | "higher-id"
   | "older-state"
-  /** The node is not master because it joined the cluster when there already was one. */
+  /** The node joined the cluster after the master had been elected. */
   | "late"
-  /** The master did not see the node during the election, and the node has not joined it. */
+  /** The master did not see the node during the election, and the node has not joined since. */
   | "unseen";
 
 export type ZenFact =

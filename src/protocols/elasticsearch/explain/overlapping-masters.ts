@@ -1,4 +1,4 @@
-/** Tracks which master each node accepts over the course of a trace. */
+/** Tracks which master each node follows during a trace. */
 import { sortUnique } from "../../../trace/cluster/sids.ts";
 import { oncePerTrace, viewOf } from "../../../trace/view/indexed-trace.ts";
 import type { ZenTrace } from "./collect-facts.ts";
@@ -8,14 +8,13 @@ import type { Side } from "./explanation-types.ts";
 export interface Overlap {
   readonly masters: readonly number[];
   readonly from: number;
-  /** Time in ms at which the period with several masters ends, or null if it lasts to the end of the trace. */
+  /** The end time in ms, or null if there are still several masters at the end of the trace. */
   readonly to: number | null;
   readonly lines: readonly number[];
 }
 
 /**
- * Records which master each node follows at each point of the trace. A master follows itself. A node without a master
- * has the value undefined.
+ * Tracks which master each node follows during the trace, or undefined for none. A master counts as following itself.
  */
 const mastersOf = oncePerTrace((trace: ZenTrace) => {
   const view = viewOf(trace);
@@ -32,7 +31,7 @@ const mastersOf = oncePerTrace((trace: ZenTrace) => {
   });
 });
 
-/** Returns each master and the nodes that accept it, just before the event at index `to`. */
+/** Returns each master with the nodes that follow it, just before the trace event at index `to`. */
 export function sidesAt(trace: ZenTrace, to: number): Side[] {
   const masters = [...mastersOf(trace).at(to)];
   const leaders = viewOf(trace).leadersAt(to);

@@ -4,9 +4,9 @@ import { listZenEvents, type ZenTrace } from "./collect-facts.ts";
 import { minimumMasterNodesOf } from "./explain.ts";
 
 /**
- * Summarizes an Elasticsearch trace for `compare`. For each election, the number of attempts is the highest number of
- * ping rounds that any node needed. A round that finds an existing master is not counted. Client writes are not
- * measured, because they do not go through the master.
+ * Summarizes an Elasticsearch trace for `compare`. If the slowest node needed three ping rounds, the election took
+ * three attempts. A round that finds an existing master does not count. Client writes are not measured, because they
+ * bypass the master.
  */
 export function summarize(trace: ZenTrace): Summary {
   let count = 0;
@@ -22,7 +22,7 @@ export function summarize(trace: ZenTrace): Summary {
   return { watches: null, attempts: { count, unit: "round" }, write: "outside", ...measureOutages(trace) };
 }
 
-/** Measures the time without a usable master, meaning one that can reach enough master-eligible nodes. */
+/** Measures how long there was no master that could reach enough master-eligible nodes. */
 function measureOutages(trace: ZenTrace) {
   const need = minimumMasterNodesOf(trace);
   const eligible = new Set(trace.header.cluster.servers.flatMap(({ sid, role }) => (role === "observer" ? [] : [sid])));

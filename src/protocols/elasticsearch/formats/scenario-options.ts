@@ -43,7 +43,7 @@ export const elasticsearchExtension: ProtocolExtension<ZenOptions> = {
 };
 
 /**
- * Fills in the default options. A scenario always has a participant, so at least one node is master-eligible.
+ * Fills in the default options. At least one node is master-eligible, because every scenario has a voting server.
  *
  * @throws InputError if there is an initial master but too few master-eligible nodes to have elected it
  */

@@ -4,12 +4,10 @@ import type { ZenFact } from "../explain/explanation-types.ts";
 import * as en from "./en/index.ts";
 import * as zhCN from "./zh-CN/index.ts";
 
-/** Returns Elasticsearch's messages in the given language. */
 export const messagesOf = createMessageLookup({ en, "zh-CN": zhCN });
 
 /**
- * Returns Elasticsearch's messages for the full explanation, plus a `say` function that formats any explanation entry
- * as a sentence.
+ * Returns the messages of Elasticsearch's full explanation. The added function `say` formats a `ZenFact` as a sentence.
  */
 export function fullMessagesOf(language: Language) {
   const { words } = messagesOf(language);

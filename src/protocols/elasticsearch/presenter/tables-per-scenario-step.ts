@@ -45,8 +45,8 @@ export function renderSection(
 const introductoryKinds: ReadonlySet<ZenFact["kind"]> = new Set(["lost", "removed", "stepped-down", "another-master"]);
 
 /**
- * Formats the master-eligible nodes that were seen in a ping round. If their cluster state versions decided the
- * ranking, lists each node with its version, best candidate first.
+ * Lists the candidates for master that a node saw. Adds their cluster state versions if these decided the ranking: `S2
+ * (v5),S1 (v4)`.
  */
 function formatCandidates({ sees, versions }: RoundFact, trace: ZenTrace): string {
   if (!isDecidedByStateVersion(trace, versions)) return serverCell(sees);

@@ -1,4 +1,4 @@
-/** A broker's input handler. It routes each input to the controller election, the controller or the replicas. */
+/** Passes each input of a Kafka broker, such as a message or a timer, to the code that handles it. */
 import type { Address, Input, Step } from "../../../simulation/protocol-runner/protocol-interface.ts";
 import { type Client, clientStep } from "../../zookeeper-based/algorithm/client-session.ts";
 import type { Reply } from "../../zookeeper-based/algorithm/messages.ts";
@@ -57,8 +57,8 @@ export function brokerStep(broker: Broker, input: Input<KafkaMessage>): BrokerSt
 }
 
 /**
- * Handles routine inputs, such as pings, that do not change the broker's state. This is a fast path that avoids copying
- * the state. Returns the effects, or null if the input needs full handling.
+ * A fast path for inputs that do not change the broker's state, such as pings. Returns the effects, or null for any
+ * other input.
  */
 function handleRoutineInput(broker: Broker, input: Input<KafkaMessage>): readonly KafkaEffect[] | null {
   if (input.kind === "timer") {
@@ -206,8 +206,8 @@ function onBrokerMessage(draft: Draft, from: number, message: BrokerMessage): vo
     case "FetchResponse":
       onFetchResponse(draft, from, message.partitions);
       break;
-    // A broker has rejected this controller's RPC. No action is needed, because a replaced controller resigns when
-    // ZooKeeper reports that its session has expired.
+    // A broker rejected this controller as outdated. Do nothing: the controller resigns when it learns that its
+    // ZooKeeper session has expired.
     case "StaleControllerEpoch":
       break;
   }

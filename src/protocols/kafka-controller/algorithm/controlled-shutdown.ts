@@ -2,15 +2,15 @@
 import { changeRole, type Draft, emitEvent, sendToZooKeeper } from "./model/state.ts";
 
 /**
- * Maximum number of times that a broker asks the controller for a controlled shutdown
- * (controlled.shutdown.max.retries). `retryMs` is the delay between them (retry.backoff.ms).
+ * Maximum number of shutdown requests that a broker sends to the controller (controlled.shutdown.max.retries).
+ * `retryMs` models retry.backoff.ms.
  */
 const maxShutdownAttempts = 3;
 const retryMs = 5000;
 
 /**
- * Starts a broker's controlled shutdown. The broker asks the controller to choose new leaders for the partitions that
- * the broker leads. If there is no controller, the broker waits and retries.
+ * Starts a controlled shutdown: the broker asks the controller to find new leaders for its partitions. If there is no
+ * controller, it waits and retries.
  */
 export function requestControlledShutdown(draft: Draft): void {
   draft.leaving = { failed: 0, remaining: [], ...draft.leaving, waits: false };
@@ -19,8 +19,8 @@ export function requestControlledShutdown(draft: Draft): void {
 }
 
 /**
- * Handles the controller's reply to a shutdown request. The broker shuts down if it leads no more partitions, and
- * otherwise waits before asking again.
+ * Handles the controller's reply to a shutdown request. If the broker still leads partitions, it asks again later.
+ * Otherwise it shuts down.
  *
  * @param remaining the partitions that this broker still leads because no other replica is in sync
  */

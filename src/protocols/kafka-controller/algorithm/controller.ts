@@ -1,10 +1,9 @@
 /**
- * Kafka's controller, which handles one task at a time (ControllerEventManager). For each task, the controller reads
- * from ZooKeeper, decides on new partition states, writes them with a version check, and notifies the brokers.
+ * Kafka's controller, which handles one task at a time (ControllerEventManager). It reads partition states from
+ * ZooKeeper, writes new ones with a version check, and notifies the brokers.
  *
- * The simulated controller writes only in the session that owns /controller. ZooKeeper therefore rejects its writes
- * once that session has expired. Real Kafka continues in a new session, so it checks /controller_epoch with every write
- * (2.1 and later).
+ * A replaced controller must not be able to write. Here its writes fail because its ZooKeeper session has expired. Real
+ * Kafka opens a new session, so it checks /controller_epoch with every write (2.1 and later).
  */
 
 import { ShardedMap } from "../../zookeeper-based/algorithm/immutable-sharded-map.ts";
@@ -63,8 +62,8 @@ function listBrokers(draft: Draft, task: Task): void {
 }
 
 /**
- * Handles the list of brokers under /brokers/ids by reading each broker's znode. The znode's czxid shows whether the
- * broker has registered again.
+ * Reads the znode of each broker listed under /brokers/ids. If its creation zxid (czxid) has changed, the broker has
+ * registered again.
  */
 export function onBrokersListed(draft: Draft, names: readonly string[]): void {
   const work = draft.controller?.work;
@@ -77,7 +76,7 @@ export function onBrokersListed(draft: Draft, names: readonly string[]): void {
   if (sids.length === 0) brokersFound(draft, new Map());
 }
 
-/** Handles a broker's registration znode. `znode` is null if it was deleted after the brokers were listed. */
+/** Handles the reply to reading /brokers/ids/<sid>. `znode` is null if it was deleted in the meantime. */
 export function onBrokerRead(draft: Draft, sid: number, znode: Znode | null): void {
   const work = draft.controller?.work;
   if (!work?.awaited.get(brokerPath(sid))) return;
@@ -103,8 +102,8 @@ function brokersFound(draft: Draft, found: ReadonlyMap<number, number>): void {
     readPartitions(draft, work.task);
     return;
   }
-  // Queue one task for the brokers that left and one for the brokers that joined. A broker that has registered again is
-  // treated as leaving and then joining (Kafka 2.2 and later).
+  // Queue one task for the brokers that left and one for those that joined. A broker that registered again is in both
+  // tasks (Kafka 2.2 and later).
   const live = new Map([...before].filter(([broker]) => !gone.includes(broker)));
   const tasks: Task[] = [];
   if (gone.length > 0) tasks.push({ kind: "gone", brokers: gone });
@@ -145,7 +144,10 @@ function readPartitions(draft: Draft, task: Task): void {
   if (names.length === 0) finishTask(draft);
 }
 
-/** Reads a partition's state. During a reassignment, it also sets a watch to notice replicas that catch up. */
+/**
+ * Reads a partition's state from ZooKeeper. If the partition is moving to other brokers, also sets a watch to see when
+ * they catch up.
+ */
 function readPartition(draft: Draft, task: Task, name: string): void {
   const moves = draft.controller?.partitions.get(name)?.target !== undefined;
   const watch = moves || task.kind === "reassign" || task.kind === "moving";
@@ -175,7 +177,10 @@ export function onPartitionRead(draft: Draft, path: string, znode: Znode | null)
   finishPartition(draft, path);
 }
 
-/** Handles the reply to a partition state write. After a version conflict, it reads the partition again. */
+/**
+ * Handles ZooKeeper's reply after the controller wrote a partition's state. On a version conflict, reads the partition
+ * again.
+ */
 export function onPartitionWritten(draft: Draft, reply: Extract<Reply, { kind: "done" | "failed" }>): void {
   const { controller } = draft;
   const name = partitionOf(reply.path);
@@ -238,7 +243,7 @@ function finishTask(draft: Draft): void {
   nextTask(draft);
 }
 
-/** Resumes the reassignments that a previous controller started. */
+/** Continues the partition reassignments that the previous controller left unfinished. */
 function resumeReassignments(draft: Draft, { partitions }: Controller): void {
   for (const { name } of draft.options.partitions) {
     if (partitions.get(name)?.target) addTask(draft, { kind: "moving", partition: name });

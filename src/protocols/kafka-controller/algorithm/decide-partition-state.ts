@@ -1,4 +1,7 @@
-/** The controller's decision for one partition after a broker change or a command (PartitionStateMachine). */
+/**
+ * How the controller decides on a partition's leader and replicas, for example after a broker fails
+ * (PartitionStateMachine).
+ */
 import type { PartitionChangeReason, PartitionKeptReason } from "./model/events.ts";
 import {
   type Choice,
@@ -14,8 +17,8 @@ import type { Controller, Decision, Task } from "./model/state.ts";
 import type { StoredPartition } from "./model/znodes.ts";
 
 /**
- * Returns the state that the controller gives a partition, or its reason for leaving the partition unchanged. Returns
- * null if the controller's task does not affect the partition.
+ * Returns a partition's new state, or the reason why it stays unchanged. Returns null if the controller's task does not
+ * affect the partition.
  */
 export function decidePartitionState(
   controller: Controller,
@@ -62,8 +65,8 @@ function applyChoice(
 }
 
 /**
- * Decides who leads a partition after brokers have come or gone: keeps a live leader, elects a new one, or takes the
- * partition offline. Dead replicas are removed from the in-sync replicas (ISR).
+ * Decides who leads a partition after brokers have joined or left. A live leader stays. Otherwise a new one is elected,
+ * or the partition goes offline. Dead brokers leave the in-sync replicas.
  */
 function decideOnline(
   controller: Controller,
@@ -88,9 +91,9 @@ function decideOnline(
 }
 
 /**
- * Decides the next state of a partition that is being reassigned to the brokers in `target`. The old replicas stay
- * until all new replicas are in sync. Then one of the new replicas leads, and the old replicas are removed
- * (KafkaController.onPartitionReassignment).
+ * Decides the next state of a partition that is moving to the brokers in `target`
+ * (KafkaController.onPartitionReassignment). The old replicas stay until all new ones are in sync. Then a new replica
+ * leads, and the old ones are removed.
  */
 function decideReassignment(
   controller: Controller,
@@ -114,8 +117,8 @@ function decideReassignment(
 }
 
 /**
- * Decides a partition's new state when `broker` is shutting down. If that broker leads the partition, another leader is
- * chosen. The broker is also removed from the in-sync replicas (KafkaController.doControlledShutdown).
+ * Removes a broker that is shutting down from a partition's in-sync replicas. If it was the leader, chooses another one
+ * (KafkaController.doControlledShutdown).
  */
 function decideShutdown(
   controller: Controller,

@@ -1,6 +1,7 @@
 /**
- * The race for /controller (KafkaController.elect, formerly ZookeeperLeaderElector). As in Kafka up to 2.0, the winner
- * creates the znode and then increments /controller_epoch with a version check. Since 2.1, both are one transaction.
+ * The controller election: brokers race to create the znode /controller (KafkaController.elect, formerly
+ * ZookeeperLeaderElector). The winner then increments /controller_epoch, as in Kafka up to 2.0. Since 2.1, both writes
+ * are one transaction.
  */
 
 import { ShardedMap } from "../../zookeeper-based/algorithm/immutable-sharded-map.ts";
@@ -25,10 +26,11 @@ export function registerBroker(draft: Draft): void {
 }
 
 /**
- * Handles the reply to creating /brokers/ids/<sid>. If the broker's previous session still owns that znode, startup
- * fails and the process exits. See ZkUtils.registerBrokerInZk (0.9 to 1.0),
- * KafkaZkClient.CheckedEphemeral.getAfterNodeExists (1.1 to 3.9) and KafkaServer.startup. Kafka 0.8 waited and retried
- * instead.
+ * Handles the reply to creating /brokers/ids/<sid>. If the broker's previous session still owns that znode, the broker
+ * exits. Kafka 0.8 retried instead.
+ *
+ * See KafkaServer.startup, ZkUtils.registerBrokerInZk (0.9 to 1.0) and
+ * KafkaZkClient.CheckedEphemeral.getAfterNodeExists (1.1 to 3.9).
  */
 export function onRegistrationReply(draft: Draft, reply: Extract<Reply, { kind: "created" | "failed" }>): void {
   const { session } = draft.client;
@@ -47,7 +49,7 @@ function watchController(draft: Draft): void {
   sendToZooKeeper(draft, (session) => ({ kind: "exists", session, path: controllerPath, watch: true }));
 }
 
-/** Handles the watch on /controller by reading the znode and setting the watch again (ControllerChangeHandler). */
+/** Handles a change of /controller: reads the znode and watches it again (ControllerChangeHandler). */
 export function onControllerWatch(draft: Draft, change: string): void {
   if (draft.controller !== null || !draft.registered) return;
   if (change === "deleted") {
@@ -57,7 +59,10 @@ export function onControllerWatch(draft: Draft, change: string): void {
   watchController(draft);
 }
 
-/** Follows the owner of /controller, or tries to create the znode if it does not exist (KafkaController.elect). */
+/**
+ * Accepts the owner of /controller as the controller. If the znode does not exist, tries to create it
+ * (KafkaController.elect).
+ */
 export function onControllerRead(draft: Draft, znode: Znode | null): void {
   if (draft.controller !== null) return;
   const { sid } = draft;
@@ -86,8 +91,8 @@ function follow(draft: Draft, { owner }: Znode): void {
 }
 
 /**
- * Handles the reply to creating /controller: the winner reads the epoch, and a loser follows the winner
- * (KafkaController.elect).
+ * Handles the reply to creating /controller (KafkaController.elect). The winner goes on to read /controller_epoch. A
+ * loser accepts the winner as controller.
  */
 export function onControllerCreateReply(draft: Draft, reply: Extract<Reply, { kind: "created" | "failed" }>): void {
   const { sid } = draft;

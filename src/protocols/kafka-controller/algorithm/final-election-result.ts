@@ -5,9 +5,8 @@ import { controllerPath, decodePartitionState, statePath } from "./model/znodes.
 import type { Service } from "./simulated-zookeeper.ts";
 
 /**
- * Determines the result of a Kafka run. `eligible` lists every running broker that can reach ZooKeeper, even without a
- * session. The controller is the eligible broker that owns /controller and considers itself the controller. Partition
- * states are read from ZooKeeper.
+ * Determines the result of a Kafka run. `eligible` lists the running brokers that can reach ZooKeeper, even without a
+ * session. One of them is the `leader` if it owns /controller and considers itself the controller.
  */
 export function outcome(
   { states, running, reachable }: ClusterView<Broker | Service>,

@@ -3,10 +3,10 @@ import type { AnnouncedPartition, PartitionFetchRequest, PartitionFetchResponse 
 import { appendBatch, endOfEpoch, lastEpoch, truncateLog } from "./model/replica-log.ts";
 import { type Broker, type Draft, emitEvent, type KafkaEffect, type Replica } from "./model/state.ts";
 
-/** How long a leader holds a fetch request when it has no new records (replica.fetch.wait.max.ms). */
+/** How long a leader delays its reply to a fetch request if there are no new records (replica.fetch.wait.max.ms). */
 export const fetchIntervalMs = 500;
 
-/** Makes the replica a follower of the announced leader (Partition.makeFollower). */
+/** Makes the replica follow the leader that the controller has chosen (Partition.makeFollower). */
 export function makeFollower(replica: Replica, { leader, leaderEpoch }: AnnouncedPartition): Replica {
   return { ...replica, leader, epoch: leaderEpoch, led: null, waiting: leader !== null };
 }
@@ -16,8 +16,9 @@ function fetchRequestFor(partition: string, { log, epoch }: Replica): PartitionF
 }
 
 /**
- * Sends a follower's fetch requests to the partition leaders. Only partitions whose replica is marked as `waiting` are
- * fetched. If `names` is not null, it further limits the partitions.
+ * Asks the partition leaders for new records, for each replica that is marked as `waiting`.
+ *
+ * @param names the partitions to consider, or null for all
  */
 export function sendFetches(draft: Draft, names: ReadonlySet<string> | null): void {
   draft.effects.push(...buildFetches(draft, names, false));
@@ -66,7 +67,10 @@ export function onFetchResponse(draft: Draft, from: number, parts: readonly Part
   if (more.size > 0) sendFetches(draft, more);
 }
 
-/** Truncates the log if it diverges from the leader's, and otherwise appends the received records. */
+/**
+ * Appends the records from the leader's reply. If the leader reports that the logs differ, truncates the follower's log
+ * instead.
+ */
 function applyFetchResponse(
   draft: Draft,
   replica: Replica,
@@ -94,10 +98,7 @@ function applyFetchResponse(
   return { ...replica, log: grown, highWatermark: known, waiting: fits };
 }
 
-/**
- * Handles a broken connection to broker `sid`. Pending fetch requests to that broker are lost, so the partitions that
- * it leads are marked to be fetched again.
- */
+/** Handles a broken connection to broker `sid`. Fetch requests to it are lost, so they are marked to be sent again. */
 export function onLeaderDisconnected(draft: Draft, sid: number): void {
   const replicas = [...draft.replicas].map(
     ([name, replica]) => [name, replica.leader === sid ? { ...replica, waiting: true } : replica] as const,

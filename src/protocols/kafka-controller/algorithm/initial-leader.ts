@@ -29,8 +29,7 @@ export function persistentPaths({ partitions }: Options): string[] {
 /**
  * Returns a partition's initial state in ZooKeeper.
  *
- * @param up the running brokers. If null, the whole cluster is down, and ZooKeeper still holds the partition's state
- * from before the shutdown.
+ * @param up the running brokers, or null if all are down; ZooKeeper then still holds the state from before the shutdown
  */
 export function initialStoredPartition(
   { replicas, isr, leader }: Partition,
@@ -46,14 +45,14 @@ export function initialStoredPartition(
 }
 
 /**
- * Returns the number of records that each broker starts with, by sid. The number comes from the broker's zxid in the
- * scenario: it is the zxid's counter.
+ * Returns how many records each broker starts with, by sid. This is the counter part of the broker's zxid in the
+ * scenario.
  */
 export function initialRecordCounts(servers: Ensemble<Options>["servers"]): Map<number, number> {
   return new Map(servers.map(({ sid, zxid }) => [sid, counterOf(zxid)]));
 }
 
-/** Returns a replica's initial log end offset, capped at that of the partition's leader. */
+/** Returns how many records a replica starts with. It never has more than the partition's leader. */
 function initialLogEnd({ leader }: Partition, counts: ReadonlyMap<number, number>, sid: number): number {
   return Math.min(counts.get(sid) ?? 0, counts.get(leader) ?? 0);
 }
@@ -110,8 +109,8 @@ export function brokerWithLeader(broker: Broker, leader: number, up: readonly nu
 }
 
 /**
- * Returns a replica's initial state in a scenario that starts with a controller. A partition leader knows the offsets
- * of its in-sync followers, and a follower that lags behind is about to fetch.
+ * Returns a replica's initial state in a cluster that is already running. A leader knows the offsets of its in-sync
+ * followers. A follower that is behind is about to fetch.
  */
 function replicaWithLeader(replica: Replica, partition: Partition, broker: Broker, up: readonly number[]): Replica {
   const { leader, leaderEpoch: epoch, isr, replicas, controllerEpoch } = initialStoredPartition(partition, up);

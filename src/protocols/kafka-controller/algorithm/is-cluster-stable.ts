@@ -6,8 +6,11 @@ import type { Broker, Replica } from "./model/state.ts";
 import type { Service } from "./simulated-zookeeper.ts";
 
 /**
- * Whether the cluster is stable: all running brokers are registered, the controller is idle, every in-sync replica is
- * running and fetching in time, and the followers have caught up.
+ * Whether the cluster is stable, which requires all of these:
+ * - all running brokers are registered in ZooKeeper
+ * - the controller is idle
+ * - every in-sync replica is running and fetches in time
+ * - the followers have caught up
  */
 export function isAtRest(
   view: ClusterView<Broker | Service>,

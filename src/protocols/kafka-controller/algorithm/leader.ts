@@ -33,8 +33,8 @@ export function lagTimer({ options }: Pick<Broker, "options">, sid: number): Kaf
 }
 
 /**
- * Advances a partition's high watermark to the offset that all in-sync replicas have reached. While the list of in-sync
- * replicas is being changed, every replica on either the old or the new list must have reached the offset.
+ * Advances the high watermark: the offset that all in-sync replicas have reached. While the list of these replicas is
+ * changing, both the old and the new members count.
  */
 function advanceHighWatermark(draft: Draft, partition: string, replica: Replica): Replica {
   const { led, log, epoch } = replica;
@@ -103,8 +103,8 @@ function respond(
 }
 
 /**
- * Handles a follower's fetch request. The first fetch in a leader epoch is always answered; later ones are answered
- * when there are new records. A fetch with a different leader epoch is refused, because one side is out of date.
+ * Handles a follower's fetch request. The leader answers when it has new records, but always answers a follower's first
+ * request. A request with a different leader epoch is refused.
  */
 export function onFetchRequest(draft: Draft, from: number, wants: readonly PartitionFetchRequest[]): void {
   draft.effects.push(lagTimer(draft, from));
@@ -149,7 +149,9 @@ function serveFetch(
   return heard;
 }
 
-/** Updates the ISR: removes lagging followers and adds those that caught up (maybeShrinkIsr, maybeExpandIsr). */
+/**
+ * Updates the in-sync replicas: removes slow followers and adds those that caught up (maybeShrinkIsr, maybeExpandIsr).
+ */
 export function reviewIsr(draft: Draft, partition: string): void {
   const replica = draft.replicas.get(partition);
   const { led } = replica ?? {};
@@ -175,8 +177,8 @@ function setLed(draft: Draft, partition: string, replica: Replica, led: LeaderPa
 }
 
 /**
- * Handles ZooKeeper's reply to a partition leader's update of the in-sync replicas. `znode` is null if the update was
- * refused because the controller had changed the partition.
+ * Handles ZooKeeper's reply after a leader wrote new in-sync replicas. `znode` is null if the write failed because the
+ * controller had changed the partition.
  */
 export function onIsrWritten(draft: Draft, path: string, epoch: number, znode: Znode | null): void {
   const partition = partitionOf(path);

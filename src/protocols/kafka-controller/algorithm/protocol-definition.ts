@@ -1,10 +1,11 @@
 /**
  * Kafka with ZooKeeper (0.8 to 3.9). Brokers race to create /controller. The controller picks each partition's leader
- * from its in-sync replicas and notifies the brokers by RPC. Comments name the release where behaviour differs.
+ * from its in-sync replicas and notifies the brokers by RPC.
  *
- * Topics (a partition just has a name), quotas, transactions and producers are not modelled. Commands go directly to
- * the controller instead of through /admin. Leaders do not report ISR changes through /isr_change_notification, so the
- * controller reads each partition before deciding on it.
+ * Simplifications:
+ * - There are no topics, quotas, transactions or producers. A partition just has a name.
+ * - Commands go directly to the controller, not through /admin.
+ * - There is no /isr_change_notification. The controller reads each partition's state before deciding on it.
  */
 import type { Address, Ensemble, Input, Protocol } from "../../../simulation/protocol-runner/protocol-interface.ts";
 import { brokerStep, crashedBroker, wipedBroker } from "./broker.ts";
@@ -52,8 +53,8 @@ export const kafkaController: Protocol<Actor, KafkaMessage, KafkaEvent | StateEv
   wipe: (state) => (state.kind === "broker" ? wipedBroker(state) : state),
   status,
   takesWrites: (state) => state.kind === "broker" && state.role !== "DOWN",
-  // How long the simulation waits for further activity before it ends a scenario step: long enough for a session to
-  // expire, and for a follower to drop out of the in-sync replicas.
+  // A scenario step ends after this many ms of inactivity. That is long enough for a session to expire, or for a
+  // follower to fall out of sync.
   quietMs: ({ options }) => Math.max(options.sessionTimeout, options.replicaLagMs) + 1000,
   outcome,
   atRest: isAtRest,

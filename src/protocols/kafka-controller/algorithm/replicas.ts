@@ -34,7 +34,10 @@ export function onControllerRpc(draft: Draft, from: number, rpc: ControllerRpc):
   if (draft.leaving === null) sendFetches(draft, null);
 }
 
-/** Applies a LeaderAndIsr request. Partitions are skipped unless their leader epoch is higher than the known one. */
+/**
+ * Applies a LeaderAndIsr request, which makes the broker a leader or follower of each listed partition. Skips
+ * partitions whose leader epoch is not new.
+ */
 function applyAll(draft: Draft, partitions: readonly AnnouncedPartition[]): { leads: number; follows: number } {
   const replicas = new Map(draft.replicas);
   let leads = 0;

@@ -4,9 +4,8 @@ import type { ActiveTask, Controller, Draft } from "./model/state.ts";
 import { statePath } from "./model/znodes.ts";
 
 /**
- * Tells the brokers what the controller's task has changed: sends LeaderAndIsr to the replicas of changed partitions,
- * and UpdateMetadata to all brokers. A newly registered broker receives the state of all partitions, and so does every
- * broker after a controller failover.
+ * Tells the brokers which partitions have changed. Brokers that host such a partition get LeaderAndIsr, and all brokers
+ * get UpdateMetadata. A new broker is told about all partitions. After a controller election, every broker is.
  */
 export function notifyBrokers(draft: Draft, controller: Controller, work: ActiveTask): void {
   const { task, changed } = work;
@@ -36,16 +35,16 @@ export function notifyBrokers(draft: Draft, controller: Controller, work: Active
 }
 
 /**
- * Returns a partition's leader from before the controller's task changed it, or undefined if the task did not write the
- * partition's state.
+ * Returns who led the partition before the controller's current task. Returns undefined if the task did not change the
+ * partition.
  */
 function ledBefore({ asked }: ActiveTask, partition: string): number | null | undefined {
   return asked.get(statePath(partition))?.was.leader;
 }
 
 /**
- * Sends StopReplica requests. Replicas that were removed from a partition are deleted. Followers on a broker that is
- * shutting down only stop fetching (KafkaController.doControlledShutdown).
+ * Tells `broker` to delete the replicas that it no longer hosts. If it is shutting down, also tells it to stop fetching
+ * (KafkaController.doControlledShutdown).
  */
 function sendStopReplica(draft: Draft, controller: Controller, broker: number, work: ActiveTask): void {
   const { task, dropped } = work;
@@ -66,8 +65,8 @@ function sendStopReplica(draft: Draft, controller: Controller, broker: number, w
 }
 
 /**
- * Replies to a shutdown request with the partitions that the broker still leads, ignoring those with a single replica
- * (KafkaController.doControlledShutdown).
+ * Answers a broker's shutdown request with the partitions that it still leads (KafkaController.doControlledShutdown).
+ * Partitions with only one replica are left out.
  */
 function answerShutDown(draft: Draft, controller: Controller, broker: number): void {
   const remaining = draft.options.partitions

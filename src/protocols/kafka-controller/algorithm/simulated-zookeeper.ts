@@ -71,8 +71,8 @@ export function serviceStep(service: Service, input: Input<KafkaMessage>): Servi
 }
 
 /**
- * Returns the event for a successful partition state write, or null. The change takes effect when ZooKeeper applies it,
- * regardless of when the brokers learn of it.
+ * Returns a trace event if `message` changed a partition's state in ZooKeeper, or else null. The trace shows the change
+ * now, although the brokers learn of it later.
  */
 function changeOf(before: Store, after: Store, from: Address, message: KafkaMessage): KafkaEvent | null {
   if (message.kind !== "set" || typeof from !== "number") return null;

@@ -1,6 +1,6 @@
 /**
- * Builds the explanation's entries about the znode /controller in one scenario step: its deletion, the watches that
- * fire, and the race to create it again.
+ * Explains what happens to the znode /controller in one scenario step: it is deleted, watches fire, and brokers race to
+ * create it.
  */
 
 import { type Range, viewOf } from "../../../trace/view/indexed-trace.ts";
@@ -27,10 +27,7 @@ export function raceFacts(trace: KafkaTrace, from: number, to: number): KafkaSta
   ];
 }
 
-/**
- * Returns an explanation entry for each ZooKeeper session that ended, which also says whether the session owned
- * /controller.
- */
+/** Reports each ZooKeeper session that ended, and whether it owned /controller. */
 function sessionEndFacts(view: KafkaView, step: Range, start: number): KafkaStatement[] {
   return view.ofType("session", step).flatMap(({ event, line }): KafkaStatement[] => {
     const { sid, session, change, t } = event;
@@ -84,7 +81,7 @@ function registrationFacts(view: KafkaView, step: Range): KafkaStatement[] {
   return [{ fact: { kind: "registered", sids }, lines: found.map(({ line }) => line) }];
 }
 
-/** Returns an explanation entry for each broker that could not register because its previous session still existed. */
+/** Reports each broker that could not start because its previous ZooKeeper session still existed. */
 function failedStartFacts(view: KafkaView, step: Range): KafkaStatement[] {
   return view.ofType("state", step).flatMap(({ event, line }): KafkaStatement[] => {
     return event.reason === "already-registered"
@@ -93,7 +90,7 @@ function failedStartFacts(view: KafkaView, step: Range): KafkaStatement[] {
   });
 }
 
-/** Returns an explanation entry for each controller election, with the brokers that tried to create /controller. */
+/** Reports each controller election, with the brokers that tried to create /controller. */
 function electionFacts(view: KafkaView, step: Range, start: number): KafkaStatement[] {
   let attempts: { sid: number; line: number }[] = [];
   return view.ofType("controller", step).flatMap(({ event, line }): KafkaStatement[] => {

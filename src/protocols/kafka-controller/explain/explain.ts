@@ -22,8 +22,8 @@ export function explain(trace: KafkaTrace): ProtocolExplanation<KafkaFact> {
   const { events } = trace;
   const { steps } = viewOf(trace);
   const changes = leaderChanges(events);
-  // The explanation has a note that Kafka runs preferred leader elections automatically. It is normally a closing note.
-  // If the last scenario step is such an election, the note is printed with that step instead.
+  // A note says that Kafka runs preferred leader elections by itself. If the last scenario step is such an election,
+  // the note is printed with that step.
   const endsSo = isPreferredElection(steps.at(-1)?.step.action ?? {});
   const parts = steps.map((step, index): Part<KafkaFact> => {
     const { from, to, number } = step;
@@ -54,7 +54,7 @@ function isPreferredElection({ command }: StepAction): boolean {
   return typeof command === "object" && command !== null && "preferred-election" in command;
 }
 
-/** Returns an explanation entry that describes the brokers and partitions before the first scenario step. */
+/** Describes the brokers and partitions before the first scenario step. */
 function initialStateFacts(trace: KafkaTrace): KafkaStatement[] {
   const [first] = viewOf(trace).ofType("partitions");
   if (!first) return [];
@@ -111,10 +111,7 @@ function answerOf(trace: KafkaTrace): KafkaStatement {
   return { fact: { kind: "wonRace", sid, epoch, tried, ...end }, lines };
 }
 
-/**
- * Finds the brokers that competed in the last controller election before trace line `line`. These are the brokers that
- * tried to create /controller after it was deleted.
- */
+/** Finds the brokers that tried to create /controller in the last election before trace line `line`. */
 function raceBefore(trace: KafkaTrace, line: number): { tried: number[]; lines: number[] } {
   const { events } = trace;
   const before = events.slice(0, line - 1);

@@ -1,4 +1,4 @@
-/** The data from which the sentences of a Kafka explanation are formatted, independent of language. */
+/** The sentences of a Kafka explanation, as data that can be printed in any language. */
 import type { StepAction } from "../../../trace/format/events.ts";
 import type { PartitionChangeReason, PartitionKeptReason } from "../algorithm/model/events.ts";
 import type { Selector } from "../algorithm/model/partition-leader-selectors.ts";
@@ -44,11 +44,11 @@ export type KafkaFact =
       readonly controller: boolean;
     }
   /**
-   * The data of a sentence about the number of watches that fired.
+   * Counts the watches that fired.
    *
-   * - `woken`: the watches fired by deleting the znode /controller.
-   * - `again`: the watches fired by creating /controller again.
-   * - `followers`: for comparison, the watches that would fire if every follower watched its partition's leader.
+   * - `woken`: when the znode /controller was deleted
+   * - `again`: when it was created again
+   * - `followers`: how many would fire if every follower watched its partition's leader (for comparison)
    */
   | {
       readonly kind: "woken";
@@ -68,8 +68,8 @@ export type KafkaFact =
   /** No broker considered itself the controller for `ms`. */
   | { readonly kind: "vacant"; readonly ms: number }
   /**
-   * Broker `sid` has been replaced as controller but does not know it. This lasts for `ms` milliseconds, or until the
-   * later scenario step with the number `step`. If both are null, it lasts to the end of the trace.
+   * Broker `sid` has been replaced as controller but does not know it. It finds out after `ms` milliseconds, or in the
+   * later scenario step `step`. If both are null, it never finds out.
    */
   | {
       readonly kind: "stale";
@@ -90,7 +90,7 @@ export type KafkaFact =
       readonly by: number;
       readonly replicas: readonly number[] | null;
       readonly was: number | null;
-      /** True if the cluster has just started, so the previous leader (`was`) is only a leftover in ZooKeeper. */
+      /** True if the cluster has just started. The previous leader (`was`) is then only an old value in ZooKeeper. */
       readonly fromBefore: boolean;
       readonly leader: number | null;
       readonly isrWas: readonly number[];
@@ -100,7 +100,7 @@ export type KafkaFact =
       readonly reason: PartitionChangeReason;
       /** True if the partition's new leader is down or paused, but its ZooKeeper session has not expired yet. */
       readonly leaderStill: boolean;
-      /** The brokers that the partition is being reassigned to and that are not running. */
+      /** The brokers that should take over the partition in a reassignment, but are not running. */
       readonly missing: readonly number[];
     }
   | { readonly kind: "more"; readonly partitions: number }
@@ -141,15 +141,15 @@ export type KafkaFact =
     }
   /** Clients wrote while no partition had a running leader. */
   | { readonly kind: "notWritten" }
-  /** Clients wrote records. `twoLeaders` counts the partitions in which two brokers both appended as leader. */
+  /** Clients wrote records. `twoLeaders` counts the partitions that had two leaders accepting writes. */
   | {
       readonly kind: "written";
       readonly records: number;
-      /** Number of the written records that were committed during the same scenario step. */
+      /** How many of the records were committed in the same scenario step. */
       readonly committed: number;
       readonly partitions: number;
       readonly twoLeaders: number;
-      /** Number of the written records that their partition leader commits only in a later scenario step. */
+      /** How many of the records are committed only in a later scenario step. */
       readonly later?: number;
     }
   | {
@@ -177,7 +177,7 @@ export type KafkaFact =
   | { readonly kind: "model" }
   | { readonly kind: "epochs" }
   /**
-   * A note in the explanation that Kafka restores preferred leaders automatically. `asked` is true if the scenario
-   * requests a preferred leader election explicitly.
+   * A note that Kafka restores preferred leaders by itself. `asked` is true if the last scenario step requests this
+   * explicitly.
    */
   | { readonly kind: "rebalance"; readonly asked: boolean };

@@ -5,17 +5,12 @@ import { initialEpoch } from "../algorithm/initial-leader.ts";
 import type { KafkaFact } from "./explanation-types.ts";
 import type { KafkaTrace } from "./trace-types.ts";
 
-/**
- * Returns the explanation's entries for one scenario step about periods with no controller, and about replaced
- * controllers that are still active.
- */
+/** Reports the times in one scenario step when there was no controller, or more than one. */
 export function termFacts(trace: KafkaTrace, step: Range): Statement<KafkaFact>[] {
   return [...vacantFacts(trace, step), ...staleFacts(trace, step)];
 }
 
-/**
- * Returns an explanation entry for each period without a controller that both begins and ends within the scenario step.
- */
+/** Reports each period without a controller that begins and ends within the scenario step. */
 function vacantFacts(trace: KafkaTrace, { from, to }: Range): Statement<KafkaFact>[] {
   const { leaderships, vacancies } = viewOf(trace);
   return vacancies.flatMap(({ began, ended }): Statement<KafkaFact>[] => {
@@ -26,8 +21,8 @@ function vacantFacts(trace: KafkaTrace, { from, to }: Range): Statement<KafkaFac
 }
 
 /**
- * Returns an explanation entry for each time that two brokers act as controller at once. The one with the lower epoch
- * has been replaced but does not know it.
+ * Reports each time that two brokers act as controller at once. The one with the lower epoch has been replaced but does
+ * not know it.
  */
 function staleFacts(trace: KafkaTrace, step: Range): Statement<KafkaFact>[] {
   const { leaderships } = viewOf(trace);
@@ -37,7 +32,7 @@ function staleFacts(trace: KafkaTrace, step: Range): Statement<KafkaFact>[] {
     const overlapping = leaderships.slice(0, at).filter(({ ended }) => !ended || ended.index > began.index);
     return overlapping.flatMap((older) => {
       const stale = epochOf(newer) < epochOf(older) ? newer : older;
-      // Ignore an overlap of two controllers that ends in the same millisecond in which it began.
+      // Ignore two controllers that overlap for less than 1 ms.
       return stale.ended?.event.t === began.event.t ? [] : [staleFact(trace, stale, began, step)];
     });
   });

@@ -1,6 +1,5 @@
 /**
- * Builds the explanation's entries about the changes to Kafka partitions in one scenario step. Partitions to which the
- * same thing happened share an entry.
+ * Explains how Kafka's partitions change in one scenario step. Partitions that change in the same way share a sentence.
  */
 
 import { lineOf, viewOf } from "../../../trace/view/indexed-trace.ts";
@@ -15,14 +14,12 @@ type KafkaStatement = Statement<KafkaFact> & { readonly label?: string };
 /** If a scenario step has at most this many partition changes, the explanation gives each one its own sentence. */
 const maxSeparateChanges = 12;
 /**
- * Maximum number of groups of similarly changed partitions that the explanation describes. Partitions in further groups
- * are only counted.
+ * Maximum number of sentences about groups of partitions that changed in the same way. Further partitions are only
+ * counted.
  */
 const maxGroups = 8;
 
-/**
- * Returns the explanation's entries about the controller's decisions on partition leaders, for a range of trace events.
- */
+/** Reports which partition leaders the controller chose or kept, in a range of trace events. */
 export function leaderSelectionFacts(trace: KafkaTrace, from: number, to: number): KafkaStatement[] {
   const view = viewOf(trace);
   return [
@@ -32,8 +29,8 @@ export function leaderSelectionFacts(trace: KafkaTrace, from: number, to: number
 }
 
 /**
- * Returns the trace line numbers at which a controller first decides on each partition's leader. The set is empty if
- * the cluster starts with a controller.
+ * Returns the trace lines of each partition's first change after the cluster starts. The set is empty if the scenario
+ * begins with a running controller.
  */
 function findFirstDecisions({ events, header }: KafkaTrace): ReadonlySet<number> {
   if (header.cluster.leader != null) return new Set();
@@ -76,8 +73,8 @@ function changedFacts(
 }
 
 /**
- * Returns the brokers to which a partition is being reassigned. They are read from the partition's state znode, because
- * the `partition` event lacks them.
+ * Returns the brokers that a partition is moving to. The `partition` event lacks them, so they are read from the
+ * partition's znode.
  */
 function targetOf(events: readonly AnyEvent[], { event, line }: IndexedEvent<"partition">): readonly number[] {
   if (event.reason !== "reassigning") return [];
@@ -86,10 +83,7 @@ function targetOf(events: readonly AnyEvent[], { event, line }: IndexedEvent<"pa
   return written?.type === "znode" ? (decodePartitionState(written.data).target ?? []) : [];
 }
 
-/**
- * Returns the brokers that were down or paused at each of the given trace lines. This includes brokers whose ZooKeeper
- * session had not expired yet.
- */
+/** Maps each of the given trace lines to the brokers that were down or paused at that point. */
 function notRunningAt(
   events: readonly AnyEvent[],
   lines: ReadonlySet<number>,
@@ -175,7 +169,7 @@ function offlineAt(events: readonly AnyEvent[], lines: ReadonlySet<number>): Rea
   return found;
 }
 
-/** Returns the explanation's entries about changes that partition leaders made to their sets of in-sync replicas. */
+/** Reports how partition leaders changed their in-sync replicas. */
 export function inSyncFacts(trace: KafkaTrace, from: number, to: number): KafkaStatement[] {
   const found = viewOf(trace).ofType("isr", { from, to });
   const difference = (these: readonly number[], those: readonly number[]) =>

@@ -10,10 +10,7 @@ export interface PartitionLeaderChange {
   readonly was: number | null;
   /** Number of committed records that the new leader lacks. */
   readonly committedLost: number;
-  /**
-   * Number of uncommitted records that the new partition leader has. The field `lost` counts the uncommitted records
-   * that it lacks.
-   */
+  /** Number of uncommitted records that the new leader has. `lost` counts those that it lacks. */
   readonly kept: number;
   readonly lost: number;
   readonly line: number;
@@ -25,7 +22,10 @@ interface PartitionProgress {
   committed: number;
 }
 
-/** Lists the partition leader changes in trace order. Records appended by a replaced leader are listed as lost. */
+/**
+ * Lists the partition leader changes in trace order. A write to an already replaced leader also gets an entry, with its
+ * records counted as lost.
+ */
 export function leaderChanges(events: readonly AnyEvent[]): PartitionLeaderChange[] {
   return replayRecords(events).changes;
 }
@@ -97,19 +97,19 @@ function changeOf(
   };
 }
 
-/** The records that partition leaders appended in one scenario step, split by whether they were committed. */
+/** The writes that partition leaders accepted in one scenario step, and which of them were committed. */
 export interface WrittenRecords {
   readonly appended: readonly IndexedEvent<"records">[];
-  /** The appends that were committed. `proofs` holds the events that committed them. */
+  /** The writes that were committed. `proofs` holds the trace events of those commits. */
   readonly committed: readonly IndexedEvent<"records">[];
   readonly proofs: readonly IndexedEvent<"records">[];
-  /** The appends that were neither committed nor truncated. */
+  /** The writes that are still undecided: not committed, and not removed from the log. */
   readonly waiting: readonly IndexedEvent<"records">[];
 }
 
 /**
- * Works out which appends of records were committed, by matching `appended` events with `committed` events. If a
- * partition has two leaders, each one's records are tracked separately.
+ * Finds out which writes were committed, by matching `appended` events with `committed` events. Two leaders of the same
+ * partition are tracked separately.
  */
 export function findWrittenRecords(records: readonly IndexedEvent<"records">[]): WrittenRecords {
   const waiting = new Map<string, IndexedEvent<"records">[]>();
@@ -139,7 +139,7 @@ export function findWrittenRecords(records: readonly IndexedEvent<"records">[]):
   return { appended, committed, proofs, waiting: [...waiting.values()].flat() };
 }
 
-/** Returns the appends in `waiting` that their partition leader commits later. `after` holds the later trace events. */
+/** Returns the writes in `waiting` that are committed by the later trace events in `after`. */
 export function findCommittedLater(
   waiting: readonly IndexedEvent<"records">[],
   after: readonly IndexedEvent<"records">[],

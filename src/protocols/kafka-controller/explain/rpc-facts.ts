@@ -1,7 +1,4 @@
-/**
- * Builds the explanation's entries about the RPCs that controllers send in one scenario step, and about those that
- * brokers reject.
- */
+/** Explains which RPCs the controllers sent in one scenario step, and which of them the brokers rejected. */
 
 import { sortUnique } from "../../../trace/cluster/sids.ts";
 import { lineOf, viewOf } from "../../../trace/view/indexed-trace.ts";
@@ -44,7 +41,7 @@ interface SentRpc {
   readonly arrived: boolean;
 }
 
-/** Lists the controller RPCs in sending order. Identical RPCs are assumed to arrive in the order they were sent. */
+/** Lists the controllers' RPCs in the order in which they were sent, and whether each one arrived. */
 function findSentRpcs(part: readonly AnyEvent[], from: number): SentRpc[] {
   const arrivals = new Map<string, number>();
   const sent: SentRpc[] = [];
@@ -80,7 +77,7 @@ function sentRpcFacts(part: readonly AnyEvent[], from: number): KafkaStatement[]
   });
 }
 
-/** Merges consecutive explanation entries about RPCs from the same controller into one entry. */
+/** Merges consecutive sentences about RPCs from the same controller. */
 export function dropRepeatedRpcFacts<F extends Statement<KafkaFact>>(facts: readonly F[]): F[] {
   const once: F[] = [];
   for (const next of facts) {

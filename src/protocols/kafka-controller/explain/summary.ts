@@ -6,8 +6,8 @@ import { hasUndecidedRecords, leaderChanges } from "./records-after-leader-chang
 import type { KafkaTrace } from "./trace-types.ts";
 
 /**
- * Summarizes a Kafka trace for `compare`. Only the watches fired by deleting /controller are counted, not those fired
- * by creating it again. This makes the count comparable with the other protocols that elect through znodes.
+ * Summarizes a Kafka trace for `compare`. Counts only the watches that fire when /controller is deleted, so that the
+ * number is comparable with other protocols.
  */
 export function summarize(trace: KafkaTrace): Summary {
   const { events } = trace;

@@ -1,7 +1,4 @@
-/**
- * Builds the explanation's entries about Kafka records in one scenario step: which were written, which were committed,
- * and which a new leader kept or lost.
- */
+/** Explains what happens to Kafka's records in one scenario step: which are written, committed, kept or lost. */
 
 import { lineOf, viewOf } from "../../../trace/view/indexed-trace.ts";
 import type { Statement } from "../../api/presenter-interface.ts";

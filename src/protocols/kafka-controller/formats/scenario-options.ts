@@ -144,8 +144,8 @@ function options(data: unknown, cluster: Cluster): Options {
 }
 
 /**
- * Assigns the replicas of each partition to the brokers round-robin, as Kafka does. The assignment starts at the
- * controller, whereas Kafka's AdminUtils starts at a random broker.
+ * Assigns the replicas of each partition to the brokers round-robin. It starts at the controller; Kafka's AdminUtils
+ * starts at a random broker.
  */
 function assignReplicas(
   count: number,
@@ -185,8 +185,8 @@ function validatePartitions(
 }
 
 /**
- * Builds a partition's initial state. The leader is the in-sync replica with the most records; on a tie, the first one
- * listed. If the scenario gives no `isr`, only the replicas with the most records are in sync.
+ * Builds a partition's initial state. The leader is the first in-sync replica with the most records. By default, all
+ * replicas with that many records are in sync.
  */
 function asPartition({ name, replicas, isr: given }: PartitionData, { servers }: Cluster): Partition {
   const records = new Map(servers.map(({ sid, zxid }) => [sid, counterOf(zxid)]));

@@ -1,7 +1,6 @@
 import { buildCsvColumns } from "../../../render/protocol/csv.ts";
 import { znodeColumns } from "../../zookeeper-based/presenter/csv-columns.ts";
 
-/** The CSV columns of a Kafka trace. */
 export const csvColumns =
   buildCsvColumns(`${znodeColumns} partitions ends epoch winner live gone back controllerEpoch partition
   replicas leader was isr isrWas selector rpc current leads follows end highWatermark remaining content.because.selector

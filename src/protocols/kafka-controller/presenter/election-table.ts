@@ -1,6 +1,5 @@
 /**
- * Renders Kafka's election table, which shows which broker owns the znode /controller, followed by a table of partition
- * leaders.
+ * Renders Kafka's election table, which shows who owns the znode /controller. A table of partition leaders follows it.
  */
 import { type Range, type TraceView, viewOf } from "../../../trace/view/indexed-trace.ts";
 import type { Presenter } from "../../api/presenter-interface.ts";
@@ -27,8 +26,7 @@ export const renderKafkaBoard: NonNullable<Presenter<TracedEvent, KafkaFact>["bo
   const own = messagesOf(language).short;
   const view = viewOf(trace);
   const before = trace.header.cluster.leader ?? null;
-  // Show controller epochs only if two brokers are controller at once, because the epoch then tells which one has been
-  // replaced.
+  // Show controller epochs only if there are ever two controllers at once. The epoch then shows which one is outdated.
   const withEpochs = view.overlaps.length > 0;
   return renderProtocolBoard(trace, options, {
     leaderTitle: messagesOf(language).office,
@@ -58,8 +56,8 @@ export const renderKafkaBoard: NonNullable<Presenter<TracedEvent, KafkaFact>["bo
 };
 
 /**
- * Whether an entry of the explanation is printed as a sentence below the election table. A partition change is printed
- * only if the partition's leader changed.
+ * Whether a sentence of the explanation is also printed below the election table. A partition change is printed only if
+ * the leader changed.
  */
 function isShownInFooter(fact: KafkaFact): boolean {
   if (fact.kind === "changed") return fact.was !== fact.leader;
@@ -74,7 +72,7 @@ function epochAt(view: TraceView<AnyEvent>, index: number): number {
   return Math.max(initialEpoch, ...elected);
 }
 
-/** Returns one row of the election table for each replaced controller, marking the brokers that rejected its RPCs. */
+/** Returns one election table row per outdated controller, showing which brokers rejected its RPCs. */
 function fencedRows(view: TraceView<AnyEvent>, range: Range, words: ZnodeBoardMessages): ProtocolRow[] {
   return groupByKey(view.ofType("fenced", range), ({ event }) => event.from).flatMap((group) => {
     const [first] = group;

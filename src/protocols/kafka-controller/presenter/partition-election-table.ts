@@ -1,4 +1,4 @@
-/** Renders the table of partition leaders after each scenario step, which is shown below Kafka's election table. */
+/** Renders the table below Kafka's election table. It shows each partition's leader after each scenario step. */
 
 import { boardMessagesOf } from "../../../locales/index.ts";
 import type { Language } from "../../../locales/languages.ts";
@@ -11,7 +11,7 @@ import type { AnyEvent, KafkaTrace } from "../explain/trace-types.ts";
 import type { KafkaShortMessages } from "./en/explain-short.ts";
 import { messagesOf } from "./messages.ts";
 
-/** Maximum number of partition columns. With more partitions, the table shows how many each broker leads. */
+/** With more partitions than this, the table has one column per broker instead of one per partition. */
 const maxPartitionColumns = 4;
 
 interface Partition {
@@ -36,7 +36,7 @@ export function renderPartitionBoard(
   const sids = sidsOf(trace.header.cluster.servers);
   const cellsOf = (partitions: Partitions) =>
     names.length > maxPartitionColumns ? countCells(partitions, sids) : leaderCells(partitions, names, own);
-  // Omit the initial row if no broker has started, because the leaders stored in ZooKeeper are not running.
+  // Omit the initial row if no broker has started. It would show leaders that are not running.
   const isUp = [...viewOf(trace).servers.at(first.from).values()].some(({ presence }) => presence !== "off");
   const rows: BoardRow[] = isUp ? [{ label: words.first, cells: cellsOf(before) }] : [];
   for (const { step, to } of steps) {

@@ -17,9 +17,7 @@ import type { EventOf, KafkaTrace, KafkaView, TracedEvent } from "../explain/tra
 import type { KafkaTableMessages } from "./en/table-messages.ts";
 import { messagesOf } from "./messages.ts";
 
-/**
- * The partition table lists all partitions if there are at most this many. Otherwise it lists only the first `fewRows`.
- */
+/** With more partitions than this, the table lists only the first `fewRows` of them. */
 const maxRows = 12;
 const fewRows = 6;
 
@@ -110,10 +108,7 @@ function fencedLines(view: KafkaView, part: Range, words: KafkaTableMessages): B
 interface Row {
   readonly partition: string;
   readonly replicas: readonly number[];
-  /**
-   * The history of the partition's in-sync replicas: the list before the scenario step, followed by the list after each
-   * change.
-   */
+  /** The partition's in-sync replicas before the scenario step, and then after each change. */
   readonly isrs: readonly (readonly number[])[];
   readonly leaders: readonly (number | null)[];
   /** The reason for each change to the partition, in order. */
@@ -160,10 +155,7 @@ function rowsOf(trace: KafkaTrace, part: Section<TracedEvent>, words: KafkaTable
   return [...rows.values()];
 }
 
-/**
- * Maximum number of changes that one cell of the partition table shows. With more, it shows only the first and the last
- * value.
- */
+/** A table cell shows at most this many changes of a value. With more, it shows only the first and last value. */
 const maxChanges = 2;
 
 /** Formats a sequence of values, for example "3,1,2 → 1,2 → 4,1,2". */
@@ -222,10 +214,7 @@ function countsTable(rows: readonly Row[], words: KafkaTableMessages): Block {
   return { kind: "table", table: { head: words.counts, rows: cells, flexible: undefined } };
 }
 
-/**
- * Returns lines of text that report how many records were written in the scenario step, and how many records new
- * partition leaders kept or lost.
- */
+/** Reports how many records were written in the scenario step, and how many were kept or lost when leaders changed. */
 function recordLines(trace: KafkaTrace, part: Section<TracedEvent>, words: KafkaTableMessages): Block[] {
   const records = viewOf(trace).ofType("records", part);
   const { appended, committed: done } = findWrittenRecords(records);

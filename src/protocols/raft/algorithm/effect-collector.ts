@@ -5,13 +5,13 @@ import { isRetryingWithoutProgress, isVoter, type Role, type Server, stateOf } f
 
 type StateReason = Extract<RaftEvent, { type: "state" }>["reason"];
 
-/** Collects a server's state changes and effects while it handles one input. */
+/** Collects what a Raft server does while it handles one input: state changes, messages, timers and trace events. */
 export class EffectCollector {
   server: Server;
   readonly effects: Effect<RaftMessage, RaftEvent>[] = [];
   /**
-   * Whether the input was caused by election attempts that keep failing. The resulting messages and events are then
-   * marked `redundant`, so that the simulation does not wait for them.
+   * True if the input belongs to an election that keeps failing. The simulation then does not wait for the resulting
+   * messages and events.
    */
   #redundant: boolean;
 
@@ -24,7 +24,9 @@ export class EffectCollector {
     this.server = { ...this.server, ...change };
   }
 
-  /** Changes the server's role, and emits a `state` event if its trace state changes too. */
+  /**
+   * Changes the server's role. Emits a `state` event only if `stateOf` changes too, such as from LOOKING to LEADING.
+   */
   become(role: Role, reason: StateReason, change: Partial<Server> = {}): void {
     const from = stateOf(this.server);
     this.set({ ...change, role });
@@ -44,9 +46,7 @@ export class EffectCollector {
     else this.effects.push({ kind: "send", to, message });
   }
 
-  /**
-   * Sends a message as a routine heartbeat. The simulation can end a scenario step without waiting for such messages.
-   */
+  /** Sends a message as a heartbeat. The simulation does not wait for heartbeats before it ends a scenario step. */
   sendRoutine(to: Address, message: RaftMessage): void {
     this.effects.push({ kind: "send", to, message, heartbeat: true });
   }

@@ -6,7 +6,10 @@ import { endOf, isUpToDate } from "./log.ts";
 import type { VoteRequest, VoteResult } from "./messages.ts";
 import { becomeLeader } from "./replication.ts";
 
-/** Starts an election or a pre-vote after the server has neither heard from a leader nor voted for a full timeout. */
+/**
+ * Starts an election or a pre-vote. It is called after a full timeout in which the server neither heard from a leader
+ * nor voted.
+ */
 export function onElectionTimeout(collector: EffectCollector): void {
   const { tries, unanswered, config } = collector.server;
   collector.set({ tries: tries + 1, unanswered: unanswered + 1 });
@@ -92,11 +95,11 @@ function emitBallot(collector: EffectCollector, candidate: number, request: Vote
   collector.tell(ballot);
 }
 
-/** Handles a voter's answer. Answers to an earlier candidacy are ignored. */
+/** Handles a voter's answer. Answers from an earlier election are ignored. */
 export function onVoteResult(collector: EffectCollector, from: number, result: VoteResult): void {
   const pre = result.kind === "PreVoteResult";
-  // Do not adopt the term of a granted pre-vote. The voter may already be in the requested term without having voted,
-  // which is no reason for the candidate to step down.
+  // A voter that grants a pre-vote may already be in the requested term. Do not adopt that term, or this candidate
+  // would step down.
   if (!(pre && result.voteGranted)) learnTerm(collector, from, result);
   const { server } = collector;
   const { role, currentTerm, config } = server;
@@ -114,8 +117,7 @@ function withSid(sids: readonly number[], sid: number): readonly number[] {
 }
 
 /**
- * Adopts a message's term and becomes a follower if that term is higher than the server's current one (Raft paper
- * §5.1).
+ * If a message has a higher term than this server, the server adopts the term and becomes a follower (Raft paper §5.1).
  */
 export function learnTerm(
   collector: EffectCollector,

@@ -11,8 +11,8 @@ export type BallotReason =
   /** The vote was refused because the voter's log is more up to date than the candidate's (Raft paper §5.4.1). */
   | "log-behind"
   /**
-   * A pre-vote was refused because the voter is the leader, or heard from one within the minimum election timeout
-   * (Ongaro's thesis §9.6).
+   * A pre-vote was refused because the voter still has a leader (Ongaro's thesis §9.6). Either it is the leader, or it
+   * heard from the leader within the minimum election timeout.
    */
   | "leader-alive";
 
@@ -23,7 +23,7 @@ export type RaftEvent =
       readonly sid: number;
       readonly from: ActorState;
       readonly to: ActorState;
-      /** The cause of the state change. `leader` means that the server heard from another leader of its term. */
+      /** The cause of the state change. `leader` means that a candidate heard from the leader of its term. */
       readonly reason: "start" | "restart" | "timeout" | "elected" | "leader" | "higher-term";
       readonly term: number;
     }
@@ -38,7 +38,7 @@ export type RaftEvent =
       readonly lastLogTerm: number;
       readonly lastLogIndex: number;
     }
-  /** A voter answers a candidate. The event includes the last entries of the two logs that it compared. */
+  /** A voter answers a candidate. The event includes the term and index at which each one's log ends. */
   | {
       readonly type: "ballot";
       readonly sid: number;

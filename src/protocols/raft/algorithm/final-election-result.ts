@@ -2,7 +2,7 @@ import type { ClusterView, Ensemble, Outcome } from "../../../simulation/protoco
 import { endOf, isUpToDate, lengthOf } from "./log.ts";
 import { isVoter, type RaftOptions, type Server, stateOf } from "./server.ts";
 
-/** Returns a server's entry in the trace's result line. */
+/** Returns a server's final status, for the last line of the trace. */
 export function status(server: Server) {
   const { term: lastTerm, index: lastIndex } = endOf(server.log);
   const { leader, currentTerm: term, commitIndex: committed } = server;
@@ -10,9 +10,8 @@ export function status(server: Server) {
 }
 
 /**
- * Determines the result of a Raft run. To count as the leader, a server must be followed by a majority that it can
- * reach. If several servers qualify, the highest term wins. `eligible` lists the servers that would get a majority of
- * the votes if they started an election now.
+ * Determines the result of a Raft run. A leader counts only if a majority follows it and can reach it. Of several such
+ * leaders, the highest term wins. `eligible` lists the servers that could win an election now.
  */
 export function outcome(view: ClusterView<Server>, _: Ensemble<RaftOptions>): Outcome {
   const all = [...view.states.values()];
@@ -38,7 +37,7 @@ export function outcome(view: ClusterView<Server>, _: Ensemble<RaftOptions>): Ou
 }
 
 /**
- * Whether the cluster is stable: all running servers follow one leader, have committed its whole log, and receive its
+ * Whether the cluster is stable. All running servers must follow one leader, have committed its whole log, and get its
  * heartbeats in time.
  */
 export function isAtRest(view: ClusterView<Server>, { options }: Ensemble<RaftOptions>, latencyMs: number): boolean {

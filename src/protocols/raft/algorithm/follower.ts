@@ -64,8 +64,8 @@ function acceptLeader(collector: EffectCollector, leader: number): void {
 }
 
 /**
- * Merges the leader's entries into the log: keeps matching entries, discards from the first conflict, and appends the
- * rest.
+ * Adds the leader's entries to the follower's log. If an existing entry conflicts, it and all later entries are
+ * discarded first.
  */
 function mergeEntries(collector: EffectCollector, leader: number, prevLogIndex: number, entries: Log): void {
   const { sid, log, currentTerm: term } = collector.server;

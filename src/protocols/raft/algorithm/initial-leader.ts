@@ -3,10 +3,7 @@ import { initialCommitIndex, initialTerm } from "./initial-state.ts";
 import { commonPrefixLength, emptyLog, type Log, lengthOf } from "./log.ts";
 import type { Config, Progress } from "./server.ts";
 
-/**
- * Initializes a server for a scenario that starts with a leader. All running servers know the leader, and the voters
- * among them have voted for it. The leader knows how far their logs match its own.
- */
+/** Sets up a server as if `leader` had already won an election, with every running voter's vote. */
 export function startWithLeader(collector: EffectCollector, leader: number, up: readonly number[]): void {
   const { sid, config, log } = collector.server;
   const term = initialTerm(config, leader, up);

@@ -7,8 +7,8 @@ import { type Config, createDownServer, type Disk, type RaftOptions, type Server
 export function createInitialServers({ servers, options }: Ensemble<RaftOptions>): ReadonlyMap<number, Server> {
   const common = commonCounters(servers);
   const logs = new Map(servers.map((server) => [server.sid, logOf(server, common)]));
-  // Every server starts in at least the term of the newest log entry on any server. That entry shows that a leader was
-  // already elected in its term, so neither that term nor an earlier one can be won again.
+  // No server starts in a lower term than the newest log entry has. Otherwise a term that already had a leader could be
+  // won again.
   const newest = Math.max(...[...logs.values()].map((log) => endOf(log).term));
   const diskOf = ({ sid, epoch }: ConfiguredServer): Disk => ({
     term: Math.max(epoch, newest),
@@ -27,7 +27,7 @@ function logOf({ zxid, log }: ConfiguredServer, common: ReadonlyMap<number, numb
   return log ? append(historyUpTo(common, beforeLog(log)), entriesOf(log)) : historyUpTo(common, zxid);
 }
 
-/** Returns the number of transactions in each epoch, as far as the servers' zxids show. */
+/** Returns the number of transactions in each epoch, estimated from the highest zxid of that epoch. */
 function commonCounters(servers: readonly ConfiguredServer[]): ReadonlyMap<number, number> {
   const counters = new Map<number, number>();
   for (const { zxid, log } of servers) {
@@ -38,8 +38,9 @@ function commonCounters(servers: readonly ConfiguredServer[]): ReadonlyMap<numbe
 }
 
 /**
- * Builds a Raft log from the transactions up to `zxid`. Each epoch becomes a term, and `counters` gives the number of
- * transactions in each epoch.
+ * Builds a Raft log with one entry per transaction up to `zxid`. Each epoch becomes a term.
+ *
+ * @param counters the number of transactions in each epoch
  */
 function historyUpTo(counters: ReadonlyMap<number, number>, zxid: bigint): Log {
   let log: Log = emptyLog;
@@ -58,14 +59,14 @@ function entriesOf(zxids: readonly bigint[]): Log {
   );
 }
 
-/** Returns the zxid just before the first entry of an explicit log, or 0 if the log is empty. */
+/** Returns the zxid just before the first one in a scenario's `log` list, or 0 if the list is empty. */
 function beforeLog([first = 1n]: readonly bigint[]): bigint {
   return first - 1n;
 }
 
 /**
- * Returns the initial leader's commit index. A log entry counts as committed if a majority has it, and every server
- * that could win an election has it too (Raft paper §5.4.2).
+ * Returns the initial leader's commit index. An entry is committed if a majority has it, and so does every possible
+ * future leader (Raft paper §5.4.2).
  */
 export function initialCommitIndex({ disks, voters, majority }: Config, leader: number): number {
   const logs = voters.map((sid) => disks.get(sid)?.log ?? emptyLog);
@@ -80,9 +81,8 @@ export function initialCommitIndex({ disks, voters, majority }: Config, leader: 
 /**
  * Returns the initial leader's term, which is normally the highest term of the running servers.
  *
- * If another server has log entries of that term that the leader lacks, returns the next term. This is because a leader
- * always has all entries of its own term. The result is at least 1, because a candidate always increments its term
- * (Raft paper §5.2).
+ * If the leader lacks a log entry of that term, it cannot have led that term, so it gets the next one. The term is at
+ * least 1, because every election increments it (Raft paper §5.2).
  */
 export function initialTerm({ disks }: Config, leader: number, up: readonly number[]): number {
   const own = disks.get(leader)?.log ?? emptyLog;

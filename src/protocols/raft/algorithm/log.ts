@@ -5,8 +5,8 @@ export interface TermRun {
 }
 
 /**
- * An immutable Raft log, indexed from 1. It is run-length encoded, because there may be too many entries to list.
- * Entries have no content: index and term identify them (Raft paper §5.3, Log Matching).
+ * An immutable Raft log, indexed from 1. To save memory, it stores only how many entries each term has. Entries need no
+ * content, because index and term identify them (Raft paper §5.3, Log Matching).
  */
 export type Log = readonly TermRun[];
 
@@ -51,7 +51,6 @@ export function entriesUpTo(log: Log, index: number): Log {
   return kept;
 }
 
-/** Returns the entries after `index`. */
 export function entriesAfter(log: Log, index: number): Log {
   const kept: TermRun[] = [];
   let skip = index;
@@ -62,7 +61,6 @@ export function entriesAfter(log: Log, index: number): Log {
   return kept;
 }
 
-/** Returns the log with the entries of `more` appended. */
 export function append(log: Log, more: Log): Log {
   const all: TermRun[] = [...log];
   for (const { term, count } of more) {

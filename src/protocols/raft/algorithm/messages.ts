@@ -1,6 +1,5 @@
 import type { Log } from "./log.ts";
 
-/** The fields shared by all messages. */
 interface Common {
   /** The sender's currentTerm. In a PreVote, it is the term that the sender would start. */
   readonly term: number;
@@ -12,7 +11,8 @@ interface Common {
 }
 
 /**
- * The RequestVote RPC (figure 2 of the Raft paper), or the non-binding PreVote that precedes it (Ongaro's thesis §9.6).
+ * A request for a vote: RequestVote (figure 2 of the Raft paper), or a PreVote, which is only a trial (Ongaro's thesis
+ * §9.6).
  */
 export interface VoteRequest extends Common {
   readonly kind: "RequestVote" | "PreVote";
@@ -39,11 +39,13 @@ export interface AppendEntries extends Common {
 export interface AppendEntriesResult extends Common {
   readonly kind: "AppendEntriesResult";
   readonly success: boolean;
-  /** The index up to which the log now matches the leader's. On failure, it is the request's prevLogIndex. */
+  /**
+   * The index up to which the follower's log now matches the leader's. On failure, it is the request's prevLogIndex.
+   */
   readonly index: number;
   /**
-   * If AppendEntries failed, the log index that the leader should try next. This skips a whole conflicting term (Raft
-   * paper, end of §5.3).
+   * After a log mismatch, the index that the leader should try next. It jumps back a whole term at once (Raft paper,
+   * end of §5.3).
    */
   readonly retry?: number;
 }

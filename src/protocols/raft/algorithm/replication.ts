@@ -16,16 +16,17 @@ export function becomeLeader(collector: EffectCollector): void {
   collector.become("leader", "elected", { leader: sid, progress, hold: null });
   collector.cancel("election");
   collector.setTimer("heartbeat", collector.server.config.options.heartbeat);
-  // Append a no-op entry (Raft paper §8), because entries of earlier terms can be committed only together with one of
-  // the current term (§5.4.2).
+  // Append an empty entry (Raft paper §8). A new leader can commit older entries only together with an entry of its own
+  // term (§5.4.2).
   appendOwn(collector, 1, true);
   for (const other of others(collector)) sendEntries(collector, other);
   advanceCommit(collector);
 }
 
 /**
- * Makes the leader append `count` client entries to its log and replicate them. If `reach` is given, only the servers
- * that it lists receive the entries until the next scenario step.
+ * Makes the leader append `count` client entries to its log and replicate them.
+ *
+ * @param reach if given, only these servers get the entries before the next scenario step
  */
 export function appendClientEntries(
   collector: EffectCollector,
@@ -41,9 +42,8 @@ export function appendClientEntries(
 }
 
 /**
- * Sends the leader's withheld log entries to all servers. Entries are withheld if a scenario's `write` step limits them
- * to some servers. The commit check is deferred to a timer, so that a leader that is about to be paused commits
- * nothing.
+ * Sends the log entries that a scenario's `write` step withheld from some servers. The commit is left to a timer, so
+ * that a leader that is paused next commits nothing.
  */
 export function releaseHeldEntries(collector: EffectCollector): void {
   if (collector.server.role !== "leader" || collector.server.hold === null) return;
@@ -52,10 +52,7 @@ export function releaseHeldEntries(collector: EffectCollector): void {
   collector.setTimer("answers", 0);
 }
 
-/**
- * Advances the leader's commit index after withheld log entries have been released. This counts the replies that
- * arrived while a scenario's `write` step limited the entries to some servers.
- */
+/** Commits the log entries that a scenario's `write` step withheld from some servers, if a majority has them. */
 export function countAnswers(collector: EffectCollector): void {
   if (collector.server.role === "leader") advanceCommit(collector);
 }
@@ -102,14 +99,16 @@ function heartbeatTo(collector: EffectCollector, to: number): AppendEntries {
   return { kind: "AppendEntries", term, prevLogIndex, prevLogTerm, entries: [], leaderCommit };
 }
 
-/** Handles a follower's reply: records its progress on success, or retries from an earlier index on a log mismatch. */
+/**
+ * Handles a follower's reply to AppendEntries. On success, records its progress. On a log mismatch, retries from an
+ * earlier index.
+ */
 export function onAppendEntriesResult(collector: EffectCollector, from: number, result: AppendEntriesResult): void {
   if (collector.server.role !== "leader" || result.term < collector.server.currentTerm) return;
   const { match, next, probing } = progressOf(collector, from);
   if (!result.success) {
-    // Ignore a rejection that answers an outdated request. Normally, a rejection at or below the match index is
-    // outdated. That rule does not apply while the leader is probing for where the logs match, because the follower may
-    // have restarted with an empty disk.
+    // Ignore a late rejection, such as one for entries that the follower has already confirmed. A restarted follower
+    // may have lost such entries. So while `probing`, accept the answer to the latest request and no other.
     const stale = probing ? result.index !== next - 1 : result.index <= match;
     if (stale || result.retry === undefined) return;
     const retry = Math.max(1, Math.min(result.retry, result.index));
@@ -130,8 +129,7 @@ export function onAppendEntriesResult(collector: EffectCollector, from: number, 
 }
 
 /**
- * Handles a leader's broken connection to a crashed follower. Entries in transit were lost, so replication restarts
- * after the last entry that the follower confirmed.
+ * Handles a crashed follower. Entries on their way to it are lost, so the leader goes back to the last confirmed entry.
  */
 export function onPeerDisconnected(collector: EffectCollector, from: number): void {
   if (collector.server.role !== "leader") return;
@@ -140,7 +138,7 @@ export function onPeerDisconnected(collector: EffectCollector, from: number): vo
 }
 
 /**
- * Commits up to the newest log entry that a majority has, provided that this entry is from the current term (Raft paper
+ * Commits the log entries that a majority has, but only if the newest of them is from the current term (Raft paper
  * §5.4.2).
  */
 function advanceCommit(collector: EffectCollector): void {

@@ -31,13 +31,16 @@ export interface Config {
 export interface Progress {
   readonly match: number;
   readonly next: number;
-  /** True until the leader finds where the logs match. While probing, it waits for a reply before sending more. */
+  /**
+   * True while the leader searches for the last entry that this follower shares with it. Meanwhile, the leader waits
+   * for each reply before sending more.
+   */
   readonly probing: boolean;
 }
 
 /**
- * Log entries that the leader withholds from some servers. A scenario's `write` step can send new entries only to the
- * servers in `reach`. The other servers get them in the next step.
+ * Log entries that only the servers in `reach` may receive, as requested by a scenario's `write` step. The other
+ * servers get them in the next step.
  */
 export interface HeldEntries {
   /** Index of the last log entry that all servers may receive. Later entries go only to the servers in `reach`. */
@@ -64,12 +67,12 @@ export interface Server {
   readonly commitIndex: number;
   /** Whether the server heard from its leader within the minimum election timeout. Used for pre-vote. */
   readonly leaderAlive: boolean;
-  /** The servers that voted for this candidate, including itself. `answered` also includes those that refused. */
+  /** The servers that voted for this candidate, including itself. `answered` lists all that replied, with yes or no. */
   readonly votes: readonly number[];
   readonly answered: readonly number[];
   /**
-   * Number of elections that this server has started in the current scenario step. `unanswered` is the number of
-   * consecutive elections in which no majority replied.
+   * Number of elections that this server has started in the current scenario step. `unanswered` counts its elections in
+   * a row in which no majority replied.
    */
   readonly tries: number;
   readonly unanswered: number;
@@ -78,15 +81,15 @@ export interface Server {
 }
 
 /**
- * The simulation stops waiting for a server that has started more than this many elections in one scenario step.
- * `maxUnanswered` is a similar limit for consecutive elections in which no majority replied.
+ * The simulation stops waiting for a server that starts more than this many elections in one scenario step. If no
+ * majority replies, `maxUnanswered` is the limit instead.
  */
 const maxTries = 10;
 const maxUnanswered = 2;
 
 /**
- * Whether the server keeps starting elections without progress. The simulation does not wait for such a server, because
- * a scenario step in which no majority is running would otherwise never end.
+ * Whether the server keeps starting elections without progress. The simulation stops waiting for it, or a scenario step
+ * without a majority would never end.
  */
 export function isRetryingWithoutProgress({ tries, unanswered }: Server): boolean {
   return tries > maxTries || unanswered > maxUnanswered;

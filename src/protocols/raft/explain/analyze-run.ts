@@ -1,7 +1,4 @@
-/**
- * Reconstructs a Raft run from its trace: each attempt to be elected with its result, and each server's log before and
- * after each scenario step.
- */
+/** Reconstructs a Raft run from its trace: who asked for votes, who won, and how each server's log changed. */
 import type { ServerState } from "../../../trace/format/events.ts";
 import type { ProtocolEvent, ProtocolTrace, RoleEvent } from "../../../trace/format/protocol-events.ts";
 import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
@@ -13,7 +10,6 @@ import { createInitialServers, initialCommitIndex, initialTerm } from "../algori
 import { append, commonPrefixLength, type End, emptyLog, entriesUpTo, type Log } from "../algorithm/log.ts";
 import type { Config, RaftOptions } from "../algorithm/server.ts";
 
-/** A Raft event with its time. */
 export type TimedRaftEvent = RaftEvent & { readonly t: number };
 export type RaftTrace = ProtocolTrace<TimedRaftEvent>;
 type Event = ProtocolEvent<TimedRaftEvent>;
@@ -56,10 +52,7 @@ export interface RaftRun {
   readonly overlaps: readonly Overlap[];
 }
 
-/**
- * Reconstructs a Raft run from its trace: the candidacies and the servers' logs in each scenario step. The result is
- * cached per trace, because it is needed again for each step.
- */
+/** Reconstructs the elections and the servers' logs of each scenario step from a Raft trace. The result is cached. */
 export const analyzeRun = oncePerTrace(buildRun);
 
 function buildRun(trace: RaftTrace): RaftRun {
@@ -70,8 +63,8 @@ function buildRun(trace: RaftTrace): RaftRun {
   const steps = view.segments.map(({ from, to, start, events }): Step => {
     const before = new Map(members);
     const placed = events.map((_, at) => view.occurrence(from + at));
-    // Start a new list of candidacies for each scenario step. A vote that arrives in a later step must be reported in
-    // that step, not with the original candidacy.
+    // Each scenario step gets its own list of election attempts. A vote that arrives late must be reported in the step
+    // in which it arrives.
     const candidacies: Candidacy[] = [];
     for (const one of placed) {
       recordCandidacyEvent(one, candidacies);
@@ -92,7 +85,7 @@ function buildRun(trace: RaftTrace): RaftRun {
   return { voters, learners, majority, steps, overlaps: view.overlaps };
 }
 
-/** Builds the cluster configuration from a trace header. The timeouts in the result are placeholders. */
+/** Builds the cluster configuration from a trace header. Its timeouts are dummy values. */
 export function configOf({ cluster }: RaftTrace["header"]): Config {
   const { servers, leader = null } = cluster;
   const options: RaftOptions = { electionTimeout: [1, 1], heartbeat: 1, preVote: false };
@@ -121,8 +114,8 @@ export function initialMembers({ header, events }: RaftTrace): Map<number, Membe
 }
 
 /**
- * Returns the Raft term of the initial leader, which is normally `term`. A trace written by zk-elect 0.1 may start in
- * term 0 instead. That case is detected from the terms in the trace's events.
+ * Returns the initial leader's term. This is `term`, unless the trace's events show a lower one: traces from zk-elect
+ * 0.1 may start in term 0.
  */
 export function firstTerm(events: readonly Event[], term: number, up: readonly number[]): number {
   const first = events.find((event) => {
@@ -133,13 +126,13 @@ export function firstTerm(events: readonly Event[], term: number, up: readonly n
   return first?.type === "append" || first?.type === "commit" ? Math.min(term, first.term) : term;
 }
 
-/** Returns the sids of the servers that run from the beginning: all except those that a scenario step starts. */
+/** Returns the sids of the servers that are already running before the first scenario step. */
 export function initiallyRunning(servers: readonly { readonly sid: number }[], events: readonly Event[]): number[] {
   const late = events.flatMap((event) => (event.type === "state" && event.reason === "start" ? [event.sid] : []));
   return servers.map(({ sid }) => sid).filter((sid) => !late.includes(sid));
 }
 
-/** Adds a `candidate`, `ballot` or `won` event to the list of candidacies. Other events are ignored. */
+/** Records a `candidate`, `ballot` or `won` event in the list of election attempts. */
 function recordCandidacyEvent({ index, line, event }: Occurrence<Event>, all: Candidacy[]): void {
   const find = (sid: number, term: number, pre: boolean) =>
     all.findLast(({ event: one }) => one.sid === sid && one.term === term && one.pre === pre);
@@ -160,7 +153,7 @@ function recordCandidacyEvent({ index, line, event }: Occurrence<Event>, all: Ca
   }
 }
 
-/** Resets the term, log and commit index of the servers that a `wipe` step names. */
+/** Handles a `wipe` scenario step: resets the term, log and commit index of the wiped servers. */
 export function wipeLogs(event: Event, members: Map<number, Member>): void {
   for (const sid of event.type === "step" ? parseSidList(event.action["wipe"]) : []) {
     const member = members.get(sid);
@@ -197,14 +190,13 @@ export function memberChangeOf(event: TimedRaftEvent | RoleEvent, { log, term }:
   }
 }
 
-/** Returns the trace events of the given type that occur during a scenario step. */
 export function eventsOfType<T extends RaftEvent["type"]>(step: Step, type: T): Occurrence<RaftEventOf<T>>[] {
   return step.events.filter((one): one is Occurrence<RaftEventOf<T>> => one.event.type === type);
 }
 
 /**
- * Lists the given leaders with their Raft terms, highest term first. The terms are taken from the servers' states in
- * `members`, because no trace event gives the initial leader's term.
+ * Lists the leaders with their terms, highest term first. The terms come from `members`, because no trace event has the
+ * initial leader's term.
  */
 function leadersIn(members: ReadonlyMap<number, Member>, leaderships: readonly Leadership[]): Step["leaders"] {
   const leaders = leaderships.map(({ sid }) => ({ sid, term: members.get(sid)?.term ?? 0 }));

@@ -2,7 +2,9 @@ import type { ServiceRequirements } from "../../../compare/time-without-service.
 import { majorityOf } from "../../../trace/cluster/quorum.ts";
 import type { RaftTrace } from "./analyze-run.ts";
 
-/** Defines when a Raft leader can serve: after its first commit, and while it reaches a majority of running voters. */
+/**
+ * Defines when a Raft leader can serve clients: it has committed an entry, and it can reach a majority of the voters.
+ */
 export function availabilityRequirementsOf({ header: { cluster } }: RaftTrace): ServiceRequirements {
   const voters = new Set(cluster.servers.flatMap(({ sid, role }) => (role === "participant" ? [sid] : [])));
   return {

@@ -5,10 +5,7 @@ import { type RepeatedFailedTerms, roundsOf, sortBySid, votesOf } from "./voting
 
 type RaftStatement = Statement<RaftFact>;
 
-/**
- * Returns the explanation's entries about the candidates in one scenario step and the votes that they received, term by
- * term.
- */
+/** Reports the candidates in one scenario step and the votes that they received, term by term. */
 export function buildElectionFacts(step: Step, story: RaftRun): RaftStatement[] {
   const { shown, likewise, rest } = roundsOf(step, story);
   const rounds = (list: typeof shown) =>

@@ -20,10 +20,7 @@ import { explainLosses } from "./why-not-leader.ts";
 
 type RaftStatement = Statement<RaftFact>;
 
-/**
- * Builds the explanation of a Raft trace: who leads and why, and what happened in each scenario step. Each entry lists
- * the trace lines that it is based on.
- */
+/** Builds the explanation of a Raft trace: who leads and why, and what happened in each scenario step. */
 export function explain(trace: RaftTrace): ProtocolExplanation<RaftFact> {
   const story = analyzeRun(trace);
   const steps = story.steps.filter(({ events }) => events[0]?.event.type === "step");
@@ -86,8 +83,7 @@ function answerOf({ header, events, result }: RaftTrace, story: RaftRun): RaftSt
 
 function leadsFact(candidacy: Candidacy, step: Step, story: RaftRun): RaftStatement {
   const { event, end, won, line, ballots } = candidacy;
-  // Find the event at which the winner's election timeout expired. With pre-vote enabled, that event is the pre-vote
-  // request, which comes before the real vote request.
+  // Find when the winner's election timeout expired. With pre-vote, that was before the real vote request.
   const asked = step.candidacies.findLast(
     (one) => one.event.sid === event.sid && one.event.cause === "timeout" && one.line <= line,
   );
@@ -116,10 +112,7 @@ function leadsFact(candidacy: Candidacy, step: Step, story: RaftRun): RaftStatem
   };
 }
 
-/**
- * Returns the explanation's main answer (who leads and why) for a delayed election. The leader requested its votes in
- * one scenario step, but won only in a later step.
- */
+/** Explains who leads and why, for a leader that asked for votes in one scenario step and won in a later one. */
 function leadsLateFact({ event, line }: Occurrence<RaftEventOf<"won">>, step: Step, story: RaftRun): RaftStatement {
   const { sid: leader, term, votes } = event;
   const granted = eventsOfType(step, "ballot").filter(
@@ -158,8 +151,7 @@ function partOf(step: Step, number: number, of: number, story: RaftRun): Part<Ra
     ...resumedLeaderFacts(step, story),
     ...buildLogFacts(step, story),
   ];
-  // Sort the entries of the explanation chronologically, by their first trace line. Entries without trace lines come
-  // last.
+  // Sort the sentences by their first trace line. Those without trace lines come last.
   const when = ({ lines: [first = Number.POSITIVE_INFINITY] }: RaftStatement) => first;
   told.sort((a, b) => (when(a) === when(b) ? 0 : when(a) - when(b)));
   if (told.length === 0) {
@@ -179,8 +171,8 @@ function leaderLossFacts(step: Step, { voters }: RaftRun): RaftStatement[] {
 }
 
 /**
- * Returns an explanation entry for each paused leader that resumed after it had been replaced. Such a server keeps
- * acting as leader until it sees the new leader's higher term.
+ * Reports each paused leader that resumed after it had been replaced. It keeps acting as leader until it sees a higher
+ * term.
  */
 function resumedLeaderFacts({ from, to, before }: Step, { overlaps }: RaftRun): RaftStatement[] {
   return overlaps.flatMap(({ leaderships, began, ended }): RaftStatement[] => {
@@ -196,8 +188,7 @@ function resumedLeaderFacts({ from, to, before }: Step, { overlaps }: RaftRun): 
 }
 
 /**
- * Returns the explanation's entries about leaders that stepped down on seeing a higher term, and about replaced leaders
- * that have not stepped down yet.
+ * Reports leaders that stepped down after seeing a higher term, and replaced leaders that have not stepped down yet.
  */
 function stepDownFacts(step: Step): RaftStatement[] {
   const stepDownLines = new Map<string, number>();

@@ -11,8 +11,8 @@ import { messagesOf } from "../messages.ts";
 import { buildAttemptRows, describeChoice } from "./rows.ts";
 
 /**
- * Renders the election table for Elasticsearch, with one row per attempt to elect a master, followed by the reasons for
- * the result.
+ * Renders Elasticsearch's election table, with one row per election attempt. The reasons for the result follow below
+ * it.
  */
 export function renderZenBoard(trace: ZenTrace, options: BoardOptions): Block[] {
   const words = messagesOf(options.language).board;
@@ -45,8 +45,8 @@ export function renderZenBoard(trace: ZenTrace, options: BoardOptions): Block[] 
 }
 
 /**
- * Returns the sentences below the election table: why masters were chosen, stepped down or overlapped. Each election
- * rule is stated only once.
+ * Returns the sentences below the election table, such as why a master was chosen. Each election rule is stated only
+ * once.
  */
 function renderReasons(trace: ZenTrace, shown: ReadonlySet<number>, { reasons: say }: ZenBoardMessages): Block[] {
   const told = new Set<string>();

@@ -6,17 +6,14 @@ import type { PingRoundEvent } from "../../algorithm/events.ts";
 import { listZenEvents, type ZenTrace } from "../../explain/collect-facts.ts";
 import type { ZenBoardMessages } from "../en/board.ts";
 
-/**
- * Ping rounds of different nodes that end within this many ms count as one election attempt, and share a row of the
- * election table.
- */
+/** Nodes that finish pinging within this many ms of each other share one row of the election table. */
 const sameAttemptMs = 1_000;
 
 type Ping = Occurrence<PingRoundEvent & { readonly t: number }>;
 
 /**
- * Builds one row of the election table for each attempt to elect a master, showing which master each node chose.
- * Consecutive identical attempts share a row.
+ * Builds one election table row per election attempt, showing which master each node chose. Consecutive identical
+ * attempts are merged.
  */
 export function buildAttemptRows(
   trace: ZenTrace,
@@ -48,7 +45,6 @@ export function buildAttemptRows(
   return rows;
 }
 
-/** Describes which master a node chose after its ping round. */
 export function describeChoice({ chosen }: Pick<PingRoundEvent, "chosen">, words: ZenBoardMessages): string {
   return chosen === null ? words.nobody : words.chooses(chosen);
 }

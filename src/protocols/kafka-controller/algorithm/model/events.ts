@@ -49,9 +49,10 @@ export type KafkaEvent =
       readonly type: "controller";
       readonly sid: number;
       /**
-       * What happened in the controller election. `attempt`: the broker tries to create /controller. `resigned`: the
-       * broker stops being the controller. With the reason `epoch-raised`, `resigned` means that the broker failed to
-       * become the controller.
+       * What happened in the controller election:
+       * - `attempt`: the broker tries to create /controller
+       * - `resigned`: it stops being the controller
+       * - `resigned` with the reason `epoch-raised`: it failed to become the controller
        */
       readonly change: "attempt" | "lost-race" | "elected" | "resigned";
       /** The broker's controller epoch, or null if it has none. */
@@ -83,8 +84,8 @@ export type KafkaEvent =
       /** The partition's leader epoch. */
       readonly epoch: number;
       /**
-       * The rule (Kafka's PartitionLeaderSelector) that chose the partition's leader, or null if only the replica lists
-       * changed.
+       * The rule that chose the partition's leader (Kafka's PartitionLeaderSelector). Null if only the lists of
+       * replicas changed.
        */
       readonly selector: Selector | null;
       readonly reason: PartitionChangeReason;
@@ -114,10 +115,7 @@ export type KafkaEvent =
       readonly from: number;
       readonly rpc: "LeaderAndIsr" | "UpdateMetadata" | "StopReplica";
       readonly epoch: number;
-      /**
-       * Number of partitions for which the broker became leader through this RPC. `follows` is the number for which it
-       * became a follower.
-       */
+      /** Number of partitions that this RPC told the broker to lead. `follows` counts those that it must follow. */
       readonly leads: number;
       readonly follows: number;
     }

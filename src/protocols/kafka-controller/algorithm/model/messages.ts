@@ -21,7 +21,7 @@ export interface PartitionFetchRequest {
   readonly partition: string;
   /** The leader epoch that the follower knows. */
   readonly epoch: number;
-  /** The follower's log end offset. `last` is the leader epoch of its last record. */
+  /** The offset of the next record that the follower needs. `last` is the leader epoch of its newest record. */
   readonly offset: number;
   readonly last: number;
 }
@@ -31,7 +31,7 @@ export interface PartitionFetchResponse {
   readonly epoch: number;
   readonly records?: Batch;
   readonly highWatermark: number;
-  /** The point at which the follower's log diverges from the leader's, if it does. */
+  /** Set if the follower's log conflicts with the leader's. It tells the follower where to truncate. */
   readonly diverging?: { readonly epoch: number; readonly end: number };
 }
 
@@ -60,7 +60,10 @@ export type BrokerMessage =
   | { readonly kind: "StaleControllerEpoch"; readonly rpc: ControllerRpc["kind"]; readonly epoch: number }
   | { readonly kind: "ControlledShutdown" }
   | { readonly kind: "ControlledShutdownResponse"; readonly remaining: readonly string[] }
-  /** An incremental fetch that lists only changed partitions. A caught-up follower sends empty fetches periodically. */
+  /**
+   * A follower asks its leader for records, listing only the partitions that changed. An empty list serves as a
+   * heartbeat.
+   */
   | { readonly kind: "Fetch"; readonly partitions: readonly PartitionFetchRequest[] }
   | {
       readonly kind: "FetchResponse";
@@ -69,8 +72,7 @@ export type BrokerMessage =
     };
 
 /**
- * The reason why the controller writes a partition's state to ZooKeeper. It is sent along only so that the trace can
- * report it; ZooKeeper ignores it.
+ * Why the controller writes a partition's state. It is attached to the write only for the trace; ZooKeeper ignores it.
  */
 export interface StateWriteReason {
   readonly selector: Selector | null;

@@ -1,7 +1,7 @@
 /**
- * This file implements the five rules (PartitionLeaderSelectors) that Kafka's controller uses to pick a partition's
- * leader in versions 0.8 to 1.0. The implementation follows 1.0. Version 0.8.1 differs: it tries replicas in ISR order
- * instead of assignment order. Later versions have the same rules in PartitionLeaderElectionAlgorithms.
+ * The five rules by which Kafka's controller picks a partition's leader (the PartitionLeaderSelectors of 0.8 to 1.0).
+ * The code follows 1.0. Later versions have the same rules in PartitionLeaderElectionAlgorithms. Kafka 0.8.1 tries
+ * replicas in the order of `isr` instead of `replicas`.
  */
 
 export interface PartitionState {
@@ -23,9 +23,8 @@ export type Choice<Why extends string> =
 type Live = ReadonlySet<number>;
 
 /**
- * Selects a new leader after the old one failed: the first assigned replica that is live and in sync. If there is none
- * and `unclean` is true, it selects the first live replica. That replica becomes the only one in sync, and any records
- * that it lacks are lost (OfflinePartitionLeaderSelector).
+ * Replaces a failed leader with the first replica that is live and in sync (OfflinePartitionLeaderSelector). If there
+ * is none, `unclean` allows the first live replica to lead. The records that it lacks are then lost.
  */
 export function selectOffline(
   { replicas, isr }: PartitionState,
@@ -40,7 +39,10 @@ export function selectOffline(
   return unclean ? { leader: stale, isr: [stale], unclean: true } : { none: "no-isr-live" };
 }
 
-/** Selects the first target replica that is live and in sync (ReassignedPartitionLeaderSelector). */
+/**
+ * Selects a leader for a partition that moves to `target`: the first of those brokers that is live and in sync
+ * (ReassignedPartitionLeaderSelector).
+ */
 export function selectReassigned(
   { isr }: PartitionState,
   target: readonly number[],
@@ -51,7 +53,7 @@ export function selectReassigned(
 }
 
 /**
- * Selects the first assigned replica if it is live, in sync and not already the leader
+ * Gives leadership back to the partition's preferred (first) replica, if it is live and in sync
  * (PreferredReplicaPartitionLeaderSelector).
  */
 export function selectPreferred(
@@ -65,8 +67,8 @@ export function selectPreferred(
 }
 
 /**
- * Selects the first assigned replica that is live, in sync and not shutting down. Brokers that are shutting down are
- * removed from the ISR (ControlledShutdownLeaderSelector).
+ * Replaces a leader that is shutting down with the first replica that is live and in sync
+ * (ControlledShutdownLeaderSelector). Brokers that are shutting down no longer count as in sync.
  */
 export function selectControlledShutdown(
   { replicas, isr }: PartitionState,
@@ -87,9 +89,8 @@ export function selectNoOp({ leader, isr }: PartitionState): Choice<"offline"> {
 }
 
 /**
- * Removes the dead brokers `gone` from a partition's in-sync replicas, and clears the leader if it is among them. The
- * last in-sync replica is never removed, so that it can lead again when it returns
- * (ReplicaStateMachine.removeReplicasFromIsr, since 1.1).
+ * Removes the dead brokers `gone` from a partition's in-sync replicas. A dead leader becomes null. The last in-sync
+ * replica always stays, so that it can lead when it returns (ReplicaStateMachine.removeReplicasFromIsr, since 1.1).
  */
 export function withoutReplicas<P extends PartitionState>(partition: P, gone: readonly number[]): P {
   if (gone.length === 0) return partition;

@@ -1,6 +1,6 @@
 /**
- * A replica's log. Records have no content here: each is identified by its offset and the leader epoch in which it was
- * appended (LeaderEpochFileCache, since Kafka 0.11).
+ * A replica's log. Simulated records have no content, only an offset and a leader epoch (LeaderEpochFileCache, since
+ * Kafka 0.11).
  */
 
 /** The offset (`from`) of the first record that was appended in a leader epoch. */
@@ -37,7 +37,10 @@ export function truncateLog(log: ReplicaLog, end: number): ReplicaLog {
   return end >= log.end ? log : { end, epochs: log.epochs.filter(({ from }) => from < end) };
 }
 
-/** Returns the log's newest leader epoch that is at most `epoch`, and that epoch's end offset (endOffsetFor). */
+/**
+ * Returns the offset at which leader epoch `epoch` ends in the log (endOffsetFor). If the log lacks that epoch, uses
+ * the nearest earlier one.
+ */
 export function endOfEpoch(
   { end, epochs }: ReplicaLog,
   epoch: number,
@@ -56,7 +59,6 @@ export interface Batch {
   readonly epochs: readonly EpochStart[];
 }
 
-/** Returns the records from offset `from` to the end of the log. */
 export function recordsFrom(log: ReplicaLog, from: number): Batch {
   const first = log.epochs.findLast((start) => start.from <= from);
   const later = log.epochs.filter((start) => start.from > from);
@@ -70,9 +72,11 @@ export function appendBatch(log: ReplicaLog, batch: Batch): ReplicaLog {
 }
 
 /**
- * Checks whether a follower's log diverges from the leader's log. `end` is the follower's log end offset, and `epoch`
- * is the leader epoch of its last record. Returns null if the logs agree. Otherwise returns the leader's newest epoch
- * up to `epoch`, with that epoch's end offset.
+ * Checks whether a follower's log conflicts with the leader's. Returns null if not. Otherwise returns where `epoch`, or
+ * the nearest earlier epoch, ends in the leader's log.
+ *
+ * @param epoch the leader epoch of the follower's last record
+ * @param end the follower's log end offset
  */
 export function findDivergence(leader: ReplicaLog, epoch: number, end: number): { epoch: number; end: number } | null {
   if (epoch < 0) return null;

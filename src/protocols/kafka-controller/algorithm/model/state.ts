@@ -12,14 +12,14 @@ import type { StoredPartition } from "./znodes.ts";
 /** A broker's replica of one partition. The log and the high watermark are stored on disk. */
 export interface Replica {
   readonly log: ReplicaLog;
-  /** The offset below which all in-sync replicas have every record. */
+  /** All in-sync replicas have every record below this offset. */
   readonly highWatermark: number;
   readonly leader: number | null;
   /** The leader epoch, or -1 if no controller has announced one yet. */
   readonly epoch: number;
   /** Whether this follower is waiting for a fetch response from its leader. */
   readonly waiting: boolean;
-  /** The extra state that this replica keeps while it is the partition's leader, or null if it is not the leader. */
+  /** Extra state that only the partition's leader keeps. Null on a follower. */
   readonly led: LeaderPartitionState | null;
 }
 
@@ -28,8 +28,8 @@ export interface LeaderPartitionState {
   readonly replicas: readonly number[];
   readonly isr: readonly number[];
   /**
-   * The new in-sync replicas that the leader has asked ZooKeeper to store, or null if no such write is pending. Until
-   * the reply arrives, a commit needs the replicas in both the old and the new list.
+   * The new list of in-sync replicas while the leader is writing it to ZooKeeper, or else null. During the write, a
+   * commit needs every replica on either list, old or new.
    */
   readonly asked: readonly number[] | null;
   readonly controllerEpoch: number;
@@ -38,7 +38,10 @@ export interface LeaderPartitionState {
   readonly version: number;
   /** The log end offset at the time when this replica became leader. */
   readonly began: number;
-  /** For each follower, its last reported log end offset and the offset up to which records have been sent to it. */
+  /**
+   * Each follower's progress: `end` is the offset that it last reported, and `sent` is how far the leader has sent
+   * records.
+   */
   readonly followers: ReadonlyMap<number, { readonly end: number; readonly sent: number }>;
 }
 
@@ -49,8 +52,7 @@ export type Task =
   | { readonly kind: "brokers" }
   | { readonly kind: "gone"; readonly brokers: readonly number[] }
   /**
-   * New or restarted brokers have registered in ZooKeeper. `brokers` maps each sid to the czxid of its registration
-   * znode.
+   * New or restarted brokers have registered in ZooKeeper. `brokers` maps each sid to the creation zxid of its znode.
    */
   | { readonly kind: "back"; readonly brokers: ReadonlyMap<number, number> }
   | { readonly kind: "preferred"; readonly partitions: readonly string[] | null }
@@ -62,19 +64,16 @@ export type Task =
 /** The task that the controller is working on, with its progress. */
 export interface ActiveTask {
   readonly task: Task;
-  /** The paths for which a reply from ZooKeeper is outstanding. */
+  /** The znode paths for which the controller is waiting for ZooKeeper's reply. */
   readonly awaited: ShardedMap<true>;
-  /**
-   * The brokers that the controller has found in ZooKeeper during this task, each with the czxid of its registration
-   * znode.
-   */
+  /** The brokers found under /brokers/ids so far. Maps each sid to the creation zxid of its znode. */
   readonly found: ReadonlyMap<number, number>;
   /** The partition states that the controller has asked ZooKeeper to write, by path. */
   readonly asked: ShardedMap<PendingStateWrite>;
-  /** The replicas that this task of the controller removed from each partition. */
+  /** The replicas that the controller has removed from each partition during this task. */
   readonly dropped: readonly { readonly partition: string; readonly brokers: readonly number[] }[];
   readonly changed: readonly string[];
-  /** The partitions that this task of the controller left unchanged because their leader is still alive. */
+  /** The partitions that stay unchanged because their leader is still alive. */
   readonly kept: readonly string[];
 }
 
@@ -90,7 +89,7 @@ export interface PendingStateWrite {
 
 export interface Controller {
   readonly epoch: number;
-  /** The live brokers, each with the czxid of its registration (the broker epoch, since Kafka 2.2). */
+  /** The live brokers. Maps each sid to the creation zxid of its znode (the broker epoch, since Kafka 2.2). */
   readonly live: ReadonlyMap<number, number>;
   readonly leaving: ReadonlySet<number>;
   /** Each partition's state as last read from or written to ZooKeeper. */
@@ -99,19 +98,18 @@ export interface Controller {
   readonly work: ActiveTask | null;
 }
 
-/** The role in which a broker writes a partition's state: as controller, or as leader in the given leader epoch. */
+/**
+ * Who wrote a partition's state to ZooKeeper: the controller, or the partition's leader. A number is that leader's
+ * epoch.
+ */
 export type Writer = "controller" | number;
 
-/** The progress of a broker's controlled shutdown. */
 export interface ShutdownState {
-  /** Number of the broker's controlled shutdown requests that have failed so far. */
+  /** Number of shutdown requests that have failed so far. */
   readonly failed: number;
-  /** The partitions that the broker still led after its last controlled shutdown request. */
+  /** The partitions that the broker still led after its last shutdown request. */
   readonly remaining: readonly string[];
-  /**
-   * True while the broker waits to retry its controlled shutdown request, and false while it waits for the controller's
-   * reply.
-   */
+  /** True while the broker waits to retry its shutdown request. False while it waits for the controller's reply. */
   readonly waits: boolean;
 }
 
@@ -128,15 +126,15 @@ export interface Broker {
   readonly epoch: number;
   readonly replicas: ReadonlyMap<string, Replica>;
   /**
-   * The sids of the only followers that may receive new records, or null for all followers. A scenario's `write` step
-   * can set this limit, which lasts until the next step.
+   * If not null, only these followers receive new records. A scenario's `write` step sets this limit, and the next step
+   * removes it.
    */
   readonly reach: readonly number[] | null;
   /** Followers that have not fetched for replicaLagMs. */
   readonly lagging: ReadonlySet<number>;
   /**
-   * This broker's unanswered writes of partition state, by znode path, oldest first. Each entry says whether the broker
-   * sent the write as controller or as partition leader.
+   * The partition state writes that ZooKeeper has not answered yet, by path, oldest first. Each entry says whether this
+   * broker wrote as controller or as partition leader.
    */
   readonly writers: ShardedMap<readonly Writer[]>;
   readonly controller: Controller | null;
@@ -179,7 +177,6 @@ export type KafkaEffect = Effect<KafkaMessage, KafkaEvent | StateEvent>;
  */
 export type Draft = { -readonly [K in keyof Broker]: Broker[K] } & { readonly effects: KafkaEffect[] };
 
-/** Adds an event to the trace. */
 export function emitEvent(draft: Draft, event: KafkaEvent | StateEvent): void {
   draft.effects.push({ kind: "event", event });
 }
@@ -192,7 +189,10 @@ export function sendToZooKeeper(draft: Draft, make: (session: number) => KafkaMe
   return true;
 }
 
-/** Asks ZooKeeper to write a partition's state if its version is still `version`. Returns false without a session. */
+/**
+ * Asks ZooKeeper to write a partition's state, if the znode still has `version`. Returns false if the broker has no
+ * session.
+ */
 export function requestStateWrite(
   draft: Draft,
   writer: Writer,
@@ -208,8 +208,8 @@ export function requestStateWrite(
 }
 
 /**
- * Called when ZooKeeper answers a write to `path`. Removes the oldest pending write to that path. Returns whether the
- * broker sent that write as controller or as partition leader.
+ * Removes the oldest pending write to `path`, which ZooKeeper has just answered. Returns who sent it: the controller or
+ * the partition leader.
  */
 export function takeWriter(draft: Draft, path: string): Writer | undefined {
   const [first, ...rest] = draft.writers.get(path) ?? [];

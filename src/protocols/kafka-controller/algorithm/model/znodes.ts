@@ -15,13 +15,13 @@ export function statePath(partition: string): string {
   return topicsPath + partition + stateSuffix;
 }
 
-/** Returns the partition name in a partition state path, or null for any other path. */
+/** Returns <name> from the path /brokers/topics/<name>/state, or null for any other path. */
 export function partitionOf(path: string): string | null {
   if (!path.startsWith(topicsPath) || !path.endsWith(stateSuffix)) return null;
   return path.slice(topicsPath.length, -stateSuffix.length);
 }
 
-/** Returns the sid in a broker registration path, or null for any other path. */
+/** Returns <sid> from the path /brokers/ids/<sid>, or null for any other path. */
 export function brokerOf(path: string): number | null {
   return path.startsWith(`${brokersPath}/`) ? Number(path.slice(brokersPath.length + 1)) : null;
 }
