@@ -1,8 +1,10 @@
 import type { ServerState, TraceCluster } from "../format/events.ts";
 
 /**
- * Returns each server's state before the first event. Without an initial leader, all servers are down. With one, all
- * are up except those that a step starts later. A state given in the header takes precedence.
+ * Returns each server's state before the first event. If the header gives no state for a server, these rules apply:
+ *
+ * - If the trace begins without a leader, the server is down.
+ * - If the trace begins with a leader, the server is up, unless a later `start` step names it.
  */
 export function initialServerStates({ servers, leader, steps }: TraceCluster): Map<number, ServerState> {
   const late = startedLater(steps);

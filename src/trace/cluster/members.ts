@@ -3,8 +3,7 @@ import type { MembersEvent, TraceCluster, TraceServer } from "../format/events.t
 type Lists = Pick<MembersEvent, "voters" | "observers">;
 
 /**
- * Updates the servers' roles after a membership change. A server that is in neither `voters` nor `observers` gets the
- * role "observer" and is marked as a non-member.
+ * Updates the servers' roles after a membership change. A removed server becomes an "observer" with `member: false`.
  */
 export function applyMembership<Server extends Pick<TraceServer, "sid" | "role" | "member">>(
   servers: readonly Server[],
@@ -17,7 +16,6 @@ export function applyMembership<Server extends Pick<TraceServer, "sid" | "role" 
   });
 }
 
-/** Returns the cluster after a membership change. */
 export function applyMembershipToCluster(cluster: TraceCluster, lists: Lists): TraceCluster {
   return { ...cluster, servers: applyMembership(cluster.servers, lists) };
 }

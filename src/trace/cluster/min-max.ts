@@ -1,4 +1,6 @@
-/** `Math.max(...list)` overflows the stack at about 120,000 items. These functions accept lists as long as a trace. */
+/**
+ * Safe replacements for `Math.max(...list)` and `Math.min(...list)`, which overflow the stack at about 120,000 items.
+ */
 
 /** Returns the largest number, or -Infinity for an empty list. */
 export function maxOf(numbers: readonly number[]): number {

@@ -1,7 +1,7 @@
-/** Reads the per-link network settings from a trace's header and steps. These values have not been validated. */
+/** Reads the settings of single network links, such as latency, from a trace. The input may be invalid. */
 import type { TraceCluster } from "../format/events.ts";
 
-/** A network link in one direction, from one sid to another. An omitted end matches every server. */
+/** A one-way network link between two sids. If `from` or `to` is omitted, it stands for any server. */
 export interface Link {
   readonly from?: number;
   readonly to?: number;
@@ -15,7 +15,7 @@ export function parseLinks(value: unknown): Link[] {
   });
 }
 
-/** Returns the links that are permanently cut or lose every message. */
+/** Returns the links that never work: the scenario's `network` settings cut them, or give them 100% loss. */
 export function initiallyCutLinks(cluster: TraceCluster): Link[] {
   const { cut, slow } = networkOf(cluster);
   return [...parseLinks(cut), ...parseLinks(mappingsIn(slow).filter(({ loss }) => loss === 1))];
@@ -25,7 +25,7 @@ export function linkConnects(link: Link, from: number, to: number): boolean {
   return (link.from ?? from) === from && (link.to ?? to) === to;
 }
 
-/** Returns a link's minimum and maximum latency in ms, or undefined if it has no latency of its own. */
+/** Returns a link's minimum and maximum latency in ms, or undefined if the link uses the network's default. */
 export function linkLatency(cluster: TraceCluster, from: number, to: number): readonly [number, number] | undefined {
   const slow = mappingsIn(networkOf(cluster)["slow"]).filter(({ latency }) => latency !== undefined);
   const own = slow.findLast((entry) => parseLinks([entry]).some((link) => linkConnects(link, from, to)));

@@ -9,8 +9,9 @@ export interface Support {
   readonly need: number;
   readonly of: number;
   /**
-   * Set if the quorum size is a guess, because the voters were inferred from logs without a configuration. "members":
-   * there may be more voters. "weights": their groups and weights are unknown.
+   * Set if the voters had to be guessed from logs, so `need` may be wrong.
+   * `members`: there may be more voters.
+   * `weights`: the voters' groups and weights are unknown.
    */
   readonly guessed?: "members" | "weights";
 }
@@ -18,10 +19,7 @@ export interface Support {
 /** The support within one group of a hierarchical quorum. */
 export interface GroupSupport {
   readonly group: number;
-  /**
-   * The total weight of the group's servers that vote in favour. `need` is the weight required, and `of` the group's
-   * total.
-   */
+  /** The total weight of this group's supporters. `need` is the weight required, and `of` is the group's weight. */
   readonly have: number;
   readonly need: number;
   readonly of: number;
@@ -33,7 +31,7 @@ interface MajorityVoters {
   readonly guessed: Support["guessed"];
 }
 
-/** Caches the voters of each cluster. The value is null if the cluster has groups. */
+/** Caches the voters of each cluster. The value is null if the cluster uses a hierarchical quorum. */
 const singleVotes = new WeakMap<TraceCluster, MajorityVoters | null>();
 
 function singleVotesOf({ servers }: TraceCluster): MajorityVoters | null {
@@ -74,8 +72,8 @@ export function supportOf(cluster: TraceCluster, supporters: Iterable<number>): 
 }
 
 /**
- * For a hierarchical quorum, returns the weight that `supporters` have in each group, in group order. Groups of weight
- * 0 are left out. Returns undefined if the cluster has no groups.
+ * Returns the weight of `supporters` in each group of a hierarchical quorum, or undefined if there are no groups. The
+ * result is sorted by group and omits groups of weight 0.
  */
 export function groupSupportOf(cluster: TraceCluster, supporters: Iterable<number>): GroupSupport[] | undefined {
   const voters = cluster.servers.filter((server) => server.role === "participant");

@@ -1,6 +1,8 @@
 /**
- * The order of votes, for code that reads traces and logs (FastLeaderElection.totalOrderPredicate, without weights).
- * The election has its own copy in zookeeper/election/vote.ts, because it imports nothing. A test checks that they agree.
+ * Compares the votes in traces and logs, like FastLeaderElection.totalOrderPredicate but without weights.
+ *
+ * zookeeper/election/vote.ts repeats this logic, so that the election code needs no outside imports. A test checks that
+ * both files agree.
  */
 import type { Vote } from "../format/events.ts";
 
@@ -11,7 +13,6 @@ export function firstDifference(a: Vote, b: Vote): "peerEpoch" | "zxid" | "sid" 
   return a.leader === b.leader ? "equal" : "sid";
 }
 
-/** Returns whether vote `a` beats vote `b`. */
 export function isBetterVote(a: Vote, b: Vote): boolean {
   if (a.peerEpoch !== b.peerEpoch) return a.peerEpoch > b.peerEpoch;
   if (a.zxid !== b.zxid) return a.zxid > b.zxid;

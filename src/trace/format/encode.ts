@@ -6,8 +6,7 @@ import type { AnyLine } from "./protocol-events.ts";
 /** Encodes a trace line of any protocol as NDJSON, including the line break. */
 export function encodeLine(line: TraceLine | AnyLine): string {
   const json = JSON.stringify(toJson(line));
-  // Only the header and events from real logs can contain untrusted text. Escape terminal control characters in those
-  // lines.
+  // Escape terminal control characters where untrusted text can occur: in the header and in events from real logs.
   return `${line.type === "trace" || "log" in line ? escapeJsonForTerminal(json) : json}\n`;
 }
 
@@ -40,7 +39,7 @@ function phaseJson({ leader, epoch, zxid, mode, ...more }: PhaseEvent["detail"])
   return { leader, epoch, zxid: zxid === undefined ? undefined : hexZxid(zxid), mode, ...(zxidsToHex(more) as object) };
 }
 
-/** Converts every bigint in a value into a hexadecimal string. A value without any is returned without copying. */
+/** Converts every bigint inside a value into a hexadecimal string. A value without bigints is not copied. */
 export function zxidsToHex(value: unknown): unknown {
   if (typeof value === "bigint") return hexZxid(value);
   if (!holdsBigint(value)) return value;

@@ -17,16 +17,16 @@ export type ServerState = PeerState | "DOWN";
 export type Rule = "peerEpoch" | "zxid" | "sid" | "weight" | "equal";
 
 /**
- * The vote comparison rule that decided how a notification was handled, or one of these reasons:
- * `electionEpoch`: the notification is from a newer election or, with outcome "replied", an older one.
+ * Why a server handled a notification as it did. The value is a vote comparison rule, or one of these:
+ * `electionEpoch`: the notification is from a newer election, or from an older one if the outcome is "replied".
  * `observer`: the sender or the receiver cannot vote.
- * `zxid-unknown`: one of the zxids is -1.
+ * `zxid-unknown`: the sender's or the receiver's zxid is -1.
  * `member`: the sender or the proposed leader is not a voting member.
  * `decided`: neither server is LOOKING.
  * `looking`: only the sender is LOOKING.
- * `quorum`: too few servers have reported that leader so far.
- * `leader`: the leader itself has not reported that it is leading.
- * `established`: a quorum and the leader itself report that leader.
+ * `quorum`: the sender reports an existing leader, but too few servers have confirmed it.
+ * `leader`: a quorum reports a leader, but that leader has not confirmed that it leads.
+ * `established`: a quorum reports a leader, and that leader confirms it.
  */
 export type Reason =
   | Rule
@@ -57,12 +57,9 @@ export type StateReason =
   | "quorum-never"
   /** The server did not finish synchronizing with its leader in time. */
   | "sync-timeout"
-  /**
-   * The leader is behind this server. Either the leader rejected the server for having newer data, or the leader
-   * proposed an epoch below the server's acceptedEpoch.
-   */
+  /** The leader is out of date: this server has newer data, or has already accepted a higher epoch. */
   | "leader-behind"
-  /** The server exited at startup because its currentEpoch is older than its last zxid. */
+  /** The server exited at startup, because its last zxid belongs to a newer epoch than its currentEpoch. */
   | "epoch-behind"
   /** The leader used up the zxid counter and needs a new epoch. */
   | "zxid-rollover"
@@ -79,8 +76,8 @@ export type StateReason =
   /** Logs only: the process logged its exit. */
   | "exited"
   /**
-   * Logs only: the server's state is known, but no state change was logged. If the server has a log, this is its state
-   * at the start of that log. Otherwise it is the state that other servers saw in its notifications.
+   * Logs only: the server's state is known, but no change to it was logged. It is the state at the start of the
+   * server's log. If that log is missing, it is the state in the server's notifications.
    */
   | "heard";
 
@@ -129,9 +126,10 @@ export interface Header {
   readonly protocol: string;
   readonly cluster: TraceCluster;
   /**
-   * Set if the trace is a counterexample found by `zk-elect check`. `property` is the violated property, and `line` is
-   * the trace line of the violation (the header is line 1). From scenario step `step` onwards, the checker chose the
-   * delays, so simulating `cluster` gives a different run.
+   * Set if the trace is a counterexample from `zk-elect check`. Simulating `cluster` does not reproduce such a trace.
+   * `property`: the violated property.
+   * `line`: the trace line of the violation; the header is line 1.
+   * `step`: the first scenario step in which the check chose the message delays.
    */
   readonly check?: { readonly property: string; readonly step: number; readonly line: number };
   /**
@@ -172,10 +170,7 @@ export interface StateEvent extends OfServer {
   readonly reason: StateReason;
   /** The reason for the state change, as written in the server's log. */
   readonly detail?: string;
-  /**
-   * The server's last zxid on disk. Set if the server crashed during synchronization, or refused to start because this
-   * zxid is newer than its currentEpoch.
-   */
+  /** The server's last zxid on disk. Set after a crash during synchronization, or if `reason` is "epoch-behind". */
   readonly zxid?: bigint;
 }
 
@@ -210,14 +205,11 @@ export interface ReceiveEvent extends OfServer {
   readonly outcome: "adopted" | "kept" | "ignored" | "replied" | "joined";
   readonly by: Reason;
   /**
-   * Set if the notification came from a newer election (`by` is "electionEpoch"). The receiver then votes again, by
-   * comparing the sender's vote with its own initial vote. This field is the rule that decided that comparison.
+   * The rule that decided between the sender's vote and the receiver's initial vote. Set only if the notification is
+   * from a newer election.
    */
   readonly rule?: Rule;
-  /**
-   * Set if the receiver's sid is a duplicate: two processes logged the same sid at the same time, and the second
-   * process received this notification.
-   */
+  /** Set if two processes used the same sid at the same time, and the second one received this notification. */
   readonly claimed?: true;
 }
 
@@ -225,7 +217,7 @@ export interface TallyEvent extends OfServer {
   readonly type: "tally";
   readonly electionEpoch: number;
   readonly vote: Vote;
-  /** The sorted sids of the servers whose last vote equals the vote being counted. */
+  /** The sorted sids of the servers whose latest vote equals `vote`. */
   readonly supporters: readonly number[];
   /** True if the servers that support the vote form a quorum. */
   readonly quorum: boolean;
@@ -284,7 +276,7 @@ export interface PhaseEvent extends OfServer {
     readonly epoch?: number;
     /** The server's last zxid when it enters this Zab phase, if known. */
     readonly zxid?: bigint;
-    /** For a learner in `synchronization`: how the leader brings it up to date. */
+    /** How the leader brings a learner (a follower or observer) up to date. Set in the `synchronization` phase. */
     readonly mode?: "DIFF" | "TRUNC" | "SNAP";
     /** Why the leader chose this synchronization mode (DIFF, TRUNC or SNAP) for the learner. */
     readonly why?: SyncReason;
@@ -293,8 +285,8 @@ export interface PhaseEvent extends OfServer {
     /** The zxid ranges of the transactions that the learner drops while synchronizing with the leader, in order. */
     readonly discarded?: readonly ZxidRange[];
     /**
-     * Transactions that a TRUNC removed from the transaction log but not from the data tree. They survive because the
-     * reloaded snapshot contains them (ZOOKEEPER-1549). In a trace from logs, this field is on the `broadcast` event.
+     * Transactions that stay in the learner's data tree although TRUNC removed them from its log. The learner's
+     * snapshot still contains them (ZOOKEEPER-1549). In a trace from logs, this field is on the `broadcast` event.
      */
     readonly inTree?: readonly ZxidRange[];
     readonly received?: readonly ZxidRange[];
@@ -330,9 +322,7 @@ export interface ProposeEvent extends OfServer {
   readonly count: number;
   /** The zxid of the last proposed transaction. */
   readonly zxid: bigint;
-  /**
-   * If the scenario's `write` step restricts delivery: the only followers that get the proposals before the next step.
-   */
+  /** The only followers that get the proposals before the next scenario step. Set if the `write` step names them. */
   readonly reach?: readonly number[];
 }
 
@@ -359,7 +349,7 @@ export interface SettledEvent extends At {
   readonly type: "settled";
   readonly leader: number | null;
   /**
-   * Set if the scenario step would never end, because the same events keep repeating: the length of one cycle, in ms.
+   * Set if the cluster never becomes stable, because the same events keep repeating: the length of one cycle, in ms.
    */
   readonly repeats?: number;
 }

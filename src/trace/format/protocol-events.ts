@@ -1,10 +1,10 @@
 /**
- * The trace types for protocols other than ZooKeeper's. Their traces have the same header, the same `step` and
- * `settled` events and a final result. Each protocol adds its own event types.
+ * The trace types for protocols other than ZooKeeper's. All protocols share the header, the `step` and `settled` events
+ * and a final result. Each protocol adds its own event types.
  */
 import type { Header, ServerState, SettledEvent, StepEvent } from "./events.ts";
 
-/** A server's sid, or the ZooKeeper service that the servers use as clients. */
+/** The sender or receiver of a message: a server's sid, or "zookeeper" for an external ZooKeeper service. */
 export type Party = number | "zookeeper";
 
 /** A server changes its role. Every server that considers itself the leader is LEADING. */
@@ -16,10 +16,7 @@ export interface RoleEvent {
   readonly to: ServerState;
   /** Why the server changed its role: "start", "restart", "crash", or a protocol-specific reason. */
   readonly reason: string;
-  /**
-   * The number that identifies a leader's period in power, if the protocol has one: Raft's term or Kafka's controller
-   * epoch.
-   */
+  /** Raft's term or Kafka's controller epoch. Absent if the protocol has no such number. */
   readonly term?: number;
 }
 
@@ -50,7 +47,7 @@ export interface PartyResult {
 export interface ProtocolResult {
   readonly type: "result";
   readonly leader: number | null;
-  /** The servers that could lead at the end of the run, including the leader. */
+  /** The servers that are eligible to be the leader at the end of the run, including the actual leader. */
   readonly eligible: readonly number[];
   /** The number of messages sent, excluding heartbeats. */
   readonly messages: number;

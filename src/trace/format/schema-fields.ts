@@ -2,7 +2,6 @@
 import * as v from "valibot";
 
 export const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
-/** Creates the schema for an integer that is at least `least`. */
 export const integerFrom = (least: number, description: string) =>
   v.pipe(v.number(), v.safeInteger(), v.minValue(least), v.description(description));
 export const nonNegativeInteger = (description: string) => integerFrom(0, description);
@@ -10,7 +9,6 @@ export const nonNegativeInteger = (description: string) => integerFrom(0, descri
 export const sid = nonNegativeInteger("server id (myid)");
 export const sids = v.array(sid);
 export const time = v.pipe(v.number(), v.minValue(0), v.description("ms since the first event"));
-/** Converts a zxid string into a bigint. */
 export const zxidTransform = v.transform((text: string) => BigInt(text));
 /** A zxid: `"0x…"` in a trace, and a bigint in memory. */
 export const zxid = v.pipe(

@@ -1,6 +1,7 @@
 /**
- * The schemas of the lines that all protocols share. They validate traces and generate the JSON Schema. Objects are
- * loose, because version 1 may gain fields. Fields are listed in the order in which they are written.
+ * The schemas of the trace lines that all protocols share. They validate traces and generate the JSON Schema.
+ *
+ * Unknown fields are allowed, because format version 1 may gain fields. The field order matches the trace output.
  */
 import * as v from "valibot";
 import { logOnlyFields, nonNegativeInteger, notMember, serverState, sid, time, zxid } from "./schema-fields.ts";
@@ -108,7 +109,7 @@ const result = v.looseObject({
 export const sharedSchemas: readonly LineSchema[] = [header, step, settled, stateEventSchema, message, result];
 
 /**
- * Maps each line type in a protocol's trace to its schema. Readers skip other types.
+ * Maps each type of trace line to its schema. Lines of any other type are skipped when a trace is read.
  *
  * @param own the protocol-specific schemas, which override shared ones of the same type
  */

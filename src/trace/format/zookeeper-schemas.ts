@@ -14,7 +14,6 @@ import {
 } from "./schema-fields.ts";
 
 const electionEpoch = nonNegativeInteger("the logical clock that identifies the election");
-/** The electionEpoch in a notification, which can be -1. */
 const itsElectionEpoch = integerFrom(
   -1,
   "the sender's logical clock, which identifies the election; -1 if it has none yet",
@@ -236,7 +235,7 @@ const result = v.looseObject({
   ),
 });
 
-/** The schemas of ZooKeeper's trace lines. Its `state` and `result` lines have more fields than other protocols' do. */
+/** The schemas of ZooKeeper's trace lines. They include extended versions of the shared `state` and `result` lines. */
 export const zookeeperSchemas: readonly LineSchema[] = [
   ...[state, voteEvent, send, receive, tally, timeout, decide, phase],
   ...[epochEvent, refuse, propose, loggedEvent, commit, members, result],

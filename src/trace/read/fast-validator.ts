@@ -1,26 +1,24 @@
 /**
- * A fast validator for long traces. Valibot takes twice as long, because it collects details for every possible error.
- * Each check is a plain function built from a line's JSON Schema. It accepts typical lines, and leaves unusual and
- * invalid ones to valibot.
+ * Validates the lines of long traces twice as fast as the valibot library, by collecting no error details.
+ *
+ * Each validator is a plain function built from a JSON Schema. Unusual or invalid lines still go to valibot.
  */
 import { type JsonSchema, toJsonSchema } from "@valibot/to-json-schema";
 import type { LineSchema } from "../format/schema.ts";
 import { zxidTransform } from "../format/schema-fields.ts";
 
 /**
- * Validates and converts a parsed JSON value. Returns undefined if the value needs the full, slower validation by the
- * valibot library. The value may be modified in place, even if undefined is returned.
+ * Validates a parsed JSON value and converts its zxids. Returns undefined if the valibot library must check the value.
+ * May modify the value in either case.
  */
 export type FastValidator = (value: unknown) => unknown;
 
 const deferToValibot: FastValidator = () => undefined;
 
-/** Builds the fast validator for a line schema. */
 export function createFastValidator(schema: LineSchema): FastValidator {
   const json = toJsonSchema(schema, {
     target: "draft-2020-12",
-    // Mark zxid fields with a custom format. Any other valibot transformation throws, because JSON Schema cannot
-    // express it.
+    // JSON Schema cannot express conversions, so mark zxid fields with a custom format. Any other conversion throws.
     overrideAction: ({ valibotAction, jsonSchema }) =>
       valibotAction === zxidTransform ? { ...jsonSchema, format: "zxid" } : undefined,
   });
@@ -58,8 +56,7 @@ function checkOf(schema: JsonSchema): FastValidator {
 }
 
 function anyOf(schemas: readonly JsonSchema[]): FastValidator {
-  // A failed check may already have modified an object or array, so a second alternative cannot be tried on the same
-  // value. Leave such unions to the valibot library.
+  // Leave a union of several object or array types to valibot. Trying the first type could modify the value.
   if (schemas.filter(({ type }) => type === "object" || type === "array").length > 1) return deferToValibot;
   const checks = schemas.map(checkOf);
   return (value) => {
@@ -128,9 +125,7 @@ function object({ properties = {}, required = [] }: JsonSchema): FastValidator {
   };
 }
 
-/**
- * Builds a check for an object with arbitrary fields. Names such as `__proto__` are left to valibot, which drops them.
- */
+/** Builds a check for an object with arbitrary fields. An object with a key like `__proto__` is left to valibot. */
 function record({ additionalProperties }: JsonSchema): FastValidator {
   const isAny = additionalProperties !== undefined && Object.keys(additionalProperties).length === 0;
   const unsafe = ["__proto__", "prototype", "constructor"];

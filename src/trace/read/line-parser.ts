@@ -30,7 +30,7 @@ export class LineParser {
    * Parses and validates one line.
    *
    * @param mayBeCut if true, invalid JSON is reported as a truncated trace
-   * @returns undefined for an unknown type, which a later version may have added
+   * @returns undefined if the line's type is unknown; a newer zk-elect may have written it
    * @throws TraceError if the line is invalid
    */
   parse(piece: JsonFragment, mayBeCut: boolean): TraceLine | undefined {
@@ -80,7 +80,7 @@ function restoreFieldOrder(read: unknown, written: unknown): unknown {
   return Object.fromEntries(keys.map((key) => [key, restoreFieldOrder(made[key], before[key])]));
 }
 
-/** Formats the path of an issue, such as `cluster.servers[0].zxid`. */
+/** Formats the location of a validation error, such as `cluster.servers[0].zxid`. */
 function fieldPath(issue: v.BaseIssue<unknown>): string {
   const keys = (issue.path ?? []).map(({ key }) => (typeof key === "number" ? `[${key}]` : `.${key}`));
   return keys.join("").replace(/^\./, "");

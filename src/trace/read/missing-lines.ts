@@ -9,10 +9,7 @@ interface ServerGap {
   readonly place: number;
 }
 
-/**
- * Describes `receive` events that are missing from a trace. `votes` is the number found, and `of` is the number that
- * the trace's result line reports.
- */
+/** Some `receive` events are missing: `votes` is the number found, and `of` is the number expected. */
 interface VoteGap {
   readonly votes: number;
   readonly of: number;
@@ -21,18 +18,17 @@ interface VoteGap {
 export type Gap = ServerGap | VoteGap;
 
 /**
- * Detects lines that were removed from a trace, for example by grep. It checks that each state change continues from
- * the previous one, that a ZooKeeper server votes before it decides, and that the received votes match the count in the
- * result.
+ * Detects lines that were removed from a trace, for example by grep. It checks that:
+ *
+ * - each state change starts from the server's previous state;
+ * - a ZooKeeper server votes before it decides;
+ * - the trace has as many `receive` events as its result line reports.
  */
 export class GapFinder {
   #states = new Map<number, ServerState>();
   readonly #voteless = new Set<number>();
   #votes = false;
-  /**
-   * True if the trace comes from a simulation. Only then are missing lines reported: a trace from logs is never
-   * complete.
-   */
+  /** Missing lines are reported only for simulations, because a trace from logs is never complete. */
   #isSimulation = false;
   #received = 0;
   #first: Gap | undefined;
@@ -48,15 +44,13 @@ export class GapFinder {
       this.#states = initialServerStates(line.cluster);
       this.#isSimulation = line.source === "simulation";
       this.#votes = line.protocol === "zookeeper";
-      // Do not check an observer's initial state in protocols other than ZooKeeper's. Some of them treat an observer
-      // like any other server, so the header does not determine that state.
+      // Skip observers in other protocols. Some treat them like ordinary servers, so their initial state is unknown.
       for (const { sid, role } of line.cluster.servers)
         if (!this.#votes && role === "observer") this.#states.delete(sid);
     } else if (isResult(line)) {
       for (const { sid, state } of line.servers) this.#expect(sid, this.#mayBe(sid, state), place);
       const count = "notifications" in line ? Number(line.notifications) : 0;
-      // Report missing `receive` events only if the trace has some. If it has none at all, they were omitted on
-      // purpose.
+      // If a trace has no `receive` events at all, they were omitted on purpose.
       if (this.#isSimulation && this.#received > 0 && this.#received < count)
         this.#first ??= { votes: this.#received, of: count };
     } else if (line.type === "receive") {

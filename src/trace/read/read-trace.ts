@@ -23,8 +23,7 @@ const fastValidationThreshold = 5000;
 export interface NumberedTraceLine<Line extends AnyLine = TraceLine> {
   readonly line: Line;
   /**
-   * The 1-based input line on which this trace line's JSON begins. If several JSON values share an input line, each
-   * gets the next higher number, so the numbers always increase.
+   * The 1-based line number in the input. If several trace lines share one input line, they are numbered consecutively.
    */
   readonly place: number;
 }
@@ -39,13 +38,13 @@ const onlyZooKeeper: EventSchemas = async (protocol) =>
     : { fault: ["expected", ["written", '"zookeeper"'], describeValue(protocol)] };
 
 /**
- * Streams a trace in NDJSON or as a JSON array, skipping lines of unknown type. Lines are yielded in batches, because
- * awaiting each one would take longer than parsing it.
+ * Streams a trace in NDJSON or as a JSON array, skipping lines of unknown type. Lines come in batches, because one
+ * `await` per line would be slower than the parsing.
  *
- * @param unwanted event types to validate but not yield; a third of a ZooKeeper trace is `send` events
+ * @param unwanted event types to validate but not yield, such as `send`, which makes up a third of a ZooKeeper trace
  * @param schemasOf looks up a protocol's schemas; by default, only ZooKeeper traces are accepted
  * @returns the numbered lines in order; a batch may be empty
- * @throws TraceError at the first invalid line or at the end of a truncated trace, after yielding all earlier lines
+ * @throws TraceError if a line is invalid or the trace is truncated; all earlier lines are yielded first
  */
 export function readTraceInBatches(
   chunks: AsyncIterable<string> | Iterable<string>,
@@ -91,7 +90,6 @@ export async function* readTraceInBatches(
 /** Parses lines and checks that they form one trace: a header, then events, then a result. */
 class LineReader {
   #parser = new LineParser(lineSchemas([]));
-  /** The type of the last recognized line. */
   #previous: TraceLine["type"] | undefined = undefined;
   #last = 0;
 
@@ -131,10 +129,7 @@ class LineReader {
     }
   }
 
-  /**
-   * Checks whether a piece of JSON could be the incomplete last line of a truncated trace. Returns false for the header
-   * line, and for text after the result line.
-   */
+  /** Checks whether this JSON fragment may be the incomplete last line of a truncated trace. */
   #endsBy({ text, open }: JsonFragment): boolean {
     return open && this.#previous !== undefined && (this.#previous !== "result" || text === "");
   }
@@ -149,14 +144,13 @@ function notATrace(line: number): TraceError {
   return new TraceError(line, "", ["notTrace", header]);
 }
 
-/** Builds the error for input that should be a trace but does not start with a trace header. */
 function withoutHeader({ text, line }: JsonFragment): TraceError {
   try {
     const { t, type } = JSON.parse(text) as { readonly t?: unknown; readonly type?: unknown };
     if (typeof t === "number") return new TraceError(line, "", ["headless", header]);
     if (typeof type === "string") return new TraceError(line, "", ["otherDocument", quote(type)]);
   } catch {
-    // The input is not JSON, so use the general error below.
+    // The text is not JSON, so report only that it is not a trace.
   }
   return notATrace(line);
 }
@@ -186,12 +180,9 @@ async function* pieces(chunks: AsyncIterable<string> | Iterable<string>): AsyncG
   if (splitter) yield* splitter.end();
 }
 
-/** If a pasted trace is preceded by other text, it must begin within this many UTF-16 units of the input's start. */
+/** The maximum length of other text before a pasted trace, in UTF-16 units. */
 const maxPreambleLength = 4096;
-/**
- * Maximum length of a trace's first line, in UTF-16 units, that is buffered to detect whether the input has one JSON
- * object per line.
- */
+/** The first line shows whether the input is NDJSON. Wait for at most this many UTF-16 units of it. */
 const longLine = 1 << 16;
 
 function stripByteOrderMark(begin: string): string {

@@ -4,7 +4,7 @@ import { extractJsonLines, stripPasteArtifacts } from "../../text/pasted-text.ts
 export interface JsonFragment {
   readonly text: string;
   readonly line: number;
-  /** True if the input ends inside this JSON value, or without a line break after it, so the value may be truncated. */
+  /** True if the value may be truncated: the input ends inside it, or no line break follows it. */
   readonly open: boolean;
 }
 
@@ -15,9 +15,7 @@ export interface Splitter {
   end(): Iterable<JsonFragment[]>;
 }
 
-/**
- * Maximum number of JSON values yielded in one batch. It is needed because one chunk of input may hold a whole trace.
- */
+/** Limits the size of a batch, because one chunk of input may hold a whole trace. */
 const maxValuesPerBatch = 1000;
 
 /** Splits NDJSON into its non-empty lines. */
@@ -73,7 +71,6 @@ class WholeSplitter implements Splitter {
   }
 }
 
-/** Creates a splitter for the elements of a JSON array. */
 export const arraySplitter = (): Splitter => new WholeSplitter(splitArray);
 
 /**
@@ -83,8 +80,7 @@ export const arraySplitter = (): Splitter => new WholeSplitter(splitArray);
 export const objectSplitter = (): Splitter => new WholeSplitter(splitObjects);
 
 /**
- * Creates a splitter for a trace copied from a web page or an email. It buffers the input and removes the paste
- * artifacts first.
+ * Creates a splitter for a trace pasted from a web page or an email. It first removes extras such as `>` quote marks.
  *
  * @param splitterOf chooses the splitter for the cleaned text
  */

@@ -2,9 +2,8 @@ import type { StepEvent } from "../format/events.ts";
 import type { AnyEvent, RoleEvent } from "../format/protocol-events.ts";
 
 /**
- * Tracks the leaders in a trace of any protocol. A server leads from the `state` event that makes it LEADING until its
- * next state. A paused server does not count as a leader, because it neither sends nor answers. After resuming, it
- * counts again until it learns that it has been replaced.
+ * Tracks which servers lead, in a trace of any protocol. A server counts as a leader while it is LEADING and not
+ * paused. A resumed leader therefore counts again, until it learns that it was replaced.
  */
 export class LeadershipTracker {
   /** The servers whose last state is LEADING, including paused ones. */
@@ -20,7 +19,6 @@ export class LeadershipTracker {
     this.#expected = this.#leaders.size > 0;
   }
 
-  /** The current number of leaders. */
   get count(): number {
     return this.#leaders.size;
   }
@@ -30,10 +28,7 @@ export class LeadershipTracker {
     return [...this.#leaders].sort((a, b) => a - b);
   }
 
-  /**
-   * True if there is currently no leader. It stays false at the beginning of a trace, until a server has started or
-   * there has been a leader.
-   */
+  /** True if the cluster has no leader. Always false until the first server is running. */
   get isVacant(): boolean {
     return this.#expected && this.#leaders.size === 0;
   }
@@ -69,7 +64,7 @@ export class LeadershipTracker {
   }
 }
 
-/** Returns the sids in a scenario step's field, such as `[3, 5]` in `{ pause: [3, 5] }`. Empty if it is not a list. */
+/** Returns the sids in a scenario step, such as `[3, 5]` in `{ pause: [3, 5] }`, or `[]` if `value` is not a list. */
 export function parseSidList(value: unknown): readonly number[] {
   return Array.isArray(value) ? value.filter((sid) => typeof sid === "number") : [];
 }

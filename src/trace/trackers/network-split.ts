@@ -3,7 +3,10 @@ import { sortUnique } from "../cluster/sids.ts";
 import type { StepAction, TraceCluster } from "../format/events.ts";
 import { parseSidList } from "./leadership-tracker.ts";
 
-/** Returns the side of a partition that can reach the external ZooKeeper: the largest, or the first on a tie. */
+/**
+ * Some protocols use an external ZooKeeper. Returns the side of a network partition that can still reach it: the
+ * largest side, or the first on a tie.
+ */
 export function findZooKeeperSide(groups: readonly (readonly number[])[]): readonly number[] {
   return groups.reduce((best, group) => (group.length > best.length ? group : best), groups[0] ?? []);
 }
@@ -13,7 +16,7 @@ export class NetworkSplit {
   readonly #cluster: TraceCluster;
   readonly #groups: readonly (readonly number[])[] | undefined;
   readonly #cut: readonly Link[];
-  /** Caches the results of `sideOf`, so that servers in the same groups of a network partition share one array. */
+  /** Caches the results of `sideOf`, so that all servers on one side of a partition share one array. */
   readonly #sides = new Map<string, readonly number[]>();
 
   private constructor(cluster: TraceCluster, groups: readonly (readonly number[])[] | undefined, cut: readonly Link[]) {
@@ -40,8 +43,7 @@ export class NetworkSplit {
   }
 
   /**
-   * Returns the sorted servers on the same side of the network partition as `sid`, including itself. Undefined if there
-   * is no partition.
+   * Returns the sorted sids on the side of the partition that contains `sid`, or undefined if there is no partition.
    */
   sideOf(sid: number): readonly number[] | undefined {
     const groups = this.#groups;
@@ -52,7 +54,6 @@ export class NetworkSplit {
     return side;
   }
 
-  /** Checks whether a server can reach the external ZooKeeper. */
   reachesZooKeeper(sid: number): boolean {
     return this.#groups === undefined || findZooKeeperSide(this.#groups).includes(sid);
   }

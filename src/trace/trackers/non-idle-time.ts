@@ -4,17 +4,14 @@ import type { AnyEvent } from "../format/protocol-events.ts";
 /**
  * Measures the "active time" of a trace: the elapsed time without the idle period at the end of each scenario step.
  *
- * Between a step's last event and its `settled` event, the simulation only confirms that nothing more happens, and that
- * takes a different time in each protocol. The time of a `wait` step does count.
+ * In that period, the simulation only confirms that the cluster is stable, and each protocol needs a different time for
+ * that. The time of a `wait` step does count.
  */
 export class ActiveTimeClock {
   #now = 0;
-  /** The trace timestamp, in ms, up to which elapsed time has been processed. */
+  /** The latest trace timestamp that the clock has advanced to, in ms. */
   #counted = 0;
-  /**
-   * The trace timestamp at which the current `wait` step ends. Until then, idle time is counted too, because the
-   * scenario asked for it.
-   */
+  /** The trace timestamp at which the current `wait` step ends. Idle time is counted until then. */
   #waitUntil = 0;
 
   /** The elapsed time so far in ms, without the idle period at the end of each scenario step. */

@@ -16,16 +16,15 @@ import { ActiveTimeClock } from "./non-idle-time.ts";
 import { Reachability } from "./reachability.ts";
 
 /**
- * A period in which no write could be committed, from a failure until a leader serves clients again. Durations are in
- * ms and exclude the idle time at the end of each scenario step. The fields `noticedMs` to `servingMs` are consecutive
- * phases. They add up to `ms`, or to `revival.ms` if that is set.
+ * A period in which no write could be committed, from a failure until a leader serves clients again.
+ *
+ * Durations are in ms and exclude the idle time at the end of each scenario step. The `…Ms` fields are consecutive
+ * phases. They add up to `revival.ms` if it is set, and otherwise to `ms`.
  */
 export interface Outage {
   /** The leader that serves clients after the outage. */
   readonly leader: number;
-  /**
-   * The trace timestamp at which the leader that ends the outage was elected. Undefined if it was already the leader.
-   */
+  /** The trace timestamp at which `leader` was elected. Undefined if it already led before the outage. */
   readonly decided: number | undefined;
   /** The trace timestamp at which the outage began, in ms. */
   readonly began: number;
@@ -37,24 +36,24 @@ export interface Outage {
    */
   readonly endedBy: number | null;
   /**
-   * Set if the outage ended only because of a scenario step, such as a restart. Holds the step's action, and the time
-   * from that step to the end of the outage.
+   * Set if a scenario step, such as a restart, was needed to end the outage. Holds that step and the recovery time
+   * after it.
    *
-   * The outage's full length is then unknown, because the scenario does not say when the step happened. If a `wait`
-   * step does specify the timing, this field is absent.
+   * A scenario does not say how soon such a step comes, so the outage's full length is unknown. The field is absent if
+   * a `wait` step gives that time.
    */
   readonly revival?: Revival;
   /** The first phase of the outage: the ms until some server noticed the failure and started an election. */
   readonly noticedMs: number;
   /** The reason for the first change to LOOKING in this outage, such as "leader-lost". */
   readonly reason: StateEvent["reason"] | undefined;
-  /** How long the outage was prolonged, in ms, because too few servers for a quorum were running and connected. */
+  /** The ms spent waiting until enough servers for a quorum were running and connected. */
   readonly tooFewMs: number;
-  /** How long the outage was prolonged, in ms, by leaders that were elected but never served clients. */
+  /** The ms wasted on leaders that were elected but never served clients. */
   readonly vainMs: number;
   /**
-   * The time in ms that the new leader needed to collect a quorum of votes. The next phase, `waitMs`, lasts until the
-   * leader's decision. The last phase, `servingMs`, lasts until the leader serves clients.
+   * The ms that the new leader needed to collect a quorum of votes. `waitMs` then lasts until it decides, and
+   * `servingMs` until it serves clients.
    */
   readonly votesMs: number;
   readonly waitMs: number;
@@ -66,9 +65,9 @@ export interface Revival {
   readonly ms: number;
 }
 
-/** A server's progress in its latest election, in active time (see `ActiveTimeClock`). */
+/** When a server reached a quorum and when it decided, in its latest election. */
 interface Candidacy {
-  /** The time at which the server's vote reached a quorum, on the `ActiveTimeClock`. */
+  /** When the server's vote reached a quorum, in ms without idle periods (see `ActiveTimeClock`). */
   readonly quorum?: number;
   readonly decided?: number;
   /** The trace timestamp at which the server decided that it is the leader. */
@@ -76,8 +75,10 @@ interface Candidacy {
 }
 
 /**
- * Finds the outages in a stream of trace events. A leader serves from its `broadcast` phase for as long as it and its
- * reachable, unpaused followers form a quorum. If Zab is not simulated, no leader ever serves, so there are no outages.
+ * Finds the outages in a trace: the periods in which no leader serves clients.
+ *
+ * A leader serves once it enters Zab's broadcast phase, and for as long as a quorum follows it. Paused or unreachable
+ * followers do not count. If Zab is not simulated, no outages are found.
  */
 export class OutageTracker {
   #cluster: TraceCluster;
@@ -86,28 +87,25 @@ export class OutageTracker {
   readonly #following = new Map<number, number>();
   readonly #serving = new Set<number>();
   readonly #candidacies = new Map<number, Candidacy>();
-  /** The leader that each server elected during the outage, by sid, as the string "leader electionEpoch". */
+  /** Maps each sid to the leader that it elected during the outage. Example: "3 5" is server 3 in electionEpoch 5. */
   readonly #choices = new Map<number, string>();
   readonly #failed = new Set<string>();
-  /** The times at which a leader that was elected during the current outage failed before serving clients. */
+  /** The times at which newly elected leaders failed before serving clients, during the current outage. */
   #failures: number[] = [];
   #noticed: { readonly at: number; readonly reason: StateEvent["reason"] } | undefined;
   #enoughAt: number | undefined;
   #isEnough = true;
   readonly #outages: Outage[] = [];
   #served: number | undefined;
-  /** When the current outage began: `at` is the time on the `ActiveTimeClock`, and `t` is the trace timestamp. */
+  /** When the current outage began. `t` is the trace timestamp, and `at` is the time without idle periods. */
   #lost: { readonly at: number; readonly t: number } | undefined;
-  /**
-   * The timestamp of the latest trace event. The tracker checks for an outage only after it has seen all events with
-   * the same timestamp.
-   */
+  /** The timestamp of the latest event. Events with the same timestamp are evaluated together. */
   #t = Number.NEGATIVE_INFINITY;
   /** The current scenario step, with its 1-based number and its start time. */
   #step: { readonly number: number; readonly action: StepAction; readonly at: number } | undefined;
-  /** True if the outage was still going on when the previous scenario step ended, so only a later step can end it. */
+  /** True if the cluster did not recover by itself: a scenario step ended while the outage was still going on. */
   #isStuck = false;
-  /** True if the scenario had a `wait` step during the current outage, which makes the outage's length known. */
+  /** True if a `wait` step ran during the current outage. The scenario then specifies how long the outage lasts. */
   #isTimed = false;
   #changed = true;
   #reachChanged = false;
@@ -123,7 +121,6 @@ export class OutageTracker {
     this.#review();
   }
 
-  /** The finished outages, in order. */
   get outages(): readonly Outage[] {
     return this.#outages;
   }
@@ -138,14 +135,12 @@ export class OutageTracker {
     return this.#lost !== undefined;
   }
 
-  /** True if a leader is serving now. */
   get isServed(): boolean {
     return this.#served !== undefined;
   }
 
   add(event: TraceEvent): void {
-    // Skip message and timeout events. They do not affect an outage, and some callers omit them, so they must not
-    // advance the clock.
+    // Skip message and timeout events. Some callers omit them, and the measured times must be the same either way.
     const { type } = event;
     if (type === "send" || type === "receive" || type === "timeout") return;
     const { t } = event;
@@ -196,16 +191,15 @@ export class OutageTracker {
     this.#following.delete(sid);
     this.#serving.delete(sid);
     this.#candidacies.delete(sid);
-    // A leader that timed out waiting for a quorum never served clients. Correct the earlier assumption that it did,
-    // which can arise for the initial leader of a log excerpt.
+    // "quorum-never" means that this leader never had a quorum. If a log began with it, it only seemed to serve.
     if (reason === "quorum-never" && sid === this.#served) this.#served = undefined;
     const { now } = this.#clock;
     if (to === "LOOKING") this.#noticed ??= { at: now, reason };
     const choice = this.#choices.get(sid);
     if (choice === undefined) return;
     this.#choices.delete(sid);
-    // Several servers may give up on the same elected leader; record only the first as a failure. The leader's own
-    // timeout ("quorum-never") is always recorded, because it can come much later.
+    // Record a failed leader only once, even if several servers give up on it. Also record the leader's own timeout
+    // ("quorum-never"), which can come much later.
     if (this.#failed.has(choice) && reason !== "quorum-never") return;
     this.#failed.add(choice);
     this.#failures.push(now);
@@ -216,8 +210,7 @@ export class OutageTracker {
   }
 
   #handleDecision({ sid, leader, via, t, electionEpoch }: DecideEvent): void {
-    // Gaining a follower can end an outage but cannot start one. A new check is therefore needed only if no leader is
-    // serving.
+    // Choosing a leader can end an outage but never start one, so check again only if no leader is serving.
     if (this.#served === undefined) this.#changed = true;
     this.#following.set(sid, leader);
     if (via !== "quorum") return;
@@ -232,7 +225,7 @@ export class OutageTracker {
     this.#serving.add(sid);
   }
 
-  /** Works out whether a leader is serving clients, and starts or ends an outage. Runs once per trace timestamp. */
+  /** Starts or ends an outage, depending on whether a leader is serving clients now. */
   #review(): void {
     const { now } = this.#clock;
     if (this.#changed || this.#reachChanged) {
@@ -303,7 +296,7 @@ export class OutageTracker {
     this.#isTimed = false;
   }
 
-  /** Discards the election data while a leader is serving, so that it does not affect the next outage. */
+  /** Clears what was recorded about the last election, so that it does not affect the next outage. */
   #forget(): void {
     this.#noticed = undefined;
     this.#enoughAt = undefined;

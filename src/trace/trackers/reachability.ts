@@ -22,7 +22,10 @@ export class Reachability {
     return event.type === "step" && this.#handleStep(event as StepEvent);
   }
 
-  /** Marks a server as unreachable until its next state change. Used for logs, which have no steps. */
+  /**
+   * Marks a server as unreachable until its next state change. Real logs need this: they have no `pause` or `partition`
+   * steps.
+   */
   silence(sid: number): void {
     this.#silent.add(sid);
   }
@@ -38,7 +41,7 @@ export class Reachability {
     return (this.#split.reachedBy(sid) ?? [...this.#up]).filter((other) => this.runs(other));
   }
 
-  /** Checks whether a server is running and can reach the external ZooKeeper. */
+  /** Checks whether a server is running and can reach the external ZooKeeper that some protocols use. */
   reachesZooKeeper(sid: number): boolean {
     return this.runs(sid) && this.#split.reachesZooKeeper(sid);
   }

@@ -29,10 +29,7 @@ export interface ServerStatus {
   readonly reaches?: readonly number[];
   /** True if this server can reach too few servers for a quorum, even if all of those are up. */
   readonly isCutOff: boolean;
-  /**
-   * Logs only: true if the server has not changed state, but other servers receive nothing from it, as if it were
-   * frozen or cut off.
-   */
+  /** Logs only: true if the server seems frozen or cut off, because other servers receive nothing from it. */
   readonly isUnheard?: true;
 }
 
@@ -53,8 +50,8 @@ export function trackServerStatuses(
   const silences = findSilentServers(header, events, states, end);
   const now = new Map(
     [...states].map(([sid, state]): [number, ServerStatus] => {
-      // A log excerpt may begin with two leaders: the new one, and an old one that has not noticed that it was
-      // replaced. Mark the old leader as unheard (frozen or cut off).
+      // A log may begin with two leaders, if the old one has not noticed the new one. Treat the old one as frozen or
+      // cut off.
       const isOld = header.source === "log" && state === "LEADING" && cluster.leader != null && sid !== cluster.leader;
       const presence = state === "DOWN" ? "off" : "up";
       return [sid, { presence, state, ...reachAtFirst(sid), ...(isOld && { isUnheard: true }) }];
@@ -93,10 +90,7 @@ export function trackServerStatuses(
   return timeline;
 }
 
-/**
- * Returns each server's state at the start of a trace. It is taken from the header, except that a server whose first
- * state change is from DOWN starts as DOWN.
- */
+/** Returns each server's initial state from the header, or DOWN if its first state change is from DOWN. */
 function findInitialStates(cluster: TraceCluster, events: readonly AnyEvent[]): Map<number, ServerState> {
   const states = initialServerStates(cluster);
   const told = new Set<number>();
@@ -128,16 +122,13 @@ function presenceAfter({ presence }: ServerStatus, to: ServerState, reason: stri
   return presence === "paused" ? "paused" : "up";
 }
 
-/**
- * Returns a lookup function for a server's connectivity. For a sid, it gives the servers on the same side of the
- * network partition, and whether the server is cut off from a quorum.
- */
+/** Returns a function that tells which servers a given server can reach, and whether they are too few for a quorum. */
 function reachIn(
   split: NetworkSplit,
   cluster: TraceCluster,
 ): (sid: number) => Pick<ServerStatus, "reaches" | "isCutOff"> {
   if (split.isWhole) return () => ({ isCutOff: false });
-  // Cache whether each list of reachable servers is too small for a quorum. Servers on one side share the same array.
+  // Cache `isCutOff` for each side of the partition. Servers on one side share the array that is used as the key.
   const known = new Map<readonly number[], boolean>();
   return (sid) => {
     const [reaches, reached] = [split.sideOf(sid), split.reachedBy(sid)];

@@ -1,4 +1,4 @@
-/** Stores a per-server value that changes during a trace, and looks it up at any event index. */
+/** Stores one value per server, such as its state, and how that value changes from event to event. */
 export class ServerTimeline<T> {
   readonly #changes: Map<number, { readonly from: number; readonly value: T }[]>;
 
@@ -17,7 +17,7 @@ export class ServerTimeline<T> {
   /**
    * Returns a server's value just before the event at `index`, or undefined if it has none yet.
    *
-   * @param index from 0 up to the number of events, which means the end of the trace
+   * @param index an event index, or the number of events for the end of the trace
    */
   of(sid: number, index: number): T | undefined {
     const changes = this.#changes.get(sid) ?? [];

@@ -11,23 +11,19 @@ import type { AnyEvent, RoleEvent } from "../format/protocol-events.ts";
  */
 export interface Silence {
   readonly sid: number;
-  /**
-   * Why the server was silent. "unheard": it was frozen or cut off, and continued later. "gone": its next known state
-   * is a crash.
-   */
+  /** "unheard": the server was frozen or cut off. "gone": the server later turns out to have crashed. */
   readonly kind: "unheard" | "gone";
 }
 
 /**
- * A healthy server notices within this many ms that it has lost its leader or its quorum, because connections break at
- * once. A server that takes longer is treated as frozen or cut off.
+ * A healthy server notices within this many ms that it lost its leader or its quorum. A slower server is treated as
+ * frozen or cut off.
  */
 const maxNoticeDelayMs = 1000;
 
 /**
- * Infers from real logs which servers were frozen or cut off: a leader that keeps leading after losing its quorum, or a
- * follower that keeps following a former leader. Returns an empty map for a simulation, whose scenario states such
- * faults.
+ * Infers from real logs which servers were frozen or cut off. Example: a leader keeps leading after its followers have
+ * left. Finds nothing in a simulation, because its scenario already lists such faults.
  *
  * @param states each server's state before the first event, by sid
  * @param end the end time of the trace, in ms
@@ -96,7 +92,7 @@ class FollowedLeaders {
     this.#noteFollowed();
   }
 
-  /** Applies an event, and returns true if it may have changed which server follows which. */
+  /** Applies an event. Returns true if it may have changed any server's leader. */
   add(any: AnyEvent): boolean {
     const event = any as RoleEvent | DecideEvent | PhaseEvent;
     if (event.type === "decide") this.#follow(event);

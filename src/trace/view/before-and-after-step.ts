@@ -8,13 +8,13 @@ import { TraceView } from "./indexed-trace.ts";
  * what the step caused.
  */
 export interface Excerpt<E extends AnyEvent = AnyEvent> {
-  /** The trace from its beginning to the end of the chosen scenario step. */
+  /** The trace up to the end of the scenario step. */
   readonly view: TraceView<E>;
-  /** The trace up to the start of the chosen scenario step. Anything already true here was not caused by that step. */
+  /** The trace up to the start of the scenario step. */
   readonly before: TraceView<E>;
 }
 
-/** Returns the trace up to the start, and up to the end, of the scenario step with this 1-based number. */
+/** Returns two views of the trace: up to the start of scenario step `number` (1-based), and up to its end. */
 export function excerptStep<E extends AnyEvent>(view: TraceView<E>, number: number): Excerpt<E> {
   const step = view.steps[number - 1];
   if (!step) throw new RangeError(`no step ${number} of ${view.steps.length}`);

@@ -1,9 +1,9 @@
 /**
- * An indexed view of a complete trace of any protocol: its steps, leaders, events by type, server statuses and line
- * numbers. Each index is built on first use.
+ * A view of a whole trace of any protocol, for looking up steps, leaders, events and server statuses. Each lookup table
+ * is built on first use.
  *
- * A point in time is given as an event index. The state "at" an index is the state just before that event, and
- * `events.length` means the end of the trace.
+ * Methods take a point in time as an event index, meaning "just before that event". `events.length` means the end of
+ * the trace.
  */
 
 import { applyMembershipToCluster } from "../cluster/members.ts";
@@ -57,7 +57,7 @@ export interface Step<E extends AnyEvent = AnyEvent> extends Segment<E> {
 
 type EventOf<E extends AnyEvent, T extends string> = Extract<E, { readonly type: T }>;
 
-/** Returns the line number of the event at `index`, or of the result for `events.length`. */
+/** Returns the line number of the event at `index`. The index after the last event gives the result line. */
 export function lineOf(index: number): number {
   return index + 2;
 }
@@ -69,7 +69,7 @@ export class TraceView<E extends AnyEvent = AnyEvent> {
   readonly #byType = new Map<string, readonly Occurrence<E>[]>();
   #led: Leaderships | undefined = undefined;
   #servers: ServerTimeline<ServerStatus> | undefined = undefined;
-  /** The cluster after each membership change, with the index of that event. */
+  /** The cluster after each membership change. `index` is the index of the `members` event. */
   #clusters: readonly { readonly index: number; readonly cluster: TraceCluster }[] | undefined = undefined;
   readonly #lines: readonly number[] | undefined;
 
@@ -87,12 +87,11 @@ export class TraceView<E extends AnyEvent = AnyEvent> {
     return this.#lines?.[index] ?? lineOf(index);
   }
 
-  /** Returns the line number of the trace line that precedes the event at `index`. The header is line 1. */
+  /** Returns the line number of the event before `index`, or 1 (the header) if there is none. */
   lineBefore(index: number): number {
     return index === 0 ? 1 : this.lineOf(index - 1);
   }
 
-  /** Returns the event at `index` with its position. */
   occurrence(index: number): Occurrence<E> {
     const event = this.trace.events[index];
     if (!event) throw new RangeError(`no event ${index} of ${this.trace.events.length}`);
@@ -131,29 +130,28 @@ export class TraceView<E extends AnyEvent = AnyEvent> {
     return this.#leaderships.overlaps;
   }
 
-  /** The periods of at least 1 ms without a leader, after there has been a leader or a running server. */
+  /** The periods of at least 1 ms without a leader. The time before the first server runs does not count. */
   get vacancies(): readonly Span[] {
     return this.#leaderships.vacancies;
   }
 
-  /** Returns the servers that lead just before the event at `index`, each with its period as leader, oldest first. */
+  /** Returns the leadership periods that are in progress just before the event at `index`, oldest first. */
   leadersAt(index: number): Leadership[] {
     return this.leaderships.filter(
       ({ began, ended }) => (began?.index ?? -1) < index && (ended?.index ?? Number.POSITIVE_INFINITY) >= index,
     );
   }
 
-  /** The status of every server over time. */
   get servers(): ServerTimeline<ServerStatus> {
     this.#servers ??= trackServerStatuses(this.trace.header, this.trace.events, this.trace.result?.t);
     return this.#servers;
   }
 
   /**
-   * Builds a timeline of protocol-specific data about each server, such as the end of its log.
+   * Tracks a custom value for each server, such as its last zxid, through the trace.
    *
    * @param before the initial values, by sid
-   * @param change returns the fields that a server's event changes, or undefined for no change
+   * @param change returns the fields that an event changes, or undefined for no change
    */
   follow<T extends object>(
     before: ReadonlyMap<number, T>,
@@ -174,7 +172,7 @@ export class TraceView<E extends AnyEvent = AnyEvent> {
     return timeline;
   }
 
-  /** Returns the cluster with its membership just before the event at `index`. */
+  /** Returns the cluster as it is just before the event at `index`, with earlier membership changes applied. */
   clusterAt(index: number): TraceCluster {
     if (!this.#clusters) {
       let { cluster } = this.trace.header;
@@ -249,7 +247,7 @@ function indexesByType(events: readonly AnyEvent[]): Map<string, number[]> {
   return indexes;
 }
 
-/** Binary search: returns the position in `all` of the first event whose index in the trace is at least `index`. */
+/** Counts the events in `all` that come before the event at `index`, using binary search. */
 function firstAt(all: readonly Occurrence[], index: number): number {
   let low = 0;
   let high = all.length;

@@ -1,2 +1,2 @@
-/** Above this many servers, tables show groups of servers, and individual notifications are not kept. */
+/** With more servers than this, tables combine servers into groups and omit individual notifications. */
 export const condenseThreshold = 9;

@@ -13,8 +13,8 @@ export interface Span {
 }
 
 /**
- * A period in which one server leads. Pausing the server ends the period. A new period begins if the server still
- * considers itself the leader after resuming. For a pause or a resume, `ended` or `began` is the `step` event.
+ * A period in which one server leads. A `pause` step ends the period. A `resume` step begins a new one, if the server
+ * is still LEADING.
  */
 export interface Leadership extends Span {
   readonly sid: number;
@@ -24,7 +24,7 @@ export interface Leadership extends Span {
 
 /** A period of at least 1 ms in which the same two or more servers lead at once. */
 export interface Overlap extends Span {
-  /** For each of the servers that lead at the same time, its period as leader, oldest first. */
+  /** The leadership periods that overlap, one per leader, oldest first. */
   readonly leaderships: readonly Leadership[];
 }
 
@@ -32,7 +32,7 @@ export interface Leaderships {
   /** Every period in which a server was leader, in the order they began. */
   readonly all: readonly Leadership[];
   readonly overlaps: readonly Overlap[];
-  /** The periods of at least 1 ms without a leader, after there has been a leader or a running server. */
+  /** The periods of at least 1 ms without a leader. The time before the first server runs does not count. */
   readonly vacancies: readonly Span[];
 }
 
@@ -61,7 +61,7 @@ export function findLeaderships(
     all.push(leadership);
     return leadership;
   };
-  /** Ends the period since the last change of leaders, and records it if it had several leaders or none. */
+  /** Records the period that has just ended, if it had several leaders or none. */
   const close = (ended: Occurrence | undefined) => {
     if (ended && ended.event.t === (began?.event.t ?? 0)) return;
     if (now.length > 1) overlaps.push({ leaderships: now, began, ended });
@@ -91,5 +91,5 @@ export function findLeaderships(
   return { all, overlaps, vacancies };
 }
 
-/** A period (`Span`) whose `ended` field is writable, so that it can be filled in when the period ends. */
+/** A period that is still in progress, so `ended` is writable. */
 type Open<T extends Span> = Omit<T, "ended"> & { ended: Occurrence | undefined };

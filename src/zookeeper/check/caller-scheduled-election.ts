@@ -8,10 +8,7 @@ import type { Node } from "../simulation/simulated-server.ts";
 import { Simulation, type SimulationParts } from "../simulation/simulation.ts";
 import type { CheckAction } from "./result-types.ts";
 
-/**
- * The point at which an election begins: `step` is the scenario step's index, and `events` counts the trace events so
- * far.
- */
+/** Where an election begins: in the scenario step with index `step`, after `events` trace events. */
 export interface ElectionPosition {
   readonly step: number;
   readonly events: number;
@@ -26,7 +23,8 @@ interface Message {
 
 /**
  * Simulates a scenario up to an election, then lets the `schedule` callback deliver messages and fire timers.
- * Afterwards, the simulation runs normally until the cluster is stable. Most later scenario steps are skipped.
+ * Afterwards, the simulation runs normally until the cluster is stable. Later scenario steps are skipped, apart from
+ * some `start` steps.
  *
  * @returns the trace, the steps that were performed, and the value that `schedule` returned
  */
@@ -47,8 +45,7 @@ export function runWithManualElection<Value>(
     values.push(schedule(election));
     election.deliverRemaining();
   };
-  // Keep later `start` steps if the scenario begins with a leader. Without its `start` step, a server would count as
-  // running from the beginning.
+  // Keep the later `start` steps. In a scenario with an initial leader, their servers would otherwise be up at once.
   const lateStarts = cluster.steps
     .slice(position.step + 1)
     .flatMap(({ action }) => (action.kind === "start" && cluster.leader !== null ? [{ action }] : []));
@@ -61,12 +58,13 @@ export function runWithManualElection<Value>(
 }
 
 /**
- * Lets the caller control a simulated election: each message is held until the caller delivers it. A message takes at
- * least 1 ms. A timer can fire late, but never early. Zab's later phases wait until the normal simulation resumes.
+ * Lets the caller control a simulated election: each message is held until the caller delivers it.
+ *
+ * A message takes at least 1 ms. A timer can fire late, but never early. Discovery and synchronization begin only after
+ * the caller has finished.
  */
 export class ManualElection {
   readonly parts: SimulationParts;
-  /** The trace events that have been recorded so far. */
   readonly events: TraceEvent[];
   readonly #steps: Step[];
   #messages: Message[] = [];
@@ -126,8 +124,7 @@ export class ManualElection {
   }
 
   /**
-   * Adds a crash or restart to the scenario as a new step, and performs it. The previous step ends now, so its duration
-   * is recorded in its `for` field.
+   * Performs a crash or restart and adds it to the scenario as a new step. Also records how long the previous step ran.
    */
   #addStep(step: Step): void {
     this.#advanceTo(this.parts.clock.now + 1);
@@ -161,7 +158,7 @@ export class ManualElection {
     this.#messages.push({ to, notification, event });
   }
 
-  /** Removes the messages that the simulated network would deliver, and returns them. */
+  /** Takes all messages in flight out of the simulated network, and returns them. */
   #emptyNetwork() {
     const { network } = this.parts;
     const deliveries = [];

@@ -25,21 +25,19 @@ export interface CheckSettings {
   /** Limits when a server's election timer may expire. The default, `any`, allows it at any time. */
   readonly wait?: WaitRule | undefined;
   /**
-   * The maximum number of connections that may delay their messages. The default is no limit. For an exhaustive search
-   * with five or more voters and no `wait` option, the default is 2.
+   * How many connections may delay their messages. By default there is no limit. With five or more voters, the default
+   * is 2, unless `wait` or `walks` is set.
    */
   readonly slow?: number | undefined;
-  /** The largest number of lost messages, resend timeouts and crashes in one run. Default: none. */
+  /** The maximum number of lost messages, resend timeouts and crashes in one run. Each defaults to 0. */
   readonly faults?: Partial<CheckBounds["faults"]> | undefined;
   /** The properties to check. Default: all. */
   readonly property?: readonly PropertyName[] | undefined;
-  /**
-   * The search stops after visiting this many states. The default is 8 million, or fewer if they would exceed 500 MB.
-   */
+  /** The maximum number of states to visit. Default: 8 million, reduced if necessary to fit in 500 MB. */
   readonly states?: number | undefined;
   /** If set, the check tries this many random runs instead of searching all runs. */
   readonly walks?: number | undefined;
-  /** The seed of the random walks. Default: 1. */
+  /** The seed for the random runs of `walks`. Default: 1. */
   readonly seed?: number | undefined;
 }
 
@@ -55,11 +53,11 @@ interface CheckControl {
 }
 
 /**
- * The maximum number of voters that `check` accepts. The size of a state grows with the square of this number, and each
- * voter needs one bit in a state's bit mask of labels.
+ * The maximum number of voters that `check` accepts. Memory per state grows with the square of this number. Each voter
+ * also needs one bit in the bit mask of LEADING servers.
  */
 export const maxVoters = 15;
-/** An election with this many running voters or more has too many possible message orders to search them all. */
+/** With this many running voters or more, there are too many message orders to try them all. */
 const largeElection = 5;
 const defaultSlow = 2;
 const defaultStates = 8_000_000;

@@ -2,12 +2,12 @@ import type { ElectionStart } from "./find-election-to-check.ts";
 import { type PropertyName, propertyNames } from "./result-types.ts";
 import type { ServerData, ServerEntry } from "./server-state-cache.ts";
 
-/** Returns the bit that is set in a state's labels if the state violates this property. */
+/** Returns the bit flag that marks a state as violating this property. */
 export function violationLabel(property: PropertyName): number {
   return 1 << propertyNames.indexOf(property);
 }
 
-/** Returns the bit that is set in a state's labels if the server with this index is LEADING. */
+/** Returns the bit flag that marks a state in which the server with this index is LEADING. */
 export function winnerLabel(server: number): number {
   return 1 << (propertyNames.length + server);
 }
@@ -15,9 +15,9 @@ export function winnerLabel(server: number): number {
 const [disagreement, twoLeaders, staleLeader] = propertyNames.map(violationLabel) as [number, number, number];
 
 /**
- * Creates a function that computes a state's labels: a bit mask of the LEADING servers and the violated properties.
- * Decisions made before this election are ignored, for example an old leader behind a partition. The function shares no
- * code with the election that it checks.
+ * Creates a function that returns a state's "labels": bit flags for its LEADING servers and its violated properties.
+ *
+ * A leader from an earlier election is ignored. The function shares no code with the election that it checks.
  */
 export function createLabeller(
   { servers, absent, isQuorum }: ElectionStart,
@@ -30,8 +30,8 @@ export function createLabeller(
     }));
     return isQuorum([...running, ...absent].filter(({ data }) => !isNewer(data, leader)).map(({ sid }) => sid));
   };
-  // Precompute which servers always satisfy the `best-vote` property. A restart never makes data newer, so a server
-  // whose data on disk is new enough at the start stays new enough.
+  // Find the servers whose data on disk is already at least as new as a quorum's. They can never violate `best-vote`,
+  // because a restart never makes another server's data newer.
   const atStart = [...servers.map(({ state, data }) => ({ sid: state.self.sid, data })), ...absent];
   const alwaysPasses = servers.map(({ dataOnDisk }) =>
     isQuorum(atStart.filter(({ data }) => !isNewer(data, dataOnDisk)).map(({ sid }) => sid)),

@@ -55,8 +55,8 @@ export function buildCounterexample(
 }
 
 /**
- * Returns a network with only the broken links, and default latency and loss. In a counterexample the model checker
- * chooses the delays, so the output must not blame the configured latencies.
+ * Returns the default network, plus this network's broken links. The configured latency and loss are dropped, because
+ * the model checker chooses them in a counterexample.
  */
 function keepOnlyCuts({ cut = [], slow = [] }: Network): Network {
   const dead = [...cut, ...slow.filter(({ loss }) => loss === 1).map(({ latency, loss, ...ends }) => ends)];

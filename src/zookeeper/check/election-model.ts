@@ -5,24 +5,20 @@ import type { CheckAction, CheckBounds, FaultKind } from "./result-types.ts";
 import { down, noMessage, type ServerEntry, ServerTable, type Transition } from "./server-state-cache.ts";
 
 /**
- * The messages in flight on one connection, oldest first. `rest` is the id of the queue that remains after the oldest
- * message is delivered.
+ * The messages in flight on one connection, oldest first. `rest` is the id of this queue without its oldest message.
  */
 interface Queue {
   readonly messages: readonly number[];
   readonly rest: number;
-  /** A cache for appending: `longer[m]` is the id of the queue that results from appending the message with id `m`. */
+  /** A cache: `longer[m]` is the id of this queue with message `m` appended. */
   readonly longer: number[];
 }
 
-/** The faults that a run may still have, and the connections that have already delayed a message. */
+/** How many more faults a run may have, and which connections have already delayed a message. */
 interface Budget {
   readonly faults: CheckBounds["faults"];
-  /** The indexes of the connections that have been slow so far. */
   readonly slow: readonly number[];
-  /**
-   * A cache: maps a fault, or the index of a newly slow connection, to the id of the budget that remains afterwards.
-   */
+  /** Caches the id of the limits that remain after one more fault or slow connection. */
   readonly next: Map<FaultKind | number, number>;
 }
 
@@ -37,7 +33,7 @@ interface IndexedAction {
 }
 
 const emptyQueue = 0;
-/** Returned instead of a budget id if an action would exceed the limit on faults or on slow connections. */
+/** Returned if an action would exceed the limit on faults or on slow connections. */
 const exceeded = -1;
 
 /**
@@ -61,7 +57,7 @@ export class ElectionModel implements Model {
   readonly #restarts: readonly Transition[];
   /** The outgoing connections of each server. `to` is the receiver's index, and `sid` is the receiver's sid. */
   readonly #outgoing: readonly (readonly { connection: number; to: number; sid: number }[])[];
-  /** The offset in a state array at which the ids of the message queues begin. */
+  /** The index in a state array at which the ids of the message queues begin. */
   readonly #queuesAt: number;
   readonly #budgetAt: number;
   readonly #lastSentAt: number;
@@ -143,10 +139,10 @@ export class ElectionModel implements Model {
   }
 
   /**
-   * Marks the connections that an action overtakes as slow, and returns the id of the updated fault budget.
+   * Marks the connections that had to wait for this action as slow, and returns the id of the remaining limits.
    *
-   * By default, connections deliver in index order, and timers expire last. A connection is overtaken if it holds a
-   * message while a later connection or a timer goes first. A slow connection may deliver at any time.
+   * Normally, connections deliver in index order, and timers expire last. Example: if connection 2 delivers while
+   * connection 0 still holds a message, 0 becomes slow. A slow connection may deliver at any time.
    *
    * @param connection the connection that delivers, or -1 for a timer
    */
@@ -161,7 +157,7 @@ export class ElectionModel implements Model {
     return after;
   }
 
-  /** Charges one fault or one slow connection to a budget. Returns the id of the remaining budget, or `exceeded`. */
+  /** Counts one more fault or slow connection. Returns the id of the remaining limits, or `exceeded`. */
   #spend(budget: number, on: FaultKind | number): number {
     const { faults, slow, next } = this.#budgets.get(budget);
     let after = next.get(on);
@@ -204,8 +200,8 @@ export class ElectionModel implements Model {
   }
 
   /**
-   * Clears each connection's last sent message once no restart can trigger a resend. Otherwise the search would treat
-   * equivalent states as different.
+   * A connection's last message is resent only if its receiver restarts. Forgets that message once no restart is
+   * possible, so that the search can merge more states.
    */
   #forgetLastSent(state: Uint16Array): void {
     if (this.#budgets.get(state[this.#budgetAt]).faults.crash > 0) return;
@@ -241,8 +237,7 @@ export class ElectionModel implements Model {
 }
 
 /**
- * Lists all actions that the model checker can try. Deliveries come first, so the search prefers a counterexample with
- * early deliveries.
+ * Lists all actions that the model checker can try. Deliveries come first, so counterexamples deliver messages early.
  */
 function listActions({ servers, connections }: ElectionStart, { faults }: CheckBounds): IndexedAction[] {
   const perConnection = (kind: "deliver" | "loss") =>

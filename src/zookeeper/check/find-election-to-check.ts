@@ -70,10 +70,9 @@ export function findElectionStart(cluster: Cluster): ElectionStart {
 }
 
 /**
- * Finds where the last election of a scenario begins, which is when the last of its servers becomes LOOKING.
+ * Finds the start of a scenario's last election: the moment when the last participant becomes LOOKING.
  *
- * A scenario step has an election if a server becomes LEADING, or if servers become LOOKING and the step ends without a
- * leader. Joining an existing leader is not an election.
+ * An election counts even if it ends without a leader. Joining an existing leader does not count.
  */
 function findLastElection(cluster: Cluster): ElectionPosition {
   const events: TraceEvent[] = [];

@@ -4,7 +4,7 @@ export const propertyNames = ["agreement", "one-leader", "best-vote"] as const;
 /**
  * `agreement`: all servers that decide choose the same leader.
  * `one-leader`: no two servers are LEADING at the same time.
- * `best-vote`: the epoch and zxid of a server that becomes LEADING are at least as high as those of a quorum.
+ * `best-vote`: a new leader's data (epoch, then zxid) is at least as new as that of a quorum of servers.
  */
 export type PropertyName = (typeof propertyNames)[number];
 
@@ -26,7 +26,7 @@ export interface CheckBounds {
    * order, before any timer expires.
    */
   readonly slow?: number;
-  /** The largest number of lost messages, resend timeouts and crashes in one run. */
+  /** The maximum number of lost messages, resend timeouts and crashes in one run. */
   readonly faults: { readonly loss: number; readonly timeout: number; readonly crash: number };
 }
 
@@ -39,7 +39,7 @@ export type CheckAction =
 
 export interface CheckViolation {
   readonly property: PropertyName;
-  /** The number of entries in `actions`. An exhaustive search reports a shortest run that violates the property. */
+  /** The number of entries in `actions`. After a full search, no shorter run violates the property. */
   readonly steps: number;
   readonly actions: readonly CheckAction[];
   /** The servers that have decided after these actions, with the leader that each has chosen. */
@@ -56,15 +56,15 @@ export interface CheckDocument {
   readonly bounds: CheckBounds;
   /** The properties that were checked. */
   readonly properties: readonly PropertyName[];
-  /** The number of distinct states that the search visited. Absent if random walks were used. */
+  /** The number of distinct states that the search visited. Absent with `--walks`. */
   readonly states?: number;
-  /** The number of random walks. Present only if random walks were used instead of a search. */
+  /** The number of random runs that were tried instead of a full search. Present only with `--walks`. */
   readonly walks?: number;
-  /** The seed of the random walks. Present only if random walks were used instead of a search. */
+  /** The seed of the random runs. Present only with `--walks`. */
   readonly seed?: number;
   /** The number of state transitions that the check tried. */
   readonly edges: number;
-  /** The greatest depth that the check reached, in actions from the initial state. */
+  /** How far the check got from the initial state, as a number of actions. */
   readonly depth: number;
   /** True if every state within the bounds was visited. If false, the check may have missed violations. */
   readonly complete: boolean;

@@ -15,9 +15,7 @@ export interface ServerData {
 export interface ServerEntry {
   readonly state: ServerState;
   readonly data: ServerData;
-  /**
-   * The leader that the server has chosen in this election. Undefined if the server has not decided in this election.
-   */
+  /** The leader that the server chose in this election, or undefined if it has not decided. */
   readonly leader: number | undefined;
 }
 
@@ -34,8 +32,8 @@ export const noMessage = 0;
 export const down = 0;
 
 /**
- * Assigns numeric ids to server states and messages, and caches the results of `stepElection` by id. A search visits
- * millions of cluster states but only thousands of single-server states, so the cache nearly always hits.
+ * Gives each server state and each message a numeric id, and caches the results of `stepElection`. The cache nearly
+ * always hits: millions of cluster states contain only thousands of different server states.
  */
 export class ServerTable {
   readonly #servers = new IdTable<ServerEntry | undefined>();
@@ -81,10 +79,7 @@ export class ServerTable {
     return this.#run({ state: newServer(self, 0), data, leader: undefined }, { kind: "look", ...data });
   }
 
-  /**
-   * Passes an election input to a server and returns the transition. The server receives its own broadcasts
-   * immediately.
-   */
+  /** Applies one input, such as a message, to a server. If the server broadcasts, it receives its own copy at once. */
   #run({ state, data, leader }: ServerEntry, input: ElectionInput): Transition {
     const sends: Transition["sends"][number][] = [];
     const inputs = [input];
@@ -107,8 +102,8 @@ export class ServerTable {
 const timeout: ElectionInput = { kind: "timeout", delivered: true };
 
 /**
- * Returns a key for deduplicating server states. States with the same key behave identically towards other voters. The
- * key omits display rounds, the timeout length, and the collected votes of a server that has decided.
+ * Returns a key for merging server states that other voters cannot tell apart. The key ignores round numbers, the
+ * timeout length and, after a decision, the received votes.
  */
 export function serverKey(server: ServerState): string {
   const { self, peerState, logicalClock, current } = server;

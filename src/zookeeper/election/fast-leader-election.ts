@@ -22,15 +22,16 @@ type Result = StepResult<ServerState>;
 const rules: readonly Rule[] = ["peerEpoch", "zxid", "sid", "weight", "equal"];
 const broadcast: ElectionEffect = Object.freeze({ kind: "broadcast" });
 const poll: ElectionEffect = Object.freeze({ kind: "poll" });
-// Effects for the two common cases: the server keeps its vote, or adopts the sender's. They are built once and shared,
-// to avoid an allocation per notification.
+// A server usually keeps its vote or adopts the sender's. Build these results once, to avoid an allocation per
+// notification.
 const kept = effectsByRule((by) => [handled("kept", by), poll]);
 const adopted = effectsByRule((by) => [handled("adopted", by), { kind: "vote", by }, broadcast, poll]);
 
 /**
- * Applies one input to a server's election state and returns the new state and the effects to perform. Pure.
- * Follows FastLeaderElection.java of ZooKeeper 3.8 (lookForLeader, Messenger.WorkerReceiver) and the surrounding code
- * in QuorumPeer.
+ * Applies one input, such as a notification, to a server. Returns its new state and what the caller must do next.
+ *
+ * This pure function follows ZooKeeper 3.8: FastLeaderElection (lookForLeader, Messenger.WorkerReceiver) and the
+ * calling code in QuorumPeer.
  *
  * @throws Error if the input is invalid in the server's state, which is a bug in the caller
  */
@@ -61,7 +62,7 @@ function becomeLooking(server: ServerState, zxid: bigint, currentEpoch: number):
     initial: vote,
     proposal: vote,
     round: 1,
-    // On its first election, a server sets `current` to its vote for itself (QuorumPeer.startLeaderElection).
+    // Before its first decision, a server's `current` vote is for itself (QuorumPeer.startLeaderElection).
     current: fresh ? { vote, electionEpoch: logicalClock, round: 1 } : server.current,
     recvset: votes,
     outofelection: votes,
@@ -81,8 +82,8 @@ function withPeerEpoch(server: ServerState, epoch: number): ServerState {
 }
 
 /**
- * Handles a timeout without a quorum by doubling the timeout. The server also resends its vote if `delivered` is true,
- * meaning that its earlier messages reached at least one voter.
+ * Doubles the timeout of a server that has no quorum yet. The server also resends its vote, if its earlier messages
+ * reached at least one voter (`delivered`).
  */
 function handleTimeout(server: ServerState, delivered: boolean): Result {
   assertState(server, server.peerState === "LOOKING", "time out");
@@ -104,7 +105,7 @@ function becomeDecided(server: ServerState): Result {
 }
 
 /**
- * Handles an incoming notification, and replies where ZooKeeper's receiver thread (WorkerReceiver) would.
+ * Handles an incoming notification, and replies if ZooKeeper's receiver thread (WorkerReceiver) would reply.
  *
  * One difference is deliberate: an observer never replies to a voter. In ZooKeeper, the two would keep replying to each
  * other forever.
@@ -144,7 +145,7 @@ function processQueued(server: ServerState, sender: number, n: Notification): Re
   }
 }
 
-/** Handles a vote from a LOOKING server: compares it with the proposal, adopts the better one and counts it. */
+/** Handles a vote from a LOOKING server. The receiver counts it, and adopts it if it beats the receiver's own vote. */
 function handleLookingVote(server: ServerState, sender: number, leader: number, n: Notification): Result {
   if (server.initial.zxid === unknownZxid || n.vote.zxid === unknownZxid) {
     return keepPolling(server, handled("ignored", "zxid-unknown"));
@@ -168,8 +169,8 @@ function adopt(server: ServerState, sender: number, leader: number, n: Notificat
 }
 
 /**
- * Switches to a newer election: clears the received votes and proposes the better of the sender's vote and this
- * server's initial vote.
+ * Joins the sender's newer election. The server discards its received votes, then proposes the sender's vote or its own
+ * initial vote, whichever is better.
  */
 function joinNewerElection(
   server: ServerState,
@@ -187,10 +188,7 @@ function joinNewerElection(
   ]);
 }
 
-/**
- * Counts a received vote in recvset, and returns the server's state with the given logical clock and proposal. If the
- * proposal now has a quorum, finalizeWait begins.
- */
+/** Adds a received vote to recvset. If the server's own vote now has a quorum, finalizeWait begins. */
 function countVote(
   server: ServerState,
   logicalClock: number,

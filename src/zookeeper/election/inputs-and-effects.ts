@@ -9,25 +9,30 @@ export type ElectionInput =
    */
   | { readonly kind: "look"; readonly zxid: bigint; readonly currentEpoch: number }
   | { readonly kind: "receive"; readonly notification: Notification }
-  /** No notification arrived in time. `delivered` is true if the send queue to at least one other voter is empty. */
+  /**
+   * No notification arrived in time. `delivered` is true if at least one other voter got all of this server's messages.
+   */
   | { readonly kind: "timeout"; readonly delivered: boolean }
-  /** The leader's new epoch is established and becomes the vote's peerEpoch (QuorumPeer.updateElectionVote). */
+  /**
+   * The leader has established a new epoch. It replaces the peerEpoch in this server's vote
+   * (QuorumPeer.updateElectionVote).
+   */
   | { readonly kind: "established"; readonly epoch: number };
 
 /** How a server handled a notification. */
 export type NotificationOutcome = "adopted" | "kept" | "ignored" | "replied" | "joined";
 
 /**
- * The vote comparison rule that decided how a notification was handled, or one of these reasons:
- * `electionEpoch`: the notification is from a newer election (adopted, kept) or an older one (replied).
+ * Why a server handled a notification as it did. The value is a vote comparison rule, or one of these:
+ * `electionEpoch`: the notification is from a newer election, or from an older one if the outcome is "replied".
  * `observer`: the sender or the receiver cannot vote.
- * `zxid-unknown`: one of the zxids is -1.
+ * `zxid-unknown`: the sender's or the receiver's zxid is -1.
  * `decided`: neither server is LOOKING.
- * `looking`: the receiver has decided, but the sender has not.
+ * `looking`: only the sender is LOOKING.
  * `member`: the sender or the proposed leader is not a voting member.
- * `quorum`: too few servers have reported that leader so far.
- * `leader`: the leader itself has not reported that it is leading.
- * `established`: a quorum and the leader itself report that leader.
+ * `quorum`: the sender reports an existing leader, but too few servers have confirmed it.
+ * `leader`: a quorum reports a leader, but that leader has not confirmed that it leads.
+ * `established`: a quorum reports a leader, and that leader confirms it.
  */
 export type OutcomeReason =
   | Rule
@@ -42,11 +47,11 @@ export type OutcomeReason =
   | "established";
 
 /**
- * An output of `stepElection`: an action for the caller to perform, or an event to report. Most effects are shared
- * constants, for speed. The caller reads details, such as the new vote, from the returned state.
+ * An output of `stepElection`: an action for the caller to perform, or an event to report. For speed, most effects are
+ * constants without details. The caller reads the new vote, for example, from the returned state.
  */
 export type ElectionEffect =
-  /** Send the server's proposal (`proposalNotification`) to every voting member, including itself. */
+  /** Send the server's current vote (`proposalNotification`) to every voter, including the server itself. */
   | { readonly kind: "broadcast" }
   | { readonly kind: "answer"; readonly to: number; readonly notification: Notification }
   /** Wait up to `pollMs` for the next notification. If none arrives, pass a `timeout` input. */
@@ -61,7 +66,7 @@ export type ElectionEffect =
        */
       readonly rule?: Rule;
     }
-  /** The server cast a new vote, which is now its proposal. */
+  /** The server cast a new vote. It is in the `proposal` field of the returned state. */
   | { readonly kind: "vote"; readonly by: Rule | "initial" | "electionEpoch" }
   /** The server timed out after `waited` ms. Its next timeout is twice as long, up to the maximum. */
   | { readonly kind: "backoff"; readonly waited: number }

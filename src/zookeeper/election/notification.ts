@@ -5,15 +5,14 @@ export type PeerState = "LOOKING" | "FOLLOWING" | "LEADING" | "OBSERVING";
 
 /** An election message: a vote together with the sender's state. */
 export interface Notification {
-  /** Sid of the sender. */
   readonly from: number;
   readonly vote: Vote;
   /** The election that the vote belongs to. ZooKeeper's logs print it as n.round. */
   readonly electionEpoch: number;
   readonly state: PeerState;
   /**
-   * The length of the chain of votes that led to this vote. An initial vote has round 1, and a vote triggered by a
-   * round 1 vote has round 2. Used only for display; ZooKeeper does not send it.
+   * 1 for an initial vote, 2 for a vote caused by an initial vote, and so on. Only for display; ZooKeeper does not send
+   * it.
    */
   readonly round: number;
 }

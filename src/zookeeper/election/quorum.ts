@@ -9,18 +9,19 @@ export interface Voter {
 }
 
 /**
- * Decides which sets of voters form a quorum. A group supports a vote if the supporters have more than half of its
- * weight. A quorum is more than half of the groups with nonzero weight (QuorumHierarchical.containsQuorum). A simple
- * majority (QuorumMaj) is the case of one group in which every server has weight 1.
+ * Decides which sets of voters form a quorum (QuorumHierarchical.containsQuorum).
  *
- * Support is stored as a running sum, so the cost of a tally does not depend on the number of votes.
+ * A quorum needs more than half of the weight in more than half of the groups. Groups of weight 0 do not count. A
+ * simple majority (QuorumMaj) is one group in which every server has weight 1.
+ *
+ * Weights are kept as running sums, so checking for a quorum never iterates over the votes.
  */
 export class QuorumVerifier {
   /** The servers that can vote (ZooKeeper's "participants"), in sid order. */
   readonly voters: readonly Voter[];
   readonly none: Support;
   readonly #indexBySid: ReadonlyMap<number, number>;
-  /** For each voter, by its index in `voters`: the index of its group in a hierarchical quorum. */
+  /** Maps each voter's index to the index of its group in a hierarchical quorum. */
   readonly #groups: readonly number[];
   readonly #groupWeights: readonly number[];
   readonly #countedGroups: number;
@@ -49,7 +50,7 @@ export class QuorumVerifier {
     return this.voters[index]?.weight ?? 0;
   }
 
-  /** Returns a vote's total supporting weight after adding (sign 1) or subtracting (sign -1) the voter at `index`. */
+  /** Returns `support` plus the weight of the voter at `index`, or minus that weight if `sign` is -1. */
   add(support: Support, index: number, sign: 1 | -1 = 1): Support {
     const weight = sign * this.weightOf(index);
     if (typeof support === "number") return support + weight;

@@ -17,7 +17,7 @@ export interface ServerConfig {
   readonly minNotificationInterval: number;
   readonly maxNotificationInterval: number;
   readonly finalizeWait: number;
-  /** How notifications from FOLLOWING and LEADING servers are counted. Defaults to the rules of 3.6.0. */
+  /** How the server counts notifications from FOLLOWING and LEADING servers. Default: as in ZooKeeper 3.6.0. */
   readonly reports?: ReportRules;
 }
 
@@ -37,8 +37,7 @@ export interface ServerState {
   readonly initial: Vote;
   readonly proposal: Vote;
   /**
-   * The length of the chain of votes that led to the server's current vote. An initial vote has round 1, and a vote
-   * triggered by a round 1 vote has round 2.
+   * The round of the server's current vote: 1 for an initial vote, 2 for a vote caused by an initial vote, and so on.
    */
   readonly round: number;
   /**
@@ -51,7 +50,7 @@ export interface ServerState {
   readonly outofelection: VoteSet;
   /** How long the server waits for a notification before it resends its vote, in ms. */
   readonly notTimeout: number;
-  /** True while the proposal has a quorum and the server waits finalizeWait ms in case a better vote arrives. */
+  /** True while the server's vote has a quorum, and the server waits finalizeWait ms for a better vote. */
   readonly finalizing: boolean;
 }
 
@@ -100,15 +99,15 @@ export function proposalNotification(server: ServerState): Notification {
   return { from: self.sid, vote: proposal, electionEpoch: logicalClock, state: "LOOKING", round };
 }
 
-/** Builds the notification with which a server that has decided tells a LOOKING server who the leader is. */
+/** Builds the reply of a server that has decided. It tells a LOOKING server who the leader is. */
 export function decisionNotification(server: ServerState): Notification {
   const { self, current, peerState } = server;
   return { from: self.sid, ...current, state: peerState };
 }
 
 /**
- * Builds a server's reply to an observer. The reply contains the server's current logical clock and its last decided
- * vote, even if the server is LOOKING again (WorkerReceiver, the branch for non-voting servers).
+ * Builds a server's reply to an observer (WorkerReceiver). The reply has the current electionEpoch and the last decided
+ * vote, even if the server is LOOKING again.
  */
 export function observerReply(server: ServerState): Notification {
   return { ...decisionNotification(server), electionEpoch: server.logicalClock };

@@ -2,19 +2,11 @@ import type { VoteEquality } from "./vote-set.ts";
 
 /** How a LOOKING server counts notifications from FOLLOWING and LEADING servers (lookForLeader). */
 export interface ReportRules {
-  /**
-   * The fields that must match for two votes to count as the same in recvset, which holds the current election's votes.
-   */
+  /** Which fields must match for two votes of the current election (recvset) to count as the same. */
   readonly recvset: VoteEquality;
-  /**
-   * The fields that must match for two votes to count as the same in outofelection, which holds the votes of FOLLOWING
-   * and LEADING servers.
-   */
+  /** Which fields must match for two votes from any election (outofelection) to count as the same. */
   readonly outofelection: VoteEquality;
-  /**
-   * The vote set in which checkLeader looks for the leader's own LEADING notification. Applies when the leader has a
-   * quorum in recvset.
-   */
+  /** Where checkLeader looks for the leader's own LEADING notification, once the leader has a quorum in recvset. */
   readonly leaderIn: "recvset" | "outofelection";
 }
 
@@ -22,14 +14,13 @@ export interface ReportRules {
 export type ReportRelease = "3.4.0" | "3.4.6" | "3.6.0";
 
 /**
- * How each release counts notifications from servers that have already decided.
+ * How each ZooKeeper release counts notifications from FOLLOWING and LEADING servers.
  *
- * Since 3.4.6, outofelection compares only the leader and peerEpoch, because followers of one leader can differ in zxid
- * and electionEpoch (ZOOKEEPER-1732, ZOOKEEPER-1805).
+ * Since 3.4.6, outofelection compares only the leader and peerEpoch. Followers of one leader can differ in zxid and
+ * electionEpoch (ZOOKEEPER-1732, ZOOKEEPER-1805).
  *
- * Up to 3.5, votes in recvset had no state, so they were compared like LOOKING votes. Since 3.6 they have a state but
- * no version, while the vote they are compared with has a version. Vote.equals treats that as a rolling upgrade and
- * does not compare peerEpochs.
+ * Since 3.6, recvset compares only the leader. Its votes now store the sender's state, but not the message version.
+ * Vote.equals treats the missing version as a rolling upgrade, and skips the peerEpoch.
  */
 export const reportRules: Readonly<Record<ReportRelease, ReportRules>> = {
   "3.4.0": { recvset: "all", outofelection: "all", leaderIn: "outofelection" },

@@ -10,35 +10,30 @@ import { sameVote, type Vote } from "./vote.ts";
 export type VoteEquality = "all" | "peerEpoch" | "leader";
 
 /**
- * The total weight of the voters that cast one vote in one election. Voters that are still LOOKING and voters that have
- * decided are summed separately, because ZooKeeper compares fewer fields of a decided vote.
+ * The total weight of the voters that cast the same vote. LOOKING and decided voters are summed separately, because
+ * ZooKeeper compares their votes differently.
  */
 interface Count {
   readonly vote: Vote;
   readonly electionEpoch: number;
   readonly looking: Support;
   readonly decided: Support;
-  /**
-   * The next tally in a linked list. All tallies in the list are for the same leader, but differ in zxid or in an
-   * epoch.
-   */
+  /** Links to the total for another vote that proposes the same leader, but with a different zxid or epoch. */
   readonly next: Count | undefined;
 }
 
-/**
- * A block of storage for up to 32 voters. Each voter has two slots: the last notification from that voter, and the
- * tallies of the votes for that voter.
- */
+/** Storage for up to 32 voters. Each voter has two slots: its last notification, and the totals of the votes for it. */
 type Chunk = readonly (Notification | Count | undefined)[];
 
 const chunkBits = 5;
 const votersPerChunk = 1 << chunkBits;
 
 /**
- * The last notification from each voter (recvset and outofelection in lookForLeader). The support for each vote is
- * updated incrementally, so a tally never iterates over the votes.
+ * Holds the last notification from each voter (recvset and outofelection in lookForLeader). It keeps a running total
+ * for each vote, so counting never iterates over the voters.
  *
- * Immutable. An update copies only the affected chunks of voters, so it stays cheap even with a thousand voters.
+ * The set is immutable. An update copies only the affected blocks of 32 voters, so it stays cheap with a thousand
+ * voters.
  */
 export class VoteSet {
   readonly #verifier: QuorumVerifier;
@@ -70,10 +65,10 @@ export class VoteSet {
   }
 
   /**
-   * Returns a set in which this notification replaces the voter's previous one, or this set if nothing changes.
+   * Returns a copy of this set with the sender's notification replaced. Returns this set if nothing changes.
    *
-   * @param voter the sender's voter index
-   * @param leader the voter index of the proposed leader
+   * @param voter the sender's index in the list of voters
+   * @param leader the proposed leader's index in that list
    */
   put(voter: number, leader: number, notification: Notification): VoteSet {
     const old = this.get(voter);
@@ -94,9 +89,7 @@ export class VoteSet {
     return next;
   }
 
-  /**
-   * Returns a writable version of the chunk that holds this voter. A chunk still shared with this set is copied first.
-   */
+  /** Returns a writable copy of the storage block that holds this voter. Each block is copied once per update. */
   #writableChunk(chunks: Chunk[], voter: number): (Notification | Count | undefined)[] {
     const at = voter >> chunkBits;
     const chunk = chunks[at] ?? [];
@@ -106,9 +99,7 @@ export class VoteSet {
     return copy;
   }
 
-  /**
-   * Returns the list of tallies for one proposed leader, with this voter's vote added (sign 1) or removed (sign -1).
-   */
+  /** Adds (sign 1) or removes (sign -1) one voter's vote, and returns the updated list of vote totals. */
   #updateCount(count: Count | undefined, voter: number, ballot: Notification, sign: 1 | -1): Count {
     const { vote, electionEpoch, state } = ballot;
     if (count && !isFor(count, vote, electionEpoch)) {
@@ -135,8 +126,8 @@ export class VoteSet {
   }
 
   /**
-   * Returns the total weight of the voters that agree with a vote reported by a FOLLOWING or LEADING server. `equality`
-   * says which fields must match for voters that have decided.
+   * Returns the total weight of the voters that agree with the vote of a FOLLOWING or LEADING server. For voters that
+   * have decided, only the fields named by `equality` must match.
    */
   supportOfReport(leader: number, vote: Vote, electionEpoch: number, equality: VoteEquality): Support {
     let support = this.#verifier.none;
@@ -172,7 +163,7 @@ function isFor(count: Count, vote: Vote, electionEpoch: number): boolean {
   return count.electionEpoch === electionEpoch && sameVote(count.vote, vote);
 }
 
-/** Checks whether two different votes from decided servers still count together under `equality`. */
+/** Checks whether two different votes still count as the same, because `equality` ignores the fields that differ. */
 function reportsMatch(a: Vote, b: Vote, equality: VoteEquality): boolean {
   if (equality === "all" || a.leader !== b.leader) return false;
   return equality === "leader" || a.peerEpoch === b.peerEpoch;

@@ -5,8 +5,7 @@
 export interface Vote {
   readonly leader: number | null;
   /**
-   * The proposed leader's last logged zxid. It has 64 bits, unsigned: the epoch in the upper 32, a counter in the
-   * lower.
+   * The proposed leader's last logged zxid, unsigned. The upper 32 bits are the epoch, and the lower 32 are a counter.
    */
   readonly zxid: bigint;
   readonly peerEpoch: number;
@@ -30,7 +29,7 @@ export const noVote: Vote = { leader: null, zxid: 0n, peerEpoch: 0 };
 /** The zxid that Java represents as -1. It means that the server has no usable history, so its votes are ignored. */
 export const unknownZxid = 0xffff_ffff_ffff_ffffn;
 
-// Creates a vote comparison's result. Every notification causes a comparison, so each result is built once and shared.
+// Build each possible comparison result only once, because every notification causes a comparison.
 const outcome = (wins: boolean, by: Rule): Comparison => Object.freeze({ wins, by });
 const byEpoch = [outcome(false, "peerEpoch"), outcome(true, "peerEpoch")] as const;
 const byZxid = [outcome(false, "zxid"), outcome(true, "zxid")] as const;
@@ -39,9 +38,10 @@ const equal = outcome(false, "equal");
 const weightless = outcome(false, "weight");
 
 /**
- * Compares two votes. The higher peerEpoch wins, then the higher zxid, then the higher sid. A candidate of weight 0
- * never wins. Follows FastLeaderElection.totalOrderPredicate, which reads the zxid as a signed long. That makes no
- * difference, because no real zxid has the top bit set.
+ * Compares two votes (FastLeaderElection.totalOrderPredicate). The higher peerEpoch wins, then the higher zxid, then
+ * the higher sid. A server of weight 0 never wins.
+ *
+ * Java compares zxids as signed numbers, which gives the same result for every real zxid.
  *
  * @param candidateWeight the weight of the server that `candidate` proposes
  */

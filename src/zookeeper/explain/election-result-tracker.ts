@@ -5,10 +5,7 @@ import { ElectionTracker } from "../timeline/election-tracker.ts";
 import { buildAnswer } from "./why-leader-won.ts";
 import { explainLosses } from "./why-others-lost.ts";
 
-/**
- * How an election ended: who won, why each other server lost, and what the trace does not show. Both the short and the
- * full explanation use it.
- */
+/** How an election ended: who won, why each other server lost, and what the trace does not show. */
 export type Conclusion = Pick<Explanation, "answer" | "others" | "unknown" | "expect">;
 
 /**
@@ -17,16 +14,13 @@ export type Conclusion = Pick<Explanation, "answer" | "others" | "unknown" | "ex
  */
 export class ConclusionTracker {
   readonly elections: ElectionTracker;
-  /** The sids of the servers that have at least one event of their own in the trace. */
+  /** The servers that have at least one event in the trace. */
   readonly seen = new Set<number>();
   readonly #header: Header;
   readonly #heardFrom = new Set<number>();
   #hasSends = false;
   #hasReceives = false;
-  /**
-   * The sid of the previous event. Consecutive events often come from one server, so this avoids most updates of
-   * `seen`.
-   */
+  /** The sid of the previous event. If the next event has the same sid, `seen` needs no update. */
   #lastSid = -1;
 
   constructor(header: Header) {
@@ -37,10 +31,9 @@ export class ConclusionTracker {
   /** Processes the next trace event. `line` is its line number in the trace, where the header is line 1. */
   add(event: TraceEvent, line: number): void {
     if (event.type === "receive") {
-      // Skip a notification marked `claimed`: it was received by a different process that logged the same sid.
+      // `claimed` means that a second process with the same sid received this notification. Skip it.
       if (event.claimed) return;
-      // Note that the trace has votes from other servers, which should have `send` events. A server's vote to itself
-      // never has one.
+      // Used to detect missing `send` events. Ignore a server's vote to itself, which never has a `send` event.
       if (event.from !== event.sid) this.#hasReceives = true;
       if (this.seen.size < this.#header.cluster.servers.length) this.#heardFrom.add(event.from);
     } else if (event.type === "send") {
@@ -87,7 +80,7 @@ export class ConclusionTracker {
   }
 }
 
-/** Sets the reason why a server lost the election to "unknown". Used for a server that has no events in the trace. */
+/** Replaces a server's reason for losing with "unknown", because the trace has no events of that server. */
 function unseen({ sid, winner }: Loss): Loss {
   return { sid, criterion: "unknown", own: null, winner, comparison: undefined, events: [] };
 }

@@ -78,8 +78,7 @@ function heardFact(
     };
   }
   if (by === "equal") return { kind: "agreed", ...here, vote, events };
-  // Narrow the type of `by` to a vote comparison rule. The other reasons cannot occur here, because both servers are
-  // LOOKING.
+  // Both servers are LOOKING, so `by` is always a comparison rule. This test only narrows the type.
   const rule = by === "peerEpoch" || by === "zxid" || by === "sid" || by === "weight" ? by : undefined;
   const comparison = comparisonOf(vote, against, rule);
   if (outcome === "adopted") return { kind: "vote-changed", ...here, vote, was: against, comparison, events: both };

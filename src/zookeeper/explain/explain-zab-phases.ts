@@ -12,8 +12,8 @@ import { rangeOf } from "../rounds/zxid-set.ts";
 import type { EventIndex } from "./trackers/event-index.ts";
 
 /**
- * Explains Zab's discovery and synchronization in one scenario step or election: the new epoch, how each learner is
- * synchronized, and which servers acknowledged.
+ * Explains what follows an election: the leader chooses a new epoch, synchronizes each learner, and collects their
+ * acknowledgements.
  */
 export function buildPhaseFacts(
   section: Section,
@@ -57,8 +57,8 @@ function buildSynchronizedFact(event: PhaseEvent, { epochs, phases }: Section, n
   const wrote = epochs.find(
     (other) => isCurrentEpochOf(other, leader) && other.sid === sid && notes.lineOf(other) > line,
   );
-  // Find the event in which the learner starts serving. In real logs, only that event shows which truncated writes are
-  // still in the learner's in-memory data tree.
+  // TRUNC can leave removed writes in the learner's data tree. Real logs show this only when the learner starts
+  // serving.
   const serves = phases.find(
     (other) => other.sid === sid && other.phase === "broadcast" && notes.lineOf(other) > line && other.detail.inTree,
   );

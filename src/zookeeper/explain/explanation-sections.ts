@@ -20,15 +20,12 @@ export interface PartContext {
   readonly notes: EventIndex;
   readonly account: TransactionTracker;
   readonly sections: readonly Section[];
-  /** The sids of the servers that have at least one event of their own in the trace. */
+  /** The servers that have at least one event in the trace. */
   readonly seen: ReadonlySet<number>;
   readonly elections: ElectionTracker;
 }
 
-/**
- * Builds the explanation of one scenario step or election: its cause, its voting rounds, its decisions and their
- * results.
- */
+/** Builds the explanation of one scenario step or election: its cause, voting rounds, decisions and results. */
 export function buildPart(section: Section, index: number, whole: PartContext): Part {
   const header = { ...whole.header, cluster: section.cluster };
   const context = { ...whole, header };
@@ -142,9 +139,7 @@ function joinedFact(event: DecideEvent, { header, notes }: PartContext): JoinedF
   };
 }
 
-/**
- * Lists the epochs that leaders established and the writes that they committed during one scenario step or election.
- */
+/** Lists the new epochs and the committed writes of one scenario step or election. */
 function afterFacts(section: Section, { notes, seen }: PartContext): Fact[] {
   const begun = section.phases.filter(({ phase }) => phase === "broadcast");
   const established = groupBy(begun, ({ detail }) => `${detail.leader} ${detail.epoch}`).flatMap((phases): Fact[] => {
@@ -152,8 +147,7 @@ function afterFacts(section: Section, { notes, seen }: PartContext): Fact[] {
     const { leader, epoch } = detail;
     if (epoch === undefined) return [];
     const sids = sidsOf(phases);
-    // Skip servers that only joined an existing epoch, which is the case if the leader did not start serving with them.
-    // This test works only if the trace has the leader's events.
+    // Skip servers that only joined an existing epoch: the trace has events of their leader, but it is not in `sids`.
     if (!sids.includes(leader) && seen.has(leader)) return [];
     return [{ kind: "established", sid: leader, t, epoch, sids, events: phases.map((phase) => notes.lineOf(phase)) }];
   });
@@ -165,8 +159,8 @@ function afterFacts(section: Section, { notes, seen }: PartContext): Fact[] {
 }
 
 /**
- * Explains why servers are still without a leader at the end of a scenario step or election: how much support each vote
- * has, and whether enough servers are up for a quorum.
+ * Explains why some servers still have no leader when a scenario step or election ends. Reports the support for each
+ * vote, and whether enough servers are up.
  */
 function shortFacts(
   { proposals, end, states }: Section,
@@ -208,7 +202,7 @@ function shortFact(
   ];
 }
 
-/** Returns a `too-few` entry for the explanation if the running voters cannot form a quorum, however they vote. */
+/** Returns an explanation entry if too few voters are running to form a quorum. */
 function tooFew(states: ReadonlyMap<number, ServerState>, { cluster }: Header): Fact[] {
   const voters = cluster.servers.filter(({ role }) => role === "participant").map(({ sid }) => sid);
   const up = voters.filter((sid) => states.get(sid) !== "DOWN");

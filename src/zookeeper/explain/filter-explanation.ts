@@ -12,9 +12,7 @@ export interface FactFilter {
   readonly step?: number | undefined;
 }
 
-/**
- * Maps each section of an explanation to its scenario step number, starting at 1. Sections before the first step get 0.
- */
+/** Returns the 1-based scenario step of each section of an explanation, or 0 for a section before the first step. */
 export function stepNumbers(parts: readonly Pick<Part, "step">[]): number[] {
   let number = 0;
   return parts.map(({ step }) => {
@@ -24,8 +22,8 @@ export function stepNumbers(parts: readonly Pick<Part, "step">[]): number[] {
 }
 
 /**
- * Returns an explanation reduced to the selected servers, rounds or scenario step. A server or round filter also drops
- * the entries that belong to no server or round.
+ * Reduces an explanation to the selected servers, rounds or scenario step. Example: `--round 2` drops entries of other
+ * rounds, and entries without a round.
  */
 export function filterExplanation(whole: Explanation, choice: FactFilter): Explanation {
   const { server, round, step } = choice;
@@ -65,8 +63,7 @@ function isOf(fact: Fact, server: number): boolean {
 }
 
 /**
- * Returns the voting round of an explanation entry, or undefined if it has none. Decisions are listed after all rounds,
- * so they return undefined even though they have a `round` field.
+ * Returns the voting round under which an explanation entry is listed. A decision has none: it comes after all rounds.
  */
 export function roundOf(fact: Fact): number | undefined {
   return "round" in fact && fact.kind !== "decided" ? fact.round : undefined;

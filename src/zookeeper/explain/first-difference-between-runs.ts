@@ -18,20 +18,14 @@ export type ServerAction =
   | { readonly kind: "voted"; readonly fact: CastFact }
   /** The server chose a leader. */
   | { readonly kind: "settled"; readonly fact: DecidedFact | JoinedFact }
-  /**
-   * The server neither voted nor decided at the point where the runs differ. `vote` is the sid that it last voted for,
-   * or null.
-   */
+  /** The server neither voted nor decided. `vote` is the sid that it last voted for, or null. */
   | { readonly kind: "nothing"; readonly vote: number | null; readonly down: boolean };
 
 /** The first point at which two runs differ. */
 export type FirstDivergence =
   | {
       readonly kind: "server";
-      /**
-       * The explanation section in which the runs first differ, as one `parts[].number` per run. Null if a run has no
-       * such section.
-       */
+      /** For each run, the `parts[].number` of the explanation section that differs, or null if the run lacks it. */
       readonly parts: readonly [number | null, number | null];
       /** The election round of the first vote that differs between the two runs; null if only the decisions differ. */
       readonly round: number | null;
@@ -47,10 +41,13 @@ export function finalLeaderOf({ answer }: Explanation): number | null {
 }
 
 /**
- * Finds the first difference between two runs of an election, or returns null if there is none.
+ * Finds the first difference between two runs, or returns null. It looks for these differences, in this order:
  *
- * It looks first for a vote or decision that names a different leader. Next it looks for a vote decided by a different
- * rule, and last for a vote with a different epoch or zxid. The earliest time wins, then the lowest sid.
+ * 1. a vote or decision for a different leader;
+ * 2. a vote that changed by a different rule;
+ * 3. a vote with a different epoch or zxid.
+ *
+ * Among several of one kind, it returns the earliest, then the one with the lowest sid.
  */
 export function findFirstDivergence(one: Explanation, other: Explanation): FirstDivergence | null {
   const votes = [castsOf(observersOf(one)), castsOf(observersOf(other))] as const;
@@ -81,8 +78,8 @@ interface Pair {
 }
 
 /**
- * Aligns the sections of two explanations, so that each pair describes the same scenario step. A section without a
- * match is paired with undefined.
+ * Pairs up the sections of two explanations that describe the same scenario step. An extra section is paired with
+ * undefined.
  */
 function pairParts(ones: readonly Part[], others: readonly Part[]): Pair[] {
   const pairs: Pair[] = [];
@@ -102,10 +99,7 @@ function downAfter(part: Part | undefined, before: Part | undefined): readonly n
   return (part ?? before)?.down ?? [];
 }
 
-/**
- * Decides which of two explanations has an extra section, by looking one section ahead in each. Called when their next
- * sections do not match. Returns undefined if the answer is ambiguous.
- */
+/** Returns which of two explanations has an extra section at this point, or undefined if that is unclear. */
 function findExtraPart(
   [one, nextOne]: readonly Part[],
   [other, nextOther]: readonly Part[],
@@ -117,8 +111,8 @@ function findExtraPart(
 }
 
 /**
- * Checks whether two sections of explanations describe the same kind of scenario step, such as a crash. If the steps
- * list servers, they must also have a server in common.
+ * Checks whether two explanation sections describe similar scenario steps. Example: `fail: [1, 2]` matches `fail: [2]`,
+ * but not `fail: [3]`.
  */
 function isSameStep(one: Part, other: Part): boolean {
   if (!one.step || !other.step) return one.step === other.step;
@@ -137,7 +131,7 @@ interface Act {
   readonly deed: ServerAction;
 }
 
-/** A function that picks the property of a vote or decision to compare between two runs, such as the chosen leader. */
+/** Extracts the value to compare from a vote or decision, such as the chosen leader. */
 type Aspect = (act: Act) => string | number | null;
 
 const chosenLeader: Aspect = ({ leader }) => leader;
@@ -156,8 +150,8 @@ type Acts = ReadonlyMap<number, readonly Act[]>;
 type ActsOf = (part: Part) => Acts;
 
 /**
- * Returns a function that lists each server's votes in one section of an explanation. If a server changed its vote
- * several times in a round, only the last change is listed.
+ * Returns a function that lists each server's votes in one scenario step or election. Of several vote changes in one
+ * round, only the last is listed.
  */
 function castsOf(observers: ReadonlySet<number>): ActsOf {
   return ({ facts }) => {
@@ -175,7 +169,7 @@ function castsOf(observers: ReadonlySet<number>): ActsOf {
   };
 }
 
-/** Lists, for each server, when it chose or joined a leader. Covers one section of the explanation. */
+/** Lists each server's decisions for a leader in one scenario step or election. */
 function decisionsOf({ facts }: Part): Acts {
   const acts = new Map<number, Act[]>();
   for (const fact of facts) {
@@ -187,7 +181,7 @@ function decisionsOf({ facts }: Part): Acts {
 }
 
 /**
- * Compares one scenario step in two runs, and finds the earliest vote or decision that is different or missing in one.
+ * Finds the earliest vote or decision that differs between two runs, within one scenario step.
  *
  * @param actsOf lists the votes or decisions to compare, for each run
  * @param votes lists each run's votes, used to describe a server that took no action
@@ -209,7 +203,7 @@ function divergenceIn(
   }
   if (!first) return undefined;
   const { sid, act, acts } = first;
-  // Returns the server's action in run 0 or run 1. An action in a later round counts as "nothing" at this point.
+  // Returns what the server did in run 0 or run 1, in the round where the runs differ.
   const deed = (side: 0 | 1): ServerAction => {
     const own = acts[side];
     return own && own.round === act.round ? own.deed : describeInaction(sid, act.t, pair, side, votes[side]);
@@ -239,9 +233,7 @@ function earlier(one: Act | undefined, other: Act | undefined): Act | undefined 
   return (other.round ?? 0) < (one.round ?? 0) ? other : one;
 }
 
-/**
- * Describes a server that did nothing at time `t` in one of two compared runs: its last vote, and whether it was down.
- */
+/** Describes a server that did not act at time `t`: its last vote, and whether it was down. */
 function describeInaction(sid: number, t: number, { parts, down }: Pair, side: 0 | 1, votes: ActsOf): ServerAction {
   const part = parts[side];
   const cast =

@@ -2,10 +2,7 @@ import type { Support } from "../../trace/cluster/quorum.ts";
 import type { StateReason } from "../../trace/format/events.ts";
 import type { Fact } from "../explanation-types/explanation.ts";
 
-/**
- * A placeholder in the lists of Java methods. It is replaced by QuorumMaj.containsQuorum or
- * QuorumHierarchical.containsQuorum, depending on the ensemble.
- */
+/** A placeholder for QuorumMaj.containsQuorum or QuorumHierarchical.containsQuorum, whichever the ensemble uses. */
 const verifier = "QuorumVerifier.containsQuorum";
 const verifiers = { votes: "QuorumMaj.containsQuorum", groups: "QuorumHierarchical.containsQuorum" };
 
@@ -42,8 +39,7 @@ function precedingMethods(fact: Fact): readonly string[] {
 }
 
 const methodsOf: Record<Fact["kind"], readonly string[]> = {
-  // Other servers first notice a crash in this Java method, when their election connection to the crashed server
-  // closes.
+  // In this method, the other servers notice that their election connection to a crashed server has closed.
   crashed: ["QuorumCnxManager.RecvWorker.run"],
   looking: ["QuorumPeer.run", "FastLeaderElection.lookForLeader"],
   "still-looking": ["FastLeaderElection.lookForLeader"],

@@ -19,8 +19,7 @@ export function buildAnswer(ledger: ElectionTracker): Answer {
     const ofLog = header.source === "log" && { ofLog: true };
     if (ledFromTheStart(leader, ledger)) return { kind: "in-office", leader, ...ofLog, events: resultLines };
     const last = ledger.standings.get(leader)?.changed;
-    // Report a takeover by reconfiguration only if the member list really changed. A gap in a log can make an ordinary
-    // leader change look like a reconfiguration.
+    // A gap in a log can make a leader change look like a reconfiguration, so check that the members really changed.
     return last?.event.reason === "reconfigured" && ledger.hasChangedMembers
       ? { kind: "unseen", leader, tookOver: true, events: [last.line, ...resultLines] }
       : { kind: "unseen", leader, events: resultLines };
@@ -52,7 +51,7 @@ export function buildAnswer(ledger: ElectionTracker): Answer {
     vote: event.vote,
     supporters: event.supporters,
     support: supportOf(won.cluster, event.supporters),
-    // Do not report the winner as the only candidate if another candidate supported it and later changed its vote.
+    // The winner was not the only candidate if another electable server supported it, even for a short time.
     by: by === "only" && candidates.some((sid) => sid !== leader) ? null : by,
     field,
     inOffice: result?.event.leader === leader || isFollowedByQuorum(ledger, leader),
@@ -73,7 +72,7 @@ function ledFromTheStart(leader: number, { header, hasElected }: ElectionTracker
   return !hasElected && !servers.some(({ sid, inferred = [] }) => sid === leader && inferred.includes("state"));
 }
 
-/** Compares the initial votes of all servers that ended up with the winner's vote. */
+/** Compares the initial votes of all servers that ended up voting for the winner. */
 function compareInitialVotes({ decide, standings }: WonElection, servers: readonly TraceServer[]): Field {
   const { vote, leader, electionEpoch } = decide.event;
   const able = servers.filter(canWin).flatMap(({ sid }) => standings.get(sid) ?? []);
@@ -106,8 +105,8 @@ function highest<T>(items: readonly T[], number: (item: T) => bigint): T[] {
 }
 
 /**
- * Returns the vote field (peerEpoch, zxid or sid) in which the winner beat the runner-up. Returns "only" if there was
- * no other candidate, and null if a supporter's initial vote is unknown.
+ * Returns the vote field (peerEpoch, zxid or sid) that made the winner beat the second-best candidate. Returns "only"
+ * if there was no other candidate, and null if a supporter's initial vote is unknown.
  */
 function findDecidingField({ sids, highestEpoch, highestZxid }: Field, supporters: readonly number[]) {
   if (!supporters.every((sid) => sids.includes(sid))) return null;
@@ -124,7 +123,7 @@ function buildNoLeaderAnswer(ledger: ElectionTracker): Answer {
   const looking = header.cluster.servers.filter(({ sid }) => standings.get(sid)?.state === "LOOKING");
   const best = findBestSupportedVote(ledger);
   const groups = groupSupportOf(header.cluster, up);
-  // Check whether any server follows a leader: logs without an election may show followers but not name their leader.
+  // A log without an election may show that servers follow a leader, without naming that leader.
   const follows = [...standings.values()].some(({ state }) => state === "FOLLOWING" || state === "OBSERVING");
   const all = [...standings.values()];
   const votes = all.flatMap(({ vote }) => vote?.event.t ?? []);

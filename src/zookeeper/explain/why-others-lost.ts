@@ -19,27 +19,24 @@ export function explainLosses(ledger: ElectionTracker, answer: Answer): Loss[] {
       won ? lossTo(server, won, isBack(server, ledger), ledger.header) : lossWithoutWinner(server, ledger, answer),
     )
     .map((loss): Loss => {
-      // A server counts as DOWN until it first appears in the logs. It may have been running, so report "unknown"
-      // instead.
+      // A server that has not yet appeared in the logs looks DOWN, but may be running. Report "unknown" for it.
       const isUnknown = ledger.isUnknownAt(loss.sid, won?.decide.line ?? Number.POSITIVE_INFINITY);
       return isUnknown && loss.criterion === "down" ? { ...loss, criterion: "unknown" } : loss;
     })
     .sort((a, b) => a.sid - b.sid);
 }
 
-/**
- * Checks whether the logs end with this server LOOKING. Such a server is running again, so it is not reported as down.
- */
+/** Checks whether the logs end with this server LOOKING, which shows that it is running. */
 function isBack({ sid }: TraceServer, { header, standings }: ElectionTracker): boolean {
   return header.source === "log" && standings.get(sid)?.state === "LOOKING";
 }
 
-/** A partly built record of why a server lost an election. It has the compared votes, but no `criterion` yet. */
+/** Why a server lost, without the final reason (`criterion`): only its vote, compared with the winner's. */
 type LossWithoutReason = Omit<Loss, "criterion">;
 
 /**
- * Explains why a server could not have won with any vote: it is not a member, is down, is an observer, or has weight 0.
- * Returns undefined if none of these applies.
+ * Returns why a server cannot be elected: it is down, an observer, not a member, or has weight 0. Otherwise returns
+ * undefined.
  */
 function findDisqualification(
   { role, weight, member }: TraceServer,
@@ -65,11 +62,9 @@ function lossTo(
   const { vote: winner, leader, supporters, t } = decide.event;
   const standing = standings.get(sid);
   const { decision, state } = standing ?? {};
-  // If the server crashed before the election, its reason for losing is "down", even if it votes later. If the server
-  // first starts after the election, the reason is "late".
+  // A server that crashed loses as "down". A server that only started after the election loses as "late".
   const crashed = state === "DOWN" && standing?.changed !== undefined && !(isBack && later.has(sid));
-  // Use the server's vote only if it belongs to the winner's election. Other votes were never compared with the
-  // winner's.
+  // Ignore a vote from a different election, because it never competed with the winner's vote.
   const { electionEpoch } = decide.event;
   const last = (decision ?? standing?.vote)?.event;
   const isOfIt = decision?.event.leader === leader || last?.electionEpoch === electionEpoch;
@@ -115,8 +110,8 @@ interface Cut {
 }
 
 /**
- * Checks whether a server's vote took part in the election even though the server was cut off from the leader. For
- * example, the vote was cast before the connection failed, or a third server could pass it on.
+ * Checks whether the vote of a server that was cut off from the leader still took part in the election. Example: a
+ * third server could pass the vote on.
  */
 function wasHeard(
   sid: number,
@@ -125,7 +120,7 @@ function wasHeard(
   { leader, standings, reach }: Pick<WonElection, "standings" | "reach"> & { readonly leader: number },
 ): boolean {
   if (how === "loss" || cast < line) return true;
-  // A server that was paused or not LOOKING voted only after the election, so no other server compared its vote.
+  // A server that was paused or not LOOKING did not vote until the election was over.
   if (how === "pause" || how === "away") return false;
   return [...standings.values()].some((other) => {
     const isUp = other.state !== "DOWN" && !reach.paused.has(other.sid);
@@ -141,7 +136,7 @@ function isOnOneSide(groups: NetworkReach["groups"], a: number, b: number): bool
   return a === b || !groups || groups.some((group) => group.includes(a) && group.includes(b));
 }
 
-/** Returns how a running server was prevented from reaching the leader, or undefined if it was not. */
+/** Returns what kept a running server from reaching the leader, such as a partition, or undefined. */
 function findCut(
   standing: VoteTracker,
   leader: number,
@@ -162,22 +157,19 @@ function findCut(
   return lostTo === undefined ? undefined : { how: "loss", line: lost.get(lostTo) ?? 0 };
 }
 
-/**
- * Explains why a server is not the leader when there is no winning election to compare with. Either the trace ends
- * without a leader, or it does not show the leader's election.
- */
+/** Explains why a server is not the leader, if the trace has no leader or does not show the leader's election. */
 function lossWithoutWinner(server: TraceServer, ledger: ElectionTracker, answer: Answer): Loss {
   const { sid } = server;
   const standing = ledger.standings.get(sid);
   const best = answer.kind === "none" ? findBestSupportedVote(ledger) : null;
-  // In real logs, only a LOOKING server counts as voting. A server may still be FOLLOWING a leader that is gone.
+  // In real logs, ignore the vote of a server that is not LOOKING. It may still follow a leader that is gone.
   const isVoting = standing?.state === "LOOKING" || ledger.header.source !== "log";
   const own = (isVoting && standing?.own) || null;
   const winner = best?.vote ?? null;
   const lines = [...(own && standing?.initial ? [standing.initial.line] : []), ...(best ? [best.line] : [])];
   const against = { sid, own, winner, comparison: comparisonOf(own, winner), events: sortLines(...lines) };
   const isLed = ledger.header.source === "log" && answer.kind !== "none";
-  // Detect a server that stopped only after the last decision in the logs. Being down is not why that server lost.
+  // If the server stopped only after the last election in the logs, it did not lose by being down.
   const hasGone = isLed && (standing?.changed?.line ?? 0) > ledger.lastDecision && ledger.lastDecision > 0;
   const unable = findDisqualification(server, standing, standing?.state === "DOWN" && !hasGone, against);
   if (unable) return unable;
@@ -195,10 +187,7 @@ function lossWithoutWinner(server: TraceServer, ledger: ElectionTracker, answer:
   return { ...against, criterion: own ? "short" : "unknown" };
 }
 
-/**
- * Explains why a server is not the leader when it joined an existing leader whose election is not in the logs. Returns
- * undefined for any other server.
- */
+/** If the server joined an existing leader, reports that it came too late. Otherwise returns undefined. */
 function explainLateJoin(standing: VoteTracker | undefined, leader: number): Loss | undefined {
   const { sid, own, initial, decision } = standing ?? {};
   if (sid === undefined || !own || !initial || decision?.event.via !== "joined") return undefined;

@@ -5,10 +5,7 @@ import type { PeerState, Reason, Rule, ServerState, StateReason, Vote } from "..
 import type { OfServer, Proven } from "./trace-line-evidence.ts";
 import type { ZabFact } from "./zab-entries.ts";
 
-/**
- * A field-by-field comparison of two votes. Each field is a pair: the received vote's value, then the other vote's
- * value.
- */
+/** A comparison of two votes, field by field. In each pair, the first value is from the received vote. */
 export interface Comparison {
   /** The rule that decided the comparison. */
   readonly rule: Rule;
@@ -27,9 +24,7 @@ export interface LookingFact extends OfServer {
   /** The leader that the server lost; null if it had none, or if the trace does not show which. */
   readonly lost: number | null;
   readonly electionEpoch: number;
-  /**
-   * The reason for becoming LOOKING, in the words of the server's log. Present only if `reason` is the generic "left".
-   */
+  /** The reason for becoming LOOKING, as written in the server's log. Present only if `reason` is "left". */
   readonly detail?: string;
 }
 
@@ -73,8 +68,8 @@ export interface VoteChangedFact extends InRound {
 }
 
 /**
- * The server received a vote from a newer election. It joins that election, discards the votes that it had counted, and
- * adopts the better of the received vote and its own initial vote.
+ * The server received a vote from a newer election and joined that election. It discards the votes counted so far. Then
+ * it proposes the received vote or its own initial vote, whichever is better.
  */
 export interface ElectionJoinedFact extends InRound {
   readonly kind: "election-joined";
@@ -85,10 +80,7 @@ export interface ElectionJoinedFact extends InRound {
   readonly received: Vote;
   /** The vote that the server cast after joining the newer election; null if the trace does not show it. */
   readonly vote: Vote | null;
-  /**
-   * The comparison of the received vote with the server's initial vote; absent if the trace does not show the initial
-   * vote.
-   */
+  /** How the received vote compares with the server's initial vote; absent if the initial vote is unknown. */
   readonly comparison: Comparison | undefined;
 }
 
@@ -120,14 +112,16 @@ export interface OlderElectionFact extends InRound {
 }
 
 /**
- * A server received a notification and did not count it as a vote, because it came from an observer, involved a
- * non-voting server, or had an unknown zxid.
+ * A server did not count a notification as a vote. `reason` says why:
+ * `observer`: the sender or the receiver cannot vote.
+ * `member`: the sender or the proposed leader is not a voting member.
+ * `zxid-unknown`: the sender's or the receiver's zxid is -1.
  */
 export interface NotCountedFact extends InRound {
   readonly kind: "not-counted";
   readonly from: number;
   readonly reason: "observer" | "member" | "zxid-unknown";
-  /** Whether the receiver replied to the notification that it ignored. It does reply to an observer. */
+  /** Whether the receiver replied anyway, as it does to an observer. */
   readonly answered: boolean;
 }
 
@@ -138,7 +132,7 @@ export interface ReportedFact extends InRound {
   readonly state: PeerState;
   readonly leader: number | null;
   readonly peerEpoch: number;
-  /** Whether this notification made the receiver join the reported leader, by completing a quorum for it. */
+  /** Whether the receiver joined the reported leader because of this notification. */
   readonly joined: boolean;
   /**
    * Why the receiver has not joined the reported leader yet. `quorum`: too few servers report this leader. `leader`:
@@ -172,13 +166,11 @@ export interface DecidedFact extends OfServer {
   readonly kind: "decided";
   readonly t: number;
   readonly electionEpoch: number;
-  /** The election round in which the server cast the vote that it decided on. */
+  /** The voting round in which the server cast its final vote. */
   readonly round: number;
   readonly leader: number;
   readonly vote: Vote;
-  /**
-   * The servers whose votes the deciding server had counted for the leader. More servers may have cast the same vote.
-   */
+  /** The supporters that the server had counted when it decided. More servers may have voted the same way. */
   readonly supporters: readonly number[];
   readonly support: Support;
   /**
@@ -186,10 +178,7 @@ export interface DecidedFact extends OfServer {
    * with each vote that arrives. Absent if the trace does not show the wait.
    */
   readonly waited: number | undefined;
-  /**
-   * The state of the server that was chosen as leader. It is LEADING unless that server could no longer lead, for
-   * example after a crash.
-   */
+  /** The state of the chosen leader. It is normally LEADING. Example: it is DOWN if that server had already crashed. */
   readonly leaderState: ServerState;
 }
 
@@ -236,23 +225,20 @@ export interface CommittedFact extends OfServer {
   readonly sids: readonly number[];
 }
 
-/**
- * A group of servers that share a vote but still have no leader when a scenario step or election ends. The entry shows
- * how far the vote is from a quorum.
- */
+/** Some servers share a vote, but still have no leader when a scenario step or election ends. */
 export interface ShortFact extends Proven {
   readonly kind: "short";
   /** The LOOKING servers that hold this vote. */
   readonly sids: readonly number[];
   readonly vote: Vote;
-  /** The servers that support the vote. If the LOOKING servers have different tallies, this is the largest tally. */
+  /** The supporters that these servers have counted for the vote. If their counts differ, the largest is used. */
   readonly supporters: readonly number[];
   readonly support: Support;
   /** For hierarchical quorums: the weight that supports the vote in each group, and the weight that the group needs. */
   readonly groups?: readonly GroupSupport[];
-  /** True if the vote has a quorum, but finalizeWait had not yet ended at the end of the scenario step or election. */
+  /** True if the vote has a quorum, and the servers are only waiting for finalizeWait to end. */
   readonly pending: boolean;
-  /** The longest time that any of the servers holding this vote has been LOOKING, in ms. */
+  /** The longest time that one of these servers has been LOOKING, in ms. */
   readonly ms: number;
 }
 

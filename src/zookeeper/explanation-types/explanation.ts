@@ -14,10 +14,7 @@ export type * from "./election-entries.ts";
 export type * from "./trace-line-evidence.ts";
 export type * from "./zab-entries.ts";
 
-/**
- * One section of an explanation. It covers a scenario step and any resulting election, or an election that no step
- * caused.
- */
+/** One section of an explanation. It covers one scenario step with its election, or an election outside any step. */
 export interface Part {
   /** The position of this section in the explanation, starting at 1. */
   readonly number: number;
@@ -41,14 +38,11 @@ export interface Part {
 
 /** The servers that elected the winner, and how their initial votes compare. */
 export interface Field {
-  /**
-   * The servers that ended up voting for the winner, in sid order. Their initial votes are compared to explain why it
-   * won.
-   */
+  /** The servers that ended up voting for the winner, in sid order. */
   readonly sids: readonly number[];
   /**
-   * The servers whose initial votes had the highest peerEpoch. Among these, `highestZxid` lists the servers with the
-   * highest zxid.
+   * The servers whose initial votes had the highest peerEpoch. `highestZxid` lists those among them with the highest
+   * zxid.
    */
   readonly highestEpoch: readonly number[];
   readonly highestZxid: readonly number[];
@@ -67,8 +61,7 @@ export type Answer =
       readonly t: number;
       readonly vote: Vote;
       /**
-       * The supporters that the leader had counted when it decided. `field.sids` also includes supporters that it had
-       * not counted.
+       * The servers whose votes the leader had counted when it decided. `field.sids` also includes later supporters.
        */
       readonly supporters: readonly number[];
       /** How many votes the leader had when it decided, and how many a quorum needs. */
@@ -83,7 +76,10 @@ export type Answer =
       readonly inOffice: boolean;
     })
   | (Proven & {
-      /** The leader stopped leading, came back, and learned from its followers that it is still their leader. */
+      /**
+       * The leader became LOOKING, for example after a restart, and its followers told it that it is still their
+       * leader.
+       */
       readonly kind: "reported";
       readonly leader: number;
       readonly told: readonly number[];
@@ -93,8 +89,8 @@ export type Answer =
       readonly kind: "in-office";
       readonly leader: number;
       /**
-       * True if the trace comes from real logs. The leader's election, and whether a quorum follows the leader, are
-       * then unknown.
+       * True if the trace comes from real logs. They show neither this leader's election nor whether a quorum follows
+       * it.
        */
       readonly ofLog?: boolean;
     })
@@ -124,7 +120,9 @@ export type Answer =
       readonly best: { readonly vote: Vote; readonly supporters: readonly number[]; readonly support: Support } | null;
     });
 
-/** Why a server did not win the election. If several reasons apply, the earliest one in this list is reported. */
+/**
+ * Why a server did not win. If several reasons apply, `member` comes first, and the rest follow in the order listed.
+ */
 export type Criterion =
   | "down"
   | "observer"
@@ -134,11 +132,11 @@ export type Criterion =
   | "peerEpoch"
   | "zxid"
   | "sid"
-  /** The server had a better vote, but the leader had already decided when the vote arrived or the server started. */
+  /** The server's vote was better, but came after the leader had decided. */
   | "late"
   /** The server's vote did not reach the other servers, because of a partition, a pause or lost messages. */
   | "cut-off"
-  /** No server won the election. This server lacked a quorum, although no better vote is known to have beaten it. */
+  /** There is no leader. This server's vote did not reach a quorum, but no other vote is known to have beaten it. */
   | "short"
   /** There was no election in this trace. */
   | "no-election"
@@ -152,26 +150,25 @@ export interface Loss extends OfServer {
   readonly own: Vote | null;
   /** The winner's vote. If no server won, this is the vote with the most supporters. */
   readonly winner: Vote | null;
-  /**
-   * The field-by-field comparison of the losing server's initial vote with the winning vote; absent if either is
-   * unknown.
-   */
+  /** How the server's initial vote compares with the winning vote; absent if either is unknown. */
   readonly comparison: Comparison | undefined;
   /** The time at which the server became LOOKING, in ms. Present only if `criterion` is "late". */
   readonly began?: number;
   readonly decided?: number;
   /**
-   * The time at which the winner became LOOKING, in ms. Present only if `criterion` is "late" and the losing server
-   * became LOOKING before the winner. The loser's early vote was ignored by servers that still had a leader, and was
-   * resent only after a timeout.
+   * The time at which the winner became LOOKING, in ms. Present only if this server lost ("late") by voting too early.
+   * The other servers still had a leader and ignored that vote, which was resent only after a timeout.
    */
   readonly leaderBegan?: number;
   /**
-   * The latency range of the link from this server to the leader, in ms. Present only if `criterion` is "late" and the
-   * link has its own latency setting.
+   * The latency of the link from this server to the leader, in ms. Present only if `criterion` is "late" and the
+   * scenario sets a latency for that link.
    */
   readonly latency?: readonly [min: number, max: number];
-  /** What kept the server's vote from reaching the other servers. Present only if `criterion` is "cut-off". */
+  /**
+   * Why the server's vote did not reach the other servers; `away` means that it was not LOOKING. Present only if
+   * `criterion` is "cut-off".
+   */
   readonly how?: "partition" | "link" | "pause" | "loss" | "away";
 }
 

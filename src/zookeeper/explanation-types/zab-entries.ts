@@ -5,14 +5,16 @@ import type { SyncReason, ZxidRange } from "../../trace/format/events.ts";
 import type { PossibleConfirmation } from "../rounds/initial-zxids-and-epochs.ts";
 import type { OfServer } from "./trace-line-evidence.ts";
 
-/** Discovery: the leader proposes a new epoch, one higher than the highest that a quorum has accepted. */
+/**
+ * Discovery: the leader collects the acceptedEpochs of a quorum, and proposes the highest plus one as the new epoch.
+ */
 export interface DiscoveredFact extends OfServer {
   readonly kind: "discovered";
   readonly t: number;
   readonly epoch: number;
   /** The acceptedEpochs that the leader collected from the first quorum of servers, including the leader itself. */
   readonly heard: readonly { readonly sid: number; readonly epoch: number }[];
-  /** The servers whose acceptedEpoch was the highest among those that the leader heard from. */
+  /** The servers that reported the highest acceptedEpoch to the leader. */
   readonly highest: readonly number[];
   /**
    * The followers and observers that accepted the leader's new epoch by the end of this scenario step or election, in
@@ -50,10 +52,7 @@ export interface SynchronizedFact extends OfServer {
   /** The transactions that the learner removes from its log but keeps in its data tree; absent if there are none. */
   readonly inTree?: readonly ZxidRange[];
   readonly received: readonly ZxidRange[];
-  /**
-   * True if the learner has acknowledged NEWLEADER by the end of this scenario step or election. A learner does that
-   * after it writes the leader's data and the new currentEpoch to disk.
-   */
+  /** True if the learner has saved the leader's data and the new currentEpoch, and has acknowledged NEWLEADER. */
   readonly written: boolean;
 }
 
@@ -64,10 +63,7 @@ export interface SynchronizedFact extends OfServer {
 export interface AcknowledgedFact extends OfServer {
   readonly kind: "acknowledged";
   readonly epoch: number;
-  /**
-   * The servers that acknowledged NEWLEADER, including the leader, in sid order. Acknowledgements that came after the
-   * leader started serving are not listed.
-   */
+  /** The servers that acknowledged NEWLEADER before the leader started serving, in sid order. Includes the leader. */
   readonly sids: readonly number[];
   readonly support: Support;
   /** Whether the leader has received a quorum of acknowledgements and is serving. */
@@ -101,17 +97,17 @@ export interface SurvivedFact extends Settled {
   readonly range: ZxidRange;
 }
 
-/** Transactions that were not known to be committed, and are lost because the new leader does not have them. */
+/** Transactions that are lost because the new leader does not have them. The trace shows no commit for them. */
 export interface LostFact extends Settled {
   readonly kind: "lost";
   readonly range: ZxidRange;
-  /** The reason why a client may have been told that these lost writes succeeded. Absent if that is impossible. */
+  /** Set if these writes may have been committed before the trace began. Names the evidence, such as "quorum". */
   readonly mayBeConfirmed?: PossibleConfirmation;
 }
 
 /**
- * Committed transactions that were lost in a leader change. The cause is that the new leader, or one of its voters, has
- * a newer epoch but lacks the transactions.
+ * Committed transactions that were lost in a leader change. A server that lacked them had a newer epoch, and votes
+ * compare the epoch before the zxid.
  */
 export interface UndoneFact extends Settled {
   readonly kind: "undone";
@@ -119,8 +115,8 @@ export interface UndoneFact extends Settled {
 }
 
 /**
- * Committed transactions survive a change of leader, because a quorum (`sids`) had logged them and some of those
- * servers voted for the new leader.
+ * Committed transactions survive a leader change. A quorum (`sids`) had logged them, and at least one of those servers
+ * voted for the new leader.
  */
 export interface KeptFact extends Settled {
   readonly kind: "kept";
@@ -128,7 +124,7 @@ export interface KeptFact extends Settled {
   readonly zxid: bigint;
 }
 
-/** Committed transactions that are lost, because the new leader starts serving without them. */
+/** Committed transactions that are lost, because the disks that held them were wiped. */
 export interface CommittedLostFact extends OfServer {
   readonly kind: "committed-lost";
   readonly t: number;
@@ -138,8 +134,8 @@ export interface CommittedLostFact extends OfServer {
 }
 
 /**
- * A server votes with the zxid of a snapshot that a leader sent it. That zxid marks the start of an epoch and is not a
- * transaction.
+ * A server votes with a zxid such as `0x200000000`, which starts an epoch and is not a transaction. The zxid came with
+ * a snapshot from a leader.
  */
 export interface SnapshotVoteFact extends OfServer {
   readonly kind: "snapshot-vote";
@@ -160,15 +156,16 @@ export type ZabFact =
   | CommittedLostFact
   | SnapshotVoteFact;
 
-/**
- * The final outcome of a range of transactions. Reported for ranges that a leader change affected, or that are still
- * uncommitted.
- */
+/** The final outcome of transactions that are still uncommitted, or that a leader change affected. */
 export type Fate = Readonly<{
   /**
-   * What became of the transactions. `survived`: uncommitted, until a new leader committed them. `lost`: not known to
-   * be committed, and lost. `open`: still uncommitted. `kept`: committed, and still present after a change of leader.
-   * `undone`: committed, but lost. `committed-lost`: committed, but lost because disks were replaced by empty ones.
+   * What happened to the transactions:
+   * `survived`: uncommitted, until a new leader committed them.
+   * `lost`: lost, and not known to be committed.
+   * `open`: still uncommitted.
+   * `kept`: committed, and still present after a leader change.
+   * `undone`: committed, but lost in a leader change.
+   * `committed-lost`: committed, but lost because disks were wiped.
    */
   kind: "survived" | "lost" | "undone" | "open" | "kept" | "committed-lost";
   /** The first and last zxid of the transactions. If `kind` is "kept", the first zxid is 0. */
@@ -176,8 +173,9 @@ export type Fate = Readonly<{
   /** The new leader that kept or lost the transactions. If `kind` is "open", this is the leader that proposed them. */
   leader: number;
   /**
-   * The servers that had the transactions when the new leader was elected. If `kind` is "open", these are the servers
-   * that have them now. If `kind` is "committed-lost", these are the servers whose disks were wiped.
+   * The servers that had the transactions when the new leader was elected. There are two exceptions, by `kind`:
+   * `open`: the servers that have the transactions now.
+   * `committed-lost`: the servers whose disks were wiped.
    */
   sids: readonly number[];
   /** For lost transactions: the servers that have discarded them. `left` lists the servers that still have them. */
@@ -185,12 +183,9 @@ export type Fate = Readonly<{
   left: readonly number[];
   /** Every server that ever had the transactions, in sid order. Present only if `kind` is "lost". */
   had?: readonly number[];
-  /**
-   * The reason why a client may have been told that the writes succeeded. Present only if `kind` is "lost" and that is
-   * possible.
-   */
+  /** Set if lost writes may have been committed before the trace began. Names the evidence, such as "quorum". */
   mayBeConfirmed?: PossibleConfirmation;
-  /** The servers that keep the transactions in their data tree, although not in their log; absent if there are none. */
+  /** The servers that removed the transactions from their log but keep them in their data tree; absent if none. */
   inTree?: readonly number[];
   events: readonly number[];
 }>;

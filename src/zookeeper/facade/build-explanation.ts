@@ -1,4 +1,4 @@
-/** Builds explanations from a source, which is either a cluster to simulate or a trace. */
+/** Builds explanations from a scenario, which is simulated first, or from an existing trace. */
 
 import { type Path, pathToLocation } from "../../errors/field-path.ts";
 import { InputError } from "../../errors/input-error.ts";
@@ -16,7 +16,7 @@ import type { Explanation } from "../explanation-types/explanation.ts";
 import { simulate } from "../simulation/simulate.ts";
 import type { ExplainedRun } from "../what-if/result-types.ts";
 
-/** Builds the full explanation of a scenario, which it simulates, or of an existing trace. */
+/** Builds the full explanation of a scenario or a trace. */
 export async function buildExplanation(source: Source, options: { readonly condenses: boolean }): Promise<Explanation> {
   let explainer: Explainer | undefined;
   const end = await feed(source, (header) => {
@@ -52,7 +52,6 @@ export async function buildConclusionWithView(
   return { conclusion: tracker.finish(result, line), view: new TraceView({ header, events, result }, lines) };
 }
 
-/** Simulates a cluster, and returns its result and its explanation. */
 export function simulateAndExplain(cluster: Cluster): ExplainedRun {
   // Leave out the individual notifications of a large ensemble: they are not needed to compare two runs.
   const explainer = new Explainer(traceHeader(cluster), { condenses: true });
@@ -61,8 +60,8 @@ export function simulateAndExplain(cluster: Cluster): ExplainedRun {
 }
 
 /**
- * Returns the cluster to simulate again, taken from a scenario or a simulated trace. A trace from real logs cannot be
- * simulated again, so for such a trace the function returns its explanation.
+ * Returns the scenario behind the input, so that it can be simulated again. Real logs have no scenario, so for them it
+ * returns the explanation instead.
  */
 export async function clusterOf(
   source: Source,
@@ -85,10 +84,7 @@ export async function clusterOf(
   return normalize({ data: cluster, faults: [], place });
 }
 
-/**
- * What `explain --brief` reports: who leads and why, whether the trace is truncated, and whether the expected leader
- * won.
- */
+/** What `explain --brief` reports: who leads and why, whether that was expected, and whether the trace is truncated. */
 export type BriefExplanation = Pick<Explanation, "answer" | "unknown"> & { readonly expect: ResultEvent["expect"] };
 
 /** Works out only who leads and why, for a scenario or a trace, without storing its events. */
@@ -115,7 +111,7 @@ interface End {
 }
 
 /**
- * Simulates a scenario or reads a trace, and passes each event with its line number to the sink that `start` creates.
+ * Simulates a scenario or reads a trace, and passes each event to the consumer that `start` creates from the header.
  */
 async function feed(source: Source, start: (header: Header) => EventSink): Promise<End> {
   if (source.kind === "trace") return feedTrace(source, start);
@@ -151,7 +147,7 @@ async function feedTrace(
   } catch (error) {
     // Rethrow every error except a truncated trace, which can still be explained up to where it ends.
     if (!(sink && error instanceof TraceError && error.cut)) throw addFileToError(source.name, error);
-    // Find the last complete line. If the trace ends in the middle of a line, the error names that line, so subtract 1.
+    // Find the last complete line. A "cutLine" error points to the incomplete line after it.
     last = Math.max(last, error.fault[0] === "cutLine" ? error.line - 1 : error.line);
   }
   return { result, line: last };

@@ -3,7 +3,6 @@ import type { Header, TraceEvent, TraceLine } from "../../trace/format/events.ts
 import { TraceView } from "../../trace/view/indexed-trace.ts";
 import type { ZooKeeperView } from "../../trace/view/typed-zookeeper-trace.ts";
 
-/** The events collected so far, with their line numbers in the trace. */
 interface Gathered {
   readonly header: Header;
   readonly events: TraceEvent[];

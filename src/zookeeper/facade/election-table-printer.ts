@@ -8,10 +8,7 @@ import type { ZooKeeperView } from "../../trace/view/typed-zookeeper-trace.ts";
 import { type BoardOptions, renderElectionBoard } from "../views/election-table/index.ts";
 import { collectView } from "./collect-trace-events.ts";
 
-/**
- * Creates a printer that renders a trace as the default election table, with one column per server. The printer does
- * not store `send`, `receive` or `timeout` events.
- */
+/** Creates a printer that renders a trace as the election table, with one column per server. */
 export function createBoardPrinter(
   options: TableOptions,
   format: PrintOptions["format"],

@@ -15,8 +15,7 @@ import { explainWithChanges } from "./what-if.ts";
 
 /** Runs `explain` for a ZooKeeper scenario or trace, and returns the text in the requested format. */
 export async function explain(source: Source, asked: ExplainOptions, tools: ExplainTools): Promise<ExplainResult> {
-  // The "document" format is the JSON layout that all protocols share. ZooKeeper's "json" format already uses that
-  // layout.
+  // "document" asks for the JSON that all protocols share. For ZooKeeper, that is the same as "json".
   const options = asked.format === "document" ? ({ ...asked, format: "json" } as const) : asked;
   if (options.whyNot !== undefined || options.whatIf !== undefined) return explainWithChanges(source, options, tools);
   if (options.brief) return brief(source, options, tools);

@@ -6,9 +6,7 @@ import { traceHeader } from "../../simulation/trace-header.ts";
 import { simulate } from "../simulation/simulate.ts";
 import { ZooKeeperSummary } from "./measurements-for-compare.ts";
 
-/**
- * Creates a runner for the `compare` command. The runner simulates the cluster with a given seed and measures the run.
- */
+/** Creates a runner for `compare`. Each run simulates the cluster with one seed and measures the result. */
 export function createMeasuredRuns(cluster: Cluster): MeasuredRuns {
   const header = traceHeader(cluster);
   const { latency, loss } = cluster.network;

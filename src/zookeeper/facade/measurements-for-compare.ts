@@ -15,15 +15,14 @@ export class ZooKeeperSummary {
   readonly #rounds = new RoundCounter();
   readonly #outages: OutageTracker;
   readonly #isServed: boolean;
-  /** True if it is known which of the writes that predate the trace are committed. */
+  /** True if the scenario makes clear which writes were already committed before the trace began. */
   readonly #knownBefore: boolean;
   #lostLeader = false;
 
   constructor(header: Header) {
     this.#history = new HistoryTracker(header);
     this.#outages = new OutageTracker(header.cluster, initialServerStates(header.cluster));
-    // Time without service can be measured only if Zab is simulated. With `until: elected`, no server ever starts
-    // serving.
+    // With `until: elected`, the simulation stops before any server serves clients, so downtime cannot be measured.
     this.#isServed = header.cluster["until"] !== "elected";
     const { leader, committed } = header.cluster;
     this.#knownBefore = leader != null || committed !== undefined;
@@ -38,8 +37,7 @@ export class ZooKeeperSummary {
 
   finish({ leader }: ResultEvent): ProtocolMeasurements {
     return {
-      // Report the actual leader as the only possible winner. If every vote arrives, ZooKeeper's choice is
-      // deterministic.
+      // No other server could have won: if every vote arrives, ZooKeeper's choice is deterministic.
       eligible: leader === null ? [] : [leader],
       watches: null,
       attempts: { count: this.#rounds.finish(), unit: "round" },
@@ -59,8 +57,7 @@ export class ZooKeeperSummary {
   }
 
   #write(leader: number | null): Summary["write"] {
-    // Without a leader failure there was no failover, so report no outcome. A joining server may still have discarded
-    // writes.
+    // Report what happened to writes only if a leader was lost. Writes that a joining server discards do not count.
     if (!this.#lostLeader) return "none";
     if (this.#history.committedLosses.length > 0) return "committed-lost";
     const known = this.#history.batches().filter(({ proposed }) => proposed !== undefined || this.#knownBefore);
@@ -74,7 +71,7 @@ export class ZooKeeperSummary {
   }
 }
 
-/** Checks whether these transactions were committed by a later leader, which had them when it started serving. */
+/** Checks whether these transactions stayed uncommitted until a new leader started serving and committed them. */
 function isCommittedByNewLeader({ committed }: Batch): boolean {
   return committed?.type === "phase";
 }
@@ -88,8 +85,8 @@ interface Search {
 }
 
 /**
- * Counts the voting rounds of a whole run. For each election, it adds the highest round that any server reached.
- * Elections without a winner count too, but joining an existing leader does not.
+ * Counts the voting rounds of a run, by adding up the highest round of each election. An election without a winner
+ * counts, but joining an existing leader does not.
  */
 class RoundCounter {
   readonly #searches = new Map<number, Search>();

@@ -8,25 +8,22 @@ import type {
   VoteEvent,
 } from "../../../trace/format/events.ts";
 
-/**
- * Records a timeout of a server, or its change to LOOKING. For a timeout, `ms` is the length of the wait. For a change
- * to LOOKING, `ms` is the time of the change.
- */
+/** A server timed out after waiting `ms`, or became LOOKING at time `ms`. */
 export interface WaitState {
   readonly sid: number;
   readonly ms: number;
   readonly line: number;
 }
 
-/** A quorum that a server had counted, but abandoned for a better vote before it decided. */
+/** A server's vote had a quorum, but the server switched to a better vote before it decided. */
 export interface AbandonedQuorum {
   readonly tally: TallyEvent;
   readonly by: ReceiveEvent | undefined;
 }
 
 /**
- * Records details of trace events that the explanation needs: the line of each event, the notification that caused each
- * vote, and how long a server waited before each decision.
+ * Indexes trace events for the explanation. It knows, for example, each event's line and which notification caused a
+ * vote.
  */
 export class EventIndex {
   readonly waits: WaitState[] = [];
@@ -44,7 +41,7 @@ export class EventIndex {
   /** Maps each sid to that server's initial vote in its current election. */
   readonly #initial = new Map<number, VoteEvent>();
   readonly #ownAt = new WeakMap<object, VoteEvent>();
-  /** Maps each sid to the `tally` event in which that server's current vote first had a quorum. */
+  /** Maps each sid to the vote count (`tally` event) at which that server's current vote reached a quorum. */
   readonly #reached = new Map<number, TallyEvent>();
   /** Maps each sid to the time at which that server last handled a notification or counted votes, in ms. */
   readonly #lastNews = new Map<number, number>();
@@ -54,17 +51,14 @@ export class EventIndex {
   readonly #lostLeader = new WeakMap<object, number>();
   readonly #states: Map<number, ServerState>;
   readonly #leaderStates = new WeakMap<object, ServerState>();
-  /**
-   * Maps each sid to that server's latest vote that the explanation will not cite. `discard` may free the stored line
-   * number of such a vote.
-   */
+  /** For each sid, the latest vote that the explanation leaves out. `discard` may forget its line number. */
   readonly #uncited = new Map<number, VoteEvent>();
   readonly #condensed: boolean;
 
   /**
    * @param states each server's state at the start of the trace
    * @param leader the leader at the start of the trace
-   * @param condensed whether the explanation cites only the notifications that changed a vote
+   * @param condensed true for a large ensemble, whose explanation shows only the notifications that changed a vote
    */
   constructor(states: ReadonlyMap<number, ServerState>, leader: number | null, condensed: boolean) {
     this.#condensed = condensed;
@@ -85,10 +79,7 @@ export class EventIndex {
     return this.#castOn.get(event);
   }
 
-  /**
-   * Returns the time between a server's last notification or tally and its decision, in ms. Undefined if there was
-   * none.
-   */
+  /** Returns how many ms a server waited between its last notification or vote count and this decision, if known. */
   quietBefore(decision: object): number | undefined {
     return this.#quietBefore.get(decision);
   }
@@ -98,12 +89,12 @@ export class EventIndex {
     return this.#ownAt.get(decision);
   }
 
-  /** Returns the quorum that a server abandoned by casting this vote, if any. */
+  /** If a server cast this vote while its previous vote had a quorum, returns that quorum. */
   brokenBy(cast: VoteEvent): AbandonedQuorum | undefined {
     return this.#broken.get(cast);
   }
 
-  /** Returns the vote that last elected the leader named in this `decide` event. */
+  /** Returns the vote with which the chosen leader had been elected before this decision, if known. */
   electedVote(decision: object): Vote | undefined {
     return this.#electedAt.get(decision);
   }
@@ -118,10 +109,7 @@ export class EventIndex {
     return this.#lostLeader.get(looking);
   }
 
-  /**
-   * Frees the memory held for an event that is omitted from the explanation of a large ensemble. Data that the
-   * explanation may still cite is kept.
-   */
+  /** Frees the memory for an event that the explanation leaves out, unless another entry still refers to it. */
   discard(event: VoteEvent | ReceiveEvent): void {
     if (event.type === "vote") {
       if (this.#uncited.get(event.sid) === event) this.#lines.delete(event);
@@ -144,8 +132,8 @@ export class EventIndex {
     switch (event.type) {
       case "receive":
         this.#lastReceived.set(sid, event);
-        // A notification from an observer does not restart the server's finalizeWait: WorkerReceiver answers it
-        // directly, and lookForLeader never sees it.
+        // An observer's notification does not restart finalizeWait, because lookForLeader never sees it
+        // (WorkerReceiver).
         if (event.by !== "observer") this.#lastNews.set(sid, event.t);
         break;
       case "vote":
@@ -190,8 +178,8 @@ export class EventIndex {
     const received = event.by !== "initial" && last && canHaveCaused(last, event) ? last : undefined;
     if (received) this.#castOn.set(received, event);
     const tally = this.#reached.get(sid);
-    // Credit the notification for the new vote only if it carried that same vote. A notification from a newer election
-    // can instead make the server return to its own initial vote.
+    // Record the notification as the cause only if the server adopted its vote. A server that joins a newer election
+    // may use its own initial vote instead.
     const by = received && sameVote(received.vote, event.vote) ? received : undefined;
     if (tally && isBetterVote(event.vote, tally.vote)) this.#broken.set(event, { tally, by });
     this.#reached.delete(sid);
@@ -210,10 +198,7 @@ function mayChangeVote({ outcome, rule }: ReceiveEvent): boolean {
   return outcome === "adopted" || outcome === "joined" || rule !== undefined;
 }
 
-/**
- * Checks whether a notification could have caused a vote. The check is needed because a trace with gaps may lack the
- * real cause.
- */
+/** Checks whether a notification could have caused a vote. In an incomplete trace, the real cause may be missing. */
 function canHaveCaused({ outcome, rule, vote }: ReceiveEvent, cast: VoteEvent): boolean {
   return rule === undefined ? outcome === "adopted" && sameVote(vote, cast.vote) : cast.by === "electionEpoch";
 }

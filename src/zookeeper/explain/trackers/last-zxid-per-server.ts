@@ -6,8 +6,8 @@ interface LastWrite {
 }
 
 /**
- * Tracks the zxid of each server's last transaction through a trace. A zxid with counter 0 only marks the start of an
- * epoch. If a learner synchronizes to such a zxid, the leader's last transaction is recorded instead.
+ * Tracks the zxid of each server's last transaction. A zxid such as `0x200000000` starts an epoch and is not a
+ * transaction. For a learner at such a zxid, the leader's last transaction is used.
  */
 export function trackLastWrites(view: ZooKeeperView): ServerTimeline<LastWrite> {
   const now = new Map(view.trace.header.cluster.servers.map(({ sid, zxid }) => [sid, zxid]));

@@ -1,4 +1,3 @@
-/** An item that belongs to a line of the trace. */
 interface OrderedFact {
   readonly line: number;
 }

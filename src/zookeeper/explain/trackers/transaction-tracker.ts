@@ -24,9 +24,7 @@ import type { EventAtLine } from "../../timeline/vote-tracker.ts";
 interface Term {
   readonly decide: EventAtLine<DecideEvent>;
   readonly open: readonly Batch[];
-  /**
-   * The uncommitted zxid ranges that the trace shows being proposed, or being sent to a learner during synchronization.
-   */
+  /** The uncommitted writes that were proposed, or sent to a learner, during the trace. */
   readonly passedOn: readonly ZxidRange[];
   readonly committed: Quorum | undefined;
 }
@@ -39,14 +37,11 @@ interface Quorum {
 }
 
 /**
- * Tracks how elections affect transactions: which ones a new leader commits, which ones it lacks, and why no committed
- * write is lost. Only traces of simulations contain transactions.
+ * Tracks which transactions survive each election and which are lost, and why. Real logs show no transactions, so this
+ * needs a simulation.
  */
 export class TransactionTracker {
-  /**
-   * The explanation entries about transactions, in trace order. `line` is the trace line at which the entry became
-   * true.
-   */
+  /** The explanation entries about transactions, in trace order, each with the trace line that produced it. */
   readonly facts: { readonly line: number; readonly fact: ZabFact }[] = [];
   readonly #history: HistoryTracker;
   readonly #cluster: Header["cluster"];
@@ -105,8 +100,8 @@ export class TransactionTracker {
   }
 
   /**
-   * Returns the final outcome of transactions, such as survived or lost. Covers the transactions that a leader change
-   * affected, and those that are still uncommitted.
+   * Returns the outcome, such as survived or lost, of each transaction that is uncommitted or was affected by a leader
+   * change.
    */
   fates(): Fate[] {
     const batches = this.#history.batches();
@@ -224,8 +219,7 @@ export class TransactionTracker {
     for (const { range, servers } of open) {
       const fate = now.find(({ range: [first, last] }) => first <= range[0] && last >= range[0]);
       if (!fate) continue;
-      // Always report a lost write. Report a surviving write only if the trace shows it being proposed or sent to a
-      // learner.
+      // Always report a lost write. Report a surviving write only if the trace shows it being sent to another server.
       const isNews = fate.lost !== undefined || passedOn.includes(range);
       const kind = fate.lost ? "lost" : "survived";
       const doubt = fate.lost && !fate.proposed && findPossibleConfirmation(this.#cluster, this.#hadAtFirst(range));
