@@ -4,7 +4,10 @@ import type { Block, Cell, CellLine, Table } from "./output-block-types.ts";
 import { borderCharactersFor, type Style } from "./style.ts";
 import { minCellWidth, widthOf, wrap, wrapCell } from "./text-width.ts";
 
-/** Renders blocks as terminal text. Lines fit the style's width unless a single word is too long. */
+/**
+ * Renders output blocks, such as headings and tables, as terminal text. Only a very long word can exceed the line
+ * width.
+ */
 export function blocksToText(blocks: readonly Block[], style: Style): string {
   const parts: string[] = [];
   let previous: Block | undefined;
@@ -23,7 +26,7 @@ export function blocksToText(blocks: readonly Block[], style: Style): string {
 
 const asciiReplacements: Readonly<Record<string, string>> = { "…": "...", "×": "x", "§": "section " };
 
-/** Replaces Unicode symbols in a sentence with ASCII. Translations and the user's own text are left unchanged. */
+/** Replaces the symbols …, × and § with ASCII. Other characters, such as Chinese, are left unchanged. */
 function toAscii(text: string): string {
   return text.replace(/[…×§]/g, (sign) => asciiReplacements[sign] ?? sign);
 }
@@ -40,8 +43,7 @@ function gapBefore(block: Block, previous: Block): boolean {
 type Entry = Extract<Block, { kind: "entry" }>;
 
 /**
- * Returns the width of the widest label among the consecutive labelled paragraphs ("entry" blocks) that start at index
- * `from`.
+ * Returns the width of the widest label in the list that starts at block `from`. A list is a series of "entry" blocks.
  */
 function widestLabel(blocks: readonly Block[], from: number): number {
   let widest = 0;
@@ -53,10 +55,7 @@ function widestLabel(blocks: readonly Block[], from: number): number {
   return widest;
 }
 
-/**
- * Renders an indented paragraph for the terminal. If it has a label, the label is on the left and the text has a
- * hanging indent.
- */
+/** Renders an indented paragraph, with its label (if any) to the left of the text. */
 function entryText({ label, text, note, whole }: Entry, labelWidth: number, { chalk, width }: Style): string {
   const padding = " ".repeat(labelWidth - widthOf(label ?? "") + indent.length);
   const start = label === undefined ? indent : `${indent}${chalk.bold(label)}${padding}`;
@@ -66,7 +65,6 @@ function entryText({ label, text, note, whole }: Entry, labelWidth: number, { ch
   return [start + first, ...rest.map((line) => hang + line), ...notes].join("\n");
 }
 
-/** Renders an item of a numbered list with a hanging indent. */
 function stepText({ step, text }: Entry, { width }: Style): string {
   const marker = `${indent}${indent}${step}. `;
   return marker + wrap(text, width - marker.length).join(`\n${" ".repeat(marker.length)}`);
@@ -134,7 +132,7 @@ function tableText(whole: Table, style: TableStyle): string {
   return withoutRules(cliTable.toString(), Math.max(1, ...heads.map((lines) => lines.length)));
 }
 
-/** Narrows the widest columns in place until the table fits, but never below a column's longest word. */
+/** Shrinks the widest columns in `widths` until the table fits. No column becomes narrower than its longest word. */
 function narrowColumns(widths: number[], table: Table, short: boolean, width: number): void {
   if (totalWidth(widths) <= width) return;
   const least = widths.map((_, column) => minColumnWidth(table, column, short));
@@ -194,11 +192,13 @@ function columnWidths(table: Table, short: boolean): number[] {
 }
 
 /**
- * Returns the width of the table's flexible column, which adapts to the terminal. With spare room, the column grows to
- * show a cell's lines side by side. With too little room, it shrinks and the lines wrap.
+ * Returns the width of the one column that adapts to the terminal.
+ *
+ * @param room the width that the other columns leave free
+ * @param natural the width of the column's longest line
  */
 function flexibleColumnWidth(table: Table, column: number, room: number, natural: number): number {
-  // If shrinking this column alone cannot make the table fit, keep its width. `narrowColumns` then shrinks all columns.
+  // There is too little room, so leave it to `narrowColumns` to shrink all columns.
   if (room < minFlexible) return natural;
   if (room < natural) {
     return Math.max(Math.min(room, brokenWidth(table, column)), minFlexible, minColumnWidth(table, column, false));
@@ -227,10 +227,7 @@ function itemWidth(table: Table, column: number): number {
   return Math.max(0, ...table.rows.flatMap((row) => (row[column] ?? []).map((line) => widthOf(line.text))));
 }
 
-/**
- * Renders a table cell, and places as many of its lines side by side as fit in `width`. Lines that are too long are
- * wrapped.
- */
+/** Renders a table cell. Its lines are placed side by side if `width` allows, and wrapped if they are too long. */
 function packCell(cell: Cell, item: number, width: number, style: TableStyle): string {
   if (item > width) return cell.map((line) => wrapLine(line, width, style)).join("\n");
   const perLine = Math.max(1, Math.floor((width + gap.length) / (item + gap.length)));

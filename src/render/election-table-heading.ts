@@ -11,9 +11,7 @@ interface Heading {
   readonly legend: readonly string[];
 }
 
-/**
- * Builds the lines above any protocol's election table: the headline, the legend, and any slow or cut network links.
- */
+/** Builds the lines above an election table: the headline, the legend, and any slow or cut network links. */
 export function buildBoardHeading(
   { subject, outcome, legend }: Heading,
   header: Header,
@@ -27,8 +25,8 @@ export function buildBoardHeading(
 }
 
 /**
- * Describes the slow and cut network links of a trace. For a trace from `zk-elect check`, adds that the search chose
- * the message delays. Returns "" if there is nothing to describe.
+ * Describes a trace's slow and cut network links, or returns "". For a trace from `zk-elect check`, also says that this
+ * command chose the message delays.
  */
 export function describeNetwork({ cluster, check }: Header, words: BoardMessages): string {
   const links = words.network(cluster["network"]);

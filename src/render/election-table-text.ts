@@ -12,7 +12,7 @@ import { widestWord, widthOf, wrap, wrapCell, wrapLabel } from "./text-width.ts"
 
 type TextStyle = Pick<Style, "chalk" | "width">;
 
-/** Maximum width of a row label. Longer labels are wrapped, so that the columns stay close to them. */
+/** Maximum width of a row label. Longer labels are wrapped, so that they do not push the cells far to the right. */
 const maxLabelWidth = 30;
 const minLabelWidth = 12;
 /** Width of the space before a cell: one space, plus room for the `*` that marks a change. */
@@ -24,23 +24,23 @@ interface Candidate {
   readonly gap: 1 | 2;
   /** An extra legend for abbreviated cells. */
   readonly legend?: string | undefined;
-  /** Maximum width of a column heading; a longer one takes several lines. Absent: headings are not wrapped. */
+  /** The width at which column headings are wrapped. If absent, they are not wrapped. */
   readonly maxHeadWidth?: number;
 }
 
 /**
- * Renders an election table as lines that fit the terminal's width. If it is too wide, tries narrower gaps, abbreviated
- * cells and merging identical columns. As a last resort, splits the columns over several tables.
+ * Renders an election table so that it fits the terminal. To save width, it tries smaller gaps, abbreviated cells and
+ * merged columns. As a last resort, it splits the table.
  */
 export function boardToText(board: Board, join: HeaderJoiner, style: TextStyle): string[] {
   const whole = dropShortOnlyRows(board);
   const { tight, narrow, short, shortest } = board.legends ?? {};
-  // Merge the columns of servers with identical cells. A merged cell omits each server's own values, so keep the extra
-  // rows that list those values.
+  // A merged column cannot show each server's zxid and epoch in its votes. So keep the extra rows of `board` that list
+  // them.
   const neighbours = mergeEqualColumns(board, join, true);
   const alike = mergeEqualColumns(board, join, false);
   const shared = mergeEqualColumns(whole, join, false);
-  // First try the layouts that show every vote in full, with or without spaces.
+  // First try the layouts that show whole votes: `(1, 8)` or `(1,8)`.
   const complete = [...withGapVariants(whole), ...withGapVariants(shortenCells(whole, "tight"), tight)];
   const best = shortestOf(complete, style);
   if (best) return best;
@@ -60,8 +60,7 @@ export function boardToText(board: Board, join: HeaderJoiner, style: TextStyle):
   const fitting = candidates.find((candidate) => requiredWidth(candidate) <= style.width);
   if (fitting) return drawCandidate(fitting, style);
   const wide = candidates.at(-1)?.board ?? board;
-  // Limit the width of column headings, because a merged column's heading lists its servers and can be wider than the
-  // whole line.
+  // Wrap the column headings. The heading of a merged column lists many servers, and can be wider than the terminal.
   const maxHeadWidth = Math.max(minLabelWidth, style.width - requiredLabelWidth(wide) - margin - countWidth(wide));
   const part = (from: number, to: number): Candidate => ({
     board: sliceColumns(wide, from, to),
@@ -79,8 +78,8 @@ export function boardToText(board: Board, join: HeaderJoiner, style: TextStyle):
 }
 
 /**
- * Draws the table layout that fits the width and needs the fewest lines. A layout with abbreviated cells is chosen only
- * if it saves more than two lines.
+ * Draws the layout that fits the terminal in the fewest lines. Abbreviated cells are used only if they save more than
+ * two lines.
  */
 function shortestOf(candidates: readonly Candidate[], style: TextStyle): string[] | undefined {
   let best: { readonly lines: string[]; readonly cost: number } | undefined;
@@ -93,15 +92,14 @@ function shortestOf(candidates: readonly Candidate[], style: TextStyle): string[
 }
 
 /**
- * Returns the possible layouts of an election table. The first has the normal gap between columns. A second layout with
- * a narrow gap is added if its cells would not run together.
+ * Returns up to two layouts of a table: with two spaces between columns, and with one space if the cells stay readable.
  */
 function withGapVariants(board: Board, legend?: string): Candidate[] {
   const widths = columnWidths({ board, gap: margin });
   const hasRoom = board.rows.every(({ cells }) =>
     cells.every(({ text, tight, changed }, at) => {
-      // A narrow gap needs a space before each `*`, which marks a changed vote. It also rules out cells with several
-      // words, because neighbouring cells would run together.
+      // With a gap of one space, the `*` before a changed vote could touch the cell to its left. Cells with several
+      // words would also run together.
       const isApart = at === 0 || !changed || widthOf(cells[at - 1]?.text ?? "") < (widths[at - 1] ?? 0);
       return isApart && (tight !== undefined || !text.includes(" "));
     }),
@@ -109,7 +107,6 @@ function withGapVariants(board: Board, legend?: string): Candidate[] {
   return [{ board, gap: margin, legend }, ...(hasRoom ? [{ board, gap: 1, legend } as const] : [])];
 }
 
-/** Returns the lines of each column's heading. */
 function headLines({ board, maxHeadWidth }: Candidate): string[][] {
   return board.columns.map((head) => (maxHeadWidth === undefined ? [head] : wrapCell(head, maxHeadWidth)));
 }
@@ -167,8 +164,8 @@ function drawCandidate(candidate: Candidate, { chalk, width }: TextStyle): strin
   const body = board.rows.flatMap((row) => {
     const indent = indentOf(row);
     if (row.cells.length === 0) return wrap(row.label, width - indent.length).map((line) => indent + line);
-    // With a narrow gap between columns, wrap the row label one character earlier. Otherwise the label could touch the
-    // `*` of the first cell.
+    // With a gap of one space, make the label shorter by one character, so that it cannot touch a `*` in the first
+    // cell.
     const wrapped = wrapLabel(row.label, labels - indent.length - (margin - gap));
     // If the row label would wrap onto more than two lines, print it above the cells at full width instead.
     const above = wrapped.length > 2 ? wrap(row.label, width - indent.length) : [];

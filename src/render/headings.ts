@@ -16,8 +16,8 @@ export function buildTitleBlock({ cluster }: Header, messages: TableMessages, si
 }
 
 /**
- * Builds the title block of a scenario. The strings in `said` are joined into a note below the title. If the scenario
- * has no title, the note becomes the title.
+ * Builds a scenario's title, with the strings in `said` as a subtitle. If the scenario has no title, the subtitle takes
+ * its place.
  */
 export function buildClusterTitleBlock(
   cluster: TraceCluster,
@@ -37,8 +37,8 @@ export function titleOf({ cluster }: Header, language: string): string | undefin
 }
 
 /**
- * Returns a scenario's string in the given language, falling back to English. Returns undefined for other values, which
- * can come from an unvalidated trace.
+ * Picks the text for `language` from a value such as `{ en: "…", "zh-CN": "…" }`. Falls back to English. Returns
+ * undefined for a malformed value, which a trace file may contain.
  */
 export function localizeText(text: unknown, language: string): string | undefined {
   if (typeof text !== "object" || text === null) return typeof text === "string" ? text : undefined;
@@ -54,8 +54,8 @@ interface SectionStart {
 }
 
 /**
- * Builds the heading for one section of a trace's output. The heading names the scenario step. If the section has no
- * step, the heading is the time at which the servers started an election.
+ * Builds the heading of one section of a printed trace. It names the scenario step or, if there is none, the time at
+ * which the election began.
  *
  * @param number the step's position in the scenario
  */

@@ -4,7 +4,6 @@ import type { Block, Cell, Table } from "./output-block-types.ts";
 /** Renders blocks as GitHub-flavoured Markdown. */
 export function blocksToMarkdown(blocks: readonly Block[]): string {
   const parts = blocks.map((block, at) => {
-    // Do not put an empty line between the items of a list.
     const sameList = block.kind === "entry" && blocks[at - 1]?.kind === "entry";
     return `${at === 0 ? "" : sameList ? "\n" : "\n\n"}${blockMarkdown(block)}`;
   });
@@ -26,7 +25,8 @@ function blockMarkdown(block: Block): string {
     case "entry": {
       if (block.step !== undefined) return `  ${block.step}. ${escapeMarkdown(block.text)}`;
       const label = block.label ? `**${escapeMarkdown(block.label)}** ` : "";
-      // Remove the leading `*` that refers to a changed vote. Markdown tables show such a vote in bold instead.
+      // Remove a leading `*`. It refers to the `*` on changed votes, but Markdown tables show those votes in bold
+      // instead.
       return `- ${label}${escapeMarkdown(block.text.replace(/^\* /, ""))}${block.note === undefined ? "" : ` (${escapeMarkdown(block.note)})`}`;
     }
     case "command":

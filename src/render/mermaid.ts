@@ -31,7 +31,7 @@ interface DiagramOptions {
   readonly full: boolean;
 }
 
-/** An arrow between two lanes, which are numbered from 0. */
+/** An arrow between two participants of the diagram, which are numbered from 0. */
 interface Arrow extends ArrowLabel {
   readonly from: number;
   readonly to: number;
@@ -88,22 +88,22 @@ function partyOf(heading: string): Party {
 }
 
 /**
- * Returns the messages that the trace has between the previous table row and `row`. If several rows end at the same
- * trace line, only the row with a vote count gets the messages.
+ * Returns the messages between the previous table row and `row`. If several rows end at the same trace line, only one
+ * gets the messages, preferably the one with a vote count.
  */
 function messagesOfRow({ rows }: Board, row: BoardRow, messages: readonly DiagramMessage[]): DiagramMessage[] {
   const { line = 0, cells } = row;
   const sameLine = rows.filter((other) => other.line === line);
   const owner = sameLine.find(({ count }) => count !== undefined) ?? sameLine[0];
-  // Draw no messages for a row without cells, because it may be a placeholder for omitted steps.
+  // A row without cells may stand for omitted scenario steps, so it gets no messages.
   if (row !== owner || cells.length === 0) return [];
   const after = rows.findLast((other) => other.line !== undefined && other.line < line)?.line ?? 0;
   return messages.filter((message) => message.line > after && message.line <= line);
 }
 
 /**
- * Converts messages to arrows, without duplicates. A message is skipped if its sender and receiver share a participant
- * in the diagram.
+ * Converts messages to arrows, without duplicates. Messages between two servers that are drawn as one participant are
+ * skipped.
  */
 function toArrows(messages: readonly DiagramMessage[], laneOf: ReadonlyMap<Party | undefined, number>): Arrow[] {
   const arrows = messages.flatMap(({ line: _, ...message }): Arrow[] => {
@@ -124,8 +124,8 @@ function findNextLeader({ rows }: Board, from: number): number | undefined {
 }
 
 /**
- * Selects the arrows to draw if there are too many: those to and from the future leader. If that server has no arrows,
- * the sender of the first arrow is used instead.
+ * Shortens a long list of arrows by keeping only those of the future leader. If it has none, keeps those of the first
+ * sender.
  */
 function selectArrows(all: readonly Arrow[], leader: number | undefined): Arrow[] {
   const lane = all.some(({ from, to }) => from === leader || to === leader) ? leader : all[0]?.from;
@@ -135,8 +135,8 @@ function selectArrows(all: readonly Arrow[], leader: number | undefined): Arrow[
 }
 
 /**
- * Renders one row of the election table as Mermaid notes and arrows. State changes that cause the messages are listed
- * above the arrows. State changes that result from the messages are listed below.
+ * Renders one row of the election table: a note with the causes (such as a crash), the arrows, and a note with the
+ * results.
  */
 function renderRow(board: Board, at: number, arrows: readonly Arrow[], omitted: readonly string[]): string[] {
   const row = board.rows[at];
@@ -165,20 +165,17 @@ function renderRow(board: Board, at: number, arrows: readonly Arrow[], omitted: 
 }
 
 /**
- * Returns whether a cell shows the same state as the cell above. "FOLLOWING" equals "FOLLOWING S5", because the leader
- * is named only while there are two leaders.
+ * Whether a cell shows the same state as the cell above. Going from "FOLLOWING S5" to "FOLLOWING" is no change: the
+ * leader is named only while there are several leaders.
  */
 function isSameState({ text, shape }: BoardCell, above: BoardCell | undefined): boolean {
   return text === above?.text || (shape === "follows" && above?.text.startsWith(`${text} `) === true);
 }
 
-/**
- * The server states that cause messages rather than result from them: being down, or voting. They are listed above a
- * row's arrows.
- */
+/** The cell states that cause messages, such as a crash or a new vote. They are shown before a row's arrows. */
 const causes: readonly BoardCell["shape"][] = ["down", "off", "vote"];
 
-/** Returns the cells of the nearest row above that has any. */
+/** Returns the cells of the previous row, skipping rows without cells. */
 function cellsAbove(rows: readonly BoardRow[], at: number): readonly BoardCell[] {
   return rows.findLast(({ cells }, index) => index < at && cells.length > 0)?.cells ?? [];
 }
@@ -199,12 +196,12 @@ function renderArrow({ from, to, text, kind }: Arrow): string {
   return `s${from}${arrow}s${to}: ${escapeMermaid(text)}`;
 }
 
-/** Returns the width of a note in characters. Mermaid does not wrap notes: longer lines overflow or stretch a lane. */
+/** Returns the maximum line length of a note, in characters. Mermaid does not wrap notes by itself. */
 function noteWidth({ columns }: Board): number {
   return columns.length < 3 ? 30 : columns.length === 3 ? 52 : 64;
 }
 
-/** Renders paragraphs as one note across all lanes. Returns no line if there is no paragraph. */
+/** Renders paragraphs as one note that spans the whole diagram. */
 function noteOverAll(paragraphs: readonly string[], board: Board): string[] {
   const last = board.columns.length - 1;
   const lines = paragraphs.flatMap((text) => wrap(text, noteWidth(board)));

@@ -2,8 +2,8 @@ import type { HeaderJoiner } from "./election-table/merge-equal-columns.ts";
 import type { Board } from "./election-table/table-types.ts";
 
 /**
- * The outcome of a vote, which determines its colour. `lost` also covers a vote that had no effect. `agreed` is a vote
- * that matches the receiver's own vote.
+ * The outcome of a vote, which sets its colour. `agreed`: it matches the receiver's own vote. `lost` also covers a vote
+ * that had no effect.
  */
 export type Tone = "won" | "lost" | "agreed";
 
@@ -22,15 +22,11 @@ export type Cell = readonly CellLine[];
 export interface Table {
   readonly head: readonly string[];
   readonly rows: readonly (readonly Cell[])[];
-  /**
-   * The index of the column whose width adapts to the terminal. The lines of its cells are placed side by side or
-   * wrapped.
-   */
+  /** The index of the one column that grows or shrinks to fit the terminal. */
   readonly flexible: number | undefined;
   /**
-   * Two columns to merge if the table is too wide. The lines of `column` move to the top of the column `into`, and
-   * `head` becomes the merged heading. With `marked`, the moved lines are indented by one space, to align with lines
-   * that start with a marker.
+   * Two columns to merge if the table is too wide: `column` is placed on top of `into`, under the new heading `head`.
+   * `marked` indents the moved lines by one space, to align them with lines that start with `*`.
    */
   readonly joins?: {
     readonly column: number;
@@ -40,7 +36,7 @@ export interface Table {
   };
 }
 
-/** A unit of output that is independent of its format. Blocks are rendered as terminal text or as Markdown. */
+/** A piece of output, such as a heading or a table. It can be rendered as terminal text or as Markdown. */
 export type Block =
   | { readonly kind: "title" | "heading" | "subheading"; readonly text: string; readonly note?: string }
   | { readonly kind: "line"; readonly text: string; readonly tone?: "strong" | "quiet" | "bad" }
@@ -54,10 +50,7 @@ export type Block =
       readonly text: string;
       readonly note?: string;
       readonly whole?: boolean;
-      /**
-       * Turns this paragraph into an item of a numbered list, nested under the paragraph above. The value is the item's
-       * number.
-       */
+      /** If set, the paragraph is a nested list item with this number. */
       readonly step?: number;
     }
   /** A shell command. It is never wrapped, so that it can be copied. */

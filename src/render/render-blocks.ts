@@ -4,7 +4,8 @@ import type { Block } from "./output-block-types.ts";
 import type { Style } from "./style.ts";
 
 /**
- * Renders blocks as Markdown, which ignores the style, or as terminal text. Some commands call the text format "table".
+ * Renders output as Markdown if `format` is "markdown", and otherwise as terminal text. Only terminal text uses
+ * `style`.
  */
 export function renderBlocks(blocks: readonly Block[], format: string, style: Style): string {
   return format === "markdown" ? blocksToMarkdown(blocks) : blocksToText(blocks, style);

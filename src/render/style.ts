@@ -20,7 +20,7 @@ export interface Symbols {
   readonly to: string;
   /** The character that histogram bars are drawn with. */
   readonly bar: string;
-  /** A hint that gives other names for the election epoch, such as "n.round in logs". */
+  /** A hint for the user that gives other names of `electionEpoch`, such as "n.round in logs". */
   readonly electionEpoch: string;
 }
 

@@ -7,7 +7,7 @@ export function widthOf(text: string): number {
   return singleColumns.test(text) ? text.length : fastStringWidth(text);
 }
 
-/** Chinese terms that are never split, although lines may break between other Chinese characters. */
+/** Chinese terms that must not be split across lines. */
 const terms = ["选举轮次", "選舉輪次", "未启动", "未啟動"];
 const inTerm = terms
   .flatMap((term) => [...term].slice(1).map((_, at) => `(?<=${term.slice(0, at + 1)})${term.slice(at + 1)}`))
@@ -36,8 +36,8 @@ export function widestWord(text: string): number {
 }
 
 /**
- * Packs the words in `parts` into lines of at most `width` columns. Two words are separated by a space only if the
- * original `text` has a space there.
+ * Joins the words `parts` into lines of at most `width` columns. `text` shows where the spaces were, because Chinese
+ * words have none between them.
  */
 function fillLines(text: string, parts: readonly string[], width: number): string[] {
   const lines: string[] = [];
@@ -60,7 +60,7 @@ export function wrapCell(text: string, width: number): string[] {
   return wrap(text, width).flatMap((line) => (widthOf(line) > width ? breakAfterCommas(line, width) : [line]));
 }
 
-/** Returns the width of the longest part that `wrapCell` cannot break. */
+/** Returns the smallest width to which `wrapCell` can wrap the text. */
 export function minCellWidth(text: string): number {
   return Math.max(0, ...wrapCell(text, 1).map(widthOf));
 }

@@ -2,7 +2,7 @@ import { expectedLeader } from "../trace/cluster/expected-leader.ts";
 import type { WholeTrace } from "../trace/view/indexed-trace.ts";
 import type { Block } from "./output-block-types.ts";
 
-/** Returns a line that names the expected leader if the scenario's expectation failed, and nothing otherwise. */
+/** If the result differs from the scenario's `expect` field, returns a line that names the expected leader. */
 export function buildFailedExpectationBlocks(
   { header, result }: Pick<WholeTrace, "header" | "result">,
   expected: (leader: number | null) => string,

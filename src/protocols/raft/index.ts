@@ -27,5 +27,5 @@ export const presenter: Presenter<TimedRaftEvent, RaftFact> = {
   decides: (language) => messagesOf(language).decides,
 };
 
-/** Raft's rules and presenter. */
+/** The Raft protocol: its algorithm, and the code that prints and explains its traces. */
 export const raft = defineProtocolModule(protocol, presenter);

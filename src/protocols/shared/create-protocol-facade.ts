@@ -8,10 +8,10 @@ import { createMeasuredRuns } from "./measure-runs-for-compare.ts";
 import { createTracePrinter } from "./trace-printer.ts";
 
 /**
- * Creates the service that simulates, prints and explains one of the protocols other than ZooKeeper's own. These
- * protocols model each server as an actor: a state machine that reacts to messages and timers.
+ * Creates the object that simulates, prints and explains a protocol such as Raft. It is not used for ZooKeeper's own
+ * election. An "actor" is a simulated server that reacts to messages and timers.
  *
- * @param part the protocol's extension of the scenario format, which supplies its options
+ * @param part reads the protocol's options from the scenario
  */
 export function createActorService(part: ProtocolExtension<unknown>, loaded: ProtocolModule): ProtocolService {
   const { protocol, presenter } = loaded;

@@ -6,8 +6,8 @@ import { hexZxid } from "../../zxid.ts";
 import type { Fact, ProtocolExplanation, Statement } from "../api/presenter-interface.ts";
 
 /**
- * The data of one sentence of an explanation, plus the line numbers of the trace events that it is based on. The
- * trace's header is line 1.
+ * The data behind one sentence of an explanation. `events` lists the trace lines that support the sentence. The trace's
+ * header is line 1.
  */
 type FactWithLines<F extends Fact> = F & { readonly events: readonly number[] };
 
@@ -15,17 +15,14 @@ type FactWithLines<F extends Fact> = F & { readonly events: readonly number[] };
 interface PartDocument<F extends Fact> {
   /** Position of this section in the explanation, starting at 1. */
   readonly number: number;
-  /**
-   * The scenario step that this section of the explanation describes (`index` starts at 0), or null if the section is
-   * not about a single step.
-   */
+  /** The scenario step that this section describes, or null if it is not about a single step. `index` starts at 0. */
   readonly step: { readonly index: number; readonly action: StepAction } | null;
   /** Time at which the section's scenario step starts, in ms since the first event of the trace. */
   readonly start?: number;
-  /** The data from which the heading of this section of the explanation is formatted. */
+  /** The data behind this section's heading. */
   readonly heading: F;
   readonly facts: readonly (FactWithLines<F> & {
-    /** The label printed before the sentence if it is a list item, such as a sid or a partition name. */
+    /** A label that is printed before the sentence, such as a sid or a partition name. */
     readonly label?: string;
   })[];
 }
@@ -39,7 +36,7 @@ interface Envelope {
 
 /** The last fields of a full explanation document: the closing notes and the result of the run. */
 interface ClosingFields<F extends Fact> {
-  /** The explanation's closing notes: how current releases of the software differ, and what the simulation omits. */
+  /** Closing notes on how the real software differs today, and on what the simulation omits. */
   readonly today: readonly F[];
   /** The last line of the trace, which holds the result of the run. Absent if the trace is truncated. */
   readonly result?: ProtocolResult | undefined;
@@ -48,10 +45,7 @@ interface ClosingFields<F extends Fact> {
 interface BriefDocument<F extends Fact> extends Envelope {
   /** The main answer: which server leads and by which rule, or why there is no leader. */
   readonly answer: FactWithLines<F>;
-  /**
-   * What the explanation could not determine. A truncated trace gives one entry, in which `line` is the number of its
-   * last usable line.
-   */
+  /** Has one entry if the trace is truncated, and is empty otherwise. `line` is the trace's last usable line. */
   readonly unknown: readonly { readonly kind: "cut"; readonly line: number }[];
   /** The leader that the scenario expects, and whether the expectation was met. */
   readonly expect?: { readonly leader: number | null; readonly met: boolean };
@@ -65,8 +59,8 @@ interface FullDocument<F extends Fact> extends BriefDocument<F>, ClosingFields<F
 export type ProtocolExplanationDocument<F extends Fact> = FullDocument<F> | BriefDocument<F>;
 
 /**
- * The output of `explain --json`. Each entry keeps the data of its sentence and its trace line numbers in separate
- * fields.
+ * The output of `explain --json`. Each sentence is given as `fact` (its data) and `lines` (the trace lines that support
+ * it).
  */
 export interface ProtocolExplanationJson<F extends Fact> extends Envelope, Partial<ClosingFields<F>> {
   /** The main answer: which server leads and by which rule, or why there is no leader. */
@@ -79,7 +73,7 @@ export interface ProtocolExplanationJson<F extends Fact> extends Envelope, Parti
 
 interface JsonOptions {
   readonly format: "json" | "document";
-  /** Whether to output only the main answer (who leads and why), without the details of each scenario step. */
+  /** Whether to output only who leads and why, without the details of each scenario step. */
   readonly brief?: true | undefined;
   readonly cutAfter: number | undefined;
   /** Converts a trace line number to its line number in the input file. */
@@ -135,8 +129,8 @@ function toDocument(
 }
 
 /**
- * Returns the scenario step that a section heading of the explanation names, or null for any other heading. Headings of
- * scenario steps have the same fields in every protocol.
+ * Returns the scenario step that a heading of the explanation refers to, or null if there is none. Step headings have
+ * the same fields in every protocol.
  */
 function stepOf(
   heading: Fact & { readonly number?: number; readonly action?: StepAction },

@@ -32,8 +32,8 @@ import { checkStep } from "../api/validate-step-option.ts";
 import { renderExplanationJson } from "./explanation-json.ts";
 
 /**
- * A trace with its positions in the input file. `places` has the line number of each event. If the trace is truncated,
- * `cutAfter` is its last usable line.
+ * A trace with the line number of each event in the input (`places`). If the trace is truncated, `cutAfter` is its last
+ * usable line.
  */
 interface LocatedTrace {
   readonly trace: ProtocolTrace;
@@ -41,12 +41,11 @@ interface LocatedTrace {
   readonly cutAfter: number | undefined;
 }
 
-/** The functions and data of a protocol that are needed to explain a scenario or a trace. */
 interface ExplainableProtocol extends Pick<ProtocolService, "name" | "simulate"> {
   readonly presenter: ProtocolModule["presenter"];
 }
 
-/** Explains a scenario (which is simulated first) or a trace, using the protocol's own messages. */
+/** Explains a trace or a scenario of a protocol such as Raft. A scenario is simulated first. */
 export async function explainActorProtocol(
   { presenter, simulate }: ExplainableProtocol,
   source: Source,
@@ -73,12 +72,10 @@ export async function explainActorProtocol(
   const frame = explanationMessagesOf(language);
   const cutText = cutAfter === undefined ? undefined : frame.cut(cutAfter);
   const print = (blocks: Block[]) => renderBlocks(blocks, options.format, look);
-  // Use the short explanation unless `--full` or `--source` is given. Only the full explanation can list the trace
-  // lines behind each sentence, which `--source` asks for.
+  // `--source` needs the full explanation, because the short one cannot cite trace lines.
   if (presenter.short && !options.full && !options.source) {
     const short = presenter.short.words(language);
-    // Explain why the other servers are not the leader only if the trace is complete. In a truncated trace, any of them
-    // might still win.
+    // In a truncated trace any server might still win, so do not explain why a server lost.
     const others = placed.trace.result ? presenter.short.others(placed.trace, language) : [];
     const story = { ...formatShortExplanation(explanation, { all, short }, placed.trace, step), others, cut: cutText };
     if (options.brief) return { text: formatBrief(story.answer, cutText, language), met };
@@ -95,36 +92,24 @@ export async function explainActorProtocol(
   return { text: print(blocks), met };
 }
 
-/**
- * Reduces an explanation to the section about one scenario step (numbered from 1). Returns the whole explanation if
- * `step` is undefined.
- */
+/** Keeps only the section about scenario step number `step` (from 1). Without `step`, keeps all sections. */
 function selectStep(explanation: ProtocolExplanation<Fact>, step: number | undefined): ProtocolExplanation<Fact> {
   if (step === undefined) return explanation;
   return { ...explanation, parts: explanation.parts.filter(({ at }) => at !== undefined).slice(step - 1, step) };
 }
 
-/**
- * Formats the output of `explain --brief`: one line with the main answer and, if the trace is truncated, a notice that
- * says so.
- */
+/** Formats the one line of `explain --brief`. `cut` is the warning about a truncated trace, if there is one. */
 function formatBrief(answer: string, cut: string | undefined, language: Language): string {
   return `${explanationMessagesOf(language).sentences([answer, ...(cut === undefined ? [] : [cut])])}\n`;
 }
 
-/**
- * The explanation's main answer when the trace is truncated. It lists the servers that considered themselves leader at
- * the trace's last line.
- */
+/** The explanation's result for a truncated trace: the servers that were acting as leader at its last line. */
 interface TruncatedTraceFact extends Fact {
   readonly kind: "cut";
   readonly leading: readonly number[];
 }
 
-/**
- * Replaces the explanation's main answer (who leads and why) if the trace is truncated. The final outcome is then
- * unknown, so the new answer only lists the servers that were leading at the last line.
- */
+/** A truncated trace has no known winner, so make the explanation report who was leading at the last line. */
 function replaceAnswerIfTruncated(
   explanation: ProtocolExplanation<Fact>,
   trace: ProtocolTrace,
@@ -172,7 +157,10 @@ async function readTrace({ name, lines }: Extract<Source, { kind: "trace" }>): P
   return { trace: { header, events, result }, places, cutAfter };
 }
 
-/** Returns a function that converts a trace line number to its line in the input, which may contain other lines. */
+/**
+ * Returns a function that maps trace line numbers to line numbers in the input file. They differ if the file also
+ * contains other text.
+ */
 function inputLineMapper({ places }: LocatedTrace): (line: number) => number {
   return (line) => places[line - 2] ?? line;
 }
@@ -199,11 +187,11 @@ function formatShortExplanation(
     .filter(({ at }) => at !== undefined)
     .map((part, at) => ({
       number: at + 1,
-      // Remove duplicate sentences, which arise when the same thing happens to several Kafka partitions.
+      // Remove duplicates: several Kafka partitions can produce the same sentence.
       sentences: [...new Set([part.heading, ...part.told.map(({ fact }) => fact)].flatMap(say))],
     }));
-  // Collect the entries of the explanation that belong to no scenario step; they become closing notes. Skip entries
-  // with a label, which say why a server is not the leader and are listed separately.
+  // Sentences that belong to no scenario step become closing notes. Skip those with a label: they say why a server
+  // lost, and are printed separately.
   const asides = parts.flatMap(({ at, told: all }) => (at === undefined ? all.filter(({ label }) => !label) : []));
   return {
     answer: say(answer.fact).join(""),

@@ -25,8 +25,8 @@ import type { TableOptions, TracePrinter } from "../api/protocol-facade.ts";
 import { checkStep } from "../api/validate-step-option.ts";
 
 /**
- * Creates a printer that collects the lines of a trace and then renders it in the requested format: an election table,
- * detailed tables for each scenario step, CSV, or an animation.
+ * Creates a printer that collects the lines of a trace. After the last line, it renders the trace in the requested
+ * format.
  */
 export function createTracePrinter(
   presenter: ProtocolModule["presenter"],
@@ -79,7 +79,7 @@ export function createTracePrinter(
   }
 }
 
-/** Returns the messages that are part of the election, with their labels. */
+/** Returns the election messages of a trace, labelled for a sequence diagram or an animation. */
 function findElectionMessages(
   { labelMessage }: ProtocolModule["presenter"],
   { events }: ProtocolTrace,
@@ -92,7 +92,6 @@ function findElectionMessages(
   });
 }
 
-/** Builds the trace's animation in every language, keyed by language. */
 function animationsOf(
   presenter: ProtocolModule["presenter"],
   trace: ProtocolTrace,

@@ -7,13 +7,13 @@ import type { BoardCell, BoardRow, NetworkState } from "../election-table/table-
 
 export interface Animation {
   /**
-   * The animation's heading without the election result, such as the scenario's title. Absent if the scenario has no
-   * title and the election has no single cause.
+   * The animation's heading without the result: the scenario's title, or what caused the election. Absent if there is
+   * neither.
    */
   readonly subject?: string | undefined;
   /** The animation's full heading: `subject`, followed by the election result. */
   readonly title: string;
-  /** The election rule: what a vote is, and how many votes are needed. It does not reveal the result. */
+  /** A short text on what a vote is and how many votes are needed. It does not reveal who wins. */
   readonly rule: string;
   /** The column headings of the election table: one per server, and possibly one for the ZooKeeper service. */
   readonly columns: readonly string[];
@@ -27,7 +27,7 @@ export interface Scene {
   readonly cells: readonly BoardCell[];
   /** The number of visible rows of the election table. */
   readonly rowCount: number;
-  /** The step's label, if this scene starts a step. The page lets the user jump to such scenes. */
+  /** The label of the scenario step that this scene starts, if any. The user can jump to such scenes. */
   readonly begins?: string;
   /** Set if nothing more happens after this scene. The page's heading may then reveal the election result. */
   readonly isOver?: true;
@@ -42,15 +42,15 @@ export interface Scene {
    */
   readonly wait?: { readonly column: number; readonly text: string };
   readonly focus?: Focus;
-  /** A comparison of two votes, with the fields in the order in which they are compared. */
+  /** The comparison of two votes, field by field, in the order in which the election compares them. */
   readonly compared?: readonly ComparedField[];
   /** For each server, in column order, the votes that it has received. */
   readonly known?: readonly (readonly KnownVote[])[];
-  /** The place in the protocol's real source code that implements what this scene shows. */
+  /** The place in ZooKeeper's source code that implements what this scene shows. */
   readonly source?: string;
   /**
-   * The label of each server's last write, or "" to show no label. `writes`, `presence` and `moment` are set only for
-   * simulations of ZooKeeper.
+   * A label for each server's last write, or "" for no label. This field, `presence` and `moment` are set only if
+   * ZooKeeper is simulated.
    */
   readonly writes?: readonly string[];
   readonly presence?: readonly Presence[];
@@ -61,10 +61,7 @@ export interface Scene {
 export interface Moment {
   /** The number of scenario steps that have started by this moment. */
   readonly steps: number;
-  /**
-   * How long the current scenario step has been running, in ms. Absent if the cluster has settled since that step, or
-   * if no step has started.
-   */
+  /** How long the current scenario step has been running, in ms. Absent if no step is in progress. */
   readonly ms?: number | undefined;
 }
 
@@ -74,14 +71,14 @@ export interface Moment {
  */
 export interface Focus {
   readonly kind: "taken" | "refused" | "counted";
-  /** The servers that handle the vote, given by their column indexes in the election table. */
+  /** The column indexes of the servers that adopt, reject or count the vote. */
   readonly columns: readonly number[];
   readonly vote: string;
 }
 
 /**
- * What happens to a message in an animation. A `sent` message is still on its way, and a `lost` message never arrives.
- * A `counted` message agrees with the receiver's vote. A `reply` names an existing leader.
+ * What happens to an animated message. `sent`: it is still travelling. `counted`: it matches the receiver's vote.
+ * `reply`: it names an existing leader.
  */
 export type Fate = "sent" | "adopted" | "rejected" | "counted" | "reply" | "lost";
 
@@ -97,7 +94,7 @@ export interface Flight {
 
 /** The vote count of one candidate. It counts servers or, with hierarchical quorums, groups of servers. */
 export interface Tally {
-  /** The name of the candidate. Absent if several candidates have one vote each. */
+  /** The candidate's name. Absent if this count stands for several candidates with one vote each. */
   readonly candidate?: string;
   /** The count as text, such as "3 of 5 votes". */
   readonly text: string;
@@ -122,5 +119,7 @@ export interface ComparedField {
   readonly kind: "equal" | "decides" | "idle";
 }
 
-/** The largest cluster that is drawn with its links and messages. With more servers, they are unreadable. */
+/**
+ * The maximum number of servers for which links and messages are drawn. With more servers, the picture is unreadable.
+ */
 export const maxLinkedServers = 12;

@@ -1,7 +1,7 @@
 /** Maximum length of a caption, in English words and in Chinese characters. */
 const maxLength = { words: 25, characters: 40 };
 
-/** Splits a long note at punctuation marks into as few captions as the length limit allows. */
+/** Splits a long text into captions that fit the length limit. It breaks only at punctuation. */
 export function splitIntoCaptions(note: string): string[] {
   const captions: string[] = [];
   for (const part of note.match(/.+?(?:[.;:?!](?=\s)\s*|[。；：？！]|$)/gsu) ?? []) {

@@ -19,30 +19,19 @@ export interface BoardDrawing {
   readonly rows: { readonly markup: string; readonly height: number };
 }
 
-/** The height of a row of cells. This size and the following sizes are in px. */
+/** The height of a row of cells. All sizes in this file are in px. */
 const rowHeight = 33;
 const gaps = { plain: 10, taken: 46, elected: 54 };
 const labels = { width: 150, size: 13, lineHeight: 16 };
-/**
- * The minimum width of a server's column at which row labels are drawn to the left of the rows. Below this width, each
- * label is drawn above its row.
- */
+/** If the server columns are narrower than this, a row's label goes above the row instead of to its left. */
 const minLaneBesideLabels = 88;
-/**
- * The minimum width of a server's column at which every vote comparison, such as `zxid 8 > 7`, is drawn. Below this
- * width, each row shows only one comparison.
- */
+/** If the server columns are narrower than this, each row shows only one vote comparison, such as `zxid 8 > 7`. */
 const minLaneWithComparisons = 62;
-/**
- * The minimum width of a server's column. If the columns need more room than the panel has, the table scrolls sideways.
- */
+/** The minimum width of a server's column. A table that is too wide scrolls sideways. */
 const minLane = 36;
 const minFontSize = 10;
 
-/**
- * Returns the longest abbreviation of a cell's text that is legible in `width` px. If none fits, returns the shortest
- * abbreviation.
- */
+/** Returns the longest form of a cell's text that fits in `width` px. If none fits, returns the shortest form. */
 export function chooseCellText({ text, tight, short, shortest, shape }: BoardCell, width: number): string {
   const forms = [text, tight, short, shortest].filter((form) => form !== undefined);
   // A state such as "FOLLOWING S5" may wrap onto two lines. A vote must stay on one line.
@@ -78,8 +67,7 @@ export function drawBoard(animation: Animation, rows: readonly BoardRow[], avail
     const gap = arrows + heightOfCuts(cuts);
     const isBeside = left > 0 && row.cells.length > 0;
     const lines = isBeside ? [] : wrapToEmWidth(labelWithCount(row), available / labels.size, 2, !row.within);
-    // If the row's label is drawn above the row, end the lines and arrows above the label, so that they do not cross
-    // its text.
+    // The arrows from the previous row end at `start`, so that they do not cross a label above this row.
     const start: RowPosition = { top: y + gap, bottom: y + gap, gap };
     const top = start.top + (isBeside ? 0 : lines.length * labels.lineHeight + 4);
     const place: RowPosition = { top, bottom: top + (row.cells.length > 0 ? rowHeight : 0), gap };
@@ -119,7 +107,7 @@ function drawArrows({ taken = [], elected }: BoardRow, place: RowPosition, layou
   const isNarrow = width < minLaneWithComparisons;
   const closest = taken.findLast((vote) => vote.closest);
   const shown = isNarrow ? taken.map((vote) => (vote === closest ? vote : { ...vote, why: "" })) : taken;
-  // With narrow columns, a row shows only one vote comparison, so that label may be wider than its column.
+  // In narrow columns, only one comparison such as `zxid 8 > 7` is drawn, so it may be wider than its column.
   const roomy = { ...layout, cellWidth: Math.max(layout.cellWidth, isNarrow ? 56 : 0) };
   // With narrow columns, omit the vote count from the arrow. The label of the row above already shows the count.
   const count = width < minLaneBesideLabels ? "" : (elected?.count ?? "");
@@ -131,10 +119,7 @@ function drawArrows({ taken = [], elected }: BoardRow, place: RowPosition, layou
 
 const minLaneWidths = new WeakMap<Animation, number>();
 
-/**
- * Returns the minimum column width, in px, at which every cell's shortest text is legible. A text with a space may wrap
- * onto two lines.
- */
+/** Returns the column width, in px, that the cells need when they are abbreviated as far as possible. */
 function minLaneWidthOf(animation: Animation): number {
   const known = minLaneWidths.get(animation);
   if (known !== undefined) return known;

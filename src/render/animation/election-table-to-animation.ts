@@ -1,4 +1,4 @@
-/** Builds the animation of a protocol other than ZooKeeper's own, with one scene per row of the election table. */
+/** Turns an election table into an animation. All protocols except ZooKeeper's own election are animated this way. */
 import type { Party } from "../../trace/format/protocol-events.ts";
 import { groupBy } from "../../trace/view/group-by.ts";
 import { isLinked } from "../election-table/network-faults.ts";
@@ -53,8 +53,8 @@ function describeChanges(row: BoardRow, above: BoardRow | undefined, columns: re
 }
 
 /**
- * Returns the messages to animate for a table row. Only requests of the same kind as the row's first request, such as
- * Raft's RequestVote, are included, once per sender and receiver.
+ * Returns the messages to animate for a table row. These are the row's first request and all requests with the same
+ * label, such as "RequestVote(term 2)".
  */
 function findFirstRequests(
   row: BoardRow,

@@ -9,13 +9,12 @@ export interface PageData {
   /** The pre-rendered animation, keyed by language. Empty if the page runs the simulation in the browser. */
   readonly animations: Readonly<Record<string, Animation>>;
   readonly messages: Readonly<Record<string, PageMessages>>;
-  /** The scenario's definition. It is included only if the page can simulate the scenario in the browser. */
+  /** The scenario. It is included only if the page runs the simulation in the browser. */
   readonly description?: unknown;
   /** The explanation of the whole run, by language and without line wrapping. */
   readonly why?: Readonly<Record<string, string>>;
   /** The scenarios that the user can choose from, with their titles by language. */
   readonly scenarios?: readonly { readonly name: string; readonly title: unknown; readonly description: unknown }[];
-  /** The lessons, by language. */
   readonly lessons?: Readonly<Record<string, readonly PageLesson[]>>;
   /** Number of the lesson that the page opens with, starting at 1. */
   readonly lesson?: number;

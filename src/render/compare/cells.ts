@@ -4,7 +4,6 @@ import type { TableMessages } from "../../locales/index.ts";
 import type { Cell } from "../output-block-types.ts";
 import type { Symbols } from "../style.ts";
 
-/** The messages and symbols needed to render a comparison. */
 export interface ComparisonContext {
   readonly tables: TableMessages;
   readonly compare: CompareMessages;
@@ -13,7 +12,7 @@ export interface ComparisonContext {
   readonly signs: Symbols;
 }
 
-/** Formats the time with two leaders: a duration, "to step N", "to the end" or "never". */
+/** Formats how long there were two leaders: a duration, "to step N", "to the end" or "never". */
 export function formatTwoLeadersTime(
   { twoLeadersMs, twoLeadersUntil }: Pick<Row, "twoLeadersMs" | "twoLeadersUntil">,
   { toTheEnd, toStep, never }: Pick<CompareMessages, "toTheEnd" | "toStep" | "never">,
@@ -24,7 +23,7 @@ export function formatTwoLeadersTime(
   return twoLeadersMs ? inMs(twoLeadersMs) : never;
 }
 
-/** Formats the time without service: a duration, "to step N", "to the end" or "never". */
+/** Formats how long clients had no service: a duration, "to step N", "to the end" or "never". */
 export function formatTimeWithoutService(
   { withoutServiceMs, withoutServiceUntil }: Pick<Row, "withoutServiceMs" | "withoutServiceUntil">,
   { toTheEnd, toStep, never }: Pick<CompareMessages, "toTheEnd" | "toStep" | "never">,

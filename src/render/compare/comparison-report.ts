@@ -33,7 +33,7 @@ export function buildComparisonBlocks(comparison: Comparison, words: ComparisonC
   ];
 }
 
-/** Builds the legend of the outcome table, with only the entries that apply to these rows. */
+/** Builds the legend below the table of results. Terms that the table does not use are left out. */
 function outcomeLegend(rows: readonly Row[], { columns, meaning, ...words }: CompareMessages): Block[] {
   const steps = referencedSteps(rows);
   const believing = rows.some(({ leader, leading }) => leader === null && leading.length > 0);
@@ -48,7 +48,7 @@ function outcomeLegend(rows: readonly Row[], { columns, meaning, ...words }: Com
   ];
 }
 
-/** Returns the sorted numbers of the scenario steps that ended an outage, or a period with two leaders. */
+/** Returns the scenario step numbers that the table mentions, as in "to step 3". */
 function referencedSteps(rows: readonly Row[]): number[] {
   const named = rows.flatMap(({ withoutServiceUntil, twoLeadersUntil }) => [withoutServiceUntil, twoLeadersUntil]);
   return sortUnique(named.filter((step) => typeof step === "number"));
@@ -84,7 +84,10 @@ function leaderText({ leader, leading }: Row, { nobody }: Texts): string {
   return leading.length > 0 ? `(${serverCell(leading)})` : nobody;
 }
 
-/** Builds the table of costs. The write and watch columns are omitted if they would be empty. */
+/**
+ * Builds the table of each protocol's costs, such as messages and watches. The write and watch columns are omitted if
+ * they would be empty.
+ */
 function costTable(rows: readonly Row[], { compare }: ComparisonContext): Block {
   const { columns, nothing } = compare;
   const parts: readonly { readonly head: string; readonly of: (row: Row) => string; readonly isEmpty?: boolean }[] = [
@@ -126,7 +129,6 @@ function hasWrites({ write }: Row): boolean {
   return write !== "none" && write !== "outside";
 }
 
-/** Builds the section that lists each protocol's election rule. */
 function ruleBlocks(rows: readonly Row[], { compare, decides }: ComparisonContext): Block[] {
   const rules = rows.map(({ protocol }): Block => {
     return { kind: "entry", label: protocol, text: decides.get(protocol) ?? compare.nothing };
@@ -150,15 +152,12 @@ function differenceBlocks(
 /** Returns a sentence about one difference between protocols. Returns "" if the tables already show that difference. */
 export function formatDifference(difference: Difference, { difference: texts }: CompareMessages): string {
   if (!needsSentence(difference)) return "";
-  // TypeScript cannot correlate the message function with the difference's kind, so a cast is needed.
+  // The cast is needed because TypeScript cannot see that this function matches `difference.kind`.
   const text = texts[difference.kind] as (fact: typeof difference) => string;
   return text(difference);
 }
 
-/**
- * Builds a note on Raft's default election timeout and how to change it. Returns nothing if Raft is not compared, or if
- * the scenario sets the timeout.
- */
+/** Builds a hint on how to change Raft's election timeout. It is shown only if Raft runs with its default timeout. */
 function paperTimeoutBlocks({ header, rows }: Comparison, { paperTimeout }: CompareMessages): Block[] {
   const options = header.cluster["raft"] as { readonly electionTimeout?: unknown } | undefined;
   if (!rows.some(({ protocol }) => protocol === "raft") || options?.electionTimeout !== undefined) return [];

@@ -20,13 +20,13 @@ const columns = [
 const numbers = ["withoutLeaderMs", "twoLeadersMs", "twoLeadersUntil", "messages", "attempts"] as const;
 const runColumns = ["runs", "leaders", "writes", ...numbers.map(medianName), ...numbers.map(worstName)];
 
-/**
- * The CSV columns about the time without service. They come last, so that the columns of earlier releases keep their
- * positions.
- */
+/** The CSV columns about outages. They come last, so that the columns of earlier releases keep their positions. */
 const service = ["withoutServiceMs", "withoutServiceUntil"] as const;
 
-/** Renders a comparison as CSV (RFC 4180), one line per protocol. Several runs add median and worst-case columns. */
+/**
+ * Renders a comparison as CSV (RFC 4180), one line per protocol. If there were several runs, columns for the median and
+ * the worst case are added.
+ */
 export function comparisonToCsv(rows: readonly Row[], decides: ReadonlyMap<string, string>): string {
   const several = rows.some(({ runs }) => runs !== undefined);
   const lines = [

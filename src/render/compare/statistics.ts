@@ -8,8 +8,8 @@ import { type ComparisonContext, formatTimeWithoutService, formatTwoLeadersTime,
 type WithRuns = Row & { readonly runs: Runs };
 
 /**
- * Renders the statistics of many runs as a table of medians and worst cases. If a protocol's results vary between runs,
- * the output also shows how often each server won, and a histogram of the time without a leader.
+ * Renders the medians and worst cases of many runs. For a protocol whose results vary, adds the wins per server and a
+ * histogram of the time without a leader.
  */
 export function buildStatisticsBlocks(
   { rows, count, seeds }: Comparison,
@@ -30,7 +30,7 @@ export function buildStatisticsBlocks(
   ];
 }
 
-/** Whether all runs had the same leader, the same time without a leader, and the same write outcome. */
+/** Whether all runs gave the same result: the leader, the time without a leader, and whether writes were kept. */
 function isAlike({ leaders, writes, histogram: { buckets, none } }: Runs): boolean {
   const [first, ...others] = buckets;
   if (leaders.length > 1 || writes.length > 1 || others.length > 0) return false;

@@ -4,23 +4,22 @@
 export const maxSlideRows = 9;
 
 /**
- * The protocol-specific functions that measure and shorten an election table. The type `C` is one scenario step with
- * its table rows.
+ * The functions that a protocol supplies to shorten its election table. `C` is one scenario step with its table rows.
  */
 export interface Folding<C> {
   readonly countRows: (chapter: C) => number;
   readonly electsLeader: (chapter: C) => boolean;
   readonly toOneRow: (chapter: C) => C;
   /**
-   * Omits some scenario steps from the table. It is called if the table is still too long with one row per step. `last`
-   * is the index of the step with the last election, or -1.
+   * Omits whole scenario steps, if one row per step is still too much. `last` is the index of the step with the last
+   * election, or -1.
    */
   readonly leaveOut: (chapters: readonly C[], last: number) => readonly C[];
 }
 
 /**
- * Shortens an election table to `maxRows` by collapsing scenario steps to one row each. Each item of `chapters` is one
- * step. The step with the last election is kept in full. Earlier steps are collapsed first, then later ones.
+ * Shortens an election table to `maxRows` by collapsing scenario steps (`chapters`) to one row each. The last election
+ * stays in full. The steps before it are collapsed first.
  */
 export function foldChapters<C>(chapters: readonly C[], maxRows: number, folding: Folding<C>): readonly C[] {
   const { countRows, electsLeader, toOneRow, leaveOut } = folding;

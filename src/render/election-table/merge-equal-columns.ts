@@ -54,8 +54,8 @@ export function mergeEqualColumns(board: Board, join: HeaderJoiner, neighbours: 
 }
 
 /**
- * Updates the column indexes of a row's vote arrows after identical columns have been merged. The row's `network` field
- * is dropped, because a merged column may contain servers from both sides of a partition.
+ * Points a row's vote arrows to the merged columns. `network` is dropped, because one merged column can hold servers
+ * from both sides of a partition.
  */
 function remapArrows({ network: _, ...row }: BoardRow, placeOf: (column: number) => number): BoardRow {
   const { taken, elected } = row;
@@ -80,7 +80,7 @@ function mergedCellOf({ cells }: BoardRow) {
   };
 }
 
-/** Removes the rows that are needed only when cells are abbreviated. */
+/** Removes the extra rows, such as the row of zxids, that are needed only if the cells are abbreviated. */
 export function dropShortOnlyRows(board: Board): Board {
   return { ...board, rows: board.rows.filter(({ onlyShort }) => !onlyShort) };
 }
@@ -92,10 +92,7 @@ const cellForms: Readonly<Record<CellForm, (cell: BoardCell) => string | undefin
   shortest: ({ shortest, short }) => shortest ?? short,
 };
 
-/**
- * Returns the election table with its cells and vote counts abbreviated to the given level, where they have such a
- * form.
- */
+/** Abbreviates the cells and vote counts of an election table. A cell that has no such abbreviation keeps its text. */
 export function shortenCells(board: Board, form: CellForm): Board {
   const rows = board.rows.map((row) => ({
     ...row,

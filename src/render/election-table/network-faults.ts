@@ -5,16 +5,13 @@ import { NetworkSplit } from "../../trace/trackers/network-split.ts";
 import type { TraceView } from "../../trace/view/indexed-trace.ts";
 import type { Board, BoardCell, CutLink, NetworkState } from "./table-types.ts";
 
-/**
- * Returns the network faults at the time of a table row, given the row's cells. Returns undefined if the network is
- * intact at that time.
- */
+/** Returns the partitions and cut links at the time of a table row, or undefined if there are none. */
 export type NetworkLookup = (cells: readonly BoardCell[]) => NetworkState | undefined;
 
 /**
- * Follows the steps of a trace, and returns a function that looks up the network faults for a table row.
+ * Returns a function that looks up the partitions and cut links for a row of the election table.
  *
- * @param hasZooKeeper whether the table's last column is the ZooKeeper service, which the servers use as clients
+ * @param hasZooKeeper whether the table's last column is the ZooKeeper service
  */
 export function trackNetwork<E extends AnyEvent>(view: TraceView<E>, hasZooKeeper = false): NetworkLookup {
   const { cluster } = view.trace.header;
@@ -42,7 +39,7 @@ export function addNetwork(board: Board, networkAt: NetworkLookup): Board {
   return { ...board, rows };
 }
 
-/** Returns whether a message can travel from one column to another. */
+/** Returns whether a message can travel between two servers, given by their column indexes. */
 export function isLinked(network: NetworkState | undefined, from: number, to: number): boolean {
   if (!network) return true;
   const isSplit = network.sides.some((side) => side.includes(from) !== side.includes(to));
@@ -52,8 +49,8 @@ export function isLinked(network: NetworkState | undefined, from: number, to: nu
 }
 
 /**
- * Converts a network partition to the sides and cut links that a picture draws. Overlapping groups are merged into one
- * side. Servers on that side that cannot reach each other get a cut link.
+ * Converts a network partition to the sides and cut links that a picture shows. Groups that overlap become one side.
+ * For example, `1,2/2,3` is one side with the link between S1 and S3 cut.
  */
 function describeNetwork(
   split: NetworkSplit,

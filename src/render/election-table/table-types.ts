@@ -3,24 +3,23 @@
  * vote. Protocols build these tables from traces; this folder only draws them.
  */
 export interface Board {
-  /** The headings of the election table's server columns. */
   readonly columns: readonly string[];
   /** The heading of the column with the vote counts. Absent if the table has no such column. */
   readonly counts?: string;
   readonly rows: readonly BoardRow[];
-  /** For each level of cell abbreviation, a legend that explains how to read the abbreviated cells. */
+  /** A legend for each way of abbreviating the cells. */
   readonly legends?: Readonly<Record<CellForm, string | undefined>>;
 }
 
 /**
- * The levels of abbreviation for a cell of the election table, from the longest to the shortest. `narrow` uses a cell's
- * `tight` text if it has one, and otherwise its `short` text.
+ * The ways to abbreviate a table cell, from longest to shortest (see `BoardCell`). `narrow` means `tight` if the cell
+ * has that form, and otherwise `short`.
  */
 export type CellForm = "tight" | "narrow" | "short" | "shortest";
 
 export interface BoardRow {
   readonly label: string;
-  /** Whether the row is indented below the row of its scenario step. For example, each round of votes is indented. */
+  /** Whether the row is an indented detail of a scenario step, such as one round of votes. */
   readonly within?: boolean;
   /** The row's cells, one per server column. Empty if the row has only a label, such as a network partition. */
   readonly cells: readonly BoardCell[];
@@ -28,7 +27,8 @@ export interface BoardRow {
   /** A shorter text for the row's vote count, used if the table's cells are abbreviated. */
   readonly shortCount?: string;
   /**
-   * If true, the row is shown only when the cells are abbreviated. It lists the values that the abbreviated cells omit.
+   * Marks an extra row that is shown only with abbreviated cells. It lists the values that those cells omit, such as
+   * the zxids.
    */
   readonly onlyShort?: boolean;
   /** Whether the row's vote count is enough to decide the election. */
@@ -39,10 +39,7 @@ export interface BoardRow {
   readonly elected?: ElectedBy;
   /** The last trace line that belongs to this row. The header is line 1. */
   readonly line?: number;
-  /**
-   * The network partitions and cut links at the time of this row, if there are any. Set only if the table is drawn as a
-   * picture.
-   */
+  /** The network partitions and cut links at the time of this row. Set only for pictures. */
   readonly network?: NetworkState;
 }
 
@@ -52,16 +49,14 @@ export interface NetworkState {
   readonly sides: readonly (readonly number[])[];
   /** The links that are cut between servers on the same side of the partition. */
   readonly cuts: readonly CutLink[];
-  /**
-   * Whether a `heal` step would repair any of these network faults. It repairs only faults that a scenario step caused.
-   */
+  /** Whether a `heal` step would change anything. It repairs only the network faults that a scenario step caused. */
   readonly canHeal: boolean;
 }
 
 export interface CutLink {
   readonly from: number;
   readonly to: number;
-  /** Whether messages still travel from `to` to `from`. */
+  /** True if only the direction `from` to `to` is cut. */
   readonly isOneWay: boolean;
 }
 
@@ -72,24 +67,21 @@ export interface AdoptedVote {
   /** The comparison that decided between the two votes, such as `zxid 8 > 7`. */
   readonly why: string;
   /**
-   * Whether this was the closest comparison. Several servers may adopt the same vote because of the same field, such as
-   * the zxid. The closest is the server whose old vote had the highest value in that field.
+   * Marks the narrowest win among the servers that adopted this vote for the same reason. For example, `zxid 8 > 7` is
+   * closer than `zxid 8 > 5`.
    */
   readonly closest: boolean;
 }
 
 export interface ElectedBy {
   readonly leader: number;
-  /**
-   * The servers that voted for the leader, including the leader. Each is given by its column index in the election
-   * table.
-   */
+  /** The column indexes of the servers that voted for the leader, including the leader itself. */
   readonly voters: readonly number[];
   /** The vote count as text, such as `3 of 5 votes`. */
   readonly count: string;
   /**
-   * One or two lines of text about the leader's final wait for a better vote. `waitMs` is the length of that wait, or 0
-   * if the leader did not wait.
+   * A note of one or two lines on how long the leader waited for a better vote. `waitMs` is that time, or 0 if it did
+   * not wait.
    */
   readonly wait: readonly string[];
   readonly waitMs: number;
@@ -104,18 +96,21 @@ export interface BoardCell {
   readonly tight?: string;
   readonly short?: string;
   readonly shortest?: string;
-  /** The cell's text if its column is merged with those of other servers. Defaults to `text`. */
+  /**
+   * The text to show if several servers share this column, such as "itself" for servers that vote for themselves.
+   * Defaults to `text`.
+   */
   readonly shared?: string;
   /** Whether the server changed its vote since the row above. */
   readonly changed?: boolean;
   readonly tone?: "leads" | "gone" | "same";
   /** How the cell is drawn in an SVG picture. If absent, the shape is derived from `tone`, and defaults to `vote`. */
   readonly shape?: CellShape;
-  /** The number of the last trace line that this cell takes into account. The trace's header is line 1. */
+  /** The cell shows the server's state as of this trace line. The trace's header is line 1. */
   readonly line?: number;
 }
 
-/** Returns a row's label followed by its count, for formats that have no column for counts. */
+/** Returns a row's label followed by its vote count, for formats that have no column for vote counts. */
 export function labelWithCount({ label, count }: BoardRow): string {
   return count === undefined ? label : `${label} (${count})`;
 }

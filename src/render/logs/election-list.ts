@@ -9,7 +9,10 @@ import { blocksToMarkdown } from "../markdown.ts";
 import type { Cell } from "../output-block-types.ts";
 import { widthOf, wrapCell } from "../text-width.ts";
 
-/** Fixed column widths for a list of elections that is printed row by row, before the later rows are known. */
+/**
+ * Column widths for printing elections one by one as they are found. They are fixed, because later rows cannot be
+ * measured yet.
+ */
 const streamingWidths = [3, 23, 45, 36, 8];
 
 /**
@@ -26,7 +29,6 @@ export function electionsToText(
   return table([namesOf(words), ...collapsedRows(elections, words, messages)], width);
 }
 
-/** Renders the elections found in logs as a Markdown table. */
 export function electionsToMarkdown(
   elections: readonly ElectionSummary[],
   words: LogMessages,
@@ -58,10 +60,13 @@ function collapsedRows(elections: readonly ElectionSummary[], words: LogMessages
   );
 }
 
-/** The maximum number of consecutive elections with the same cause and outcome that are listed individually. */
+/** If more consecutive elections than this have the same cause and outcome, the list summarizes them. */
 const maxSimilarRows = 10;
 
-/** Collapses each long run of rows with the same cause and outcome into its first row, a count, and its last row. */
+/**
+ * Shortens each long series of rows with the same cause and outcome. Only its first row, a count and its last row
+ * remain.
+ */
 function collapseSimilarRows(rows: readonly string[][], words: LogMessages): string[][] {
   const runs: string[][][] = [];
   for (const row of rows) {
@@ -115,10 +120,7 @@ function table(rows: readonly (readonly string[])[], width?: number, fixed?: rea
     .join("");
 }
 
-/**
- * Returns column widths that fit the list of elections into `width`. Only two columns shrink: the servers that were
- * LOOKING, and the outcome.
- */
+/** Fits the columns of the election list into `width`. Only the `looking` and `outcome` columns shrink. */
 function fitColumns(
   [number = 0, when = 0, looking = 0, outcome = 0, took = 0]: readonly number[],
   width: number,

@@ -36,8 +36,8 @@ export function drawVoteArrows(
 }
 
 /**
- * Draws blue arrows for the votes that elected a leader, with the vote count. If the leader waited before deciding,
- * slashes across each voter's column show that time passed.
+ * Draws blue arrows for the votes that elected a leader, with the vote count. If the leader first waited for a better
+ * vote, two slashes in each voter's column mark the wait.
  */
 export function drawElectionArrows(
   { leader, voters, count, wait }: ElectedBy,
@@ -75,7 +75,7 @@ function arrowhead(x: number, tip: number, colour: Colour): string {
   return svgElement("path", { d: `M${x - 7} ${tip - 12}H${x + 7}L${x} ${tip - 1}Z`, ...paintAttributes(colour) });
 }
 
-/** Draws two short slashes across a lane to show that time passes. */
+/** Draws two short slashes across a server's vertical line, to show that time passes. */
 function slashes(x: number, y: number): string {
   const d = `M${x - 9} ${y + 2}L${x + 9} ${y - 6}M${x - 9} ${y + 8}L${x + 9} ${y}`;
   const cover = svgElement("rect", { x: x - 4, y: y - 3, width: 8, height: 7, ...paintAttributes("background") });
@@ -85,7 +85,7 @@ function slashes(x: number, y: number): string {
 interface Badge {
   readonly x: number;
   readonly y: number;
-  /** The maximum width of the badge in px. `high` is its maximum height. */
+  /** The maximum width in px. `high` is the maximum height. */
   readonly room: number;
   readonly high: number;
   readonly colour: "changed" | "leader";

@@ -1,6 +1,6 @@
 /**
- * The colours of all pictures. Blue marks the leader, orange a changed vote with its reason, and red a network fault.
- * The light colours are written as attributes, for viewers that ignore CSS. A style sheet overrides them in dark mode.
+ * The colours of all pictures. Blue marks the leader, orange a changed vote, and red a network fault. The light theme
+ * is written as SVG attributes, because some viewers ignore CSS. The dark theme overrides it with CSS.
  */
 export const colours = {
   background: { light: "#FFFFFF", dark: "#10151C" },
@@ -36,7 +36,6 @@ export function darkStyle(): string {
   return `@media (prefers-color-scheme:dark){${darkRules()}}`;
 }
 
-/** Returns the CSS rules that replace the light colours with the dark ones. */
 export function darkRules(): string {
   return Object.entries(colours)
     .map(([name, { dark }]) => `.f-${name}{fill:${dark}}.s-${name}{stroke:${dark}}`)

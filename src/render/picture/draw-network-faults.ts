@@ -4,7 +4,7 @@ import { paintAttributes } from "./colours.ts";
 import { svgElement } from "./svg.ts";
 
 interface Lanes {
-  /** Returns the x coordinate of the middle of a column's lane. */
+  /** Returns the x coordinate of a column's centre. */
   readonly lane: (column: number) => number;
 }
 
@@ -14,7 +14,6 @@ interface Span {
   readonly bottom: number;
 }
 
-/** Returns the path of a vertical zigzag line. */
 export function zigzagPath(x: number, { top, bottom }: Span, amplitude: number): string {
   const count = 2 * Math.max(1, Math.round((bottom - top) / (amplitude * 5)));
   const corners = Array.from({ length: count + 1 }, (_, at) => {
@@ -24,15 +23,14 @@ export function zigzagPath(x: number, { top, bottom }: Span, amplitude: number):
   return `M${corners.join("L")}`;
 }
 
-/** Returns the path of a diagonal cross. */
 export function crossPath(x: number, y: number, size: number): string {
   const [left, top, full] = [Math.round(x - size), Math.round(y - size), 2 * size];
   return `M${left} ${top}l${full} ${full}m0 ${-full}l${-full} ${full}`;
 }
 
 /**
- * Draws a network partition, with a zigzag between adjacent columns that are on different sides. Every second side is
- * shaded, because the columns of one side need not be adjacent.
+ * Draws a network partition as zigzag lines between the columns. Alternate sides are shaded, because the servers of one
+ * side may not be next to each other.
  */
 export function drawSplit({ network }: BoardRow, span: Span, { lane }: Lanes): string[] {
   const sideOf = new Map(network?.sides.flatMap((side, at) => side.map((column) => [column, at] as const)));
@@ -55,19 +53,22 @@ export function findNewCuts({ network }: BoardRow, above: BoardRow | undefined):
   return network?.cuts.filter((cut) => !old.has(JSON.stringify(cut))) ?? [];
 }
 
-/** Returns the height in px that `drawCuts` needs. */
+/** Returns the height in px that is needed to draw the cut links. */
 export function heightOfCuts(cuts: readonly CutLink[]): number {
   return cuts.length === 0 ? 0 : 8 + 14 * cuts.length;
 }
 
-/** Draws each cut link as a dashed line between its lanes. A link that is cut in one direction has an arrowhead. */
+/**
+ * Draws each cut link as a dashed line between the two servers. A link that is cut in only one direction gets an
+ * arrowhead.
+ */
 export function drawCuts(cuts: readonly CutLink[], { top, bottom }: Span, { lane }: Lanes): string[] {
   return cuts.flatMap(({ from, to, isOneWay }, at) => {
     const y = Math.round(top + ((bottom - top) * (at + 1)) / (cuts.length + 1));
     const [start, end] = [lane(from), lane(to)];
     const direction = Math.sign(end - start);
     const dot = (cx: number) => svgElement("circle", { cx, cy: y, r: 4, ...paintAttributes("fault") });
-    // Place the cross between two columns, so that it does not seem to belong to a server that the line passes.
+    // Place the cross between two columns. On a column, it would look like a fault of that server.
     const cross = (start + lane(from + direction)) / 2;
     return [
       faultPath(`M${start} ${y}H${cross - 10 * direction}M${cross + 10 * direction} ${y}H${end}`, 2, "5 4"),

@@ -24,13 +24,10 @@ interface LabelSpace {
   readonly size: number;
 }
 
-/** The font scale factors to try before a label is truncated. */
+/** If a label does not fit, its font is shrunk by these factors in turn. After that, the label is truncated. */
 const labelScales = [1, 0.9, 0.8, 0.72];
 
-/**
- * Draws the label to the left of a row. The rows that belong to a scenario step, such as rounds of votes, get a smaller
- * font.
- */
+/** Draws the label to the left of a row. Indented rows, such as rounds of votes, get a smaller font. */
 export function drawRowLabel(
   { label, within }: BoardRow,
   middle: number,
@@ -101,7 +98,6 @@ function shapeAttributes({ changed }: BoardCell, shape: CellShape, isEnd: boolea
   }
 }
 
-/** Returns `cell.shape`. If the cell has no shape, derives one from `cell.tone`. */
 export function shapeOf({ shape, tone }: BoardCell): CellShape {
   return shape ?? (tone === "leads" ? "leads" : tone === "gone" ? "down" : "vote");
 }

@@ -9,8 +9,8 @@ export const labelWidth = 216;
 /** Width of the column with the vote counts, if the election table has such a column. */
 export const countWidth = 120;
 /**
- * The vertical gap above a row, in px. It depends on the arrows in the gap: none, adopted votes, or the votes that
- * elect a leader.
+ * The gap above a row, in px: `plain` without arrows, `taken` with arrows for adopted votes, `elected` with arrows to a
+ * new leader.
  */
 const gaps = { plain: 10, taken: 54, elected: 78 };
 const maxRowHeight = 56;
@@ -18,14 +18,13 @@ const minRowHeight = 34;
 /** If a slide has spare height, the gaps between its rows are enlarged by at most this factor. */
 const maxGapScale = 1.62;
 /**
- * The compact layout: the row height in px, and a scale factor for the gaps. It is used only if the rows then fit on
- * the slide.
+ * A smaller row height (in px) and a scale factor for the gaps. A crowded slide uses them if that makes all rows fit.
  */
 const tight = { row: 28, gap: 0.6 };
 
-/** The positions of a picture's lanes and rows, in px. */
+/** The positions of a picture's columns and rows, in px. */
 export interface Layout {
-  /** Returns the x coordinate of the middle of a column's lane. */
+  /** Returns the x coordinate of a column's centre. */
   readonly lane: (column: number) => number;
   readonly cellWidth: number;
   readonly rows: readonly RowPosition[];
@@ -47,7 +46,7 @@ export function maxSideLabelHeight(rows: readonly RowPosition[], at: number): nu
 }
 
 /**
- * Computes the positions of a slide's lanes and rows.
+ * Computes the positions of a slide's columns and rows.
  *
  * @param top the space above the first row, in px
  * @param bottom the space below the last row, in px

@@ -1,5 +1,6 @@
 /**
- * Draws an election table as a slide, with one lane per server, time running downwards, and arrows for decisive votes.
+ * Draws an election table as a slide. Each server has a column, time runs downwards, and arrows show the deciding
+ * votes.
  */
 
 import { boardMessagesOf } from "../../locales/index.ts";
@@ -84,8 +85,8 @@ export function slideToSvg(slide: Slide, command: string | undefined, language: 
 }
 
 /**
- * Returns the network links that are cut in the table's last row. Returns an empty list if all of them were cut in that
- * row, because they are then drawn already.
+ * Returns the links that are still cut at the end, for drawing below the table. Returns none if the last row already
+ * shows them all.
  */
 function findLastingCuts({ rows }: Board): readonly CutLink[] {
   const [above, last] = [rows.at(-2), rows.at(-1)];
@@ -94,8 +95,8 @@ function findLastingCuts({ rows }: Board): readonly CutLink[] {
 }
 
 /**
- * Returns a legend that explains the filled shapes in the picture. Returns "" unless the picture has both filled and
- * outlined leaders or vote comparisons.
+ * Returns a legend that says what the solid blue and orange shapes mean. It is needed only if the picture also has
+ * outlined shapes of the same kind.
  */
 function describeFills({ rows }: Board, language: Language): string {
   const { filled, sentences } = boardMessagesOf(language);
@@ -106,8 +107,8 @@ function describeFills({ rows }: Board, language: Language): string {
 }
 
 /**
- * Draws the slide's bottom line, with the legend on the left and the command on the right. If both do not fit, the
- * legend is omitted.
+ * Draws the slide's footer: the legend on the left and the command on the right. The legend is omitted if there is no
+ * room for both.
  */
 function drawSmallPrint(legend: string, command: string, y: number): string[] {
   const look = { y, size: 14, colour: "quiet" } as const;
@@ -185,6 +186,6 @@ function describe({ rule, why, board }: Slide): string {
       "; ",
     );
   });
-  // Join the parts with full stops, and remove the second full stop where a part already ends with one.
+  // Join the sentences with full stops, without doubling any.
   return [rule, ...rows, why].join(". ").replace(/([.。])\. /g, "$1 ");
 }

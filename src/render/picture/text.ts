@@ -10,7 +10,6 @@ interface TextStyle {
   readonly anchor?: "middle" | "end";
 }
 
-/** Draws one line of text. */
 export function drawText(line: string, { x, y, size, weight = 400, colour = "text", anchor }: TextStyle): string {
   const attributes = {
     x,
@@ -46,9 +45,7 @@ export interface FittedText {
   readonly height: number;
 }
 
-/**
- * Fits text into a box. Uses one line if that is legible, and otherwise the line break that allows the largest font.
- */
+/** Chooses the font size at which text fits into a box. If one line would be too small to read, it tries two lines. */
 export function fitText(words: string, { width, height, most, isBold }: TextBox): FittedText {
   const splits = [...words.matchAll(/ /g)].map(({ index }) => [words.slice(0, index), words.slice(index + 1)]);
   const fitLines = (lines: readonly string[]): FittedText => {

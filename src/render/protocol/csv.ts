@@ -6,7 +6,6 @@ const shared = `t type index sid from to reason term kind leader repeats
   action.start action.fail action.restart action.wipe action.pause action.resume action.partition action.cut action.heal
   action.write action.write.n action.write.reach action.wait action.for action.at`;
 
-/** Splits a whitespace-separated list of column names. */
 const namesIn = (text: string) => text.split(/\s+/);
 
 /**

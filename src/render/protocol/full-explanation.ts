@@ -17,14 +17,14 @@ export interface FullExplanationText {
   readonly answer: TextWithEvidence;
   readonly parts: readonly {
     readonly heading: string;
-    /** If this section of the explanation describes a scenario step: the time at which the step starts, in ms. */
+    /** The time in ms at which this section's scenario step starts. Absent if the section is not about a step. */
     readonly at?: number;
     readonly told: readonly (TextWithEvidence & { readonly label?: string })[];
   }[];
   readonly today: readonly string[];
   /** If the trace is truncated, the number of its last usable line. */
   readonly cutAfter: number | undefined;
-  /** The expected and the actual leader. Undefined unless the scenario's expectation failed. */
+  /** The expected and the actual leader, if they differ. */
   readonly unexpected: { readonly expected: number | null; readonly found: number | null } | undefined;
 }
 
@@ -37,8 +37,7 @@ interface Frame {
 }
 
 /**
- * Lays out the output of `explain --full`. It has the election result, one section for each entry of `parts`, and notes
- * on how the protocol's current releases differ.
+ * Lays out the output of `explain --full`: the result, the details, and notes on how the real software differs today.
  */
 export function buildFullExplanationBlocks(
   { answer, parts, today, cutAfter, unexpected }: FullExplanationText,
@@ -76,10 +75,13 @@ export function buildFullExplanationBlocks(
   return blocks;
 }
 
-/** Maximum number of line ranges that are listed individually. */
+/** The maximum number of ranges of trace lines, such as "7-9", that are cited for one sentence. */
 const maxRanges = 12;
 
-/** Formats line numbers as ranges, such as "3, 7-9". With too many ranges, gives only the count, first and last. */
+/**
+ * Formats line numbers as ranges, such as "3, 7-9". If there are too many, gives only the number of lines and the first
+ * and last line.
+ */
 function formatLineRanges(lines: readonly number[], words: ProtocolMessages): string {
   const sorted = sortUnique(lines);
   const texts: string[] = [];

@@ -1,5 +1,6 @@
 /**
- * Lays out the default, short output of `explain` for protocols other than ZooKeeper, in the same form as ZooKeeper's.
+ * Lays out the default, short output of `explain` for protocols such as Raft. The layout matches the one for
+ * ZooKeeper's own election.
  */
 import type { ExplanationMessages } from "../../locales/en/explanation.ts";
 import type { TableMessages } from "../../locales/index.ts";
@@ -11,11 +12,11 @@ export interface ShortExplanationText {
   /** One paragraph per step, with the step's number. */
   readonly steps: readonly { readonly number: number; readonly sentences: readonly string[] }[];
   readonly others: readonly { readonly sids: readonly number[]; readonly text: string }[];
-  /** Closing notes, for example on how current releases differ. */
+  /** Closing notes, for example on how the real software differs today. */
   readonly notes: readonly string[];
-  /** The sentence that tells the user that the trace is truncated, if it is. */
+  /** The warning that the trace is truncated. Undefined for a complete trace. */
   readonly cut: string | undefined;
-  /** The expected and the actual leader. Undefined unless the scenario's expectation failed. */
+  /** The expected and the actual leader, if they differ. */
   readonly unexpected: { readonly expected: number | null; readonly found: number | null } | undefined;
   /** False if the run ends without a leader. */
   readonly isLed: boolean;

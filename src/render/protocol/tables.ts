@@ -1,4 +1,4 @@
-/** The layout of the message tables for all protocols except ZooKeeper's own: title, steps and result. */
+/** Lays out the detailed, step-by-step tables of a trace, for all protocols except ZooKeeper's own. */
 import type { ProtocolMessages } from "../../locales/en/other-protocols.ts";
 import type { TableMessages } from "../../locales/index.ts";
 import { sanitize, stripControlCharacters } from "../../text/sanitize.ts";
@@ -10,12 +10,11 @@ import { buildClusterTitleBlock, buildHeadingBlock } from "../headings.ts";
 import type { Block } from "../output-block-types.ts";
 import type { Symbols } from "../style.ts";
 
-/** The translated texts and symbols needed to lay out the tables of a protocol's messages. */
 interface Frame {
   readonly messages: TableMessages;
   readonly words: ProtocolMessages;
   readonly signs: Symbols;
-  /** The protocol's term for the elected server: leader, controller or master. */
+  /** What the protocol calls the elected server: leader, controller or master. */
   readonly office: string;
 }
 

@@ -25,10 +25,7 @@ export { type ScenarioFlags, type StepFlag, stepFlags };
 
 type Data = Record<string, unknown>;
 
-/**
- * One item of a scenario's `servers` list. `from` is the item's index in the input file. It is absent if a command-line
- * flag added the server.
- */
+/** One item of a scenario's `servers` list. `from` is its index in the input file, if it came from there. */
 interface ServerEntry {
   server: unknown;
   from?: number;
@@ -37,8 +34,7 @@ interface ServerEntry {
 /**
  * Applies command-line flags to the scenario `base`. Without `base`, builds a scenario from the flags alone.
  *
- * If a flag can change who wins the election, the fields `expect`, `title` and `source` are removed, because they
- * describe the original scenario. Errors in values that no flag overrides still point to the input file.
+ * A flag that can change the winner also removes `expect`, `title` and `source`, which would no longer be true.
  *
  * @throws {InputError} if a flag is malformed, or if neither `base` nor the flags define the servers
  */
@@ -64,8 +60,7 @@ export function applyFlags(base: Description | undefined, flags: ScenarioFlags):
   const setupSteps = base?.implied?.includes("steps") ? written.steps : undefined;
   const steps = setInitialLeader(data, values, base?.pods ? resetToPodOrder(data, pods, base.off) : setupSteps);
   setNetwork(data, values);
-  // A deployment file may list servers that have no container. Keep that information only if the flags change neither
-  // the servers nor how they start.
+  // Keep what a deployment file says about missing containers, unless flags change the servers or how they start.
   const keepsContainers = isOrdered && !values.servers;
   const notices = base?.notices?.filter(({ kind }) => keepsContainers || kind !== "external-servers");
   const lettered = findLetteredServers(
@@ -84,23 +79,21 @@ export function applyFlags(base: Description | undefined, flags: ScenarioFlags):
 }
 
 /**
- * Infers the number of servers when `--servers` is missing: from the number of `--zxid` or `--epoch` values, or else
- * from the sids in `--start` and `--partition`.
+ * Infers the number of servers if `--servers` is missing. For example, `--zxid 8,8,7` and `--start 1,2,3` both imply
+ * three.
  */
 function inferServerCount({ zxid = [], epoch = [], steps = [] }: FlagValues): number[] | undefined {
   const count = Math.max(zxid.length, epoch.length);
   if (count > 1) return [count];
   const named = steps.filter(({ flag }) => flag === "start" || flag === "partition").flatMap(({ given }) => given);
   const sids = new Set((named as (number | number[])[][]).flat(2));
-  // Infer the number of servers only if the flags name every sid from 1 to n. If they name only 2 and 3, it is unknown
-  // whether S1 exists.
+  // Require every sid from 1 to n. `--start 2,3` does not say whether S1 exists.
   return sids.size > 1 && sids.size === Math.max(...sids) ? [sids.size] : undefined;
 }
 
 /**
- * Recomputes how a scenario from a Kubernetes manifest starts, after flags may have changed its servers. Removes the
- * old leader and steps from `data`. If the pod start order `pods` is given, sets the leader that it implies and returns
- * the start steps.
+ * Recomputes how a Kubernetes scenario starts, because flags may have changed its servers. Removes the old leader and
+ * steps from `data`. Then sets the leader and returns the steps that follow from the start order `pods`, if given.
  */
 function resetToPodOrder(data: Data, pods: PodOrder | undefined, off: readonly unknown[] = []): unknown {
   delete data.leader;
@@ -120,8 +113,8 @@ function changesOutcome({ servers, zxid, epoch, observers, leader, down, steps, 
 }
 
 /**
- * Returns the servers that the `--servers` flag selects. A server that is also in the scenario file keeps its fields
- * from there. Without the flag, returns all servers of the file.
+ * Returns the servers that `--servers` selects, or all servers of the file if the flag is missing. Each server keeps
+ * the fields that it has in the file.
  */
 function chooseServers(written: unknown, flag: number[] | undefined): ServerEntry[] | undefined {
   const inFile: ServerEntry[] | undefined = Array.isArray(written)
@@ -200,12 +193,11 @@ function dropStaleAcceptedEpoch(server: Data, defaultEpoch: unknown): Data {
 }
 
 /**
- * Writes the initial leader and the steps from the command-line flags into the scenario `data`. Steps from flags
- * replace the steps in the file.
+ * Sets the initial leader and the steps of the scenario `data` from the flags. Steps from flags replace the steps in
+ * the file.
  *
- * @param setupSteps steps that the importer generated, such as a `fail` step for a server marked "down". These are
- * kept.
- * @returns one item per resulting step: the flag that produced it, or undefined for a generated step
+ * @param setupSteps generated steps that are kept, such as `fail` for a server that the input marks as down
+ * @returns for each step, the flag that produced it, or undefined for a generated step
  */
 function setInitialLeader(
   data: Data,
@@ -216,12 +208,11 @@ function setInitialLeader(
   const isStarted = (sid: unknown) => steps.some(({ step: { start } }) => Array.isArray(start) && start.includes(sid));
   const hadLeader = typeof data.leader === "number";
   if (leader !== undefined) data.leader = leader;
-  // Remove the file's initial leader if `--start` names that server. A server that has yet to start cannot already be
-  // leading.
+  // A server named in `--start` is not running yet, so it cannot be the initial leader.
   else if (isStarted(data.leader)) delete data.leader;
   const down = adaptSetupSteps(data, setupSteps, hadLeader);
-  // Check whether the scenario begins with a partition and has no leader. If so, the servers are started after the
-  // partition, so that they are separated from the beginning.
+  // A scenario without a leader may begin with a partition. The servers then start after it, so that they are separated
+  // from the beginning.
   const startsSplit = steps[0]?.flag === "partition" && typeof data.leader !== "number";
   if (startsSplit && !steps.some(({ flag }) => flag === "start")) {
     const starts =
@@ -235,15 +226,15 @@ function setInitialLeader(
 }
 
 /**
- * Adjusts the generated `start` step for a scenario that has an initial leader. The importer generates such a step if
- * the input marks servers as down or LOOKING. If `--leader` added the leader, all servers begin as running, so the step
- * is replaced with one that crashes the servers marked as down.
+ * Adapts a generated `start` step if the scenario has an initial leader, because its servers are already running.
+ *
+ * Example: the input marks S3 as down, which gives `start: [1, 2]`. With `--leader 1`, this becomes `fail: [3]`.
  */
 function adaptSetupSteps({ leader, servers }: Data, setupSteps: unknown, hadLeader: boolean): readonly Data[] {
   const steps = Array.isArray(setupSteps) ? setupSteps.filter(isMapping) : [];
   const start = steps.find((step) => Array.isArray(step.start))?.start;
   if (typeof leader !== "number" || !Array.isArray(start)) return steps;
-  // The leader is already running, so remove it from the servers that start as LOOKING.
+  // The leader is already running, so do not start it.
   if (hadLeader) {
     const others = start.filter((sid) => sid !== leader);
     return steps.flatMap((step) => (step.start !== start ? [step] : others.length > 0 ? [{ start: others }] : []));
@@ -255,15 +246,14 @@ function sidsIn(servers: unknown): unknown[] {
   return Array.isArray(servers) ? servers.map((server) => (isMapping(server) ? server.sid : undefined)) : [];
 }
 
-/** A step, and the flag that produced it. */
 interface StepWithFlag {
   readonly flag: StepFlag["flag"];
   readonly step: Data;
 }
 
 /**
- * Converts flags such as `--start` and `--fail` to scenario steps, in command-line order. The exception is a `--start`
- * after the first `--fail`, which is moved before that `--fail`.
+ * Converts flags such as `--start` and `--fail` to scenario steps, in command-line order. One exception: `--start`
+ * always comes before the first `--fail`.
  */
 function stepsOf(values: readonly StepValue[]): StepWithFlag[] {
   const firstFailure = values.findIndex(({ flag }) => flag === "fail");
@@ -279,10 +269,7 @@ function setNetwork(data: Data, { latency, loss, seed }: FlagValues): void {
   if (given.length > 0 && isMapping(written)) data.network = { ...written, ...Object.fromEntries(given) };
 }
 
-/**
- * Returns the flag that supplied the scenario value at `path`, so that an error can point to it. Returns undefined if
- * no flag did.
- */
+/** Returns the flag that set the scenario value at `path`, if any, for use in an error message. */
 function locateInFlags(
   values: FlagValues,
   steps: readonly (StepWithFlag | undefined)[],
@@ -314,8 +301,8 @@ function locateInFlags(
 }
 
 /**
- * Returns where the scenario value at `path` is in the input file. `--servers` can reorder the servers, so a server's
- * index in `path` is first mapped back to its index in the file.
+ * Returns the position in the input file of the scenario value at `path`. This also works after `--servers` has
+ * reordered the servers.
  */
 function locateInFile(
   base: Description | undefined,

@@ -4,8 +4,8 @@ import type { Cluster, Step } from "../model/cluster.ts";
 import type { ScenarioFlags, StepFlag } from "./apply-flags.ts";
 
 /**
- * Returns flags for the cluster's servers, zxids, epochs, observers, initial leader, network and steps. Other settings
- * are omitted. Returns undefined if a step or a per-link setting cannot be expressed as a flag.
+ * Converts a cluster to command-line flags, leaving out settings such as weights and timing. Returns undefined if the
+ * cluster has slow or cut links, or a step that no flag can express.
  */
 export function flagsFromCluster({ servers, leader, steps, network }: Cluster): ScenarioFlags | undefined {
   const sids = servers.map(({ sid }) => sid);

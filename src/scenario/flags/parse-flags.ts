@@ -17,7 +17,7 @@ import { parseNumberWithUnit } from "../values/units.ts";
  */
 export const stepFlags = ["start", "fail", "restart", "pause", "resume", "wipe", "partition", "heal", "write"] as const;
 
-/** A step flag and its unparsed value, such as `--fail 3,5`. */
+/** A flag that adds a scenario step, with its unparsed value. Example: `--fail 3,5`. */
 export interface StepFlag {
   readonly flag: (typeof stepFlags)[number];
   readonly text: string;
@@ -57,9 +57,7 @@ export interface StepValue {
   readonly given: readonly unknown[];
 }
 
-/**
- * The parsed values of the flags that describe a scenario. The schema checks later that the numbers are within limits.
- */
+/** The parsed values of the flags that describe a scenario. Their limits are checked later. */
 export interface FlagValues {
   /** `--servers`: the sids, or the number of servers if the array has only one element. */
   servers?: number[];
@@ -148,8 +146,8 @@ export function parseFlags(flags: ScenarioFlags): FlagValues {
 }
 
 /**
- * Parses the value of a flag such as `--start` or `--fail` into one argument per scenario step. Returns undefined if
- * the value is malformed.
+ * Parses the value of a flag such as `--start` into one item per scenario step: `1+2,3` gives `[[1, 2], [3]]`. Returns
+ * undefined if the value is malformed.
  */
 export function parseStepFlag(flag: StepFlag["flag"], written: string): unknown[] | undefined {
   const text = normalizeFlagValue(flag, written);
@@ -161,7 +159,7 @@ export function toAsciiPunctuation(written: string): string {
   return written.normalize("NFKC").replaceAll("、", ",").trim();
 }
 
-/** Normalizes the accepted spellings of a flag's value (spaces, brackets, server names, units) to one compact form. */
+/** Rewrites a flag's value in its standard form. For example, `[S3, S5]` becomes `3,5`. */
 function normalizeFlagValue(name: string, written: string): string {
   const text = toAsciiPunctuation(written)
     // Remove the brackets of a YAML or JSON list, so that `[3, 5]` is accepted.
@@ -169,8 +167,7 @@ function normalizeFlagValue(name: string, written: string): string {
     .trim()
     .replace(/\s*([,+/])\s*/g, "$1")
     .replace(/(?<=\d)\s*-\s*(?=\d)/g, "-");
-  // The value of `--zxid` may be a list of votes pasted from an article, such as `(1,8) (2,9)`. Insert the missing
-  // commas.
+  // Accept votes pasted from an article, such as `(1,8) (2,9)`, by inserting the missing commas.
   if (name === "zxid") {
     const apart = text.replace(/(?<=[)>⟩])\s*(?=[(<⟨])/g, ",");
     const whole = apart.replace(/[(<⟨][^()<>⟨⟩]*[)>⟩]/g, (numbers) => numbers.replace(/[\s,]+/g, ","));
@@ -191,8 +188,8 @@ function normalizeFlagValue(name: string, written: string): string {
     // Accept a partition written as `S1 S2 | S3`, because the program's own output uses that form.
     .replace(/\s*\|\s*/g, "/")
     .replace(/\s+/g, ",");
-  // Expand ranges such as `1-3`, except for `--start`. There, a range could mean that the servers start together or one
-  // after another.
+  // Expand ranges such as `1-3`. `--start 1-3` is not accepted, because it could mean "together" or "one after
+  // another".
   return name === "start" ? sids : expandRanges(sids);
 }
 

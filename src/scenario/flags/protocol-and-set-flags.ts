@@ -20,8 +20,8 @@ const timing = "timing";
 const release = "release";
 
 /**
- * Sets the scenario's protocol. If the protocol changes, the fields `expect` and `source` are removed, because they
- * describe the result under the original protocol.
+ * Sets the scenario's protocol. Changing it also removes `expect` and `source`, which apply only to the original
+ * protocol.
  */
 export function applyProtocol(base: Description, protocol: string): Description {
   if (!isMapping(base.data)) return base;
@@ -48,7 +48,7 @@ export function applySettings(base: Description, texts: readonly string[], parts
 }
 
 /**
- * Returns the `--set` values that are protocol options, each with the protocol it belongs to.
+ * Returns the protocol options among the `--set` values, such as `raft.preVote`.
  *
  * @throws {InputError} if a setting is malformed or names a field that cannot be set
  */
@@ -106,10 +106,7 @@ function withValueAt(data: unknown, [key, ...rest]: Path, value: unknown): unkno
   return { ...object, [key]: withValueAt(within, rest, value) };
 }
 
-/**
- * Returns the `--set` flag to name in an error about the scenario value at `path`. This is the last flag that sets the
- * value itself, an object around it, or a field inside it.
- */
+/** Returns the last `--set` flag that affects the scenario value at `path`, for use in an error message. */
 function locateInSettings(
   settings: readonly Setting[],
   path: Path,

@@ -1,6 +1,5 @@
 import type { ScenarioFlags } from "./parse-flags.ts";
 
-/** The values of `--protocol` and `--set`. */
 interface ProtocolFlags {
   readonly protocol?: string | undefined;
   readonly set?: readonly string[] | undefined;

@@ -12,20 +12,14 @@ export function builtinScenarios(): { name: string; title: LocalizedText; text: 
   });
 }
 
-/**
- * Returns the unvalidated data of the built-in scenario `name`, or undefined if there is none. Errors in it show the
- * scenario's name in place of a file name.
- */
+/** Returns the built-in scenario `name`, not yet validated, or undefined if there is none. */
 export function builtinDescription(name: string): Description | undefined {
   const found = scenarios.find((scenario) => scenario.name === name);
   if (!found) return undefined;
   return { data: found.description, faults: [], place: (path) => ({ file: name, ...pathToLocation(path) }) };
 }
 
-/**
- * The scenarios recommended to new users. They show who wins, why a leader stays, why a majority is needed, and what
- * happens to writes.
- */
+/** The built-in scenarios that are recommended to new users. */
 export const starterScenarios: readonly string[] = [
   "five-server-restart",
   "five-server-cold-start",

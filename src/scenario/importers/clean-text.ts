@@ -7,8 +7,8 @@ const bullets = /^([^\S\n]*)[•·▪◦‣●–—](?=\s)/gm;
 const zshEndOfLineMark = /(?<=[}\]])%(?=\s*$)/;
 
 /**
- * Removes copy-and-paste artifacts, and replaces Unicode spaces before a value with the ASCII spaces that YAML needs.
- * The length does not change, so offsets stay valid.
+ * Cleans up text that was copied and pasted. For example, Unicode spaces become the ASCII spaces that YAML needs. The
+ * length does not change, so offsets stay valid.
  */
 export function cleanText(text: string): string {
   return stripPasteArtifacts(text)

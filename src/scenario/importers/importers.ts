@@ -79,26 +79,23 @@ function readListWithProse(text: string, file: string, original: string): Descri
   const read = (input: string) => readProseWithList(withWholeRows(input, file), file, readList);
   const description = read(text);
   if (!description) return undefined;
-  // If the input has a Markdown code block, parse it again with the text around the block included. `cleanText` removed
-  // that text, but it may contain sentences about the servers.
+  // `cleanText` removed the text around a Markdown code block. That text may describe the servers, so try again with it
+  // included.
   const unfenced = original.replace(fences, (line) => " ".repeat(line.length));
   return unfenced === original ? description : (read(cleanText(unfenced)) ?? description);
 }
 
 const fences = /^[^\S\n]*(?:```|~~~).*/gm;
 
-/**
- * If the text is a table whose quoted cells contain line breaks, joins each row onto one line. Returns other text
- * unchanged.
- */
+/** Joins table rows that span several lines because a quoted cell contains a line break. */
 function withWholeRows(text: string, file: string): string {
   const joined = joinQuotedLines(text);
   return joined !== text && readTable(joined, file) ? joined : text;
 }
 
 /**
- * Reads a table of servers. Throws an InputError if the text around the table has a sentence that could change the
- * scenario, so that the sentence is not silently ignored.
+ * Reads a table of servers. Throws an InputError if the text around the table could change the scenario, rather than
+ * ignoring that text.
  */
 function tableIn(text: string, file: string): Description | undefined {
   const table = readTable(text, file);
@@ -107,16 +104,15 @@ function tableIn(text: string, file: string): Description | undefined {
 }
 
 /**
- * Throws the error for input that exceeds the size limit. If the input starts like a log or another known non-scenario,
- * the error says so. Only the start is checked, because the regular expressions could overflow the stack on the whole
- * input.
+ * Throws the error for input that is too long. If the input is recognizable, for example as a log, the error says that
+ * instead. Only the start is examined, because a regular expression could overflow the stack on the whole input.
  */
 function rejectTooLong(text: string, file: string): never {
   const fault = detectUnsupportedInput(cleanText(text.slice(0, 10_000))) ?? (["tooLong", maxLength] as const);
   throw new InputError([{ file, fault }]);
 }
 
-/** Rejects binary data, invalid UTF-8, and known kinds of text that are not scenarios. */
+/** Rejects binary data, invalid UTF-8, and text that is clearly not a scenario, such as a log. */
 function rejectUnsupported(text: string, file: string): undefined {
   const reject = (...fault: ErrorCode): never => {
     throw new InputError([{ file, fault }]);
@@ -124,7 +120,6 @@ function rejectUnsupported(text: string, file: string): undefined {
   const other = detectUnsupportedInput(text);
   if (other) reject(...other);
   const unreadable = text.indexOf("\ufffd");
-  // Reject the input as binary if it has both undecodable bytes and NUL characters.
   if (unreadable !== -1 && text.slice(0, 1000).includes("\0")) reject("notText");
   if (unreadable !== -1) {
     throw new InputError([{ file, ...positionAt(text, unreadable), fault: ["notUtf8"] }]);

@@ -4,7 +4,7 @@ import type { End } from "../algorithm/log.ts";
 
 /** The answer that one or more voters gave to a candidate. */
 export interface Answer {
-  /** The sids of the voters that gave this same answer to the candidate. */
+  /** The voters that gave this answer. */
   readonly sids: readonly number[];
   readonly why: BallotReason;
   /** The term and index of the last entry in the voter's log. */
@@ -23,17 +23,17 @@ export interface Entries {
   readonly term: number;
 }
 
-/** A network that is too slow for elections: its longest round trip and the election timeout range, in ms. */
+/**
+ * A network that is too slow for elections. `roundTrip` is the longest time for a request and its reply. `timeout` is
+ * the range of the election timeout. Both are in ms.
+ */
 export interface Slow {
   readonly roundTrip: number;
   readonly timeout: readonly [min: number, max: number];
 }
 
 export type RaftFact =
-  /**
-   * Server `leader` won the election. `ms` is the time from the start of the scenario step until its election timeout
-   * expired.
-   */
+  /** Server `leader` won the election. Its election timeout expired `ms` milliseconds after the scenario step began. */
   | {
       readonly kind: "leads";
       readonly leader: number;
@@ -44,7 +44,9 @@ export type RaftFact =
       readonly end: End;
       /** True if the winner was the first candidate in this scenario step. */
       readonly first: boolean;
-      /** The candidates before the winner that were refused votes because their logs were behind. */
+      /**
+       * The servers that asked for votes before the winner did, but were refused because their logs were out of date.
+       */
       readonly behind: readonly number[];
       /** Number of earlier terms that ended in a split vote. */
       readonly split: number;
@@ -74,8 +76,8 @@ export type RaftFact =
       readonly of: number;
     }
   /**
-   * The election produced no lasting leader. `won` counts the terms whose winner was replaced by a later term. `slow`
-   * is set if the network is so slow that an election timeout can expire within one round trip.
+   * No server stayed leader. `won` counts the election winners that were later replaced. `slow` is set if the network
+   * is too slow for elections.
    */
   | {
       readonly kind: "no-winner";
@@ -107,7 +109,7 @@ export type RaftFact =
       readonly sid: number;
       readonly term: number;
       readonly pre: boolean;
-      /** True if the candidacy follows a successful pre-vote. */
+      /** True if the server won a pre-vote (a trial election) before it became a candidate. */
       readonly encouraged: boolean;
       readonly ms: number;
       readonly end: End;
@@ -132,21 +134,18 @@ export type RaftFact =
       readonly unanswered: boolean;
       readonly need: number;
     }
-  /** A candidate's vote requests, sent in an earlier scenario step, arrived only in the current step. */
+  /** A candidate's vote requests were delayed: they arrived in a later scenario step. */
   | {
       readonly kind: "late";
       readonly candidate: number;
       readonly pre: boolean;
       readonly first: number;
       readonly last: number;
-      /**
-       * The voters that granted their vote when the candidate's delayed requests arrived. Only the candidate's latest
-       * request is considered. `no` lists the refusals.
-       */
+      /** The voters that granted the candidate's latest request. `no` lists the voters that refused it. */
       readonly yes: readonly number[];
       readonly no: readonly Answer[];
     }
-  /** A candidate that requested its votes in an earlier scenario step reached a majority in the current step. */
+  /** A candidate won with delayed votes, which it had requested in an earlier scenario step. */
   | {
       readonly kind: "won-late";
       readonly sid: number;
@@ -167,7 +166,10 @@ export type RaftFact =
       readonly term: number;
       readonly index: number;
       readonly commits: number | undefined;
-      /** If the new leader's no-op entry is committed only in a later scenario step, that step's number (from 1). */
+      /**
+       * The scenario step (from 1) in which the leader's no-op entry is committed. Set only if the commit is delayed to
+       * a later step.
+       */
       readonly later?: number;
       readonly on: readonly number[];
       readonly of: number;
@@ -180,9 +182,12 @@ export type RaftFact =
       readonly on: readonly number[];
       readonly of: number;
       readonly need: number;
-      /** Whether the written log entries were committed during the scenario step in which they were written. */
+      /** Whether the entries were written and committed in the same scenario step. */
       readonly committed: boolean;
-      /** If the written log entries are committed only in a later scenario step, that step's number (from 1). */
+      /**
+       * The scenario step (from 1) in which the entries are committed. Set only if the commit is delayed to a later
+       * step.
+       */
       readonly later?: number;
     }
   /** Clients wrote while there was no leader to accept the write. */
@@ -193,10 +198,7 @@ export type RaftFact =
       readonly sids: readonly number[];
       readonly entries: Entries;
       readonly leader: number;
-      /**
-       * The servers whose disks were wiped earlier in the scenario. If there are any, even committed log entries may
-       * have been discarded.
-       */
+      /** The servers whose disks were wiped earlier. After a wipe, even committed entries can be lost. */
       readonly wiped?: readonly number[];
     }
   | { readonly kind: "quiet"; readonly leader: number | undefined; readonly term: number }
@@ -208,8 +210,8 @@ export type RaftFact =
       readonly term: number;
     }
   /**
-   * Leader `sid` resumed after a pause, but had been replaced by the servers in `beside`. It kept acting as leader for
-   * `ms` milliseconds, until it saw the higher term.
+   * Leader `sid` was replaced while it was paused. After resuming, it kept acting as leader for `ms` milliseconds.
+   * `beside` lists the other leaders during that time.
    */
   | {
       readonly kind: "led-on";
@@ -218,7 +220,7 @@ export type RaftFact =
       readonly beside: readonly number[];
       readonly ms: number;
     }
-  /** A server is not the leader because it is down. Its sid is in the `label` of the explanation entry. */
+  /** The server is not the leader because it is down. The explanation entry's `label` holds its sid. */
   | { readonly kind: "down" }
   /** The server was down during the election, but is running now. */
   | { readonly kind: "not-up"; readonly leader: number }
@@ -239,7 +241,7 @@ export type RaftFact =
   | { readonly kind: "follows"; readonly leader: number }
   | { readonly kind: "contrast" }
   | { readonly kind: "contrast-none" }
-  /** A closing note of the explanation, about the use of pre-vote in current Raft implementations. */
+  /** A closing note on how current Raft implementations use pre-vote. */
   | { readonly kind: "pre-vote-today"; readonly preVote: boolean }
   | { readonly kind: "left-out" };
 

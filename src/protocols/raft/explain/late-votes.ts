@@ -6,8 +6,8 @@ import { groupRefusals } from "./candidacies.ts";
 import type { LateFact, WonLateFact } from "./explanation-types.ts";
 
 /**
- * Finds vote requests that were sent in an earlier scenario step but are answered only in the given step, because the
- * voter was unreachable or paused.
+ * Finds the delayed vote requests that are answered in `step`. They were sent in an earlier step, while the voter was
+ * unreachable or paused.
  */
 export function findLateRequests(step: Step): Statement<LateFact>[] {
   const own = new Set(step.candidacies.flatMap(({ ballots }) => ballots.map(({ line }) => line)));
@@ -28,10 +28,7 @@ export function findLateRequests(step: Step): Statement<LateFact>[] {
   });
 }
 
-/**
- * Returns an explanation entry for each candidate that requested its votes in an earlier scenario step and reaches a
- * majority in the given step.
- */
+/** Explains each election that a candidate wins in `step` with votes that it requested in an earlier step. */
 export function buildLateWinFacts(step: Step, story: RaftRun): Statement<WonLateFact>[] {
   return findLateWins(step).map(({ event, line }): Statement<WonLateFact> => {
     const { sid, term, votes } = event;
@@ -39,7 +36,7 @@ export function buildLateWinFacts(step: Step, story: RaftRun): Statement<WonLate
   });
 }
 
-/** Finds the elections won in the given scenario step by candidates that requested their votes in an earlier step. */
+/** Finds the elections that are won in `step` but began in an earlier step. */
 export function findLateWins(step: Step): Occurrence<RaftEventOf<"won">>[] {
   return eventsOfType(step, "won").filter(({ line }) => !step.candidacies.some(({ won }) => won?.line === line));
 }

@@ -16,10 +16,7 @@ import type { RaftFact } from "./explanation-types.ts";
 
 type RaftStatement = Statement<RaftFact>;
 
-/**
- * Returns the sentences of the explanation about Raft log entries in one scenario step: which were appended, replicated
- * and discarded.
- */
+/** Explains which Raft log entries were appended, replicated and discarded in one scenario step. */
 export function buildLogFacts(step: Step, story: RaftRun): RaftStatement[] {
   return [
     ...rejectedWriteFacts(step),
@@ -81,8 +78,8 @@ function appendFacts(step: Step, story: RaftRun): RaftStatement[] {
 }
 
 /**
- * Returns the number (from 1) of the first later scenario step in which any server commits the given log entry, or
- * undefined if none does.
+ * Finds the first scenario step after `step` in which a server commits the log entry. Returns the step's number (from
+ * 1), if there is one.
  */
 function committedAfter(step: Step, { index, term }: End, { steps }: RaftRun): number | undefined {
   const later = steps.slice(steps.indexOf(step) + 1);
@@ -121,17 +118,13 @@ function discardFacts(step: Step, story: RaftRun): RaftStatement[] {
   });
 }
 
-/** Returns the sids of the servers whose disks were wiped before the given scenario step. */
 function wipedBefore(step: Step, { steps }: RaftRun): number[] {
   const earlier = steps.slice(0, steps.indexOf(step)).flatMap(({ events }) => events);
   const wiped = earlier.flatMap(({ event }) => (event.type === "step" ? parseSidList(event.action["wipe"]) : []));
   return sortUnique(wiped);
 }
 
-/**
- * Returns an explanation entry about the lagging servers that caught up in this scenario step. A server is lagging if
- * it lacked log entries that the leader already had before the step.
- */
+/** Explains which servers were behind the leader's log before `step`, and caught up during it. */
 function catchUpFacts(step: Step, { voters, learners }: RaftRun): RaftStatement[] {
   const [leader] = step.leaders;
   const log = leader && step.after.get(leader.sid)?.log;

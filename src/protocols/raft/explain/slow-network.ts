@@ -6,8 +6,8 @@ import type { Slow } from "./explanation-types.ts";
 const network = v.looseObject({ latency: v.union([v.number(), v.tuple([v.number(), v.number()])]) });
 
 /**
- * Detects a network so slow that an election timeout can expire before the votes arrive. Raft requires the broadcast
- * time to be far below the election timeout (Raft paper §5.6).
+ * Detects a network so slow that an election timeout can expire before the votes arrive. Raft needs messages to be much
+ * faster than that timeout (Raft paper §5.6).
  */
 export function detectSlowNetwork({ cluster }: RaftTrace["header"]): Slow | undefined {
   const given = v.safeParse(network, cluster["network"]);

@@ -13,27 +13,23 @@ import {
   wipeLogs,
 } from "./analyze-run.ts";
 
-/** Raft log entries that no leader has committed yet: those in `log` from index `first` onwards. */
+/** The last entries of a Raft log, from index `first` on, which are not committed yet. */
 interface UncommittedEntries {
   readonly log: Log;
   readonly first: number;
-  /** The term of the leader that was responsible for committing the entries. */
+  /** The term of the leader that should have committed the entries. */
   readonly term: number;
 }
 
-/**
- * The longest Raft log that is known to be committed, so every later leader must contain it. `term` is the term in
- * which this became known.
- */
+/** The log entries committed so far, which every later leader must have. `term` is the term of the last commit. */
 interface CommittedLog {
   readonly log: Log;
   readonly term: number;
 }
 
 /**
- * Determines what happened to the log entries that were uncommitted when their leader was lost. A later leader either
- * commits or overwrites them (Raft paper §5.4). Entries in the servers' initial logs are considered only if the
- * scenario has an initial leader.
+ * Finds out whether the writes that a leader left uncommitted were kept or lost. A later leader either commits or
+ * overwrites them (Raft paper §5.4). The initial logs are checked only if the scenario starts with a leader.
  */
 export function writeOutcomeOf(trace: RaftTrace): Summary["write"] {
   const begun = initialEntries(trace);
@@ -72,8 +68,7 @@ export function writeOutcomeOf(trace: RaftTrace): Summary["write"] {
   }
   const { leader } = trace.result ?? {};
   const last = typeof leader === "number" ? members.get(leader) : undefined;
-  // Treat the final leader's log as committed. It will replace all other logs, even if the run ends before that
-  // happens.
+  // Treat the final leader's log as committed, because all servers would copy it if the run continued.
   if (last) decided = last;
   judge();
   if (kept && lost) return "split";
@@ -83,8 +78,8 @@ export function writeOutcomeOf(trace: RaftTrace): Summary["write"] {
 }
 
 /**
- * Returns the uncommitted (`pending`) and committed (`decided`) log entries before the first scenario step. Both are
- * empty without an initial leader, because it is then unknown which entries are committed.
+ * Splits the servers' initial log entries into uncommitted (`pending`) and committed (`decided`). That is known only if
+ * the scenario starts with a leader; otherwise both are empty.
  */
 function initialEntries({ header, events }: RaftTrace): { pending: UncommittedEntries[]; decided: CommittedLog } {
   const { leader, servers } = header.cluster;
@@ -110,9 +105,8 @@ function isWipe(event: RaftTrace["events"][number]): boolean {
 }
 
 /**
- * Determines whether uncommitted log entries were kept or lost, by comparing them with the committed log `decided`.
- * Entries count as kept or lost only if `decided` was committed in a later term. The returned `rest` holds the entries
- * that are still undecided.
+ * Checks whether a later leader kept or overwrote uncommitted log entries. `decided` is the log committed so far.
+ * `rest` returns the entries whose outcome is still open.
  */
 function classifyPending(
   { log, first, term }: UncommittedEntries,

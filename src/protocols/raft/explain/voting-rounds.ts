@@ -4,35 +4,32 @@ import type { AnyEvent } from "../../../trace/format/protocol-events.ts";
 import type { Occurrence } from "../../../trace/view/event-position.ts";
 import type { Candidacy, RaftRun, Step } from "./analyze-run.ts";
 
-/** One round of voting in Raft: the candidacies for one term, or the pre-votes that precede that term. */
+/** One round of voting: all candidates that ask for votes (or pre-votes) for the same term. */
 export interface Round {
   readonly term: number;
   readonly pre: boolean;
   readonly candidacies: readonly Candidacy[];
 }
 
-/** Consecutive terms without a winner, which are summarized instead of being described individually. */
+/** Consecutive terms without a winner. The output shows one summary for all of them. */
 export interface RepeatedFailedTerms {
   readonly rounds: readonly Round[];
   readonly pre: boolean;
   readonly first: number;
   readonly last: number;
   readonly candidates: readonly number[];
-  /** True if no candidate in these failed terms received answers from a majority. */
+  /** True if none of the candidates got replies from a majority of the voters. */
   readonly unanswered: boolean;
   readonly lines: readonly number[];
 }
 
-/**
- * If more rounds of voting than this fail in a row, only the first few are described individually and the others are
- * summarized.
- */
+/** If more voting rounds than this fail in a row, the output summarizes them. */
 const maxFailedRounds = 4;
 const shownFailedRounds = 2;
 
 /**
- * Groups the candidacies of a scenario step into rounds of voting. A long series of failed rounds is split into the
- * first few (`shown`), a summary of the similar ones that follow (`likewise`), and the remaining rounds (`rest`).
+ * Returns the voting rounds of a scenario step. If many rounds fail in a row, the middle ones are replaced by the
+ * summary `likewise`. `shown` has the rounds before that summary, and `rest` those after it.
  */
 export function roundsOf(
   step: Step,
@@ -55,8 +52,8 @@ export function roundsOf(
 }
 
 /**
- * Groups candidacies into rounds of voting, by term. A server can ask for pre-votes for the same term repeatedly; its
- * nth attempt goes into the nth round for that term.
+ * Groups the candidates' attempts into voting rounds by term. If a server repeats its pre-vote for a term, that is a
+ * new round.
  */
 function groupIntoRounds(candidacies: readonly Candidacy[]): Round[] {
   const rounds = new Map<string, Round & { readonly candidacies: Candidacy[] }>();

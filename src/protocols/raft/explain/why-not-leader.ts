@@ -5,7 +5,10 @@ import type { RaftFact } from "./explanation-types.ts";
 
 type Labelled = Statement<RaftFact> & { readonly label: string };
 
-/** Explains why each other server is not the leader. Returns nothing if the run ends without a leader. */
+/**
+ * Explains, for every server except the final leader, why it does not lead. Returns nothing if there is no final
+ * leader.
+ */
 export function explainLosses({ result }: RaftTrace, story: RaftRun): Labelled[] {
   const last = story.steps.at(-1);
   const leader = result?.leader;
@@ -33,8 +36,7 @@ function explainLoss(
   if (!step) return told({ kind: "follows", leader });
   const then = step.after.get(sid);
   if (then?.state === "LEADING") {
-    // This server still considered itself leader after the election, and stepped down in a later scenario step. Find
-    // the first higher term that it learned of.
+    // This old leader missed the election and stepped down later. Find the moment at which it saw a higher term.
     const [heard] = story.steps.flatMap((one) =>
       eventsOfType(one, "term").filter(({ event }) => event.sid === sid && event.was === then.term),
     );
@@ -64,8 +66,8 @@ function explainLoss(
 }
 
 /**
- * Whether two servers were on the same side of a network partition, with neither paused, at the end of the scenario
- * step `until`.
+ * Whether two servers are on the same side of a network partition at the end of step `until`. False if one of them is
+ * paused.
  */
 function areOnSameSide(one: number, other: number, until: Step, story: RaftRun): boolean {
   const begins = story.steps.filter(({ from }) => from <= until.from).map(({ events }) => events[0]?.event);

@@ -25,7 +25,6 @@ const schema = objectSchema(["objectSuchAs", "{ electionTimeout: [150, 300], hea
   ),
 });
 
-/** Returns a scenario's Raft options with the defaults filled in. */
 export function optionsOf(data: unknown): RaftOptions {
   return { ...defaults, ...(data as Partial<RaftOptions> | undefined) };
 }

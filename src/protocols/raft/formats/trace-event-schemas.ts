@@ -12,7 +12,6 @@ const logEnd = {
   lastLogIndex: nonNegativeInteger("index of that entry"),
 };
 
-/** Schemas of Raft's trace events. */
 export const schemas = [
   v.looseObject({
     type: v.literal("candidate"),

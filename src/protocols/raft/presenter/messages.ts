@@ -2,5 +2,4 @@ import { createMessageLookup } from "../../../locales/languages.ts";
 import * as en from "./en/index.ts";
 import * as zhCN from "./zh-CN/index.ts";
 
-/** Returns Raft's messages in the given language. */
 export const messagesOf = createMessageLookup({ en, "zh-CN": zhCN });

@@ -54,17 +54,13 @@ function stepBlocks(context: Context): Block[] {
     ...stepDownLines(context),
     ...lateLines(context),
   ];
-  // Sort chronologically.
   told.sort((a, b) => a.line - b.line);
   const first = story.steps.find((one) => one.candidacies.length > 0 || changedLogs(one).length > 0);
   const legend: Block[] = step === first ? [{ kind: "line", text: texts.legend, tone: "quiet" }] : [];
   return [...legend, ...told.flatMap(({ blocks }) => blocks), ...replicationBlocks(context), ...endBlocks(context)];
 }
 
-/**
- * Blocks of output, such as tables, about one event. `line` is the event's trace line, used to sort the output
- * chronologically.
- */
+/** The output about one event, with the event's trace line for sorting. */
 interface PositionedBlocks {
   readonly line: number;
   readonly blocks: readonly Block[];
@@ -85,10 +81,7 @@ function roundBlocks(round: Round, context: Context): Block[] {
   ];
 }
 
-/**
- * Returns the note printed next to the heading of a round of voting. The note says what started the round: a server's
- * election timeout (with its time) or a successful pre-vote.
- */
+/** Returns a note on what started a voting round: a server's election timeout, or a successful pre-vote. */
 function noteOf({ candidacies }: Round, { step, texts }: Context): string {
   const [first] = candidacies;
   if (!first) return "";
@@ -148,10 +141,7 @@ function repeatedTermsBlock(
   return { kind: "line", text: texts.likewise(pre, first, last, candidates, unanswered, story.majority) };
 }
 
-/**
- * Describes the vote requests that were sent in earlier scenario steps but are answered, or win the election, only in
- * the current step.
- */
+/** Describes delayed vote requests, which were sent in an earlier scenario step, and the elections won with them. */
 function lateLines({ step, story, texts }: Context): PositionedBlocks[] {
   const said = [
     ...findLateRequests(step).map(({ fact, lines }) => ({ text: texts.late(fact), lines })),
@@ -238,7 +228,9 @@ function stepDownLines({ step, texts }: Context): PositionedBlocks[] {
   });
 }
 
-/** Describes who leads at the end of the scenario step, and any replaced leaders that still believe that they lead. */
+/**
+ * Describes who leads at the end of the scenario step, including old leaders that do not know that they were replaced.
+ */
 function endBlocks({ step, story, texts }: Context): Block[] {
   const said: string[] = [];
   const [leader, ...stale] = step.leaders;

@@ -16,7 +16,6 @@ import {
   type ViewEvent,
 } from "./types.ts";
 
-/** A replica's new state and its effects after one input. */
 interface ReplicaStep {
   readonly replica: Replica;
   readonly effects: readonly RaceEffect[];
@@ -24,10 +23,7 @@ interface ReplicaStep {
 
 type Role = RaceRoleEvent["to"];
 
-/**
- * Returns the server's role in partition 1. The trace reports this role as the server's state, and ignores its roles in
- * other partitions.
- */
+/** Returns the server's role in partition 1. The trace uses only this partition for the server's state. */
 export function roleOf({ up, sid, leaders }: Replica): Role | "DOWN" {
   if (!up) return "DOWN";
   const [first = null] = leaders;
@@ -35,7 +31,6 @@ export function roleOf({ up, sid, leaders }: Replica): Role | "DOWN" {
   return first === sid ? "LEADING" : "FOLLOWING";
 }
 
-/** Handles one input and returns the replica's new state and effects. */
 export function replicaStep(replica: Replica, input: Input<RaceMessage>): ReplicaStep {
   if (input.kind === "initial-leader") return withLeader(replica, input.leader, input.up);
   const step = clientStep(replica.client, input);
@@ -85,8 +80,8 @@ function onReply(draft: Draft, reply: Reply): void {
       sendRequest(draft, readRequest(draft, partition));
       break;
     case "failed":
-      // If the create request failed, read the leader znode to learn which server won. If a read request failed, the
-      // znode has been deleted again, so try to create it.
+      // A failed create means that the znode exists, so read it to find the leader. A failed read means that the znode
+      // was deleted, so try to create it.
       sendRequest(draft, reply.request === "create" ? readRequest(draft, partition) : createRequest(draft, partition));
       break;
     case "znode":
@@ -105,7 +100,7 @@ function onReply(draft: Draft, reply: Reply): void {
   }
 }
 
-/** Records `leader` as the partition's leader in this replica's view, and emits the resulting events. */
+/** Records whom this replica now considers the partition's leader, and emits trace events for the change. */
 function setLeader(draft: Draft, partition: number, leader: number | null, why: ViewEvent["why"]): void {
   const { replica } = draft;
   if (replica.leaders[partition - 1] === leader) return;

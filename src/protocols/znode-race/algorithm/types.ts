@@ -31,22 +31,20 @@ export interface Service {
 
 export type RaceState = Replica | Service;
 
-/** A replica changed its view of who leads a partition. Partitions are numbered from 1. */
+/** A replica's belief about who leads a partition changed. Partitions are numbered from 1. */
 export interface ViewEvent {
   readonly type: "view";
   readonly sid: number;
   readonly partition: number;
   readonly leader: number | null;
   /**
-   * Why the replica's view of the partition's leader changed: it created the znode, read the znode, had its watch fire,
-   * or lost its session.
+   * What made the replica change its belief: it created or read the leader znode, its watch fired, or its session
+   * expired.
    */
   readonly why: "created" | "read" | "watch" | "session-expired";
 }
 
-/**
- * A trace event with the number of watches that are set in ZooKeeper. It is emitted at the start of each scenario step.
- */
+/** Reports the number of watches in ZooKeeper at the start of each scenario step. */
 export interface WatchCountEvent {
   readonly type: "holds";
   readonly watches: number;

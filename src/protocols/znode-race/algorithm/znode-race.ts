@@ -58,8 +58,7 @@ export const znodeRace: Protocol<RaceState, RaceMessage, RaceEvent, RaceOptions>
     return sessionTimeout + 2 * pingIntervalMs(sessionTimeout);
   },
   outcome,
-  // Tests whether the cluster is idle for good. Stable sessions are enough for that, because replicas only wait for
-  // replies and watches.
+  // Replicas act only on replies and watches. So if no session can begin or end, nothing more will happen.
   atRest(view, _, latencyMs) {
     const { states } = view;
     const service = states.get("zookeeper");
@@ -80,7 +79,10 @@ function serviceStep(state: Service, input: Input<RaceMessage>): RaceStep {
   return { state: step.state === state.store ? state : { ...state, store: step.state }, effects: step.effects };
 }
 
-/** Sets up the store for an initial leader: it owns every partition's znode, and all running replicas watch them. */
+/**
+ * Sets up ZooKeeper for a scenario that starts with a leader. The leader owns every partition's znode, and all running
+ * replicas watch those znodes.
+ */
 function withLeader(
   { store, timeoutMs }: Service,
   { leader, up }: Extract<Input<RaceMessage>, { kind: "initial-leader" }>,
@@ -96,9 +98,8 @@ function withLeader(
 }
 
 /**
- * Determines the result of the znode race from the first partition. The leader owns that partition's znode, can reach
- * ZooKeeper and considers itself leader. A server that cannot reach ZooKeeper cannot be the leader, because it will
- * lose its session.
+ * Returns the leader of partition 1: the server that owns its znode and acts as leader. A server that cannot reach
+ * ZooKeeper does not count, because it will lose its session.
  */
 function outcome({ states, running, reachable }: ClusterView<RaceState>): Outcome {
   const service = states.get("zookeeper");

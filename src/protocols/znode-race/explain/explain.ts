@@ -82,10 +82,7 @@ function raceFacts(tally: Tally): Statement<RaceFact>[] {
   });
 }
 
-/**
- * Returns an explanation entry for each server that became leader of partition 1 without creating the leader znode. The
- * server found that the znode from its own earlier session still existed.
- */
+/** Explains the case in which a server leads partition 1 because the znode from its earlier session still exists. */
 function ownZnodeFacts({ events, lineOf }: RaceStep): Statement<RaceFact>[] {
   return (events as readonly TracedRaceEvent[]).flatMap((event, at): Statement<RaceFact>[] => {
     if (event.type !== "view" || event.partition !== 1) return [];

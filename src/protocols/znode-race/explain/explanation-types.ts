@@ -10,8 +10,8 @@ type Traced<T extends RaceEvent["type"]> = Extract<TracedRaceEvent, { readonly t
 export type RaceFact =
   | SessionFact
   /**
-   * Server `leader` leads because it owns the znode of partition 1. `tried` counts the replicas in the last race to
-   * create that znode, or is 0 if there was no race.
+   * Server `leader` leads because it owns the znode of partition 1. `tried` is the number of servers that competed to
+   * create that znode, or 0 if it existed from the start.
    */
   | {
       readonly kind: "leads";
@@ -70,11 +70,11 @@ export interface Tally {
   readonly woken: readonly number[];
   readonly tried: number;
   readonly refused: number;
-  /** For each server (by sid), the number of partitions whose leader znode it created in this scenario step. */
+  /** Maps each sid to the number of leader znodes that the server created in this scenario step. */
   readonly won: ReadonlyMap<number, number>;
   /**
-   * The races to create the leader znode of partition 1, each with its requests in order of arrival. Each deletion of
-   * the znode starts a new race.
+   * The attempts to create the leader znode of partition 1, in order of arrival. Each deletion of the znode starts a
+   * new `Race`.
    */
   readonly races: readonly Race[];
   readonly messages: number;
@@ -151,8 +151,7 @@ export function tallyOf({ events, lineOf }: Section<TracedRaceEvent>): Tally {
 }
 
 /**
- * Records when a replica learns who leads a partition. Only the partition's most recent leader in the scenario step is
- * tracked.
+ * Records when a replica learns who leads a partition. If the partition gets another leader, the record starts again.
  */
 function recordView(views: Map<number, View>, { sid, partition, leader, t }: Traced<"view">, line: number): void {
   if (leader === null) return;

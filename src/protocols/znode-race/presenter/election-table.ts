@@ -1,6 +1,6 @@
 /**
- * Renders the election table of the znode race, which shows the leader znode's owner, the servers woken by its
- * deletion, and the race to create it again.
+ * Renders the election table of the znode race. It shows who owns the leader znode, who is notified of its deletion,
+ * and who creates it next.
  */
 import { viewOf } from "../../../trace/view/indexed-trace.ts";
 import { defaultLeaderTitle, type Presenter } from "../../api/presenter-interface.ts";
@@ -15,10 +15,7 @@ import { partitionsOf, type RaceFact, type TracedRaceEvent } from "../explain/ex
 import { messagesOf } from "./messages.ts";
 import { shortExplanation } from "./short-explanation.ts";
 
-/**
- * Whether an entry of the explanation is printed as a sentence below the election table. An expired session is printed
- * only if it owned znodes.
- */
+/** Selects the sentences that are printed below the election table. */
 function isShownInFooter(fact: RaceFact): boolean {
   return fact.kind === "expired" ? fact.znodes > 0 : ["herd", "spread", "fence"].includes(fact.kind);
 }

@@ -5,7 +5,10 @@ import { type RaceFact, type RaceTrace, type TracedRaceEvent, tallyOf } from "..
 import type { LossReason } from "./en/explain-short.ts";
 import { messagesOf } from "./messages.ts";
 
-/** The short explanation of znode-race: whose request arrived first, and the cost of the herd effect. */
+/**
+ * The short explanation of znode-race: whose request arrived first, and what it cost to notify all replicas (the "herd
+ * effect").
+ */
 export const shortExplanation: NonNullable<Presenter<TracedRaceEvent, RaceFact>["short"]> = {
   words: (language) => messagesOf(language).short.facts,
   others(trace, language) {

@@ -90,8 +90,8 @@ function linesOf(events: readonly TracedRaceEvent[]): Line[] {
 }
 
 /**
- * Converts a trace event to a table row, or returns null if the event is not shown. The returned `sid` is the server
- * that the row is about, or null for a row about ZooKeeper itself.
+ * Converts a trace event to a table row, or returns null if the event is not shown. `sid` is null in a row about
+ * ZooKeeper itself.
  */
 function lineOf(event: TracedRaceEvent, events: readonly TracedRaceEvent[]): { sid: number | null; row: Row } | null {
   switch (event.type) {

@@ -4,8 +4,8 @@ import { pingIntervalMs, readTimeoutMs } from "./sessions.ts";
 import type { Store } from "./znode-store-state.ts";
 
 /**
- * Whether every running server has a session that it can keep alive, and there are no other sessions. If so, no session
- * begins or ends until something else happens.
+ * Whether all ZooKeeper sessions will stay as they are. Each running server must have a session that it can keep alive,
+ * and no other session may exist.
  *
  * @param latencyMs the maximum message latency
  */

@@ -1,7 +1,6 @@
 /**
- * The client side of a ZooKeeper session (ClientCnxn), which connects, pings and detects a silent server. An election
- * protocol passes every input to `clientStep` first, and then applies its own rules to the session changes and replies
- * that it returns.
+ * The client side of a ZooKeeper session (ClientCnxn): it connects, pings, and notices when ZooKeeper stops answering.
+ * An election protocol passes every input to `clientStep` first, and then reacts to the result.
  */
 import type { Effect, Input, Message } from "../../../simulation/protocol-runner/protocol-interface.ts";
 import type { Reply, Request } from "./messages.ts";
@@ -14,8 +13,8 @@ export interface Client {
   /** True after two thirds of the session timeout without a message from ZooKeeper. The session may still be alive. */
   readonly suspended: boolean;
   /**
-   * Replies that the client received while its connection was suspended. They are delivered only after ZooKeeper
-   * confirms that the session is alive.
+   * Replies that arrived while the client was `suspended`. They are held back until ZooKeeper confirms that the session
+   * is alive.
    */
   readonly late: readonly Reply[];
 }
@@ -29,10 +28,7 @@ export interface ClientStep {
   readonly client: Client;
   readonly effects: readonly ClientEffect[];
   readonly news: SessionNews | null;
-  /**
-   * ZooKeeper's replies that the election protocol using this client must now handle, in order. Session changes are
-   * reported in `news` instead.
-   */
+  /** The replies from ZooKeeper that the caller must now handle, in order. */
   readonly replies: readonly Reply[];
 }
 
@@ -42,8 +38,8 @@ export function newClient(timeoutMs: number): Client {
 }
 
 /**
- * Creates a ZooKeeper client that already has a session, for a scenario that starts with a leader. Its last successful
- * ping was at a random time within one ping interval.
+ * Creates a client that is already connected, for a scenario that starts with a leader. The time of its last ping is
+ * chosen at random.
  */
 export function clientWithLeader(timeoutMs: number, session: number): Omit<ClientStep, "news" | "replies"> {
   const together = pingTimerKey(session);

@@ -19,7 +19,9 @@ export type ZnodeEvent =
       readonly type: "znode";
       readonly path: string;
       readonly change: "created" | "deleted" | "changed";
-      /** The sid of the server that owns an ephemeral znode. It is null for a persistent znode, and so is `session`. */
+      /**
+       * The sid of the server that owns the ephemeral znode. For a persistent znode, `owner` and `session` are null.
+       */
       readonly owner: number | null;
       readonly session: number | null;
       readonly data: string;
@@ -48,6 +50,6 @@ export type ZnodeEvent =
       readonly request: "create" | "set" | "delete" | "get" | "children";
       readonly path: string;
       readonly reason: "exists" | "none" | "version" | "children";
-      /** If the refused request concerns an existing ephemeral znode, the sid of its owner. Otherwise null. */
+      /** The sid of the server that owns the znode at `path`. Null if that znode is missing or persistent. */
       readonly owner: number | null;
     };

@@ -1,7 +1,7 @@
 /**
- * The messages between clients and the ZooKeeper service that the election protocols need (ZooKeeper.java, DataTree,
- * WatchManager, SessionTrackerImpl). Watches fire once. The service expires a session, and deletes its ephemeral
- * znodes, when the client has been silent for the session timeout.
+ * The messages between clients and the ZooKeeper service (ZooKeeper.java, DataTree, WatchManager, SessionTrackerImpl).
+ * Only those needed for elections are modelled. A watch fires once. If a client is silent for the session timeout, its
+ * session expires and its ephemeral znodes are deleted.
  */
 
 export type Znode = {
@@ -19,7 +19,7 @@ export type Znode = {
 
 /** A request from a client to the ZooKeeper service. */
 export type Request =
-  /** Opens a session. A session left by the client's previous process remains until it expires. */
+  /** Opens a session. If the client was restarted, its old session remains until it expires. */
   | { readonly kind: "connect"; readonly timeoutMs: number }
   /** A heartbeat that keeps the session alive. */
   | { readonly kind: "ping"; readonly session: number }

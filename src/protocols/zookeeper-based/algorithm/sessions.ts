@@ -7,8 +7,8 @@ import { type Draft, emitEvent, reply, type Session, type StoreEffect } from "./
 import { deleteZnode } from "./znode-tree.ts";
 
 /**
- * Returns the interval in ms between an idle client's pings (ClientCnxn.SendThread.run). It is a third of the session
- * timeout minus one second, limited to the range of 1 to 10 seconds. It never exceeds a third of the session timeout.
+ * Returns the time between an idle client's pings, in ms (ClientCnxn.SendThread.run). It is at most a third of the
+ * session timeout, and at most 10 seconds.
  */
 export function pingIntervalMs(timeoutMs: number): number {
   const third = Math.floor(timeoutMs / 3);
@@ -21,9 +21,8 @@ export function readTimeoutMs(timeoutMs: number): number {
 }
 
 /**
- * Returns the range of time, in ms, that may be left on a session timer when a scenario starts. The timer was started
- * by the client's last ping, which was at most one ping interval earlier. Timers that share a `pingTimerKey` refer to
- * the same ping.
+ * Returns the range of time, in ms, that is left on a timer when the scenario starts. The timer has been running since
+ * the client's last ping, whose exact time is unknown.
  *
  * @param interval the timer's full duration in ms, which must be at least the ping interval
  */
@@ -32,8 +31,8 @@ export function remainingIntervalRange(interval: number, timeoutMs: number): rea
 }
 
 /**
- * Returns a group name for the timers that a session's last ping started before the scenario began. All timers in a
- * group get the same random offset, because they were started at the same moment.
+ * Returns a group name for all timers that a session's last ping started. The simulation picks one random start time
+ * for the whole group.
  */
 export function pingTimerKey(session: number): string {
   return `ping of session ${session}`;
@@ -60,8 +59,8 @@ export function openSession(draft: Draft, sid: number, timeoutMs: number): void 
 }
 
 /**
- * Ends a session and deletes its ephemeral znodes (DataTree.killSession). Its watches are dropped first, so that it is
- * not notified of those deletions.
+ * Ends a session and deletes its ephemeral znodes (DataTree.killSession). The session's watches are removed first, so
+ * that the deletions do not fire them.
  */
 export function endSession(draft: Draft, session: number, change: "expired" | "closed"): void {
   const ended = draft.sessions.get(session);

@@ -5,13 +5,16 @@ export type Watches = ShardedMap<readonly number[]>;
 
 export const noWatches: Watches = ShardedMap.empty;
 
-/** Returns the watches with the session's watch added, or null if the session already watches the path. */
+/** Returns a copy of `watches` in which the session watches `path`. Returns null if it already does. */
 export function setWatch(watches: Watches, path: string, session: number): Watches | null {
   const there = watches.get(path) ?? [];
   return there.includes(session) ? null : watches.with(path, [...there, session]);
 }
 
-/** Returns the watches without the session's watch on `path`, or null if it has none (WatchManager.removeWatcher). */
+/**
+ * Returns a copy of `watches` without the session's watch on `path` (WatchManager.removeWatcher). Returns null if there
+ * is no such watch.
+ */
 export function withoutWatch(watches: Watches, path: string, session: number): Watches | null {
   const there = watches.get(path) ?? [];
   if (!there.includes(session)) return null;
@@ -19,7 +22,9 @@ export function withoutWatch(watches: Watches, path: string, session: number): W
   return others.length > 0 ? watches.with(path, others) : watches.without(path);
 }
 
-/** Removes all watches of a session, and returns the rest and the number removed (WatchManager.removeWatcher). */
+/**
+ * Removes all watches of a session (WatchManager.removeWatcher). Returns the remaining watches and the number removed.
+ */
 export function dropWatches(watches: Watches, session: number): { readonly left: Watches; readonly dropped: number } {
   let left = watches;
   let dropped = 0;

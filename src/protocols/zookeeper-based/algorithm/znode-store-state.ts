@@ -27,8 +27,8 @@ export type StoreEffect = Effect<Reply, ZnodeEvent>;
 export type StoreStep = Step<Store, Reply, ZnodeEvent>;
 
 /**
- * A mutable copy of the ZooKeeper service's state, used while the service handles one input. It also collects the
- * resulting effects, such as replies and timers.
+ * A mutable copy of the ZooKeeper service's state, used while one input is handled. `effects` collects the replies,
+ * timers and trace events.
  */
 export type Draft = { -readonly [K in keyof Store]: Store[K] } & { readonly effects: StoreEffect[] };
 

@@ -29,7 +29,10 @@ export function addZnode(draft: Draft, path: string, data: string, session: numb
   return znode;
 }
 
-/** Deletes a znode and fires its watches (DataTree.deleteNode). A session with both kinds of watch is notified once. */
+/**
+ * Deletes a znode and fires its watches (DataTree.deleteNode). A session that watches both the data and the children is
+ * notified once.
+ */
 export function deleteZnode(
   draft: Draft,
   znode: Znode,

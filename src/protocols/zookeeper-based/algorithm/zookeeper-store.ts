@@ -1,7 +1,6 @@
 /**
- * The ZooKeeper service as its clients see it: a single simulated process that is always up. Its ensemble and elections
- * are not modelled. Neither is SessionTrackerImpl's rounding, which lets a real session outlast its timeout by up to
- * one tickTime.
+ * Simulates the ZooKeeper service as one process that is always up, without an ensemble or elections. Sessions expire
+ * exactly at their timeout. A real session can last up to one tickTime longer (SessionTrackerImpl).
  */
 import type { Input, Message } from "../../../simulation/protocol-runner/protocol-interface.ts";
 import { ShardedMap } from "./immutable-sharded-map.ts";
@@ -37,8 +36,8 @@ export function emptyStore(paths: readonly string[] = []): Store {
 }
 
 /**
- * Returns a client's session id in a scenario with an initial leader: its position among the running servers `up`,
- * starting at 1.
+ * Returns a server's session id in a scenario that starts with a leader. The running servers `up` get the ids 1, 2, 3
+ * and so on.
  */
 export function initialSession(up: readonly number[], sid: number): number {
   return up.indexOf(sid) + 1;
@@ -53,8 +52,8 @@ export interface InitialLeadership {
 }
 
 /**
- * Adds the sessions, znodes and watches of a scenario with an initial leader. Each session's last ping was at a random
- * time within one ping interval.
+ * Adds the sessions, znodes and watches for a scenario that starts with a leader. The time of each session's last ping
+ * is chosen at random.
  */
 export function storeWithLeader(store: Store, office: InitialLeadership): StoreStep {
   const { up, timeoutMs } = office;

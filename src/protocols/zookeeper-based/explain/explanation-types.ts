@@ -1,6 +1,6 @@
 /**
- * The explanation entries shared by the protocols that use the ZooKeeper service: expired sessions, two leaders at
- * once, and periods without a leader.
+ * Explains expired sessions, two leaders at once, and periods without a leader. All protocols that use the ZooKeeper
+ * service share this code.
  */
 import type { StepAction } from "../../../trace/format/events.ts";
 import type { OwnEvent, ProtocolEvent, ProtocolTrace } from "../../../trace/format/protocol-events.ts";
@@ -14,8 +14,8 @@ export type Timed<E> = E & { readonly t: number };
 export type SessionFact =
   | { readonly kind: "step"; readonly number: number; readonly of: number; readonly action: StepAction }
   /**
-   * The session of server `sid` expired. If the server crashed, `since` is the time from the crash to the expiry, in
-   * ms. Otherwise `since` is measured from the start of the scenario step.
+   * The session of server `sid` expired, `since` ms after the server crashed. Without a crash, `since` counts from the
+   * start of the scenario step.
    */
   | {
       readonly kind: "expired";
@@ -43,14 +43,13 @@ export type SessionFact =
       readonly cut: boolean;
       readonly until: number | null;
     }
-  /** A note in the explanation on how fencing protects other systems when two servers are leader at once. */
+  /** A note on fencing: how other systems can reject an old leader that still believes that it leads. */
   | { readonly kind: "fence" }
   /** No server considered itself leader for `ms`, until `next` took over. */
   | { readonly kind: "gap"; readonly ms: number; readonly next: number }
   | { readonly kind: "nothing" }
   | { readonly kind: "simulated" };
 
-/** Returns an explanation entry for each ZooKeeper session that expired in the scenario step, in order. */
 export function sessionExpiryFacts<E extends OwnEvent>(
   trace: ProtocolTrace<E>,
   step: Step<ProtocolEvent<E>>,
@@ -72,10 +71,7 @@ export function sessionExpiryFacts<E extends OwnEvent>(
   });
 }
 
-/**
- * Returns the index of the trace event in which server `sid` crashed after opening `session`. Returns -1 if the server
- * did not crash. The crash may be in an earlier scenario step.
- */
+/** Returns the index of the event in which server `sid` crashed after opening `session`, or -1. */
 function findCrashIndex<E extends OwnEvent>(events: readonly ProtocolEvent<E>[], sid: number, session: number): number {
   const opened = events.findLastIndex(
     (event) =>
@@ -98,8 +94,8 @@ function findCrashIndex<E extends OwnEvent>(events: readonly ProtocolEvent<E>[],
 }
 
 /**
- * Returns an explanation entry for each server that learned in this scenario step that its session had expired. The
- * trace shows this as a server opening a new session although it was not just started.
+ * Explains which servers learned in this scenario step that their session had expired. In the trace, such a server
+ * opens a new session without having been restarted.
  */
 export function expiryNoticeFacts<E extends OwnEvent>(
   trace: ProtocolTrace<E>,
@@ -125,19 +121,19 @@ export function expiryNoticeFacts<E extends OwnEvent>(
 }
 
 /**
- * Sorts the entries of an explanation chronologically. Entries without trace lines, and those about two leaders at
- * once, come last.
+ * Sorts an explanation's sentences by time. Sentences about two simultaneous leaders, and those that cite no trace
+ * line, come last.
  */
 export function sortFacts<F extends { readonly kind: string }>(told: readonly Statement<F>[]): Statement<F>[] {
   const lineOf = ({ fact, lines }: Statement<F>) => {
-    // Sort an entry about an expired session by its last trace line, because its first line may be the earlier crash.
+    // For an expired session, the first cited line may be the crash. Sort by the expiry, which is the last line.
     const line = fact.kind === "expired" ? lines.at(-1) : lines[0];
     return fact.kind === "two" ? Number.POSITIVE_INFINITY : (line ?? Number.POSITIVE_INFINITY);
   };
   return [...told].sort((a, b) => (lineOf(a) < lineOf(b) ? -1 : lineOf(a) > lineOf(b) ? 1 : 0));
 }
 
-/** Returns an explanation entry for each period with two leaders at once that begins in this scenario step. */
+/** Finds the periods with two simultaneous leaders that begin in this scenario step. */
 export function leaderOverlapFacts<E extends OwnEvent>(
   trace: ProtocolTrace<E>,
   step: Step<ProtocolEvent<E>>,
@@ -148,7 +144,7 @@ export function leaderOverlapFacts<E extends OwnEvent>(
     if (!began || !isIn(step, began.index)) return [];
     return leaderships.slice(0, at).flatMap((older) => {
       const ended = earlier(older.ended, newer.ended);
-      // Ignore an overlap of two leaders that ends in the same millisecond in which it began.
+      // Ignore a period with two leaders that lasts 0 ms.
       if (older.sid === newer.sid || (ended && ended.event.t <= began.event.t)) return [];
       const [one = older.sid, other = newer.sid] = [older.sid, newer.sid].sort((a, b) => a - b);
       const ms = ended ? ended.event.t - began.event.t : null;
@@ -161,8 +157,8 @@ export function leaderOverlapFacts<E extends OwnEvent>(
 }
 
 /**
- * Returns the explanation's entries about two leaders at once in this scenario step, followed by a note on fencing if
- * there are any.
+ * Explains the periods with two simultaneous leaders in this scenario step. Adds a note on how to guard against them
+ * (fencing).
  */
 export function overlapAndFencingFacts<E extends OwnEvent>(
   trace: ProtocolTrace<E>,
@@ -185,7 +181,8 @@ function linesOf({ began, ended }: Leadership): number[] {
 }
 
 /**
- * Returns an explanation entry for each period without a leader, between two leaders, that ends in this scenario step.
+ * Finds the periods without a leader that end in this scenario step. The time before the very first leader does not
+ * count.
  */
 export function leaderlessGapFacts<E extends OwnEvent>(
   trace: ProtocolTrace<E>,

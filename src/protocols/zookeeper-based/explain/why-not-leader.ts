@@ -5,10 +5,10 @@ import type { ServerGroupFact } from "../../api/presenter-interface.ts";
 import { type Absence, absenceOf } from "./why-server-is-absent.ts";
 
 /**
- * Explains why each other server is not the leader at the end. Servers with the same reason are grouped.
+ * Explains why each losing server is not the leader at the end. Servers with the same reason are grouped.
  *
  * @param whyNot gives the reason for a server that is running and can reach ZooKeeper
- * @param away gives the reason for any other server
+ * @param away gives the reason for a server that is not running or is cut off
  */
 export function explainNonLeaders<E extends AnyEvent>(
   trace: WholeTrace<E>,

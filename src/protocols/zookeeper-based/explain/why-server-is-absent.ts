@@ -7,8 +7,8 @@ import type { TraceView } from "../../../trace/view/indexed-trace.ts";
 export type Absence = "off" | "down" | "stopped" | "paused" | "cut-off";
 
 /**
- * Returns why a server cannot take part in the election just before the trace event at `index`, or undefined if it is
- * running and can reach ZooKeeper.
+ * Returns why a server is absent from the election, such as "down" or "paused". Uses its state just before trace event
+ * `index`. Returns undefined if the server is running and can reach ZooKeeper.
  */
 export function absenceOf<E extends AnyEvent>(view: TraceView<E>, sid: number, index: number): Absence | undefined {
   const status = view.servers.of(sid, index);
@@ -19,8 +19,8 @@ export function absenceOf<E extends AnyEvent>(view: TraceView<E>, sid: number, i
 }
 
 /**
- * Whether a server can reach the ZooKeeper service. During a network partition, only the servers on the largest side
- * can (the first side, if there is a tie).
+ * Whether a server can reach ZooKeeper. In a network partition, ZooKeeper is on the largest side. On a tie, it is on
+ * the first of the largest sides.
  */
 function reachesZooKeeper<E extends AnyEvent>(view: TraceView<E>, sid: number, index: number): boolean {
   const change = view.steps.findLast(({ from, step: { action } }) => from < index && (action.partition || action.heal));

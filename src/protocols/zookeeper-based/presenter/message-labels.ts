@@ -2,8 +2,8 @@ import type { ArrowLabel } from "../../../render/mermaid.ts";
 import type { MessageEvent } from "../../../trace/format/protocol-events.ts";
 
 /**
- * Labels the requests and watches that decide an election with znodes, for the sequence diagram. The names are those
- * of ZooKeeper's client API.
+ * Returns the label of a ZooKeeper message in the sequence diagram, such as "NodeExists". The names come from
+ * ZooKeeper's client API. Messages that do not affect the election get no label.
  *
  * @param onlyPath if given, messages about other znodes get no label
  */
@@ -19,7 +19,7 @@ export function labelZnodeMessage({ kind, content = {} }: MessageEvent, onlyPath
   return kind === "failed" && reason === "exists" ? { text: "NodeExists", kind: "reply" } : undefined;
 }
 
-/** Shows only the first znode of a queue, because that one decides who leads. */
+/** Shortens a list of child znodes to `[first, ...]`, because only the first one decides who leads. */
 function abbreviateNames(names: unknown): string {
   const [first = "", ...rest] = Array.isArray(names) ? names : [];
   return `[${first}${rest.length > 0 ? ", ..." : ""}]`;

@@ -21,8 +21,7 @@ type Data = Record<string, unknown>;
  */
 export function canonicalize(as: Description): Description {
   if (!isMapping(as.data) || !hasTooManySteps(as.data)) return canonicalizeAll(as);
-  // The scenario has more steps than allowed, so do not spend time converting them. Later they are either rejected or
-  // replaced by steps from flags.
+  // There are too many steps, so do not waste time converting them. They will be rejected, unless flags replace them.
   const others = canonicalizeAll({ ...as, data: { ...as.data, steps: [] } });
   return { ...others, data: { ...(others.data as Data), steps: as.data["steps"] } };
 }

@@ -35,12 +35,11 @@ const fieldByAlias = new Map(
 /** All Chinese field names, used to detect that an input is a scenario. */
 export const chineseFieldNames: readonly string[] = [...fieldByAlias.keys()];
 
-/** Returns the schema's name for a Chinese alias, and any other name unchanged. */
 function translateName(name: string): string {
   return fieldByAlias.get(name) ?? name;
 }
 
-/** Renames Chinese fields to the schema's names. Error locations still point to the names that the user wrote. */
+/** Renames a scenario's Chinese fields to English. Error messages still show the names that the user wrote. */
 export function translateChineseFields(description: Description): Description {
   const { data: written } = description;
   if (!isMapping(written)) return description;
@@ -79,8 +78,7 @@ function translateKeys(object: Data): Record<string, unknown> {
   return Object.fromEntries(
     Object.entries(object).map(([name, value]) => {
       const other = translateName(name);
-      // If the object has both the Chinese and the English name of a field, do not translate the Chinese one.
-      // Validation then reports it as an unknown field.
+      // If the English field is also present, keep the Chinese name. Validation then reports it as an unknown field.
       return [other !== name && Object.hasOwn(object, other) ? name : other, value];
     }),
   );

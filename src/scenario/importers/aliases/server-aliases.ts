@@ -27,10 +27,7 @@ interface Servers {
    */
   readonly steps?: readonly object[];
   readonly notices?: readonly ImportNotice[];
-  /**
-   * Translates the path of a field in the converted server list to the path in the user's original input. Error
-   * messages use it to point to the right place.
-   */
+  /** Maps the path of a server's field to its path in the original input, for error messages. */
   readonly pathOf: (index: number, rest: Path) => Path;
 }
 
@@ -66,7 +63,7 @@ export function canonicalizeServers(data: Data): Servers {
   };
 }
 
-/** Returns true if the value has a `sid` field, or an alias of `sid` and at least one other server field. */
+/** Whether an object describes a server. It needs `sid`, or else an alias such as `myid` plus one more server field. */
 export function looksLikeServer(value: unknown): boolean {
   if (!isMapping(value)) return false;
   const known = Object.keys(value).flatMap((name) => matchColumnName(name)?.column ?? []);
@@ -103,10 +100,10 @@ function listOf(written: readonly unknown[]): Listed {
 }
 
 /**
- * Converts servers written as a map, such as `{ 1: 8, 2: { zxid: 9 } }`, to a list. Each key is a sid, and each value
- * is null, a zxid or an object with the server's fields.
+ * Converts a map of servers, such as `{ 1: 8, 2: { zxid: 9 } }`, to a list. Each key is a sid. Each value is a zxid,
+ * the server's fields, or null.
  *
- * @param places the list index of each entry, if the input is a list of one-entry maps; otherwise empty
+ * @param places the index of each entry if the input was a list such as `[{ 1: 8 }, { 2: 9 }]`; otherwise empty
  */
 function bySid(entries: readonly [string, unknown][], places: readonly number[]): Listed | undefined {
   const isBySid = entries.every(
@@ -117,8 +114,7 @@ function bySid(entries: readonly [string, unknown][], places: readonly number[])
   // In `{zk1: 1, zk2: 2}` the values are probably ids, not zxids.
   const isIds = entries.every(([key, server]) => sidOf(key) === server);
   if (entries.length === 0 || !isBySid || isCount || isIds) return undefined;
-  // Decide what a null value means. In `{1: 8, 2: null}`, the values are zxids, so null is a missing zxid. If no value
-  // is a zxid, null stands for a server without fields.
+  // In `{1: 8, 2: null}`, null is a missing zxid. In `{1: null, 2: null}`, it is a server without fields.
   const haveZxids = entries.some(([, server]) => server !== null && !isMapping(server));
   const isBareZxid = (server: unknown) => !isMapping(server) && (server !== null || haveZxids);
   return {
@@ -140,14 +136,14 @@ function sidOf(written: unknown): number | undefined {
 }
 
 /**
- * Matches field names that show that a server object is the output of ZooKeeper's `zabstate` admin command. Unknown
- * fields in such an object are ignored, because they vary by version.
+ * Matches the field names that identify the output of ZooKeeper's `zabstate` command. Unknown fields in that output are
+ * ignored, because they vary by version.
  */
 const zabStateFields = /^(?:zab_?(?:epoch|counter|state)|(?:quorum|election|client)_address|command|error)$/;
 
 /**
- * Renames a server's fields to the names in the schema, such as `myid` to `sid`. The result's `names` maps each schema
- * name back to the name that the user wrote.
+ * Renames a server's fields to the standard names, such as `myid` to `sid`. The returned `names` maps each new name
+ * back to the original.
  */
 function canonicalizeServer(server: Data, { leader }: Data) {
   const names = new Map<string, string>();
@@ -166,7 +162,7 @@ function canonicalizeServer(server: Data, { leader }: Data) {
       names.set(column, name);
       recognized.push({ column, name, value });
     } else if (isZabState) {
-      // Silently drop the unknown fields in the output of ZooKeeper's `zabstate` command. They add no information.
+      // Silently drop the unknown fields in the output of ZooKeeper's `zabstate` command.
     } else if (ignoredColumnPattern.test(name) || (column === "sid" && !isBest && typeof value === "string"))
       unread.push(name);
     else others[name] = value;
@@ -175,8 +171,8 @@ function canonicalizeServer(server: Data, { leader }: Data) {
   const contradictsLeader = standing.role === "leader" && leader !== undefined && sidOf(leader) !== plain["sid"];
   const name = recognized.find(({ column }) => column === "sid")?.value;
   if (!contradictsLeader) return { parsed: { server: { ...others, ...plain }, standing }, names, unread, name };
-  // The server is marked as the leader, but the scenario's `leader` field names another server. Keep its role and
-  // status fields as written, so that validation rejects them.
+  // This server is marked as the leader, but the scenario's `leader` is another server. Leave the marking as written,
+  // so that validation rejects it.
   const standings = recognized.filter(({ column }) => column === "role" || isStatusColumn(column));
   const asWritten = Object.fromEntries(standings.map(({ name, value }) => [name, value]));
   const parsed = { server: { ...others, ...plain, ...asWritten }, standing: {} };

@@ -1,4 +1,4 @@
-/** Converts steps that are written in the syntax of the command-line flags. */
+/** Parses scenario steps that are written like command-line flags, such as `fail 3,5`. */
 
 import { isMapping } from "../../../parsers/object-guards.ts";
 import { parseStepFlag, type StepFlag, stepFlags } from "../../flags/parse-flags.ts";
@@ -13,8 +13,8 @@ export function canonicalizeSteps(steps: unknown): unknown {
 }
 
 /**
- * Detects a scenario that has its only step as a top-level field, such as `fail: 3`, and no `steps` field. Returns the
- * step's name, or undefined.
+ * Detects a scenario that has a top-level field such as `fail: 3` instead of `steps`. Returns that field's name, or
+ * undefined.
  */
 export function findTopLevelStep(data: Readonly<Record<string, unknown>>): StepFlag["flag"] | undefined {
   const [name, ...more] = "steps" in data ? [] : stepFlags.filter((flag) => Object.hasOwn(data, flag));
@@ -22,18 +22,17 @@ export function findTopLevelStep(data: Readonly<Record<string, unknown>>): StepF
 }
 
 /**
- * Returns the steps to insert before the user's own `steps`. They crash or start the servers that the input marks as
- * down or LOOKING. A server that the user's steps start is not included.
+ * Returns the generated steps to insert before the user's own `steps`.
  *
- * @param setupSteps the steps that would be generated if the user had written none
+ * @param setupSteps `fail` and `start` steps for the servers that the input marks as down or LOOKING
  */
 export function buildSetupSteps(steps: unknown, setupSteps: readonly object[] = []): readonly object[] {
   if (!Array.isArray(steps)) return [];
   const started: readonly unknown[] = steps.flatMap((step) => (isMapping(step) ? [step["start"] ?? []].flat() : []));
   return setupSteps.flatMap((step) =>
     Object.entries(step).flatMap(([name, sids]) => {
-      // Leave out the servers that the user's own steps start. If the user wrote any start step, the generated start
-      // step is dropped entirely.
+      // If the user wrote `start` steps, drop the generated `start` step. Also do not crash a server that the user
+      // starts.
       const others = (sids as readonly unknown[]).filter((sid) => !started.includes(sid));
       return others.length === 0 || (name === "start" && started.length > 0) ? [] : [{ [name]: others }];
     }),
@@ -58,8 +57,7 @@ function canonicalizeArgument(name: string, value: unknown): unknown {
 }
 
 /**
- * Parses `text` as the value of the flag `--name`, such as `3,5` for `fail`. Returns undefined unless it yields exactly
- * one scenario step.
+ * Parses a step's argument, such as `3,5` for `fail`. Returns undefined if it is malformed or stands for several steps.
  */
 function parseArgument(name: string, text: string): unknown {
   const flag = stepFlags.find((one): one is StepFlag["flag"] => one === name);

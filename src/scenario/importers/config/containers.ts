@@ -31,8 +31,7 @@ export async function readContainers(text: string, file: string): Promise<Descri
     const servers = await readCompose(text);
     if (servers.length === 0 && !looksLikeZooCfg(text, file)) await refuseBrokenYaml(text, file);
     const settings = servers.map((server) => server.settings);
-    // Take the settings from the first container that has `server.N` lines. A container without such lines runs
-    // standalone and does not describe the ensemble.
+    // Prefer a container with `server.N` lines. A container without them runs standalone.
     const described = settings.find(hasServerLines) ?? settings[0] ?? [];
     return servers.length > 0
       ? applyContainerState(matchContainers(servers, file), propertiesToDescription(described, file))
@@ -59,11 +58,9 @@ function looksLikeManifest(text: string): boolean {
 
 async function readManifests(text: string, file: string): Promise<Description | undefined> {
   const objects = await parseKubernetesObjects(text);
-  // Collect the objects that run numbered pods, such as StatefulSets. Each pod derives its server id and host name from
-  // its number.
+  // Find the objects that run numbered pods, such as StatefulSets.
   const sets = objects.flatMap((object) => podsOf(object) ?? []);
-  // Prefer the StatefulSet whose name contains "zoo" or "zk". Kafka's StatefulSet is also in the list, because its
-  // settings mention ZooKeeper.
+  // Prefer a name with "zoo" or "zk", because Kafka's StatefulSet also mentions ZooKeeper and may be in the list.
   const set = sets.find(({ name }) => /zoo|zk/i.test(name)) ?? sets[0];
   const listed = objects
     .flatMap((object) => {
@@ -91,8 +88,8 @@ async function readManifests(text: string, file: string): Promise<Description | 
 }
 
 /**
- * Adds to a scenario what its deployment file shows about the containers: which servers are not started, the start
- * order, and any errors.
+ * Adds the information from a deployment file to a scenario: the servers that never start, the start order, and any
+ * errors.
  */
 function applyContainerState(
   { faults, off, elsewhere }: ContainerEnsemble,
@@ -120,8 +117,8 @@ function podsOf({ fields, lineOf }: KubernetesObject): Pods | undefined {
     const { start } = fieldsOf(spec["ordinals"]);
     return { ...own, replicas: spec["replicas"], ...(typeof start === "number" && { start }), ...(order && { order }) };
   }
-  // Handle the custom resources of two operators: Strimzi's `Kafka` and Pravega's `ZookeeperCluster`. Each operator
-  // creates a StatefulSet from its resource. Pravega adds the servers to the running ensemble one by one.
+  // Two Kubernetes operators run ZooKeeper from their own resources: `Kafka` (Strimzi) and `ZookeeperCluster`
+  // (Pravega). Pravega adds the servers to the running ensemble one by one.
   if (kind === "Kafka" && "zookeeper" in spec) {
     const line = lineOf(["spec", "zookeeper"], "replicas");
     return { ...own, replicas: fieldsOf(spec["zookeeper"])["replicas"], line };

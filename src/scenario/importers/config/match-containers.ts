@@ -14,18 +14,13 @@ export interface ContainerEnsemble {
   readonly faults: readonly LocatedError[];
   /** The sids of the servers that are configured but never started, because their container has 0 replicas. */
   readonly off: readonly number[];
-  /**
-   * The sids of the servers that have a `server.N` line but no container in the deployment file. The list is left empty
-   * if the id of some container is unknown.
-   */
+  /** The sids that have a `server.N` line but no container in this file. Empty if any container's id is unknown. */
   readonly elsewhere: readonly number[];
 }
 
 /**
  * Checks the containers of a deployment file against the `server.N` lines in their settings. If the file defines
  * several ensembles, only the first is checked.
- *
- * @param all all containers of the file
  */
 export function matchContainers(all: readonly ConfiguredContainer[], file: string): ContainerEnsemble {
   const members = findEnsembleMembers(all.find(isListed), all.filter(isListed));
@@ -51,8 +46,8 @@ export function hasServerLines(settings: readonly Property[]): boolean {
 }
 
 /**
- * Returns the containers that belong to the same ensemble as `first`. Two containers belong together if their names or
- * `server.N` lines have a host in common. One file may define several ensembles.
+ * Returns the containers in the same ensemble as `first`. One file may define several ensembles. Containers belong
+ * together if they mention the same host.
  */
 function findEnsembleMembers(
   first: ConfiguredContainer | undefined,
@@ -120,8 +115,7 @@ function findUnlistedIds(members: readonly ConfiguredContainer[]): LocatedError[
   return members.flatMap((one): LocatedError[] => {
     const { name, myid, setup } = one;
     const sids = [...rolesIn(one).keys()];
-    // Report no error if the container's id is in one of its `server.N` lines. Also report none if the container sets
-    // no id, because the file may be only an excerpt.
+    // Do not report a container without an id, because the file may be only an excerpt.
     if (!myid || setup?.isIdSet === false || sids.includes(Number(myid.text))) return [];
     const id = /^\d+$/.test(myid.text) ? myid.text : quote(myid.text);
     return [{ line: myid.line, fault: ["idNotListed", name, id, sids] }];

@@ -36,7 +36,7 @@ export function looksLikeZooCfg(text: string, file: string): boolean {
   );
 }
 
-/** Returns true if the file has a configuration extension, and so is a complete file rather than a pasted excerpt. */
+/** Whether the file name ends in `.cfg` or similar. Such input is a complete file, not a pasted excerpt. */
 function hasConfigExtension(file: string): boolean {
   return /\.(?:cfg|conf|properties|dynamic)$/i.test(file);
 }
@@ -68,7 +68,7 @@ export function propertiesToDescription(written: readonly Property[], file: stri
   return { ...reader.description(), notices: names.length > 0 ? [{ kind: "unsimulated-settings", names }] : [] };
 }
 
-/** Returns true if the property is set to anything other than `false`, which is ZooKeeper's default. */
+/** Whether the property is set, and its value is not `false`. */
 function isOn(name: string, properties: readonly Property[]): boolean {
   const value = properties.findLast(({ key }) => key === name)?.value.trim() ?? "";
   return value !== "" && value.toLowerCase() !== "false";
@@ -110,8 +110,8 @@ class ZooCfgReader {
   }
 
   /**
-   * Reports an error if a zoo.cfg value ends in a `#` comment, because ZooKeeper would read the comment as part of the
-   * value. Returns the property without the comment. Only server, group, weight and timing properties are checked.
+   * Removes a trailing `#` comment from a setting that affects the election. Also reports an error, because ZooKeeper
+   * would read the comment as part of the value.
    */
   withoutComment(property: Property): Property {
     const [comment] = /(?<!\s)\s+[#!](?:\s.*)?$/.exec(property.value) ?? [];
@@ -127,8 +127,7 @@ class ZooCfgReader {
     if (sign !== undefined) {
       this.report(property, ["fullWidthSign", sign, sign.normalize("NFKC")]);
       const meant = Number.parseInt(id, 10);
-      // Register the server despite the error in its line. Otherwise each `group` or `weight` line that names this
-      // server would cause another error.
+      // Add the server despite the error, to avoid follow-up errors in the `group` and `weight` lines that name it.
       if (!Number.isNaN(meant)) this.servers.set(meant, { sid: meant, role: "participant" });
       return;
     }

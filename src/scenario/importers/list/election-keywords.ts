@@ -6,7 +6,8 @@
 const counts = ["一二三四五六七八九", "one two three four five six seven eight nine ten".split(" ")] as const;
 
 /**
- * Converts spelled-out server counts to digits (`五台`, `three ZooKeeper servers`), and full-width characters to ASCII.
+ * Converts spelled-out server counts, such as `三台` or `three servers`, to digits. Also converts full-width characters
+ * to ASCII.
  */
 export function countWordsToDigits(text: string): string {
   return text
@@ -20,8 +21,7 @@ export function countWordsToDigits(text: string): string {
 }
 
 /**
- * The beginnings of English words that could change an election. For example, "observ" covers "observer" and
- * "observing".
+ * The prefixes of English words that could affect an election. For example, "observ" covers "observer" and "observing".
  */
 const prefixes =
   `lead follow observ learner non-?vot fail crash down dead dies? dying kill stop shut paus froz freez hang hung lost lose

@@ -8,14 +8,11 @@ import { columnFields, matchColumnName } from "../../values/field-names.ts";
 import { voteNumberPattern } from "../../values/vote-tuples.ts";
 
 export interface ServerEntry {
-  /** The values found in one entry of a plain-text server list, keyed by field name, such as "sid" or "zxid". */
+  /** The server's values by field name, such as "sid" or "zxid". */
   readonly values: ReadonlyMap<string, string>;
-  /** The unlabelled numbers in brackets in a server's list entry: 1 and 8 in `S1 (1, 8)`. */
+  /** The numbers in brackets: 1 and 8 in `S1 (1, 8)`. */
   readonly numbers: readonly string[];
-  /**
-   * Set if part of the server's list entry was not understood. Holds the first such words and their offset in the
-   * entry.
-   */
+  /** The first words of the entry that were not understood, and their offset. */
   readonly unknown?: { readonly text: string; readonly at: number };
 }
 
@@ -28,28 +25,19 @@ const brackets = new RegExp(
   String.raw`\(\s*(${voteNumberPattern}(?:\s*,\s*${voteNumberPattern}){1,2})\s*(?=[,;)])`,
   "iu",
 );
-/**
- * Matches a zxid that directly follows a server name, such as ": 8" in `zk1: 8`. It does not match in `zk1:2181`, where
- * the number is a port.
- */
+/** Matches the zxid in `zk1: 8`, but not the port in `zk1:2181`. */
 const bareZxid = new RegExp(
   String.raw`^(?:\s*(?:=|:\s|->?|→|,)?\s*(0x[\da-f]+)|\s*(?:=|:\s|->|→)\s*(${voteNumberPattern}))(?![\w:]|\.\S)`,
   "iu",
 );
-/**
- * Matches a four- or five-digit number. After a colon, as in `S1:2181`, such a number is taken as a port and not as a
- * zxid.
- */
+/** Matches a number with four or five digits. In `S1:2181`, such a number is a port and not a zxid. */
 const port = /^(?:[1-9]\d{3,4})$/;
 const counter = /^:(\d+)(?![\w:]|\.\S)/;
 const namedWordPattern = /(\p{L}+)\s*[=:]\s*(\p{L}+)/gu;
-/** Matches the punctuation and conjunctions that separate the parts of one entry in a plain-text server list. */
+/** Matches the punctuation and the words such as "and" that separate the values of one server. */
 const separators = /[,;:=()、。>→]|\s-(?=\s)|(?<!\S)(?:的|and|has|had|with|its|和|以及)(?!\S)|\.(?=\s|$)|^\s*[*•-]+/giu;
 
-/**
- * Maximum length of one entry in a server list. Longer input is not parsed, because the patterns take more than linear
- * time.
- */
+/** Maximum length of one entry in a server list. The regular expressions would be too slow on longer input. */
 const maxEntryLength = 500;
 
 const blank = (text: string) => " ".repeat(text.length);
@@ -80,8 +68,8 @@ export function parseServerEntry(text: string): ServerEntry | undefined {
   rest = rest.replace(namedNumberPattern, (all: string, title: string, given: string) => {
     const own = findColumnSuffix(title);
     const column = columnFields.find((field) => field === matchColumnName(own ?? "")?.column);
-    // Leave the text unparsed if its field is unknown or already has a value. One exception: an explicit id (`myid=3`)
-    // replaces the sid taken from the server's name.
+    // Skip an unknown or repeated field. One exception: `myid=3` may replace the sid that was taken from the server's
+    // name.
     if (own === undefined || column === undefined || (values.has(column) && !(column === "sid" && isNamed))) return all;
     if (column === "sid") isNamed = false;
     values.set(column, given);
@@ -115,8 +103,8 @@ export function parseServerEntry(text: string): ServerEntry | undefined {
   }
   const all = markFormerLeaderDown(states.filter((state) => state !== "").join(", "));
   if (all !== "") values.set("state", all);
-  // Report unknown words only if the status as a whole cannot be parsed either. "was leader" is invalid by itself, but
-  // valid in `was leader, crashed`.
+  // Words count as unknown only if they also make no sense in context. "was leader" is invalid by itself, but valid in
+  // `was leader, crashed`.
   return { values, numbers, ...(unknown && !parseStatusWords(all) && { unknown }) };
 }
 
@@ -126,10 +114,7 @@ function matchZxidAfterColon(name = "", text: string): readonly (string | undefi
   return all !== undefined && /^s\d+$/i.test(name) && !port.test(digits) ? [all, undefined, digits] : undefined;
 }
 
-/**
- * Returns the known column name at the end of `title`, such as "last zxid" in "with last zxid". If several match,
- * returns the longest.
- */
+/** Returns the longest known field name at the end of `title`. For example, "with last zxid" gives "last zxid". */
 function findColumnSuffix(title: string): string | undefined {
   const starts = [0, ...[...title.matchAll(/\s+|^的/g)].map(({ 0: spaces, index }) => index + spaces.length)];
   return starts.map((at) => title.slice(at)).find((part) => matchColumnName(part));

@@ -84,33 +84,34 @@ function splitAtSeparator(text: string, separator: RegExp): readonly Part[] {
 }
 
 /**
- * Matches the first server name in a list, such as `sid=1` or `服务器1`. Captures the word before the number, because the
- * other entries start with the same word.
+ * Matches the first server name in a list, such as `sid=1` or `服务器1`. It captures the prefix (`sid`, `服务器`), which is
+ * then used to find the other servers.
  */
 const firstName = /^(?:[^\n\d:]*[:\n])?\W*?(?:(\p{L}{1,20})[\s_=:#-]*\d|[a-j](?=\s*[(:=]))/iu;
 
 /**
- * Splits a list of servers into entries by starting a new entry at each server name. This handles lists that use one
- * separator both between and within entries, as in `sid=1, zxid=8, sid=2, zxid=8`.
+ * Splits a list before each server name. This is needed if commas separate both servers and values, as in `sid=1,
+ * zxid=8, sid=2, zxid=8`.
  */
 function splitBeforeNames(text: string): readonly Part[] {
   const [first, word] = firstName.exec(text) ?? [];
   if (first === undefined) return [];
   const name = word === undefined ? String.raw`[a-j]\s*[(:=]` : String.raw`${word}[\s_=:#-]*\d`;
-  // Check whether the list uses punctuation. If so, a new entry starts only at a server name that follows a separator.
-  // If a word stands before the name, it is unclear which entry that word belongs to.
+  // In a list with commas or semicolons, do not split between a word and a server name, as in "leader S2". The word
+  // could belong to either entry.
   const hasSeparators = /[,;、]/.test(text.replace(/\([^()]*\)/g, ""));
   const before = hasSeparators ? String.raw`(?<=^|[,;、:)\n]\s*|\d\s+|\sand\s+)` : String.raw`(?<![\p{L}\d])`;
-  // Find where each entry begins. The lookahead for the name comes first in the expression, so that the slow lookbehind
-  // runs only at server names.
+  // The lookahead comes first, so that the slow lookbehind runs only at server names.
   const begins = [...text.matchAll(new RegExp(`(?=${name})${before}${name}`, "giu"))].map(({ index }) => index);
   const ends = [0, ...begins.slice(1), text.length];
   return begins.map((_, index) => ({ text: text.slice(ends[index], ends[index + 1]), at: ends[index] ?? 0 }));
 }
 
 /**
- * Parses each text fragment as one server of a list. Returns undefined if the result is not clearly a server list. A
- * list needs at least two servers, and at least half of them must be fully understood and have a zxid or a vote.
+ * Parses each piece of text as one server. Returns undefined if the text does not look like a server list. A list
+ * needs:
+ * - at least two servers
+ * - a zxid or vote, and no unknown words, for at least half of them
  */
 function parseParts(parts: readonly Part[]): readonly ParsedPart[] | undefined {
   const all = parts.flatMap(({ text, at }): readonly Part[] => {
@@ -121,7 +122,7 @@ function parseParts(parts: readonly Part[]): readonly ParsedPart[] | undefined {
   const entries: (Part & { readonly phrase: ServerEntry | undefined })[] = [];
   for (const part of all) {
     const phrase = parseServerEntry(part.text);
-    // Give up if a fragment names no server. Only the first fragment is exempt, because it may be the list's title.
+    // Every piece of text must name a server. Only the first may be a title instead.
     if (!phrase && entries.length > 0) return undefined;
     entries.push({ ...part, phrase });
   }
@@ -134,10 +135,7 @@ function parseParts(parts: readonly Part[]): readonly ParsedPart[] | undefined {
   return isList ? servers : undefined;
 }
 
-/**
- * Parses the first fragment of a server list without its leading title, such as `Servers:`. Returns no entry if the
- * whole fragment is a title.
- */
+/** Removes a title such as `Servers:` from the start of a list, and parses the server after it, if there is one. */
 function withoutTitle(part: Part): readonly (Part & { readonly phrase: ServerEntry | undefined })[] {
   if (!/\d/.test(part.text)) return [];
   const [title = ""] = /^[^\d:]*:\s*/.exec(part.text) ?? [];

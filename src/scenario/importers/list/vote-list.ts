@@ -62,8 +62,7 @@ const outcome =
   /[[(]\s*(?:(?:not |un)?elected|(?:new |the )?leader|winner|wins|loses|lost|[未没]?(?:被?选中|当选)(?:为?新?的?\s*(?:leader|领导者))?|落选|胜出)\s*[\])]/giu;
 
 /**
- * Matches the words that may appear between the votes of a list, such as "and" or "round". Any other word might say
- * something about a server, so the input is then not read as a plain vote list.
+ * Matches words such as "and" or "round" that can be ignored between votes. Any other word might change the scenario.
  */
 const harmlessWords =
   /(?:server|node|zk|sid|myid|votes?|voted|for|and|or|round|服务器|伺服器|节点|節點|机器|機器|投票|投给|选票|選票|第?[一二三四]?[次轮輪]|还是|[和与或])/gi;
@@ -72,19 +71,18 @@ const voter =
   /(?<![\p{L}\d])(?:server|node|s|服务器|节点)\s*(\d+)(?=\s*(?:votes?|voted|的?投票|投给?)(?![\p{L}\d]))/giu;
 
 /**
- * Returns true if the text around a list of votes may say something that changes the scenario. A title, the servers'
- * names and the number of servers do not count.
+ * Whether the text around the votes may change the scenario. Titles, server names and the number of servers are
+ * harmless.
  */
 function hasOtherInformation(around: string, sids: readonly string[]): boolean {
   const counted = /(\d+)(\s*(?:[台个個]|servers?\b|nodes?\b|votes?\b))?/gi;
-  // Remove the names of known voters, such as "Server 1" in `Server 1 votes (1, 8)`. They add no information.
+  // Ignore "Server 1" in `Server 1 votes (1, 8)`, because it adds no information.
   const unnamed = around.replace(voter, (all, sid: string) => (sids.includes(sid) ? " " : all));
   const others = countWordsToDigits(unnamed).replace(counted, (all, number: string, of?: string) =>
     (of === undefined ? sids.includes(number) : Number(number) === sids.length) ? " " : all,
   );
   const afterFirstVote = others.slice(others.indexOf("\0")).replace(harmlessWords, " ");
-  // Servers named by letters also count as extra information. In `A (7, 1)`, the server is A, so 7 may be an epoch and
-  // not a sid.
+  // Server names such as A or B count as information too. In `A (7, 1)`, the 7 may be an epoch and not a sid.
   return (
     hasSignificantWords(others) ||
     /\p{L}{2}/u.test(afterFirstVote) ||

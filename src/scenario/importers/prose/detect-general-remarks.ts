@@ -5,7 +5,7 @@
 import { isServerNameToken } from "./sentence/parse-server-reference.ts";
 import type { Token, TokenKind } from "./sentence/tokenize.ts";
 
-/** The token kinds for events and settings that could change an election. */
+/** The kinds of word that could change an election, such as words for a crash or a partition. */
 const eventKinds: ReadonlySet<TokenKind> = new Set<TokenKind>([
   ...(["down", "lose", "failure", "back", "pause", "resume", "wipe", "observer", "cut", "split", "heal"] as const),
   ...(["network", "weight", "start", "inTurn", "last"] as const),
@@ -17,10 +17,7 @@ const condition =
 const sequencePhrase = /\b(?:after|before) (?:a while|some time|this|that|the election)\b/g;
 const chineseTimeClause = /时|[之以]?[后後]|期间|的话|前/;
 
-/**
- * Matches words such as "can", "must" and "usually". They show that a sentence states a general rule and not something
- * that happened.
- */
+/** Matches words such as "can", "must" and "usually", which indicate a general rule rather than an event. */
 const rule =
   /\b(?:can|could|may|might|must|should|would|always|usually|normally|typically|often|needs?|needed|requires?|required|enough|allows?|allowed|tolerates?|tolerated|survives?|withstands?|prevents?|avoids?|at most|odd number|recommended)\b|可以|可能|必须|只能|只会|就会|将会|最多|需要|需|允许|容忍|能够|不能|通常|一般|总是|避免|防止|适合|才能|建议|最好|推荐|奇数/;
 
@@ -56,8 +53,8 @@ const isCount = (words: readonly Token[], at: number) =>
   words[at]?.kind === "number" && /^(?:kind|unit|follower|observer)$/.test(words[at + 1]?.kind ?? "");
 
 /**
- * Returns true if a sentence is about elections in general, as in "If the leader fails, the others vote". Every event
- * in the sentence must be hypothetical or part of a rule. Always false if the sentence names a server.
+ * Whether a sentence is about elections in general, as in "If the leader fails, the others vote". A sentence that names
+ * a server or reports a real event is not general.
  */
 export function isGeneralStatement(text: string, words: readonly Token[]): boolean {
   const lower = text.toLowerCase();
@@ -78,8 +75,7 @@ export function isGeneralStatement(text: string, words: readonly Token[]): boole
     isEventful = true;
     const before = clause.text.slice(0, first.at - clause.at).replace(sequencePhrase, "");
     const after = clause.text.slice(last.at + last.text.length - clause.at);
-    // Remove the words that describe events before looking for words such as "can" or "must". Some event phrases
-    // contain those words, for example `can no longer reach`.
+    // Remove the event phrases first. The "can" in `can no longer reach` must not be mistaken for a general rule.
     const others = events.reduce((rest, { text: event }) => rest.replace(event, " "), clause.text);
     const isCondition = condition.test(before) || (chineseTimeClause.test(after) && /\p{Script=Han}/u.test(after));
     // A number after a general rule is only an example, as in `use an odd number of servers, for example 3`.
@@ -91,8 +87,10 @@ export function isGeneralStatement(text: string, words: readonly Token[]): boole
       relativeClause.test(before) ||
       prediction.test(clause.text) ||
       attribute.test(after);
-    // The clause is a general statement in three cases: its own wording shows that; it follows an "if" clause; or the
-    // sentence explains a concept and the clause mentions no crash.
+    // The clause states a general rule if any of these is true:
+    // - It has words such as "if" or "usually".
+    // - It follows an "if" clause.
+    // - The sentence explains a concept, and this clause mentions no crash.
     const isRule = isOwn || isHypothetical || (isExplained && !clause.words.some(({ kind }) => kind === "down"));
     isHypothetical ||= isCondition && events.some(({ kind }) => kind !== "start");
     isOfObservers ||= describesObservers(clause);
@@ -101,7 +99,6 @@ export function isGeneralStatement(text: string, words: readonly Token[]): boole
   return isEventful && isMeant;
 }
 
-/** Returns true if the clause lists all three roles: leader, follower and observer. */
 function listsAllRoles({ words }: Clause): boolean {
   return ["leader", "follower", "observer"].every((role) => words.some(({ kind }) => kind === role));
 }

@@ -69,18 +69,17 @@ export function readProseWithList(text: string, file: string, readList: ReadList
 
 /** Removes the sentences from the text and parses the rest as a list. Returns undefined if it is not a list. */
 function readListWithout(sentences: readonly Sentence[], plain: string, readList: ReadList): Description | undefined {
-  // A sentence such as `Votes are written (sid, zxid)` explains the numbers in the list. If there is one, first try to
-  // parse the list with that sentence left in.
+  // A sentence such as `Votes are written (sid, zxid)` explains the list's numbers. So first try to parse the list with
+  // that sentence left in.
   const others = sentences.filter(({ text: one }) => !parseTupleHeading(one));
   const headed = others.length < sentences.length ? tryReadList(blankOut(plain, others), readList) : undefined;
   return headed?.faults.length === 0 ? headed : tryReadList(blankOut(plain, sentences), readList);
 }
 
 /**
- * Gives a better error for input that failed to parse as a server list. If removing the sentences that are not
- * understood makes it a valid list, those sentences are the problem.
+ * Blames an unclear sentence if a server list cannot be parsed, to give a better error.
  *
- * @throws {InputError} quoting the first such sentence
+ * @throws {InputError} quoting the first unclear sentence, if the list is valid without those sentences
  */
 function rejectUnclearSentence(
   text: string,
@@ -148,8 +147,8 @@ function applySentences(list: Description, sentences: readonly Sentence[], text:
 }
 
 /**
- * Throws an InputError if the text does not say which servers an event affects. Examples are "two servers crash", or
- * "the leader crashes" when no leader is named.
+ * Throws an InputError if the text does not say which server is meant. Examples: "two servers crash", or "the leader
+ * crashes" without a known leader.
  */
 function refuseIncomplete(
   sentences: readonly Sentence[],
@@ -165,7 +164,7 @@ function refuseIncomplete(
   if (fact.who.any !== undefined) throw new InputError([{ ...place, fault: ["whichUnsaid", quote(found.trim())] }]);
 }
 
-/** Throws an InputError if an otherwise ignored sentence names a server that is not in the server list. */
+/** Throws an InputError if a sentence that would be skipped names a server that is missing from the list. */
 function rejectUnknownServers(
   sentences: readonly Sentence[],
   sids: readonly number[],
@@ -180,8 +179,8 @@ function rejectUnknownServers(
 }
 
 /**
- * Returns the servers, the leader and the crashed servers of a parsed server list. They are needed to interpret the
- * sentences around the list.
+ * Returns what the server list says about sids, the leader and crashed servers. This is needed to understand a sentence
+ * such as "the leader crashes".
  */
 function findKnownServers({ data }: Description): KnownServers {
   const { servers, leader, steps } = isMapping(data) ? data : {};
@@ -221,8 +220,9 @@ function addMentionedServers(list: Description, facts: readonly Fact[]): Descrip
   const failing = facts.flatMap((fact) => (fact.says === "event" && fact.event === "fail" ? fact.who.sids : []));
   const leads = facts.flatMap((fact) => (fact.says === "leader" ? [fact.sid] : []));
   if (others.length === 0 || others.length > maxProseServers) return list;
-  // Decide the initial state of each server that is missing from the list. It is running if the text calls it the
-  // leader, or if the text has a leader and says that this server crashes. Otherwise it is down from the start.
+  // An added server is down from the start, with two exceptions:
+  // - The text calls it the leader.
+  // - The scenario has a leader, and the text says that this server crashes.
   const isLed = leader !== undefined || leads.length > 0;
   const off = others.filter((sid) => !leads.includes(sid) && !(isLed && failing.includes(sid)));
   const added = others.map((sid) => ({ sid, ...(!off.includes(sid) && { zxid: unknownZxid }) }));

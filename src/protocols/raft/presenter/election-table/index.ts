@@ -54,8 +54,8 @@ function createBoardExtension(
 }
 
 /**
- * Returns the sentences below the election table: why each term did or did not produce a leader, and what happened to
- * log entries. Each rule of Raft is stated only once.
+ * Renders the sentences below the election table. They explain the result of each term, and what happened to log
+ * entries. Each Raft rule is stated only once.
  */
 function renderReasons(trace: RaftTrace, steps: ReadonlySet<number>, { reasons: say }: RaftBoardMessages): Block[] {
   const told = new Set<string>();

@@ -11,10 +11,7 @@ interface Context {
   readonly check: string;
 }
 
-/**
- * Maximum number of rows in the election table for Raft terms without a winner. If there are more, the first row is
- * kept and the others are merged into one row.
- */
+/** If the terms without a winner need more table rows than this, all those rows except the first are merged. */
 const maxFailedRows = 3;
 
 /**
@@ -48,7 +45,10 @@ function labelOf(rounds: readonly Round[], words: RaftBoardMessages): string {
   return rounds.every(({ pre }) => pre) ? words.before(last) : words.terms(first, last);
 }
 
-/** Returns a key that is equal for two rounds of voting if their rows in the election table would look the same. */
+/**
+ * Returns a string that describes how a voting round looks in the election table. Rounds with equal strings can share a
+ * row.
+ */
 function rowKeyOf(round: Round, { story, words }: Context): string {
   const { cells, most, wins } = answersOf([round], story, words);
   const sorted = [...cells].sort(([a], [b]) => a - b).map(([sid, { text }]) => `${sid} ${text}`);
@@ -67,10 +67,7 @@ function rowOf(rounds: readonly Round[], step: Step, { story, words, check }: Co
   };
 }
 
-/**
- * Returns the number of the trace line at which a candidate's election timeout expired. That is the line of the
- * candidate's state change, if one happened at the same time. Otherwise it is the line of the `candidate` event.
- */
+/** Returns the trace line at which a candidate's election timeout expired. */
 function timeoutLineOf({ event, line }: Candidacy, { events }: Step): number {
   const state = events.findLast((one) => one.line < line && one.event.type === "state" && one.event.sid === event.sid);
   return state?.event.t === event.t ? state.line : line;
@@ -86,8 +83,8 @@ function answersOf(rounds: readonly Round[], { majority }: RaftRun, words: RaftB
 }
 
 /**
- * Writes each voter's answer to a candidate into the cells of a table row. If a voter granted one candidate its vote
- * and refused others, the cell shows the granted vote.
+ * Writes each voter's answer into the `cells` of a table row. If a voter answered several candidates, a granted vote is
+ * shown rather than a refusal.
  */
 function addAnswerCells({ event, ballots }: Candidacy, cells: Map<number, BoardCell>, words: RaftBoardMessages): void {
   for (const { event: ballot } of ballots) {

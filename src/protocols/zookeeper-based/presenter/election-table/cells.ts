@@ -6,10 +6,10 @@ import { absenceOf } from "../../explain/why-server-is-absent.ts";
 import type { ZnodeBoardMessages } from "../en/board.ts";
 
 /**
- * Returns a running server's cell in the election table, or undefined to use the default cell. A server that is cut off
- * from ZooKeeper is still shown as leader while it considers itself one.
+ * Returns a running server's cell in the election table, or undefined for the default cell. A leader that is cut off
+ * from ZooKeeper is shown as leader until it steps down.
  *
- * @param own the protocol's text for a leader and its cell for a follower
+ * @param own how this protocol shows a leader and a follower
  */
 export function runningCell<E extends AnyEvent>(
   view: TraceView<E>,

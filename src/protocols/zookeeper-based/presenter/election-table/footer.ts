@@ -2,7 +2,7 @@ import type { Block } from "../../../../render/output-block-types.ts";
 import type { Fact, ProtocolExplanation, ShortFactMessages } from "../../../api/presenter-interface.ts";
 
 /**
- * Renders selected sentences of the short explanation below the election table, one per line and without duplicates.
+ * Renders the explanation's sentences below the election table, without duplicates. `isShown` selects the sentences.
  *
  * @param steps the numbers of the scenario steps to include
  */

@@ -1,6 +1,6 @@
 /**
- * Builds the election table's rows about a leader znode: its owner, the servers woken by its deletion, and the race to
- * create it again.
+ * Builds the election table's rows about a leader znode: who owns it, who is notified of its deletion, and who creates
+ * it next.
  */
 import type { BoardCell } from "../../../../render/election-table/table-types.ts";
 import type { AnyEvent } from "../../../../trace/format/protocol-events.ts";
@@ -16,7 +16,6 @@ interface IndexedEvent<T extends ZnodeEvent["type"]> {
   readonly index: number;
 }
 
-/** Returns the ZooKeeper service's events of the given type, optionally limited to a range. */
 export function serviceEventsOfType<E extends AnyEvent, T extends ZnodeEvent["type"]>(
   view: TraceView<E>,
   type: T,
@@ -26,9 +25,10 @@ export function serviceEventsOfType<E extends AnyEvent, T extends ZnodeEvent["ty
 }
 
 /**
- * Returns the owner of the ephemeral znode at `path` just before the event at `index`, or null if it does not exist.
+ * Returns the sid that owns the znode at `path` just before trace event `index`. Returns null if the znode does not
+ * exist.
  *
- * @param before the owner before the first event
+ * @param before the owner at the start of the trace
  */
 export function ownerAt<E extends AnyEvent>(
   view: TraceView<E>,
@@ -72,8 +72,8 @@ export function buildDeletionRow<E extends AnyEvent>(
 }
 
 /**
- * Returns the indexes of the first and last trace event in the same millisecond and scenario step as the event at
- * `index`.
+ * Returns the range of trace events that happen in the same millisecond as event `index`. The range stays within one
+ * scenario step.
  */
 function findSimultaneousEvents<E extends AnyEvent>(
   view: TraceView<E>,
