@@ -1,12 +1,10 @@
 /** Minimum number of events to observe before extrapolating their rate. With fewer, the rate is too random. */
 const minSample = 20_000;
-/**
- * A run is refused only if its predicted event count exceeds the limit by this factor, to allow for prediction error.
- */
+/** Allows for prediction error: a run is refused only if its predicted event count is 5% over the limit. */
 const safetyFactor = 1.05;
 /**
- * The warm-up time before measuring the event rate of a cluster that never becomes quiet, as a multiple of the
- * protocol's `quietMs`. The measurement must then last at least as long again.
+ * The length of the warm-up, in multiples of `quietMs`, before the event rate of a cluster that never settles is
+ * measured. The measurement lasts at least as long.
  */
 const quietPeriodsBeforeSampling = 50;
 
@@ -16,29 +14,23 @@ interface Sample {
 }
 
 /**
- * Predicts whether a count, such as the number of events, will exceed its limit before a long simulated wait ends.
- * Nothing disturbs a cluster during a wait, so it soon repeats itself at a steady rate: heartbeats, or elections that
- * fail. The prediction uses only virtual time and counts, so it is the same on every machine.
+ * Predicts whether a long simulated wait will produce too many events. During a wait, events such as heartbeats repeat
+ * at a steady rate, so a short sample is enough. Only virtual time is used, so every machine predicts the same.
  */
 export class WaitForecast {
   readonly #endMs: number;
   readonly #quietMs: number;
   readonly #limit: number;
   readonly #warmUpEndMs: number;
-  /**
-   * The starting point (time and count) for measuring the event rate. It is reset whenever the cluster's state changes.
-   */
+  /** The time and event count at the cluster's last state change. The event rate is measured from there. */
   #sinceNews: Sample | undefined;
   /**
-   * A second starting point (time and count) for measuring the event rate, which is never reset. It is needed for a
-   * cluster that never becomes quiet, such as one that keeps losing its leader on a lossy network.
+   * The time and event count at the end of a fixed warm-up. The event rate is also measured from there, because some
+   * clusters never stop changing. An example is one that keeps losing its leader.
    */
   #sinceWarmUp: Sample | undefined;
 
-  /**
-   * @param quietMs how long the cluster must stay unchanged, in ms, before it is assumed to produce only routine events
-   * such as heartbeats
-   */
+  /** @param quietMs the time without a state change after which the cluster counts as settled */
   constructor(startMs: number, endMs: number, quietMs: number, limit: number) {
     this.#endMs = endMs;
     this.#quietMs = quietMs;
@@ -47,11 +39,9 @@ export class WaitForecast {
   }
 
   /**
-   * Records the event count at virtual time `nowMs`. Returns whether the count is predicted to exceed the limit before
-   * the wait ends.
+   * Records the event count at virtual time `nowMs`. Returns true if it will probably exceed the limit during the wait.
    *
-   * @param lastNewsMs the time of the last real change in the cluster, as opposed to a routine event such as a
-   * heartbeat
+   * @param lastNewsMs the time of the cluster's last state change; heartbeats do not count
    */
   exceedsLimit(nowMs: number, count: number, lastNewsMs: number): boolean {
     if (!this.#sinceNews || this.#sinceNews.startMs < lastNewsMs)
@@ -68,8 +58,7 @@ export class WaitForecast {
     const spanMs = nowMs - sample.startMs;
     const counted = count - sample.startCount;
     if (spanMs < minSpanMs || counted < minSample) return false;
-    // Events come in bursts, so a sample that ends just after a burst overstates the rate. Add `quietMs` to the
-    // sample's duration to keep the estimate low.
+    // A sample that ends just after a burst of events overstates the rate. Adding `quietMs` keeps the estimate low.
     const rate = counted / (spanMs + this.#quietMs);
     return count + rate * (this.#endMs - nowMs) > safetyFactor * this.#limit;
   }

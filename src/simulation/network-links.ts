@@ -1,7 +1,7 @@
 import type { Cluster, LinkEnds, Network, SlowLink } from "../scenario/model/cluster.ts";
 import type { ChannelConditions } from "./tcp-channel.ts";
 
-/** One end of a link: a server's sid, or the name of a service. */
+/** One end of a network link: a server's sid, or "zookeeper" for the simulated ZooKeeper service. */
 type End = number | string;
 
 /** The latency, loss rate and status of the network link from one server to another, in that direction only. */
@@ -17,7 +17,7 @@ interface Link {
  */
 export class Links {
   readonly #network: Network;
-  /** The network links that the scenario's `cut` steps have cut since the last `heal` step. */
+  /** The links that are cut by a `cut` step and not yet healed. */
   readonly #cut: readonly LinkEnds[];
   readonly #known = new Map<End, Map<End, Link>>();
 
@@ -32,12 +32,12 @@ export class Links {
     return isNamed ? new Links(network, []) : null;
   }
 
-  /** Returns a copy of these network conditions in which the given links are cut too. */
+  /** Returns a copy in which `links` are also cut. */
   cut(links: readonly LinkEnds[]): Links {
     return new Links(this.#network, [...this.#cut, ...links]);
   }
 
-  /** Returns a copy of these network conditions in which the links cut by the scenario's steps work again. */
+  /** Returns a copy in which all `cut` steps are undone. */
   healed(): Links {
     return new Links(this.#network, []);
   }

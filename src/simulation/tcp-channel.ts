@@ -3,7 +3,6 @@ import type { Network } from "../scenario/model/cluster.ts";
 /** The delay before TCP resends a lost packet, in ms. This is Linux's minimum retransmission timeout. */
 const retransmissionMs = 200;
 
-/** The latency and loss rate of a channel. */
 export type ChannelConditions = Pick<Network, "latency" | "loss">;
 
 /**
@@ -19,7 +18,7 @@ export class Channel {
     this.#random = random;
   }
 
-  /** True if this channel's latency is constant rather than a random value from a range. */
+  /** True if every message on this channel has the same latency. */
   get isSteady(): boolean {
     const { min, max } = this.#conditions.latency;
     return min === max;

@@ -14,7 +14,7 @@ export async function* decodeStream(chunks: AsyncIterable<Uint8Array>): AsyncGen
   const strict = new TextDecoder("utf-8", { fatal: true });
   let decoder: InstanceType<typeof TextDecoder> | undefined;
   let isFirst = true;
-  /** The end of the previous chunk, if it is an incomplete character. */
+  /** The first bytes of a character that was cut in two at the end of the previous chunk. */
   let open: Uint8Array = new Uint8Array(0);
   for await (const chunk of withMinFirstChunk(chunks, 2)) {
     const wide = isFirst ? detectUtf16(chunk) : undefined;
@@ -56,16 +56,13 @@ export function detectUtf16(bytes: Uint8Array): "utf-16le" | "utf-16be" | undefi
   const zeros = [0, 0];
   for (const [at, byte] of head.entries()) if (byte === 0) zeros[at % 2] = (zeros[at % 2] ?? 0) + 1;
   const [even = 0, odd = 0] = zeros;
-  // Treat the text as UTF-16 if at least 1 byte in 20 is zero. The threshold is low because in Chinese text only the
-  // spaces, digits and line breaks have a zero byte.
+  // UTF-16 is recognised by its zero bytes. 1 byte in 20 is enough, because Chinese characters rarely contain one.
   const many = Math.max(1, head.length / 20);
   if (odd >= many && odd > 4 * even) return "utf-16le";
   return even >= many && even > 4 * odd ? "utf-16be" : undefined;
 }
 
-/**
- * Detects GBK or Big5 by counting the byte pairs that are common characters in each. Returns undefined if neither fits.
- */
+/** Guesses whether the bytes are Chinese text in GBK or Big5. Returns undefined if neither fits. */
 export function detectChineseEncoding(bytes: Uint8Array): "gb18030" | "big5" | undefined {
   let [pairs, gbk, big5] = [0, 0, 0];
   for (let at = 0; at + 1 < bytes.length && pairs < headLength; at++) {
@@ -96,8 +93,8 @@ function incompleteCharOffset(bytes: Uint8Array): number {
 }
 
 /**
- * Joins the first chunks of a stream, so that the first chunk yielded has at least `count` bytes. It can be shorter if
- * the stream ends, or if an empty chunk shows that the stream has paused.
+ * Joins the first chunks of a stream until they have at least `count` bytes. It stops waiting if the stream ends, or
+ * pauses (shown by an empty chunk).
  */
 export async function* withMinFirstChunk(chunks: AsyncIterable<Uint8Array>, count: number): AsyncGenerator<Uint8Array> {
   let head: Uint8Array | undefined = new Uint8Array(0);

@@ -23,10 +23,7 @@ const otherKey =
 /** In a JAAS file, `user_NAME="…"` sets the password of NAME. */
 const jaasKey = /^user_./;
 
-/**
- * How many characters are examined before a setting's name, to determine its context. For a very long name, also only
- * this many characters at its end are checked.
- */
+/** Maximum number of characters examined before a setting's name. A longer name is also cut to this length. */
 const lookBehind = 80;
 
 const separator = /(?:\\?["'])?[ \t]*[=:：][ \t]*/y;
@@ -37,15 +34,9 @@ const spaces = /[ \t]+(?![ \t-])/y;
  */
 const pairedValue = /(?:\\?["'])?[\s,]+(?:\\?["'])?value(?:\\?["'])?[ \t]*:[ \t]*/y;
 const xmlValue = /(?:<\/name>\s*<value)?>/y;
-/**
- * Matches a name/value pair that has its value first, as in `value: x, name: DB_PASSWORD`. The match starts after the
- * word `value`, and captures the value and the name.
- */
+/** Matches the text after `value` in `value: x, name: DB_PASSWORD`. Captures the value and the name. */
 const valueThenName = /["']?: ?([^\r\n]{1,200}?)(?:,|\r?\n)\s{0,80}["']?name["']?: ?["']?([\w.-]{1,80})/dy;
-/**
- * Patterns for credentials written as `user:password` after a word such as `digest` or `-u`, keyed by that word. The
- * capture group is the password.
- */
+/** Matches `user:password` after the words `digest`, `-u` and `--user`. Each pattern captures the password. */
 const credentials: ReadonlyMap<string, RegExp> = new Map([
   ["digest", /[ :]["']?[^\s:]{1,80}:(\S+)/dy],
   ["-u", / ["']?[^\s:]{1,80}:(?!\d+\s)(\S+)/dy],
@@ -61,8 +52,8 @@ const lineEnd = /[\r\n]/g;
 const wordEnd = /(?<!\\)[ \t]|[\r\n]/g;
 const nextSetting = /[ \t](?:--?[A-Za-z]|[\w.-]{1,80}=)|[\r\n]/g;
 /**
- * Matches the next field or a line break, which ends an unquoted value in an object such as `{ password: a, sid: 1 }`.
- * It is used only inside braces, because elsewhere a password may contain a comma.
+ * Matches where an unquoted value ends in `{ password: a, sid: 1 }`: at the next field or a line break. Use it only
+ * inside braces, because elsewhere a password may contain a comma.
  */
 const nextField = /, ["']?[\w.-]{1,80}["']?: |[\r\n]/g;
 const closingQuotes: Readonly<Record<string, RegExp>> = {
@@ -94,10 +85,7 @@ function isSecretKey(word: string): boolean {
   return passwordKey.test(end) || otherKey.test(end) || jaasKey.test(word);
 }
 
-/**
- * Returns the position of the secret that follows `word`, such as the value after "password=". Returns undefined if no
- * secret follows. `start` is the word's offset in `text`.
- */
+/** Returns the position of the secret after `word`, as in "password=…", or undefined. `word` is at offset `start`. */
 function secretAfter(text: string, word: string, start: number): Span | undefined {
   const end = start + word.length;
   if (isSecretKey(word)) return valueOfKey(text, word, start);
@@ -105,14 +93,14 @@ function secretAfter(text: string, word: string, start: number): Span | undefine
   const [from, to] = found?.indices?.[1] ?? [];
   if (from === undefined || to === undefined) return undefined;
   if (word !== "value") return { from, to };
-  // The word is `value`, and a `name` field follows it. The value is a secret only if that name is a secret's name and
-  // both fields belong to the same list item. They do if `value` is the item's first field.
+  // In `value: x, name: DB_PASSWORD`, the name might belong to the next list item. So trust it only if `value` is the
+  // first field of its item.
   return /(?:- |\{\s*)["']?$/.test(textBefore(text, start)) && isSecretKey(found?.[2] ?? "") ? { from, to } : undefined;
 }
 
 /**
- * Returns the position of the value of a secret setting such as `password=…`. `key` is the setting's name and `start`
- * is its offset. Returns undefined if the word is not used as a setting's name there.
+ * Returns the position of the value in a setting such as `password=…`, or undefined if `key` has no value there. `key`
+ * is at offset `start`.
  */
 function valueOfKey(text: string, key: string, start: number): Span | undefined {
   const end = start + key.length;
@@ -160,8 +148,8 @@ function inlineValue(text: string, from: number, terminator: RegExp): Span {
 }
 
 /**
- * Returns the position of a value that starts at `from` and may span several lines. The value continues on the next
- * line if the line ends in a backslash, or if the next line is indented by more than `indent`.
+ * Returns the position of a value that starts at `from` and may span several lines. It continues after a trailing
+ * backslash, and on lines that are indented more than `indent`.
  */
 function blockValue(text: string, from: number, indent: number): Span {
   let to = search(lineEnd, text, from);

@@ -5,8 +5,7 @@ export const maxDepth = 64;
 
 /** Returns whether the brackets of a JSON text nest deeper than `maxDepth`. Brackets in strings do not count. */
 export function isJsonTooDeep(text: string): boolean {
-  // Return early if the text has too few brackets to be too deep. This runs for every line of a trace, and counting is
-  // much faster than the full scan.
+  // Text with few brackets cannot be too deep. This shortcut matters, because every line of a trace is checked.
   if (countBrackets(text, "{") + countBrackets(text, "[") <= maxDepth) return false;
   let depth = 0;
   let isInString = false;

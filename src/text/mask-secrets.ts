@@ -1,6 +1,6 @@
 /**
- * Replaces passwords and other secrets with `***` in input that the program quotes in its output. Always mask a text
- * before shortening or escaping it. Otherwise a password may be cut off from its key and go unnoticed.
+ * Replaces passwords and other secrets with `***` before input is quoted in the output. Always mask a text before
+ * shortening or escaping it: a password is not detected once `password=` is cut off.
  */
 import { findSecrets, type Span } from "./find-secrets.ts";
 
@@ -25,9 +25,8 @@ export function maskSecretsIn<T>(data: T, maskText: (text: string) => string = m
 }
 
 /**
- * Returns a function that masks the secrets in an excerpt of `source`. It also finds a password whose key, such as
- * `password=`, lies outside the excerpt. Its arguments are the excerpt and the excerpt's approximate offset in
- * `source`. Returns undefined if `source` has no secrets.
+ * Returns a function that masks the secrets in an excerpt of `source`, or undefined if `source` has none. It works even
+ * if `password=` lies outside the excerpt. `offset` is the excerpt's approximate position in `source`.
  */
 export function createExcerptMasker(source: string): ((excerpt: string, offset: number) => string) | undefined {
   const secrets = findSecrets(source);

@@ -1,4 +1,4 @@
-/** Removes the artifacts that text picks up when it is copied from a web page, an email or a chat. */
+/** Removes extras, such as line numbers and `>` markers, from text that was copied from a web page, email or chat. */
 
 /** Unicode spaces that YAML and JSON do not accept. Web pages, wikis and Chinese input methods produce them. */
 export const unicodeSpaces = /[\u00a0\u1680\u2000-\u200a\u202f\u205f\u3000]/g;
@@ -6,15 +6,11 @@ export const unicodeSpaces = /[\u00a0\u1680\u2000-\u200a\u202f\u205f\u3000]/g;
 /** Matches the `>` markers that quote a line in emails and issues. */
 const quoted = /^[^\S\n]*(?:>[^\S\n]?)+/gm;
 
-/**
- * Matches text that does not start like JSON. A pod name in brackets, such as `[pod/zk-0] `, also matches, although it
- * starts with "[".
- */
+/** Matches text that does not start like JSON. This includes a log prefix such as `[pod/zk-0] `. */
 const nonJsonStart = /^\s*(?:[^\s{[]|\[[\w/.-]+\]\s)/;
 
 const fence = /^[^\S\n]*(?:```|~~~)/;
 
-/** Matches ANSI colour sequences. */
 const colour = /(?!\s)\p{Cc}\[[0-9;:]*m/gu;
 
 /** Matches a line number and its separator, as added by pagers, grep and editors. */
@@ -24,11 +20,12 @@ const numbered = /^[^\S\n]*(\d+)(?:[^\S\n]*[|│][^\S\n]?|[:.)\t]|[^\S\n]{1,2}|$
 const prompt = /^(?:[\w.-]+@[\w.-]+[^\n$%]*)?[$%❯➜](?:[^\S\n][^\n]*)?$/;
 
 /**
- * Cleans up text that was copied from a terminal, an email or a web page. Removes `>` quote markers, colour codes, line
- * numbers, shell prompts, and Markdown fences with the prose around them. Also normalizes classic Mac line ends and
- * leading Unicode spaces.
+ * Cleans up text that was copied from a terminal, an email or a web page. It removes:
+ * - `>` quote markers, colour codes, line numbers and shell prompts
+ * - Markdown fences and the prose around them
  *
- * Removed text is padded with spaces, so that the length and the line numbers stay the same.
+ * Classic Mac line ends and leading Unicode spaces become ordinary ones. The result is padded with spaces, so its
+ * length and line numbers stay the same.
  */
 export function stripPasteArtifacts(text: string): string {
   const plain = stripLinePrefixes(text.replace(/\r(?!\n)/g, "\n"));
@@ -39,8 +36,9 @@ export function stripPasteArtifacts(text: string): string {
 }
 
 /**
- * Checks whether input that should be JSON needs to be cleaned up first, because it was pasted with extras such as
- * Markdown fences or `>` quote markers. `begin` is the start of the input.
+ * Returns true if pasted JSON may need cleaning up, for example because of Markdown fences or `>` quote markers.
+ *
+ * @param begin the start of the input
  */
 export function mayHavePasteArtifacts(begin: string): boolean {
   const isMac = begin.includes("\r") && !begin.includes("\n");
@@ -67,8 +65,8 @@ function stripLinePrefixes(coloured: string): string {
   if (lines.length > 0 && lines.every((line) => line.startsWith("+")))
     return mapLinesKeepingLength(text, (line) => line.slice(1));
   const begin = Number(numbered.exec(first)?.[1] ?? Number.NaN);
-  // Look for line numbers only if there are several lines or a clear separator. A single line may just be a sentence
-  // that begins with a number.
+  // A single line may just be a sentence that starts with a number. So require several lines, or a separator as in
+  // `1:`.
   const isSure = lines.length > 1 || /^\s*\d+[:\t|│]/.test(first);
   const isNumbered = isSure && lines.every((line, at) => Number(numbered.exec(line)?.[1]) >= begin + at);
   const isText = /^[^\S\n]*[\p{L}{["'#<-]/u.test(first.replace(numbered, ""));
@@ -83,8 +81,7 @@ export function extractJsonLines(text: string): string {
   if (!nonJsonStart.test(text)) return text;
   return mapLinesKeepingLength(text, (line) => {
     const [begin, end] = [line.search(/\{\s*"/), line.lastIndexOf("}")];
-    // Keep the text from the opening to the closing brace. If the closing brace is missing because the input was cut
-    // off, keep the rest of the line.
+    // If the input was cut off before the closing brace, keep the rest of the line.
     return begin === -1 ? "" : line.slice(begin, end > begin ? end + 1 : undefined);
   });
 }

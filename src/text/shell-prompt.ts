@@ -37,10 +37,7 @@ export function containsTypedCommand(line: string): boolean {
  */
 const fileCommand = /^(?:sudo )?(cat|cd|du|find|grep|head|less|ls|more|tail)\b/;
 
-/**
- * Returns true if `line` is the error message of a file command, such as `cat` or `ls`, that the user typed in the line
- * before.
- */
+/** Returns true if `line` is an error from a command such as `cat` or `ls`, and `before` shows the user typing it. */
 export function isShellErrorReply(before: string | undefined, line: string): boolean {
   const [, command] = fileCommand.exec(parsePromptCommand(before ?? "") ?? "") ?? [];
   return command !== undefined && new RegExp(`^(?:-?\\w*sh: )?${command}: `).test(line);

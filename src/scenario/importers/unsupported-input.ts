@@ -9,7 +9,7 @@ const kinds: readonly (readonly [begin: RegExp, fault: ErrorCode])[] = [
   [/^\s*(?:\[\s*)?\{(?:[^\n]*|\s*)"type"\s*:\s*"trace"/, ["isTrace"]],
   [/^\s*\d{4}-\d{2}-\d{2} \d{2}:\d{2}:\d{2}.* - (?:TRACE|DEBUG|INFO|WARN|ERROR)\b/, ["isLog"]],
   [/^\s*(?:[^\n]*\n){0,2}(?:Zookeeper version: |zk_version\s|Mode: )/, ["isStatus"]],
-  // Matches the vote table that `zk-elect simulate` prints: a header of server names, followed by a vote.
+  // The election table that `zk-elect simulate` prints: a header of server names, followed by a vote.
   [/^[ |]*(?:S\d+[ |]+){2}[\s\S]*\(\d+, \d+(?::\d+)?(?:, e\d+)?\)/m, ["isBoard"]],
   [/^\s*<(?:[!?]|\/?[a-z][\w:-]*[\s/>])/i, ["isMarkup"]],
 ];

@@ -16,10 +16,7 @@ import { readProseOnly } from "./prose/scenario-from-sentences.ts";
 
 import { mentionsField } from "./unsupported-input.ts";
 
-/**
- * All scenario field names. They are used to decide whether broken input was meant as YAML, and to find typos such as
- * `servers:5`.
- */
+/** All scenario field names. They help to recognise broken YAML, and typos such as `servers:5`. */
 const knownFields: ReadonlySet<string> = new Set([
   ...chineseFieldNames,
   ...`title source protocol servers epoch leader committed commitLogCount release until steps network timing expect sid zxid
@@ -27,7 +24,7 @@ const knownFields: ReadonlySet<string> = new Set([
   wait for at n reach latency loss seed slow from to between ms tickTime initLimit syncLimit`.split(/\s+/),
 ]);
 
-/** Detects a sentence that YAML parsed as a mapping because it contains a colon. */
+/** Detects an ordinary sentence that was mistaken for YAML's `key: value` because it contains a colon. */
 function isQuestion(data: unknown, text: string): boolean {
   const isField = (name: string) =>
     knownFields.has(name) || (!/\s/.test(name) && findClosestWord(name, [...knownFields]) !== undefined);
@@ -46,12 +43,11 @@ export async function readYamlScenario(text: string, file: string): Promise<Desc
   if (errors.length > 0) {
     throw new InputError(errors.map((error) => ({ file, ...positionAt(text, error.offset), fault: error.fault })));
   }
-  // The YAML parser returns a sentence as a string, or as a mapping if it has a colon. Pass both to the sentence
-  // parser.
+  // An ordinary sentence is valid YAML too: a string, or `key: value` if it has a colon.
   if (typeof data === "string" || isQuestion(data, text)) return readProseOnly(text, file);
   return {
-    // If the `steps` list was too long to parse, use a placeholder list of the same length. Validation rejects it
-    // later, unless flags replace the steps.
+    // A `steps` list that is too long was not parsed. Use a list of nulls of the same length, so that validation
+    // rejects it.
     data: longList && isMapping(data) ? { ...data, steps: new Array(longList.count).fill(null) } : data,
     faults: [],
     place: (path, key) => ({ file, ...positionAt(text, offset(path, key)), ...pathToLocation(path) }),

@@ -17,18 +17,17 @@ export interface Server {
   /** The highest epoch that the server has accepted from a leader. Never lower than `epoch`. */
   acceptedEpoch: number;
   /**
-   * The zxids logged since the last snapshot, in ascending order and ending with `zxid`. If absent, the server has the
-   * same history as the others, up to its own zxid.
+   * The zxids logged since the last snapshot, in ascending order. The last one is `zxid`. If absent, the server has the
+   * same transactions as the other servers, up to `zxid`.
    */
   log?: bigint[];
   /** The last zxid included in the server's latest snapshot. If absent, all of its data is in the log. */
   snapshot?: bigint;
-  /** The server's logical clock before its first election. That election uses this value plus one. */
+  /** The server's election round counter (logical clock) at the start. Its first election uses this value plus one. */
   electionEpoch: number;
   role: "participant" | "observer";
   /**
-   * The voting weight in a hierarchical quorum. A server with weight 0 never counts or wins. Absent with majority
-   * quorums.
+   * The weight of the server's vote, set only in a hierarchical quorum. A server with weight 0 never counts or wins.
    */
   weight?: number;
   /** The server's group in a hierarchical quorum. Either all participants have a group or none does. */
@@ -36,18 +35,21 @@ export interface Server {
 }
 
 /**
- * The ZooKeeper releases that can be simulated. They differ in how a learner synchronizes with its leader:
- * - "3.8.0" (up to 3.8.4 and 3.9.1): the learner writes its currentEpoch before the received transactions
- * - "3.8.5" (up to 3.8.6 and 3.9.2): the learner writes the transactions first
- * - "3.9.3": the learner also no longer logs uncommitted proposals when NEWLEADER arrives
+ * The ZooKeeper releases that can be simulated. They differ in how a learner (follower or observer) syncs with its
+ * leader:
+ * - "3.8.0" (up to 3.8.4 and 3.9.1): it saves its currentEpoch first, then the received transactions
+ * - "3.8.5" (up to 3.8.6 and 3.9.2): it saves the transactions first
+ * - "3.9.3": like "3.8.5", but it does not log uncommitted proposals when NEWLEADER arrives
  */
 export const releases = ["3.8.0", "3.8.5", "3.9.3"] as const;
 export type Release = (typeof releases)[number];
 
 /**
- * The moments at which a `fail` step can crash a server that is synchronizing with its leader. In order: after the
- * server writes its acceptedEpoch, after it writes the received transactions, after it writes its currentEpoch, and
- * after it acknowledges NEWLEADER.
+ * The moments at which a `fail` step can crash a server while it syncs with its leader. The server has just:
+ * - `epoch-accepted`: saved its acceptedEpoch
+ * - `transactions-written`: saved the received transactions
+ * - `epoch-written`: saved its currentEpoch
+ * - `acknowledged`: acknowledged NEWLEADER
  */
 export const crashPoints = ["epoch-accepted", "transactions-written", "epoch-written", "acknowledged"] as const;
 export type CrashPoint = (typeof crashPoints)[number];
@@ -56,8 +58,8 @@ export type CrashPoint = (typeof crashPoints)[number];
 export type Action =
   | { kind: "start" | "restart" | "wipe" | "pause" | "resume"; sids: number[] }
   /**
-   * Crashes the servers in `sids`. If `at` is set, the crash interrupts the previous step as soon as the server reaches
-   * that point in synchronizing with its leader.
+   * Crashes the servers in `sids`. With `at`, the crash happens during the previous step, when the server's sync with
+   * its leader reaches that point.
    */
   | { kind: "fail"; sids: number[]; at?: CrashPoint }
   | { kind: "partition"; groups: number[][] }
@@ -65,8 +67,8 @@ export type Action =
   /** Blocks the given network links until the next `heal` step. */
   | { kind: "cut"; links: LinkEnds[] }
   /**
-   * The leader proposes `count` transactions. If `reach` is set, only the leader and the servers listed there receive
-   * them, and none is committed before the next step.
+   * The leader proposes `count` transactions. If `reach` is set, the leader sends them only to those servers, and
+   * commits none before the next step.
    */
   | { kind: "write"; count: number; reach?: number[] }
   | { kind: "wait"; ms: number }
@@ -93,10 +95,7 @@ export interface Network {
   cut?: LinkEnds[];
 }
 
-/**
- * One direction of a network link, from one sid to another. An omitted end means every server. At least one end is
- * always given.
- */
+/** One direction of a network link. If `from` or `to` is omitted, it means every server. At least one is given. */
 export interface LinkEnds {
   from?: number;
   to?: number;
@@ -128,13 +127,13 @@ export interface Cluster {
   /** The servers, sorted by sid. At least one is a participant. */
   servers: Server[];
   /**
-   * The sid of the server that already leads when the scenario begins, or null. If there is such a leader, all servers
-   * are initially running, except those named in a `start` step. Otherwise all servers are initially down.
+   * The sid of the server that already leads when the scenario begins, or null. With a leader, all servers begin
+   * running, except those in a `start` step. With null, all servers begin down.
    */
   leader: number | null;
   /**
-   * The last zxid committed before the first step. Default: with an initial leader, the last zxid that a quorum has
-   * logged.
+   * The last zxid committed before the first step. If there is an initial leader, the default is the last zxid that a
+   * quorum has logged.
    */
   committed?: bigint;
   /**
@@ -145,8 +144,7 @@ export interface Cluster {
   release?: Release;
   until: "elected" | "established";
   /**
-   * The steps to run. If there is no initial leader and the user wrote no `start` step, a first step that starts all
-   * servers has been added. The list can therefore be empty only if there is an initial leader.
+   * The steps to run. A scenario with no initial leader and no `start` step gets a first step that starts the servers.
    */
   steps: Step[];
   network: Network;

@@ -5,10 +5,7 @@
 import type { NamedServer } from "./server-names.ts";
 
 export type ImportNotice =
-  /**
-   * Tells the user how a scenario written in sentences was understood, by showing the equivalent command-line
-   * arguments.
-   */
+  /** Shows how a scenario written in sentences was understood, as command-line arguments. */
   | { readonly kind: "read-as"; readonly args: readonly string[] }
   /** Tells the user how a vote with three unlabelled numbers was read, for example as (epoch, zxid, sid). */
   | { readonly kind: "assumed-vote-order"; readonly vote: string; readonly order: string }
@@ -18,33 +15,24 @@ export type ImportNotice =
   | { readonly kind: "unread-fields"; readonly names: readonly string[] }
   /** Tells the user which sids were assigned to servers with names such as A, B and C. */
   | { readonly kind: "renamed-servers"; readonly servers: readonly NamedServer[] }
-  /** Lists the servers that have a `server.N` line in a deployment file but no container there. */
+  /** Lists the servers that a deployment file configures (`server.N`) but has no container for. */
   | { readonly kind: "external-servers"; readonly sids: readonly number[] };
 
-/**
- * Merges two lists of notes about how an input was interpreted. An added note replaces an earlier one of the same kind.
- */
+/** Merges two lists of notes for the user. A note in `added` replaces an earlier note of the same kind. */
 export function mergeNotices(earlier: readonly ImportNotice[] = [], added: readonly ImportNotice[]): ImportNotice[] {
   return [...earlier.filter(({ kind }) => !added.some((notice) => notice.kind === kind)), ...added];
 }
 
-/** Returns the first item of `notices` that has the given `kind`, or undefined. */
 export function findNotice<Kind extends ImportNotice["kind"]>(notices: readonly ImportNotice[] = [], kind: Kind) {
   return notices.find((notice): notice is Extract<ImportNotice, { kind: Kind }> => notice.kind === kind);
 }
 
-/**
- * Creates the note that tells the user which columns or fields were skipped. Returns it in a list, which is empty if
- * `names` is empty.
- */
+/** Returns a note that names the skipped columns or fields. The list is empty if none were skipped. */
 export function unreadFieldNotices(names: readonly string[]): ImportNotice[] {
   return names.length > 0 ? [{ kind: "unread-fields", names }] : [];
 }
 
-/**
- * Creates the note that tells the user which sids were assigned to servers named A, B and so on. Returns it in a list,
- * which is empty if `servers` is empty.
- */
+/** Returns a note that gives the sids of servers named A, B and so on. The list is empty if there are none. */
 export function renamedServerNotices(servers: readonly NamedServer[]): ImportNotice[] {
   return servers.length > 0 ? [{ kind: "renamed-servers", servers }] : [];
 }

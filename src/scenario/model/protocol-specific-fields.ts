@@ -1,6 +1,6 @@
 /**
- * Defines how a protocol such as Raft adds its own options and steps to the scenario format. Callers pass these
- * extensions in as arguments, so that the scenario code does not depend on any protocol.
+ * Defines how a protocol such as Raft adds its own options and steps to the scenario format. The scenario code gets
+ * these additions as arguments, so it does not depend on any protocol.
  */
 import type { GenericSchema } from "valibot";
 import type { Action, Cluster, Network, Server, Timing } from "./cluster.ts";
@@ -32,19 +32,12 @@ export interface ProtocolExtension<Options> {
 export type ProtocolExtensions = Readonly<Record<string, ProtocolExtension<unknown>>>;
 
 export interface StepCommand {
-  /** The schema of the argument of a protocol's step command (`command: { name: argument }`). */
   readonly argument: GenericSchema;
-  /**
-   * Set if this command stops the servers listed in its argument. Validation then treats those servers as down in later
-   * steps.
-   */
+  /** Set if the command stops the servers in its argument. Validation then treats them as down in later steps. */
   readonly stopsServers?: true;
 }
 
-/**
- * The name of a scenario feature that a protocol may not support. It is a field name, a kind of step, or "observer" for
- * the observer role.
- */
+/** A scenario feature that some protocols ignore: a field name, a kind of step, or "observer". */
 export type IgnorableField =
   | keyof Cluster
   | keyof Server

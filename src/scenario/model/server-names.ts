@@ -1,8 +1,8 @@
 /** Converts server names such as `S3`, `zk-3` or `C` to sids. */
 
 /**
- * The letters and Chinese characters that can name a server. The position in each sequence gives the sid: A is 1 and J
- * is 10. Later letters are excluded, so that the S of `S3` is never a name by itself.
+ * The letters and Chinese characters that can name a server: A is sid 1 and J is sid 10. The letters stop at J, so that
+ * the S in `S3` is not read as a server.
  */
 const orders = ["abcdefghij", "甲乙丙丁戊己庚辛壬癸", "一二三四五六七八九十"] as const;
 

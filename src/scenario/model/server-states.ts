@@ -27,8 +27,8 @@ const words: readonly (readonly [RegExp, ReportedStatus])[] = [
 ];
 
 /**
- * The cell values that mean yes and no in a table's "leader" or "observer" column. "x" means yes. 1 and 0 are not
- * accepted in these columns, because they could be sids.
+ * The values for yes and no in a table's "leader" or "observer" column. 1 and 0 are left out, because they could be
+ * sids.
  */
 const markAnswers = { yes: /^(?:yes|y|true|x|✓|✔|√|是)$/, no: /^(?:|no|n|false|-|✗|✘|×|否|不是)$/ };
 const booleanAnswers = { yes: /^(?:yes|y|true|1|✓|✔|√|是|有)$/, no: /^(?:|no|n|false|0|✗|✘|×|否|无|無|没有)$/ };
@@ -53,10 +53,7 @@ const filler = /^(?:is|are|the|and|but|now|has|have|goes|went|是|为|為|已|�
 
 const wasLeader = /\bwas\s+(?:the\s+)?lead|(?:原来|原本|之前|此前|曾经?)是?\s*(?:leader|领导|領導|主)/;
 
-/**
- * Matches "former", "old" and similar words before "leader". Such a status is accepted only if the server is also
- * marked as down.
- */
+/** Matches "former" or "old" before "leader". A former leader is accepted only if it is also marked as down. */
 const formerPrefix = /(?:\b(?:was|old|former|previous)\s+(?:the\s+)?|\bex-|原|旧|舊|前)(?=lead|领导|領導|主)/;
 
 /** Matches word boundaries: whitespace, or a change between Latin and Chinese script. */

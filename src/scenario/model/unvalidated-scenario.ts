@@ -10,8 +10,7 @@ export interface ValidationIssue {
   path: Path;
   fault: ErrorCode;
   /**
-   * Set if the error is about a field's name and not its value, for example a misspelt name. `key` is then that name,
-   * and `path` points to the object that contains the field.
+   * The field's name, if the name itself is wrong (a typo, for example). `path` then points to the enclosing object.
    */
   key?: string;
 }
@@ -25,11 +24,11 @@ export interface ValidationIssue {
 export type PodOrder = "inOrder" | "firstAlone" | "joining";
 
 export interface Description {
-  /** The scenario's parsed, unvalidated data. Integers too large for an exact number are bigints. */
+  /** The scenario's parsed, unvalidated data. Integers that are too large for a `number` are bigints. */
   readonly data: unknown;
   /** Errors already found while parsing the text or the flags. */
   readonly faults: readonly LocatedError[];
-  /** The names of the scenario fields that the importer filled in and the user did not write, such as "steps". */
+  /** The scenario fields that were generated instead of written by the user, such as "steps". */
   readonly implied?: readonly string[];
   /** Notes for the user about what the importer assumed or skipped, at most one of each kind. */
   readonly notices?: readonly ImportNotice[];
@@ -44,16 +43,13 @@ export interface Description {
   /** The line numbers of the table in the input, if there is one. All other lines are text around the table. */
   readonly tableLines?: ReadonlySet<number>;
   /**
-   * Returns where the value at `path` is in the user's input. With `key`, returns where that field's name is. If the
-   * user did not write the value, returns the location of its nearest parent.
+   * Returns where the value at `path` is in the user's input, or where the field name `key` is. For a missing value,
+   * returns the location of the enclosing object or list.
    */
   place(path: Path, key?: string): InputLocation;
 }
 
-/**
- * Describes a place in the input for use inside an error message. Returns the flag or field name if it is known, and
- * otherwise the line number.
- */
+/** Names a place in the input for an error message: the flag or field if it is known, otherwise the line number. */
 export function describeLocation({ path = "", line }: InputLocation): MessagePart {
   return path === "" && line !== undefined ? ["line", line] : ["written", path];
 }

@@ -41,10 +41,7 @@ export function formatChanges(changes: readonly Change[]): string {
   return changes.map(formatChange).join(" ");
 }
 
-/**
- * Returns the name of the value that a `--what-if` change sets, such as `4.zxid`. It is used to detect two changes that
- * set the same value.
- */
+/** Returns what a `--what-if` change sets, such as `4.zxid`. It is used to detect a value that is set twice. */
 export function targetOf(change: Change): string {
   if (change.field === "start") return "start";
   return `${change.sid}.${change.field === "down" ? "up" : change.field}`;

@@ -1,9 +1,8 @@
 import type { Release } from "./cluster.ts";
 
 /**
- * Maps ranges of ZooKeeper versions to the release that is simulated for them. Each row has the last 3.8.x and 3.9.x
- * patch numbers of a range. For example, `[[4, 1], "3.8.0"]` means that versions up to 3.8.4 and 3.9.1 are simulated as
- * 3.8.0.
+ * Says which release is simulated for which ZooKeeper versions. For example, `[[4, 1], "3.8.0"]` means that versions up
+ * to 3.8.4 and 3.9.1 are simulated as 3.8.0.
  */
 const changes: readonly (readonly [upTo: readonly [eight: number, nine: number], first: Release])[] = [
   [[4, 1], "3.8.0"],
@@ -12,9 +11,8 @@ const changes: readonly (readonly [upTo: readonly [eight: number, nine: number],
 ];
 
 /**
- * Maps a ZooKeeper version to the simulated release that synchronizes learners in the same way, such as `3.8.4` to
- * `3.8.0`. Any other value is returned unchanged. That includes `3.9`, because the 3.9.x releases differ from each
- * other.
+ * Returns the release that is simulated for a ZooKeeper version: `3.8.4` gives `3.8.0`. An unknown or incomplete
+ * version, such as `3.9`, is returned unchanged.
  */
 export function findEquivalentRelease(version: unknown): unknown {
   const numbers = typeof version === "string" ? /^3\.(\d+)\.(\d+)$/.exec(version.trim()) : null;

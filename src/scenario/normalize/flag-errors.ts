@@ -1,15 +1,15 @@
-/** Rewrites errors about steps that came from flags, so that they suggest flags rather than scenario fields. */
+/** Rewrites errors about flags such as `--restart`, so that their advice names flags and not scenario fields. */
 import type { LocatedError } from "../../errors/input-error.ts";
 
 /**
- * The step errors that the user can fix by adding an earlier flag. For example, `--restart` of a running server needs a
- * `--fail` before it. Maps each error code to the code to report instead and the flag to suggest.
+ * Errors that a missing flag causes: `--restart` of a running server needs a `--fail` before it. Each entry has the
+ * error code to report and the flag to suggest.
  */
 const fixedByEarlierStep = { isUp: ["failFirst", "--fail"], isNotPaused: ["pauseFirst", "--pause"] } as const;
 
 /**
- * Errors caused by the wrong step flag, each with the flag to suggest: `--restart` of a paused server suggests
- * `--resume`.
+ * Errors that a wrong flag causes, with the flag to suggest. For example, a paused server needs `--resume`, not
+ * `--restart`.
  */
 const fixedByOtherFlag = {
   startInstead: "--start",
@@ -22,7 +22,9 @@ function isKey<T extends object>(key: PropertyKey, of: T): key is keyof T {
   return Object.hasOwn(of, key);
 }
 
-/** Adds a suggested flag to each error about a step flag, and merges errors that differ only in the sid. */
+/**
+ * Rewrites errors about flags such as `--restart` to suggest the right flag. Merges errors that differ only in the sid.
+ */
 export function rewriteFlagErrors(faults: readonly LocatedError[]): readonly LocatedError[] {
   return faults.flatMap((one): readonly LocatedError[] => {
     const { fault, path = "" } = one;

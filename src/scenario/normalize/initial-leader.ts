@@ -20,7 +20,7 @@ function firstStartSteps(steps: readonly Step[]): Map<number, number> {
   return first;
 }
 
-/** A scenario's initial leader, its initially down servers, and the steps that the user wrote. */
+/** How a scenario begins: its leader, the servers that are down, and the steps that the user wrote. */
 export interface InitialSetup {
   readonly leader: number | null;
   readonly down: readonly number[];
@@ -29,17 +29,17 @@ export interface InitialSetup {
 }
 
 /**
- * Returns true if a first step that starts the servers must be added to the scenario. This is the case if there is no
- * initial leader and the user's steps start no server, apart from those listed in `down`.
+ * Returns true if a `start` step must be generated, because the scenario has no leader and no `start` step. Steps that
+ * start only servers from the `down` list do not count.
  */
 function startsImplicitly({ leader, down, steps }: InitialSetup): boolean {
   return leader === null && [...firstStartSteps(steps).keys()].every((sid) => down.includes(sid));
 }
 
 /**
- * Returns the step that is added before the user's steps, as a list with zero or one item. If there is an initial
- * leader, the step crashes the servers listed in `down`. Otherwise it starts all servers that are not listed there,
- * unless the user's steps start them.
+ * Returns the generated step, if any, that runs before the user's steps:
+ * - with an initial leader, it crashes the servers in `down`
+ * - without one, it starts the servers that are not in `down`, unless the user's steps do the starting
  */
 export function implicitFirstSteps(opening: InitialSetup): Step[] {
   const { leader, down, servers } = opening;
@@ -92,9 +92,7 @@ export function checkInitialLeader(
   report({ path, fault: ["leaderStarts", leader, describePath(["steps", started])] });
 }
 
-/**
- * Checks that the server in `expect.leader` is able to lead. `conditions` is the servers' state after the last step.
- */
+/** Checks that the server in `expect.leader` can lead. `conditions` says which servers are up after the last step. */
 export function checkExpectedLeader(
   leader: number,
   servers: readonly Server[],

@@ -12,7 +12,7 @@ type Report = (finding: ValidationIssue) => void;
 /**
  * Validates the network settings and applies the defaults.
  *
- * @param sids the servers' sids, or undefined if they are invalid; links are then not checked
+ * @param sids the servers' sids; pass undefined to skip checking the links
  */
 export function normalizeNetwork(
   data: ClusterData["network"] = {},

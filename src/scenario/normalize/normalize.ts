@@ -28,12 +28,12 @@ import { checkCommitted } from "./validate-epochs-and-logs.ts";
 /**
  * Validates a scenario and returns its cluster with all defaults applied.
  *
- * @param parts the extensions of the protocols that the scenario may use
+ * @param parts the options and steps that protocols such as Raft add to the scenario format
  * @throws {InputError} listing the problems in input order
  */
 export function normalize(description: Description, parts: ProtocolExtensions): Cluster {
   const cluster = normalizeForAnyProtocol(description, parts);
-  // Run the checks that are specific to the scenario's protocol last, because they need the complete cluster.
+  // Run the protocol's own checks last, because they need the complete cluster.
   checkProtocolSupport(cluster, description, parts);
   return cluster;
 }
@@ -53,9 +53,9 @@ export function checkProtocolSupport(cluster: Cluster, description: Description,
 }
 
 /**
- * Validates a scenario and returns its cluster, without checking whether the selected protocol supports that cluster.
+ * Like `normalize`, but skips the checks of the selected protocol, such as Raft.
  *
- * @throws {InputError} for problems that do not depend on the protocol
+ * @throws {InputError} if the scenario is invalid
  */
 export function normalizeForAnyProtocol(description: Description, parts: ProtocolExtensions): Cluster {
   const { data, broken, findings } = checkShape(description.data, parts);
@@ -108,8 +108,7 @@ export function normalizeForAnyProtocol(description: Description, parts: Protoco
 export const maxReportedErrors = 100;
 
 function throwIfInvalid(description: Description, findings: readonly ValidationIssue[]): void {
-  // If there are errors in fields that the user wrote, report only those. Errors in generated fields are usually just
-  // their consequence.
+  // Prefer errors in fields that the user wrote. An error in a generated field is usually just a consequence.
   const written = findings.filter(({ path }) => !description.implied?.some((field) => field === path[0]));
   const own = written.length > 0 ? written : findings;
   const reported = own.slice(0, maxReportedErrors).map((finding) => located(finding, description));

@@ -15,9 +15,9 @@ export function extractProtocolFields(data: object, parts: ProtocolExtensions): 
 }
 
 /**
- * Reports an error for each part of the cluster that the selected protocol does not support.
+ * Reports an error for each feature of the cluster that the selected protocol does not support.
  *
- * @param written the number of steps that the user wrote. The cluster may have one generated step before them.
+ * @param written the number of steps that the user wrote, not counting a generated first step
  */
 export function checkProtocolOptions(
   cluster: Cluster,

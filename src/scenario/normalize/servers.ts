@@ -15,12 +15,12 @@ function listServers(servers: ClusterData["servers"]): ServerData[] {
 }
 
 /**
- * Returns the validated servers with their defaults applied, sorted by sid. A server's epoch defaults to the scenario's
- * `epoch`, or else to the upper 32 bits of its zxid.
+ * Returns the validated servers with their defaults applied, sorted by sid. The defaults are:
+ * - `epoch`: the scenario's `epoch`, or else the upper 32 bits of the zxid
+ * - `electionEpoch`: 0 (FastLeaderElection.logicalclock)
  *
- * If there is an initial leader, one election has already happened. A running server then defaults to electionEpoch 1,
- * and to an epoch no lower than the leader's. A server that starts later defaults to electionEpoch 0
- * (FastLeaderElection.logicalclock).
+ * A server that runs under an initial leader has already seen one election. Its `electionEpoch` therefore defaults to
+ * 1, and an epoch taken from its zxid is raised to the leader's.
  *
  * @param describePath describes a path in the scenario, for use in an error message
  */
@@ -56,10 +56,7 @@ export function normalizeServers(
 
 interface Defaults {
   epoch: number | undefined;
-  /**
-   * The minimum epoch for a server whose epoch is derived from its zxid. It does not apply if the scenario specifies
-   * the epoch.
-   */
+  /** A default epoch that is taken from the server's zxid is raised to at least this value. */
   minEpoch: number;
   electionEpoch: number;
   /** The default weight of a server that is in a group. */
@@ -109,8 +106,8 @@ function checkSids(
 }
 
 /**
- * Validates the servers' groups and weights, and returns true if the quorum is hierarchical. A weight is allowed only
- * together with groups, and then every participant needs a group. This matches ZooKeeper's QuorumHierarchical.parse.
+ * Validates the servers' groups and weights, and returns true if groups are used (a hierarchical quorum). As in
+ * QuorumHierarchical.parse, weights require groups, and either all participants have a group or none does.
  */
 function checkGroups(list: readonly ServerData[], report: (finding: ValidationIssue) => void): boolean {
   const hierarchical = list.some((server) => votes(server) && server.group !== undefined);

@@ -27,8 +27,8 @@ type Reason = Extract<
 >;
 
 /**
- * The error code for each impossible combination of a step and a server's state. For example, `fail` on a server that
- * is down gives "alreadyDown". Combinations that are not listed are valid.
+ * The error code for each step that is impossible in a server's state. For example, `fail` on a server that is down
+ * gives "alreadyDown".
  */
 const impossibleSteps: Record<Change, Partial<Record<ServerCondition, Reason>>> = {
   start: { up: "alreadyUp", paused: "alreadyUp", down: "restartCrashed" },
@@ -40,9 +40,11 @@ const impossibleSteps: Record<Change, Partial<Record<ServerCondition, Reason>>> 
 };
 
 /**
- * Reports impossible steps, such as restarting a running server, and returns each server's state after the last step.
- * `before` holds the initial states and is not modified. An impossible step is still applied, to avoid follow-up
- * errors.
+ * Reports impossible steps, such as restarting a running server. Such a step still takes effect, so that it causes no
+ * further errors.
+ *
+ * @param before each server's initial state; not modified
+ * @returns each server's state after the last step
  */
 export function checkStepPreconditions(
   before: ReadonlyMap<number, ServerCondition>,
@@ -68,8 +70,8 @@ export function checkStepPreconditions(
         conditions.set(sid, conditionAfterStep[action.kind] ?? condition);
       }
     } else if (action.kind === "command" && commands[action.name]?.stopsServers) {
-      // This command stops servers, so mark them as down. A protocol that lacks the command also stops these servers,
-      // just before a later step restarts them.
+      // The command stops these servers, so mark them as down. If the protocol ignores the command, the simulation
+      // stops them just before their restart.
       for (const sid of action.argument as number[]) if (conditions.get(sid) === "up") conditions.set(sid, "down");
     }
   }

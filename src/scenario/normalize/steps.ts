@@ -8,7 +8,7 @@ import type { ValidationIssue } from "../model/unvalidated-scenario.ts";
 import type { StepData } from "../schema/step-schema.ts";
 import { checkLinks, expandLinkDirections } from "./network-links.ts";
 
-/** Adds one more side to each partition step that does not name every server. That side has all the unnamed servers. */
+/** Puts the servers that a `partition` step does not mention into one extra group of that partition. */
 export function completePartitions(steps: readonly Step[], servers: readonly Server[]): Step[] {
   return steps.map((step) => {
     const { action } = step;
@@ -71,8 +71,8 @@ export function checkWriteTargets(
 }
 
 /**
- * Checks that a `fail` step with a crash point (`at`) names only one server. Several servers would not reach that point
- * of synchronization at the same moment.
+ * Checks that a `fail` step with `at` names only one server. `at` is a point in a server's sync with its leader, and
+ * two servers would reach it at different times.
  */
 export function checkCrashPoints(steps: readonly Step[], report: (finding: ValidationIssue) => void): void {
   for (const [index, { action }] of steps.entries()) {
@@ -81,7 +81,6 @@ export function checkCrashPoints(steps: readonly Step[], report: (finding: Valid
   }
 }
 
-/** Validates the links in `cut` steps. */
 export function checkCuts(
   steps: readonly StepData[],
   servers: readonly Server[],
@@ -93,10 +92,7 @@ export function checkCuts(
   }
 }
 
-/**
- * Finds every step of the form `command: { name: argument }` with the given name. Returns each step's argument and its
- * path in the scenario.
- */
+/** Returns the argument and the path of every step of the form `command: { name: argument }` with this name. */
 export function findStepCommands(steps: readonly Step[], name: string): { argument: unknown; path: Path }[] {
   return steps.flatMap(({ action }, index) =>
     action.kind === "command" && action.name === name

@@ -51,8 +51,8 @@ function checkSnapshot(snapshot: bigint, { zxid, log }: Server, path: Path, repo
     return;
   }
   const first = log?.[0];
-  // Return if no transactions are missing between the snapshot and the log. If the log begins with the first
-  // transaction of an epoch, the zxid before it is unknown, so nothing can be checked.
+  // The log must continue where the snapshot ends. This cannot be checked if the log starts a new epoch, because the
+  // previous zxid is then unknown.
   if (first === undefined || counterOf(first) <= 1 || snapshot >= first - 1n) return;
   report({ path, fault: ["snapshotGap", shortZxid(first - 1n), shortZxid(first), shortZxid(snapshot)] });
 }

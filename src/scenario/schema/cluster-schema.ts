@@ -1,6 +1,6 @@
 /**
- * The schema of a scenario. Rules that involve several fields, such as that the leader must be one of the servers, are
- * checked during normalization.
+ * The schema of a scenario. It checks each field by itself. `normalize` checks the rest, for example that the leader is
+ * one of the servers.
  */
 import * as v from "valibot";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
@@ -66,8 +66,8 @@ const lastZxid = either(
 );
 
 /**
- * Builds the error for an invalid `role`. If the value is an unknown word, the error also lists status words such as
- * "leader" and "down", because the importers accept those too.
+ * Builds the error for an invalid `role`. For an unknown word, it also suggests words such as "leader" and "down",
+ * which the importers accept.
  */
 const otherRole = issueMessage(({ input }: { input: unknown }) => {
   const isKnown = typeof input !== "string" || parseStatusWords(input) !== undefined;
@@ -223,8 +223,8 @@ function clusterSchema(parts: ProtocolExtensions, step: ReturnType<typeof stepSc
       timing: optional(timing, "Timeouts in ms and ticks, with ZooKeeper's own names and defaults"),
       expect: optional(expect, "The expected result. zk-elect exits with code 1 if the result is different"),
       $schema: optional(text, "The location of this schema, for editors"),
-      // Add an options field for each protocol, such as `raft`. The cast keeps these fields out of the inferred
-      // TypeScript type, because only each protocol knows the type of its options.
+      // Add one field per protocol, such as `raft`. The cast hides these fields from TypeScript, because their types
+      // are not known here.
       ...(Object.fromEntries(own) as Record<never, v.GenericSchema>),
     },
     { servers: ["serversOrCount"] },
@@ -263,8 +263,8 @@ type DescriptionSchema = ReturnType<typeof descriptionSchema>;
 const schemaCache = new WeakMap<ProtocolExtensions, DescriptionSchema>();
 
 /**
- * Returns the scenario schema for the given protocol extensions, and caches it. `cluster` is the root schema, and
- * `named` holds the sub-schemas that JSON Schema lists under `$defs`.
+ * Returns the scenario schema, including the protocols' own fields. The result is cached. `cluster` is the root schema,
+ * and `named` holds the schemas for JSON Schema's `$defs`.
  */
 export function buildClusterSchema(parts: ProtocolExtensions): DescriptionSchema {
   const schema = schemaCache.get(parts) ?? descriptionSchema(parts);

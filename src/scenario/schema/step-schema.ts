@@ -137,8 +137,7 @@ export function stepSchema(parts: ProtocolExtensions) {
   const kinds = [...byKind.keys()];
   const step = either(v.union([...byKind.values()]), (input) => {
     const named = isMapping(input) ? kinds.filter((kind) => Object.hasOwn(input, kind)) : [];
-    // Validate the step only against the schema of its own action, such as `fail`. A step with no action or with
-    // several is rejected.
+    // A step must have exactly one action, such as `fail`. Validate it against that action's schema.
     return (named.length === 1 && byKind.get(named[0] ?? "")) || notOneAction(kinds);
   });
   return { step, named: { written, limitedWrite, cutLink: cutLinkSchema, ...shapes } };

@@ -1,6 +1,6 @@
 /**
- * Helpers for building the scenario schema with valibot. Many of them define two schemas for one value. One is exported
- * as JSON Schema. The other is used for validation, and gives more specific errors than a valibot union would.
+ * Helpers for building the scenario schema with valibot. A value often has two schemas: a union for the exported JSON
+ * Schema, and one for validation that gives clearer errors.
  */
 import * as v from "valibot";
 import type { ErrorCode } from "../../errors/error-codes.ts";
@@ -16,8 +16,7 @@ type Schema = v.GenericSchema;
  * input and returns the schema to check it against.
  */
 export function either<Documented extends Schema>(documented: Documented, choose: (input: unknown) => Schema) {
-  // If `input` is undefined, the caller is the JSON Schema converter, because real JSON or YAML input is never
-  // undefined.
+  // Only the JSON Schema converter passes undefined. Real JSON or YAML input never contains it.
   return v.lazy<Documented>((input) => (input === undefined ? documented : (choose(input) as Documented)));
 }
 
@@ -45,17 +44,17 @@ export function expectedMessage(what: MessagePart) {
 }
 
 /**
- * Returns a schema for an object that allows only the fields in `entries`. `required` describes the expected value of
- * each mandatory field, for the error that reports a missing field.
+ * Returns a schema for an object that allows only the fields in `entries`.
+ *
+ * @param required describes each mandatory field, for the error that says it is missing
  */
 export function objectSchema<Entries extends v.ObjectEntries>(
   what: MessagePart,
   entries: Entries,
   required: Partial<Record<keyof Entries, MessagePart>> = {},
 ) {
-  // This schema rejects the value of each unknown field. Valibot's strictObject is not used for that, because it
-  // reports only the first unknown field. The message is just the list of valid names, from which `validate-against-schema.ts`
-  // builds the real error.
+  // Reject every unknown field; valibot's strictObject would report only the first. The message lists the valid names,
+  // and `validate-against-schema.ts` turns it into the real error.
   const known = v.never(
     Object.keys(entries)
       .filter((name) => !name.startsWith("$"))

@@ -24,8 +24,7 @@ export function checkShape(data: unknown, parts: ProtocolExtensions): ShapeCheck
     return { data: {}, broken: new Set(["servers"]), findings: [{ path: [], fault }] };
   }
   if (hasTooManySteps(data)) {
-    // The `steps` list is too long, so check the rest of the scenario without it. The schema would otherwise waste time
-    // validating every step before it checks the length.
+    // The `steps` list is too long, so leave it out. The schema would validate every step before noticing the length.
     const { steps, ...others } = data;
     const rest = checkShape(others, parts);
     const tooMany: ValidationIssue = { path: ["steps"], fault: ["tooManySteps", maxSteps, steps.length] };

@@ -24,8 +24,8 @@ export type Column = Field | "counter" | StatusColumn;
 const columns: readonly Column[] = [...fields, "counter", ...statusColumns];
 
 /**
- * The aliases accepted for each column of a server table, such as "myid" for `sid`. They are in lower case, without
- * spaces or punctuation. If a table has two columns for the same field, the alias that comes first here wins.
+ * The aliases for each table column, such as "myid" for `sid`, in lower case and without spaces or punctuation. If a
+ * table uses two aliases of one field, the earlier alias in this list wins.
  */
 const names: Readonly<Partial<Record<Column, readonly string[]>>> = {
   sid: `myid id serverid nodeid 服务器id 伺服器id 节点id 節點id 编号 編號 服务器编号 server node 服务器 伺服器 节点 節點 机器 機器 machine`.split(
@@ -75,7 +75,7 @@ export function matchColumnName(name: string): { readonly column: Column; readon
 export const ignoredColumnPattern =
   /^(?:(?:.*\W)?(?:name|host|hostname|ip|address|port)|comment|notes?|remarks?|description|名称|主机|端口|备注|说明)$/i;
 
-/** Matches column names that declare their zxids to be hexadecimal. */
+/** Matches a column name such as "zxid (hex)". */
 const hexadecimal = /zxid.*(?:\bhex|十六进制|十六進位|16\s*进制)/i;
 
 /** Matches the placeholders for an unknown value, including an empty cell. */
@@ -93,8 +93,7 @@ export function parseCellValue(field: Field, cell: string, name = ""): unknown {
   const named = field === "sid" ? sidFromName(text) : field === "epoch" ? ofEpoch.exec(text)?.[1] : undefined;
   const digits = wholeNumber(text) ?? named;
   if (hexadecimal.test(name) && /^[\da-f]+$/i.test(digits ?? text)) return `0x${digits ?? text}`;
-  // The cell is not a plain number, so return it as text. A zxid written as `1-3` is first converted to the usual
-  // epoch:counter form, `1:3`.
+  // Return other values as text. A zxid written as `1-3` becomes `1:3` (epoch:counter).
   if (digits === undefined) return field === "zxid" ? text.replace(/^(\d+)\s?[-–]\s?(\d+)$/, "$1:$2") : cell;
   const number = Number(digits);
   return Number.isSafeInteger(number) ? number : BigInt(digits);

@@ -5,8 +5,8 @@ import { maxServers } from "../model/limits.ts";
 import type { Description, PodOrder } from "../model/unvalidated-scenario.ts";
 
 /**
- * Matches the commands of a Kubernetes probe that succeed only once the ensemble has a leader, such as `zkServer.sh
- * status`. A port check or `ruok` succeeds without a leader.
+ * Matches Kubernetes probe commands that fail until a leader exists, such as `zkServer.sh status`. A port check or
+ * `ruok` succeeds without a leader.
  */
 const asksForLeader = /zkServer(?:\.sh)?\s+status|zkCli|grep\b[^|]*(?:Mode|leader|follower|not currently serving)/i;
 

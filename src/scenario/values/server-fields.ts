@@ -51,10 +51,10 @@ export function buildServerFromFields(fields: readonly ServerField[]): ParsedSer
 /**
  * Converts parsed servers to a scenario's `servers`, `leader` and `steps`.
  *
- * If there is a leader, the steps crash the servers marked as down and start those marked as LOOKING. If there is no
- * leader, the servers marked as down are never started.
+ * With a leader, the servers marked as down crash, and those marked as LOOKING start later. Without a leader, the
+ * servers marked as down never start.
  *
- * @param isLed true if the leader is specified elsewhere in the scenario
+ * @param isLed true if another part of the scenario names the leader
  */
 export function serversToDescription(
   parsed: readonly ParsedServer[],
@@ -68,8 +68,7 @@ export function serversToDescription(
   const written = convertZxidPairs(parsed.map(({ server }) => server));
   const servers = parsed.map((one, at) => {
     const { role } = one.standing;
-    // The first server marked as leader becomes a participant. Any further one keeps the invalid role "leader", so that
-    // validation reports an error.
+    // "leader" is not a valid scenario role. Replace it only for the first leader, so that a second one is an error.
     if (role === "leader") return { ...written[at], role: one === leader ? "participant" : role };
     return { ...written[at], ...(role && { role }) };
   });
@@ -78,8 +77,7 @@ export function serversToDescription(
   const [down, up] = [sids(true), sids(false)];
   const voters = parsed.filter(({ standing }) => standing.role !== "observer");
   const looking = voters.filter(({ standing }) => standing.isLooking && !standing.isDown);
-  // Servers marked as LOOKING are started later, to join the existing leader. That is possible only if the other voters
-  // form a majority by themselves.
+  // LOOKING servers start later and join the leader. This works only if the leader can have a majority without them.
   const hasLeader = isLed || leader !== undefined;
   const isJoined = hasLeader && (voters.length - looking.length) * 2 > voters.length;
   const steps = [

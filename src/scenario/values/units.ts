@@ -11,8 +11,8 @@ const fields = {
 type Kind = keyof typeof fields;
 
 /**
- * The scenario fields in which strings are never converted to numbers. Each protocol parses `command` itself, and `at`
- * holds the name of a crash point.
+ * The scenario fields whose strings are never converted to numbers. Each protocol parses `command` itself, and `at`
+ * holds a name such as "epoch-written".
  */
 const unconvertedFields: readonly string[] = ["command", "at"];
 
@@ -60,8 +60,7 @@ export function parseNumberWithUnit(field: string, text: string): unknown {
 /**
  * Converts strings such as `30s` or `S3` to numbers, anywhere inside the value of a scenario field.
  *
- * @param made a cache of the objects converted so far. It avoids repeated work if YAML aliases refer to one object many
- * times.
+ * @param made a cache of converted objects, because YAML aliases can repeat one object many times
  */
 export function convertUnits(field: string, value: unknown, made = new Map<string, Map<object, unknown>>()): unknown {
   if (typeof value === "string") return parseNumberWithUnit(field, value);

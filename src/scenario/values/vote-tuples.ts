@@ -1,7 +1,4 @@
-/**
- * Parses votes as articles write them, `(1, 8)` or `（1，8，1）`, and optional labels for their numbers, such as `(sid,
- * zxid)`.
- */
+/** Parses votes as articles write them, such as `(1, 8)`, and labels such as `(sid, zxid)`. */
 
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { quote } from "../../errors/quote-value.ts";
@@ -31,10 +28,7 @@ export function parseVoteTuple(text: string): readonly string[] | undefined {
   return singleVote.exec(text.normalize("NFKC").trim())?.[1]?.split(/\s*[,、]\s*/);
 }
 
-/**
- * Returns the order of a vote's numbers from a label such as `vote (myid, ZXID)`, or undefined if the text has no such
- * label.
- */
+/** Finds a label such as `vote (myid, ZXID)` and returns the fields that it names, or undefined if there is none. */
 export function parseTupleHeading(text: string): readonly Column[] | undefined {
   for (const [, names = ""] of text.normalize("NFKC").matchAll(headingPattern)) {
     const columns = names.split(/[,、]/).map((name) => matchColumnName(name.trim())?.column);
@@ -53,12 +47,11 @@ const commonOrders: readonly (readonly Column[])[] = [
 ];
 
 /**
- * Determines the meaning of each position in votes such as `(1, 8)`: sid, zxid or epoch. Returns undefined if the votes
- * are ambiguous.
+ * Works out which number in votes such as `(1, 8)` is the sid, the zxid or the epoch. Returns undefined if that is
+ * unclear.
  *
- * @param sids the sid of each vote's server, if known. Otherwise the sid is assumed to differ in every vote.
- * @param heading the order that the input itself states, such as `(sid, zxid)`. Without it, the common orders are
- * tried.
+ * @param sids the sid that each vote must contain, if known; otherwise each vote must have a different sid
+ * @param heading the order given in the input, such as `(sid, zxid)`; by default, the common orders are tried
  */
 export function detectTupleOrder(
   votes: readonly (readonly string[])[],
@@ -72,12 +65,10 @@ export function detectTupleOrder(
     return at !== -1 && new Set(votes.map((vote) => vote[at])).size === votes.length;
   });
   const [first, second] = fitting;
-  // If only one field order fits the votes, return it. If the sids are known, return the first order that fits, because
-  // the others would give the same servers.
+  // If the sids are known, all matching orders give the same servers, so take the first.
   if (sids || !second) return first;
   if (first?.length !== 2 || first[0] !== "sid") return undefined;
-  // Both (sid, zxid) and (zxid, sid) fit the votes. Prefer the order in which the sids are 1 to n. Otherwise assume
-  // (sid, zxid), as in this program's own output.
+  // The votes could be (sid, zxid) or (zxid, sid). Prefer the order that gives sids 1 to n, and otherwise (sid, zxid).
   const counted = fitting.find((order) => {
     const own = votes.map((vote) => Number(vote[order.indexOf("sid")]));
     return own.every((sid) => sid >= 1 && sid <= own.length);
@@ -85,10 +76,7 @@ export function detectTupleOrder(
   return counted ?? first;
 }
 
-/**
- * If the votes have three unlabelled numbers, adds a note to the scenario that tells the user how they were read, for
- * example as (epoch, zxid, sid).
- */
+/** Adds a note for the user that says how votes with three numbers were read, for example as (epoch, zxid, sid). */
 export function recordAssumedOrder(
   description: Description,
   vote: readonly string[],
@@ -110,8 +98,8 @@ interface Columns {
 }
 
 /**
- * If a table has a column of votes such as `(1, 8)`, replaces it with one column for each number in the vote. A number
- * is left out if the table already has a column for that field.
+ * Splits a table column of votes such as `(1, 8)` into one column per number. Fields that already have their own column
+ * are skipped.
  */
 export function expandVoteColumns<Table extends Columns>(table: Table, sidAt: number): Table {
   const { header, rows } = table;

@@ -7,9 +7,10 @@ import { detectTupleOrder, parseVoteTuple } from "./vote-tuples.ts";
 const pair = /^[(<⟨]\s*(\d+)\s*[,:]\s*(\d+)\s*[)>⟩]$/;
 
 /**
- * Converts each server's zxid from a form such as `(1, 3)` to a plain zxid. A pair normally means (epoch, counter). If
- * every pair starts with its own server's sid, the pairs are read as (sid, zxid) instead. Three numbers are read as a
- * vote, which also gives the server's epoch.
+ * Converts zxids in brackets to plain zxids:
+ * - `(1, 3)` normally means epoch 1, counter 3
+ * - it means (sid, zxid) if every server's pair starts with its own sid
+ * - three numbers are a vote, which also gives the server's epoch
  */
 export function convertZxidPairs<Server extends Readonly<Record<string, unknown>>>(
   servers: readonly Server[],

@@ -2,8 +2,7 @@ import { isMapping } from "../../parsers/object-guards.ts";
 import type { ProtocolExtensions } from "../model/protocol-specific-fields.ts";
 
 /**
- * Returns the names of the scenario's fields and steps that the selected protocol ignores. They are in the order of the
- * protocol's `ignores` list, followed by any step commands that belong to other protocols.
+ * Returns the names of the scenario's fields, steps and commands that the selected protocol ignores.
  *
  * @param data scenario data that has passed the schema check
  */

@@ -28,10 +28,7 @@ export type ScenarioNotice =
   | { readonly kind: "external-servers"; readonly sids: readonly number[]; readonly local: readonly number[] }
   | ({ readonly kind: "sids-as-epochs" } & Found<typeof detectSidsAsEpochs>);
 
-/**
- * Returns the warnings about a valid scenario (assumptions and probable mistakes), in the order in which they are
- * printed.
- */
+/** Returns the warnings about a valid scenario, in the order in which they are printed. */
 export function findScenarioNotices(description: Description, cluster: Cluster): ScenarioNotice[] {
   const { data, notices, pods, off = [] } = description;
   const sidsExcept = (others: readonly number[]) =>

@@ -12,8 +12,8 @@ export interface MissingServers {
 }
 
 /**
- * Guesses that a table omits some servers, for example if it lists only sids 1, 2 and 4. The ensemble is assumed to
- * have an odd size. Returns undefined if no sid is missing, or if the table marks a server as the leader or as down.
+ * Guesses whether a table omits servers. For example, sids 1, 2 and 4 suggest an ensemble of 5, because the size is
+ * usually odd. A table that marks a server as the leader or as down is assumed to be complete.
  */
 export function findMissingServers(
   { isTable }: Description,
@@ -25,6 +25,6 @@ export function findMissingServers(
   if (!isTable || leader !== null || !isWhole || sids.length < 2) return undefined;
   const [least = 0, most = 0] = [sids[0], sids.at(-1)];
   const of = most % 2 === 0 ? most + 1 : most;
-  // Warn only if the table has no sid 0, and its servers would still be a majority of the guessed, larger ensemble.
+  // The guess assumes that sids start at 1. Warn only if the listed servers would still be a majority.
   return least > 0 && of > sids.length && sids.length * 2 > of ? { sids, of } : undefined;
 }

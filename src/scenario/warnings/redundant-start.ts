@@ -1,6 +1,6 @@
 /**
- * Detects a first step that starts all servers together. Such a step is redundant, so the user may have meant to start
- * the servers one by one.
+ * Detects a first step that starts all servers together. That is the default anyway, so the user may have meant to
+ * start them one by one.
  */
 
 import { isMapping } from "../../parsers/object-guards.ts";
@@ -8,11 +8,10 @@ import type { Cluster } from "../model/cluster.ts";
 import type { Description } from "../model/unvalidated-scenario.ts";
 
 /**
- * Returns the sids if the scenario's first step starts all servers together. The user may have meant to start them one
- * by one.
+ * Returns the sids if the scenario's first step starts all servers together.
  *
- * Returns undefined if the scenario has a `title`, because it was probably written with care. The same goes for a
- * scenario with `expect`, which already reports a surprising result.
+ * Skips a scenario with a `title`, which was probably written with care. Also skips one with `expect`, which would
+ * catch the mistake.
  */
 export function findRedundantStart(
   { data, implied = [], place }: Description,
@@ -21,8 +20,7 @@ export function findRedundantStart(
   const { steps, title, expect }: Readonly<Record<string, unknown>> = isMapping(data) ? data : {};
   const [first] = Array.isArray(steps) && title === undefined && expect === undefined ? steps : [];
   const start: unknown = isMapping(first) && !implied.includes("steps") ? first["start"] : undefined;
-  // Do not warn if the step came from the `--start` flag. There, servers start together only if the user explicitly
-  // joins them with `+`.
+  // Do not warn about the `--start` flag: its `1+2+3` syntax clearly asks to start the servers together.
   if (!Array.isArray(start) || place(["steps", 0]).path?.startsWith("--")) return undefined;
   const sids = servers.map(({ sid }) => sid);
   return sids.length > 1 && sids.every((sid) => start.includes(sid)) ? sids : undefined;

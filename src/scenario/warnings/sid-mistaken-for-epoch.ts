@@ -9,10 +9,7 @@ export interface SidsAsEpochs {
   readonly counters: readonly string[];
 }
 
-/**
- * Detects several servers whose zxids all start with their own sid (`1:8` for S1, `2:9` for S2). The user probably
- * meant sid:zxid, not epoch:counter.
- */
+/** Detects zxids that all start with their server's sid, such as `1:8` for S1 and `2:9` for S2. */
 export function detectSidsAsEpochs(data: unknown): SidsAsEpochs | undefined {
   const servers = isMapping(data) && Array.isArray(data["servers"]) ? data["servers"] : [];
   const pairs = servers.flatMap((server: unknown) => {

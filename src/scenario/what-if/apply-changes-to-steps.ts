@@ -22,14 +22,12 @@ export function applyChangesToSteps(cluster: Cluster, changes: readonly Change[]
   if (leader === null && !steps.some(({ action }) => action.kind === "start")) {
     throw new InputError([{ path: whatIfFlag, fault: ["nobodyToStart"] }]);
   }
-  // If there is an initial leader, all servers without a start step begin as running. Add a first step that crashes the
-  // servers which `--what-if` sets to down.
+  // With an initial leader, the servers are running from the start. So `--what-if 4.down` needs a step that crashes S4.
   return leader === null || down.length === 0 ? steps : [{ action: { kind: "fail", sids: down } }, ...steps];
 }
 
 /**
- * Applies a new start order to a scenario's steps. The first `start` step gets the first group of sids in `order`, the
- * second step gets the second group, and so on. Leftover groups become new steps after the last `start`.
+ * Gives each `start` step the next group of sids from `order`. Extra groups become new steps after the last `start`.
  */
 function reorder(steps: readonly Step[], order: readonly (readonly number[])[], leader: number | null): Step[] {
   const last = steps.findLastIndex(({ action }) => action.kind === "start");
@@ -74,8 +72,8 @@ function without(steps: readonly Step[], sid: number, kinds: readonly Kind[]): S
 }
 
 /**
- * Returns the steps that replace a step which has no servers left after a `--what-if` change. Usually there are none. A
- * `wait` step is returned if the removed step had a time limit, or if the previous step still needs time to settle.
+ * Handles a step whose last server `--what-if` has removed. The step is usually dropped. It becomes a `wait` if it or
+ * the previous step has a time limit, so that time still passes.
  */
 function replaceEmptyStep({ forMs }: Step, previous: Step | undefined): Step[] {
   if (forMs !== undefined) return [{ action: { kind: "wait", ms: forMs }, forMs }];

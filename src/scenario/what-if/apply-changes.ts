@@ -14,7 +14,7 @@ import { whatIfFlag } from "./parse-changes.ts";
 /**
  * Returns the cluster with the changes applied. Drops `expect`, `title` and `source`, which describe the original.
  *
- * @param parts the extensions of the protocols that the cluster may use
+ * @param parts the options and steps that protocols such as Raft add to the scenario format
  * @throws {InputError} listing every problem if the changed cluster is invalid
  */
 export function applyChanges(cluster: Cluster, changes: readonly Change[], parts: ProtocolExtensions): Cluster {
@@ -42,16 +42,15 @@ function checkServers({ servers }: Cluster, changes: readonly Change[]): void {
 function changeServer(server: Server, changes: readonly Change[]): Server {
   const own = changes.filter((change) => change.field !== "start" && change.sid === server.sid);
   const becomes = own.some((change) => change.field === "role" && change.value === "observer");
-  // Prepare a copy of the server without weight and group. It is used if the server becomes an observer, which may have
-  // neither.
+  // A server that becomes an observer loses its weight and group, because observers cannot have them.
   const { weight, group, ...bare } = server;
   const values = own.flatMap((change) => ("value" in change ? [[change.field, change.value] as const] : []));
   return withHistory({ ...(becomes ? bare : server), ...Object.fromEntries(values) }, server);
 }
 
 /**
- * Updates the fields that depend on a server's changed zxid or epoch. If the zxid changed, `log` and `snapshot` are
- * removed. `acceptedEpoch` is set to the new epoch if it equalled the old epoch or would be lower than the new one.
+ * Keeps a server consistent after `--what-if` has changed it. A new zxid removes `log` and `snapshot`. `acceptedEpoch`
+ * changes along with `epoch` if the two were equal, and is never lower than `epoch`.
  */
 function withHistory(changed: Server, before: Server): Server {
   const { log, snapshot, ...others } = changed;
@@ -61,8 +60,7 @@ function withHistory(changed: Server, before: Server): Server {
 }
 
 /**
- * Returns the `--what-if` change that set the given server field, as text such as "--what-if: 4.zxid=9". An error about
- * that field uses this text as its location.
+ * Returns the change that set a server's field, such as "--what-if: 4.zxid=9", for use in an error about that field.
  */
 function changedAt(
   [list, index, field]: Path,

@@ -10,7 +10,6 @@ import { replaceNamesWithSids } from "../model/server-names.ts";
 import { type Change, numberFields, targetOf } from "../model/what-if-change.ts";
 import { invalidZxidErrorCode } from "../schema/zxid-errors.ts";
 
-/** The flag's name, used as the location in errors about a change. */
 export const whatIfFlag = "--what-if";
 
 const fields = ["zxid", ...numberFields, "role", "up", "down"] as const;

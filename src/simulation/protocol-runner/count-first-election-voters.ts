@@ -2,9 +2,8 @@ import type { Cluster } from "../../scenario/model/cluster.ts";
 import { Links } from "../network-links.ts";
 
 /**
- * Returns how many servers are certain to take part in a complete election in the scenario's first step. The caller
- * uses this to refuse an oversized run in advance. Returns 0 if the step causes no election, or if a time limit or a
- * network fault may end the election early.
+ * Returns how many servers take part in the election that the scenario's first step causes. It is used to refuse a huge
+ * run in advance. Returns 0 if there is no election, or if it might not run to its end.
  *
  * @param up the servers that are up before the first step
  */

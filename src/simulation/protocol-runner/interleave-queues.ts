@@ -1,14 +1,13 @@
 /**
- * Merges queues into one list in random order, keeping the order within each queue. Each item is taken from a randomly
- * chosen non-empty queue. A Fenwick tree finds that queue, so n items take O(n log n) time.
+ * Merges queues into one list in random order, but keeps the order within each queue. Takes O(n log n) time.
  *
- * @param queues the queues to merge, which must not be empty
+ * @param queues the queues to merge, each with at least one item
  * @param random returns a number in [0, 1); called once per item
  */
 export function interleave<T>(queues: readonly (readonly T[])[], random: () => number): T[] {
   const count = queues.length;
-  // A Fenwick tree that counts the non-empty queues. Entry i (1-based) covers the (i & -i) queues that end with queue
-  // i.
+  // A Fenwick tree, used to find the nth non-empty queue quickly. Entry i (1-based) counts the non-empty queues from i
+  // - (i & -i) + 1 to i.
   const unfinished = [0];
   const taken: number[] = [];
   for (let i = 1; i <= count; i++) {

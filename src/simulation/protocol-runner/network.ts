@@ -17,23 +17,20 @@ export interface Envelope<M> {
    */
   readonly heartbeat: boolean;
   /**
-   * True if the message is known to change nothing, so the simulation does not wait for it. Unlike a heartbeat, it
-   * appears in the trace and is buffered if the receiver is unreachable.
+   * True if the message changes nothing, so the simulation does not wait for it. Unlike a heartbeat, it is traced, and
+   * is kept for later if the receiver is unreachable.
    */
   readonly redundant: boolean;
 }
 
-/**
- * Checks whether the simulation must deliver a message before the scenario step can end, because it may change
- * something.
- */
+/** Returns true if the message may change something. The cluster is not settled while such a message is in flight. */
 export function isAwaited({ heartbeat, redundant }: Pick<Envelope<unknown>, "heartbeat" | "redundant">): boolean {
   return !heartbeat && !redundant;
 }
 
 /**
- * Simulates ordered connections between all actors, which lose nothing while both ends are up. Messages that arrive on
- * different connections in the same millisecond are delivered in random order.
+ * Simulates TCP connections between all processes. Each connection keeps its messages in order. Messages that arrive in
+ * the same millisecond on different connections are delivered in random order.
  */
 export class Network<M> {
   readonly #random: () => number;
@@ -59,7 +56,7 @@ export class Network<M> {
     if (due !== undefined) this.#add(due, envelope);
   }
 
-  /** Schedules buffered messages for immediate delivery. */
+  /** Schedules messages for delivery now, after they waited for a paused or unreachable receiver. */
   redeliver(now: number, envelopes: readonly Envelope<M>[]): void {
     for (const envelope of envelopes) this.#add(now, envelope);
   }
@@ -83,9 +80,7 @@ export class Network<M> {
     return this.#inFlight.next();
   }
 
-  /**
-   * Removes and returns the messages that arrive next. Connections are interleaved randomly, each keeping its order.
-   */
+  /** Removes and returns the messages that arrive next. Their order is random, except within one connection. */
   take(): Envelope<M>[] {
     const envelopes = this.#inFlight.take();
     for (const envelope of envelopes) if (isAwaited(envelope)) this.#awaited--;
@@ -94,7 +89,7 @@ export class Network<M> {
   }
 }
 
-/** Up to this many messages, grouping them by connection is faster with a linear search than with maps. */
+/** Up to this many messages, `batchesOf` uses a linear search, which is faster than building maps. */
 const fewEnvelopes = 32;
 
 /** Groups messages by sender and receiver. The groups are in the order of their first messages. */

@@ -4,13 +4,13 @@ import type { Links } from "../network-links.ts";
 import type { Address } from "./protocol-interface.ts";
 
 /**
- * Tracks which simulated processes (actors) are up, which are paused, and which can reach each other. The simulated
- * ZooKeeper service, which some protocols use as clients, is always up.
+ * Tracks which simulated processes are up, which are paused, and which can reach each other. A process is a server, or
+ * the ZooKeeper service that some protocols rely on. That service is always up.
  */
 export class Presence {
   readonly #up: Set<Address>;
   readonly #paused = new Set<Address>();
-  /** The processes that handle neither messages nor timers, because they are paused or have only just resumed. */
+  /** The processes that are paused or have only just resumed. They handle no messages or timers. */
   readonly #stalled = new Set<Address>();
   /** The groups of the current partition, or null if there is no partition. */
   #groups: readonly ReadonlySet<Address>[] | null = null;
@@ -25,9 +25,7 @@ export class Presence {
     this.#links = links;
   }
 
-  /**
-   * The processes that are up but handle neither messages nor timers (paused, or just resumed). The set is not a copy.
-   */
+  /** The processes that are paused or have only just resumed. The returned set is live, not a copy. */
   get stalled(): ReadonlySet<Address> {
     return this.#stalled;
   }
@@ -36,15 +34,15 @@ export class Presence {
     return this.#up.has(address);
   }
 
-  /** Checks whether an actor is up and not paused. */
+  /** Returns true if a process is up and not paused. */
   readonly runs = (address: Address): boolean => this.#up.has(address) && !this.#paused.has(address);
 
-  /** Checks whether an actor currently handles messages and timers. */
+  /** Returns true if a process handles messages and timers now. After a pause, this is true only after `catchUp`. */
   handles(address: Address): boolean {
     return this.#up.has(address) && !this.#stalled.has(address);
   }
 
-  /** Checks whether two actors can reach each other in both directions. */
+  /** Returns true if two processes can reach each other in both directions. */
   readonly reachable = (a: Address, b: Address): boolean =>
     this.#onSameSide(a, b) && (this.#links === null || (this.#links.carries(a, b) && this.#links.carries(b, a)));
 
@@ -78,7 +76,9 @@ export class Presence {
     this.#paused.delete(sid);
   }
 
-  /** Lets a resumed server handle inputs again. Returns false if it has crashed or been paused again since. */
+  /**
+   * Lets a resumed server handle messages and timers again. Returns false if it has meanwhile crashed or been paused.
+   */
   catchUp(sid: number): boolean {
     return !this.#paused.has(sid) && this.#stalled.delete(sid);
   }

@@ -1,13 +1,14 @@
 /**
- * The interface between the simulation and any protocol other than ZooKeeper's own. A protocol is a pure step function
- * for its servers and, if it uses one, the ZooKeeper service. It has no access to clocks, randomness or other servers,
- * and acts only by returning effects.
+ * The interface that protocols such as Raft implement to be simulated. ZooKeeper's own protocol does not use it.
+ *
+ * A protocol is a pure function: it takes a process's state and an input, and returns the new state and effects. It has
+ * no access to clocks, randomness or other servers.
  */
 
-/** Identifies an actor: a server by its sid, or the ZooKeeper service that the servers use as clients. */
+/** Identifies a simulated process: a server's sid, or "zookeeper" for the ZooKeeper service that servers connect to. */
 export type Address = number | "zookeeper";
 
-/** A message between actors. `kind` is its name in the real system's source code. */
+/** A message between simulated processes. `kind` is its name in the real system's source code. */
 export interface Message {
   readonly kind: string;
 }
@@ -24,25 +25,19 @@ export type ActorState = "LOOKING" | "FOLLOWING" | "LEADING" | "OBSERVING" | "DO
  * Something that a simulated process reacts to, such as a message or an expired timer. It is passed to `Protocol.step`.
  */
 export type Input<M> =
-  /**
-   * The input that a process gets before the simulation starts, if the scenario names an initial leader. The process
-   * becomes leader or follower without an election.
-   */
+  /** Sets up a scenario that begins with a leader. The process becomes leader or follower without an election. */
   | { readonly kind: "initial-leader"; readonly leader: number; readonly up: readonly number[] }
   /** The process starts with the data on its disk. */
   | { readonly kind: "start"; readonly reason: "start" | "restart" }
   | { readonly kind: "message"; readonly from: Address; readonly message: M }
   | { readonly kind: "timer"; readonly name: string }
-  /** The connection to a server broke because it crashed. Not sent for a pause or a partition. */
+  /** The server `from` has crashed, which broke the connection. Not sent for a pause or a partition. */
   | { readonly kind: "disconnected"; readonly from: number }
-  /**
-   * Clients request `count` writes. If `reach` is set, the leader replicates them only to those servers until the next
-   * scenario step.
-   */
+  /** Clients request `count` writes. If `reach` is set, only those servers get them before the next scenario step. */
   | { readonly kind: "write"; readonly count: number; readonly reach?: readonly number[] }
-  /** A protocol-specific command from a scenario step. It is sent to every running actor. */
+  /** A protocol-specific command from a scenario step. It is sent to every running process. */
   | { readonly kind: "command"; readonly name: string; readonly argument: unknown }
-  /** A new scenario step has begun. A leader that replicated writes to only some servers now sends them to the rest. */
+  /** A new scenario step has begun. A leader that sent writes to only some servers now sends them to the others too. */
   | { readonly kind: "release" };
 
 /**
@@ -50,9 +45,9 @@ export type Input<M> =
  */
 export type Effect<M, E> =
   /**
-   * Sends a message. A `heartbeat` is neither counted nor traced, and is dropped if the receiver is unreachable. A
-   * `redundant` message is counted and traced but changes nothing. A scenario step may end while either kind is in
-   * flight.
+   * Sends a message. The simulation does not wait for two kinds of message:
+   * - `heartbeat`: not counted or traced, and dropped if the receiver is unreachable
+   * - `redundant`: counted and traced, but changes nothing
    */
   | {
       readonly kind: "send";
@@ -64,8 +59,8 @@ export type Effect<M, E> =
   /**
    * Sets a named timer, replacing any running timer of that name. If `ms` is a range, the delay is chosen at random.
    *
-   * Set `awaited` if the timer's expiry may change the cluster's state. The scenario step then does not end before the
-   * timer fires. This applies only to timers set within `quietMs` of the last change.
+   * With `awaited`, the cluster is not settled until the timer fires. The flag is ignored if nothing had changed for
+   * `quietMs` when the timer was set.
    */
   | {
       readonly kind: "timer";
@@ -73,13 +68,16 @@ export type Effect<M, E> =
       readonly ms: number | readonly [min: number, max: number];
       readonly awaited?: true;
       /**
-       * A group name for timers that are already running when the simulation starts. All timers in a group use the same
-       * random number. For example, if one timer gets the middle of its [min, max] range, so do the others.
+       * Timers with the same `together` name use the same random number to choose their delays. This applies only to
+       * timers that are already running when the simulation starts.
        */
       readonly together?: string;
     }
   | { readonly kind: "cancel"; readonly name: string }
-  /** Adds an event to the trace. A `redundant` event, such as a repeated failed attempt, does not count as progress. */
+  /**
+   * Adds an event to the trace. A `redundant` event, such as another failed retry, does not keep the scenario step
+   * running.
+   */
   | { readonly kind: "event"; readonly event: E; readonly redundant?: true };
 
 export interface Step<S, M, E> {
@@ -106,7 +104,7 @@ export interface Ensemble<O> {
   readonly options: O;
 }
 
-/** The current state and connectivity of all actors. */
+/** The state of all simulated processes, and which of them can reach each other. */
 export interface ClusterView<S> {
   readonly states: ReadonlyMap<Address, S>;
   /** Checks whether a server is up and not paused. */
@@ -128,7 +126,7 @@ export interface Outcome {
 /**
  * A protocol that the simulation can run.
  *
- * @template S an actor's state
+ * @template S the state of one process
  * @template M the messages
  * @template E the trace events
  * @template O the protocol's options in a scenario
@@ -146,22 +144,21 @@ export interface Protocol<S, M extends Message, E extends UntimedEvent, O> {
   wipe?(state: S): S;
   /** Returns a server's role and the leader it knows of. Any extra fields are copied into its entry in the result. */
   status(state: S): { readonly state: ActorState; readonly leader: number | null; readonly [field: string]: unknown };
-  /** Checks whether an actor accepts client writes. By default, every LEADING server does. */
+  /** Returns true if a process accepts client writes. By default, every LEADING server does. */
   takesWrites?(state: S): boolean;
-  /** Returns how long the cluster must be quiet, in ms, before it is certain that nothing more will happen. */
+  /** Returns how long the cluster must stay unchanged, in ms, before it counts as settled. */
   quietMs(ensemble: Ensemble<O>): number;
   /**
-   * Returns a lower bound on the number of inputs (messages and timer expiries) in one election among `servers`
-   * servers. Assume that the network is intact, and that the servers have just started or have just seen their leader
-   * crash.
+   * Returns the minimum number of messages and timeouts in one election among this many servers. Assume a healthy
+   * network, and servers that have just started or just lost their leader.
    *
-   * The bound must never be too high: a run is refused in advance if the bound exceeds the simulation's limit.
+   * Never overestimate: a run is refused in advance if this number exceeds the simulation's limit.
    */
   minElectionInputs?(servers: number): number;
   outcome(view: ClusterView<S>, ensemble: Ensemble<O>): Outcome;
   /**
-   * Checks whether the cluster will stay as it is until the next scenario step. It is called only when no message in
-   * flight can change anything. Returning false, the default, is always safe: the simulation then waits for `quietMs`.
+   * Returns true if the cluster will not change before the next scenario step, so the simulation can stop early.
+   * Returning false is always safe. It is called only when the messages in flight are all heartbeats or redundant.
    *
    * @param latencyMs the maximum message delay; no messages are lost
    */

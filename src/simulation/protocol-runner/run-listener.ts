@@ -3,19 +3,14 @@ export interface RunListener {
   /** If false, the simulation counts the servers' messages but emits no `message` trace events. */
   readonly messages?: boolean;
   /**
-   * True if the caller keeps all trace events in memory. A long `wait` step that would produce too many is then
+   * True if the caller keeps all trace events in memory. A `wait` step that would produce too many events is then
    * refused.
    */
   readonly keepsEvents?: boolean;
-  /**
-   * If true, the last scenario step ends as soon as the protocol reports a stable state, without waiting to confirm it.
-   */
+  /** If true, the last scenario step ends as soon as the protocol reports that nothing more will change. */
   readonly untilRest?: boolean;
   /** Called whenever the simulation uses a random number. If it is never called, every seed gives the same result. */
   readonly drawn?: () => void;
-  /**
-   * Called right after a scenario step's action (such as a crash) if there is no leader, with the servers that could
-   * lead.
-   */
+  /** Called if there is no leader right after a step's action, such as a crash. `eligible` lists who could lead. */
   readonly vacant?: (eligible: readonly number[]) => void;
 }

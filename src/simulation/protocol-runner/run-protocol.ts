@@ -9,13 +9,12 @@ import { ActorSimulation, maxInputs } from "./simulation-loop.ts";
 import type { Emit } from "./trace-reporter.ts";
 
 /**
- * Runs a cluster's steps with a protocol other than ZooKeeper's own. As with `simulate`, the same cluster and options
- * produce the same events and result.
+ * Simulates a scenario with a protocol such as Raft. The same cluster and options always give the same trace.
  *
  * @param options the protocol's options from the scenario, with defaults filled in
  * @param emit called with each event as it happens
  * @param observer receives information that is not in the trace
- * @param opening the initial state, which can be reused from a run of the same cluster with another seed
+ * @param opening the initial state; runs that differ only in their seed can share it
  * @returns the last line of the trace
  * @throws InputError if the protocol does not settle within the event limit
  */

@@ -30,16 +30,14 @@ const seedOfTimers = 0x7135;
  * Maximum number of messages, timer expiries and other inputs in one simulation. It stops a protocol that never ends.
  */
 export const maxInputs = 5_000_000;
-/**
- * Maximum number of trace lines that may be produced while a scenario lets time pass (its `wait` steps and `for`
- * durations). The limit applies only if the caller keeps the whole trace in memory.
- */
+/** Maximum number of trace lines from `wait` steps and `for` durations, if the caller keeps the trace in memory. */
 export const maxKeptWaitLines = 500_000;
 
 /**
- * The delay in ms before a server that resumes from a pause handles the events that it missed. In a real process, all
- * threads resume at once, in no fixed order. A replaced leader may therefore answer clients before it learns that it
- * was replaced (Curator's Tech Note 10). 1 ms is the smallest possible delay here; a busy machine takes longer.
+ * The delay in ms before a resumed server handles the messages and timers that it missed.
+ *
+ * Real threads resume in no fixed order, so an old leader can answer clients before it learns that it was replaced
+ * (Curator's Tech Note 10). 1 ms is the smallest delay possible here; a busy machine takes longer.
  */
 const catchUpMs = 1;
 
@@ -56,11 +54,11 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   readonly #network: Network<M>;
   readonly #random: () => number;
   readonly #backlog = new Backlog<M>();
-  /** The resumed servers, scheduled by the time at which they handle the events they missed. */
+  /** The servers that have just resumed, queued by the time at which they handle their missed messages and timers. */
   readonly #catchingUp = new Timeline<number>();
   /** True if the scenario sets conditions for individual links. */
   readonly #hasLinks: boolean;
-  /** Number of trace lines produced so far while the scenario let time pass (`wait` steps and `for` durations). */
+  /** Number of trace lines produced so far by `wait` steps and `for` durations. */
   #waitLines = 0;
   #now = 0;
   #lastNews = 0;
@@ -94,10 +92,7 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
     }
   }
 
-  /**
-   * Runs one scenario step: performs its action, such as a crash, then simulates until nothing new happens or the
-   * step's time limit is reached.
-   */
+  /** Runs one scenario step, such as a crash, until the cluster settles or the step's time limit is reached. */
   run(step: Step, index: number): void {
     const { action, forMs } = step;
     this.#report.step(this.#now, step, index);
@@ -112,12 +107,11 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   }
 
   /**
-   * Performs a scenario step's action, such as a crash or a write. Also lets the servers send any messages that the
-   * previous step made them withhold. A fault is applied before those messages are sent, so that the fault can drop
-   * them.
+   * Performs a scenario step's action, such as a crash. If the previous step sent writes to only some servers
+   * (`reach`), the leader now sends them to the rest. A crash or partition is applied first, so that it can block them.
    */
   #begin(action: Action): void {
-    // Let a server send its withheld messages before it is paused. It handles the replies only after it resumes.
+    // Before a leader is paused, let it send the writes that so far went to only some servers (`reach`).
     if (action.kind === "pause") {
       for (const sid of action.sids) if (this.#presence.runs(sid)) this.#dispatch(sid, { kind: "release" });
     }
@@ -185,8 +179,7 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   }
 
   #start(sid: number, reason: "start" | "restart"): void {
-    // A server that shut itself down, or ignored a command to stop, is still marked as up. Crash the server first, so
-    // that it can be started again.
+    // The server may still be marked as up, if it shut itself down or ignored a stop command. Crash it first.
     if (this.#presence.isUp(sid)) {
       this.#crash(sid);
       this.#disconnect(sid);
@@ -250,7 +243,7 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
     return protocol.takesWrites?.(state) ?? protocol.status(state).state === "LEADING";
   }
 
-  /** Delivers the buffered messages whose receivers were paused or unreachable and can now read them. */
+  /** Delivers the messages that waited for a paused or unreachable receiver, if they can get through now. */
   #release(): void {
     this.#network.redeliver(
       this.#now,
@@ -258,7 +251,6 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
     );
   }
 
-  /** Handles every event that is due now. */
   #runDueEvents(): void {
     while (this.#nextTime() <= this.#now) {
       if (this.#catchingUp.next() <= this.#now) for (const sid of this.#catchingUp.take()) this.#catchUp(sid);
@@ -321,7 +313,8 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   /**
    * Schedules a process's timer.
    *
-   * @param place if the delay is a range [min, max]: the position in it, from 0 to 1; random by default
+   * @param place chooses the delay if `ms` is a range: 0 for its minimum, just under 1 for its maximum; random by
+   * default
    */
   #setTimer(address: Address, { name, ms, awaited }: TimerEffect<M, E>, place?: number): void {
     const delay = typeof ms === "number" ? ms : ms[0] + Math.floor((place ?? this.#random()) * (ms[1] - ms[0] + 1));
@@ -333,9 +326,9 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   }
 
   /**
-   * Runs the simulation until the virtual time `begin + ms`. `begin` is the start time of the current scenario step,
-   * and `index` is that step's 0-based number.
+   * Runs the simulation until the virtual time `begin + ms`.
    *
+   * @param index the current scenario step, counted from 0
    * @throws InputError as soon as it is clear that the wait would produce too many events or trace lines
    */
   #advance(index: number, begin: number, ms: number): void {
@@ -347,8 +340,8 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
       const linesBefore = this.#report.lines;
       this.#now = next;
       this.#runDueEvents();
-      // The limit on trace lines applies only to idle waiting, so skip the first `quietMs`, in which the step may cause
-      // an election. With 1,001 servers, one election alone has millions of lines.
+      // Do not count trace lines during the first `quietMs`, because the step may cause an election then. The limit is
+      // meant for idle waiting, and one election of 1,001 servers has millions of lines.
       if (next > begin + quietMs) this.#waitLines += this.#report.lines - linesBefore;
       if (inputs.exceedsLimit(next, this.#inputs, this.#lastNews)) {
         throw new InputError([{ fault: ["waitTooLong", index + 1, ms, maxInputs] }]);
@@ -402,7 +395,6 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
     return { states: this.#states, running, reachable };
   }
 
-  /** Builds the final result of the simulation. */
   result(expected: { readonly leader: number | null } | undefined): ProtocolResult {
     const { leader, eligible, ...more } = this.#outcome();
     return {

@@ -5,17 +5,14 @@ interface Timer {
   readonly name: string;
   readonly due: number;
   /**
-   * If the scenario step must wait for this timer, the virtual time at which the timer was set. Otherwise undefined.
+   * The virtual time at which the timer was set. Undefined if the scenario step can end without waiting for the timer.
    */
   readonly awaitedSince: number | undefined;
   /** A sequence number. Timers that are due at the same time fire in the order they were set. */
   readonly place: number;
 }
 
-/**
- * The timers of all actors. There are few, and most are reset long before they fire, so the list is unsorted. The next
- * due time is cached, and recomputed only when it may have changed.
- */
+/** The timers of all simulated processes. The list is unsorted, because it is short and most timers never fire. */
 export class Timers {
   #timers: Timer[] = [];
   readonly #stalled: ReadonlySet<Address>;
@@ -23,7 +20,7 @@ export class Timers {
   /** The cached time of the next timer, or null if it must be recomputed. */
   #next: number | null = null;
 
-  /** @param stalled the actors whose timers are suspended; call `recheck` after this set changes */
+  /** @param stalled the paused processes, whose timers do not fire; call `recheck` after this set changes */
   constructor(stalled: ReadonlySet<Address>) {
     this.#stalled = stalled;
   }
@@ -57,13 +54,13 @@ export class Timers {
     return -1;
   }
 
-  /** Cancels all timers of a crashed actor. */
+  /** Cancels all timers of a crashed process. */
   clear(address: Address): void {
     this.#timers = this.#timers.filter((timer) => timer.address !== address);
     this.recheck();
   }
 
-  /** Invalidates the cached next due time, for example after an actor was paused or resumed. */
+  /** Clears the cached time of the next timer, for example after a process was paused or resumed. */
   recheck(): void {
     this.#next = null;
   }
@@ -78,8 +75,7 @@ export class Timers {
   }
 
   /**
-   * Checks whether the scenario step must still wait for a timer: one that is marked `awaited`, was set before `time`,
-   * and belongs to a process that is not paused.
+   * Returns true if a timer marked `awaited` was set before `time` and has yet to fire. Paused processes are ignored.
    */
   awaited(time: number): boolean {
     for (const { address, awaitedSince } of this.#timers) {

@@ -39,7 +39,6 @@ export class Reporter<M extends Message, E extends UntimedEvent> {
     this.#emit?.({ type: "state", t, sid, from, to: "DOWN", reason: "crash" });
   }
 
-  /** Emits a protocol-specific event. */
   event(t: number, event: E): void {
     this.#lines++;
     // Use Object.assign, because an object spread after other fields is many times slower in V8.

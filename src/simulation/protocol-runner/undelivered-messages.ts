@@ -5,15 +5,13 @@ import type { Address } from "./protocol-interface.ts";
 export class Backlog<M> {
   #envelopes: Envelope<M>[] = [];
   /**
-   * For each paused process, the servers that crashed during the pause. It learns of the broken connections on
-   * resuming.
+   * For each paused process, the servers that have crashed during its pause. The process is notified when it resumes.
    */
   readonly #broken = new Map<Address, number[]>();
 
   /** Buffers a message that cannot be read yet. Heartbeats are dropped. */
   add(envelope: Envelope<M>): void {
-    // Clear the `redundant` flag: a message that would have changed nothing on time may have an effect if it arrives
-    // late.
+    // A `redundant` message may change something if it arrives late, so clear the flag.
     if (!envelope.heartbeat) this.#envelopes.push({ ...envelope, redundant: false });
   }
 
@@ -24,7 +22,7 @@ export class Backlog<M> {
     return readable;
   }
 
-  /** Records that the paused actor must be notified that `gone` has crashed. */
+  /** Records that the paused process at `address` must later be told that server `gone` has crashed. */
   addBroken(address: Address, gone: number): void {
     this.#broken.set(address, [...(this.#broken.get(address) ?? []), gone]);
   }

@@ -5,15 +5,12 @@ import { positionAt } from "../../../text/lines.ts";
 import type { Fact } from "./sentence/statement-types.ts";
 import type { Sentence, TextFragment } from "./split-sentences.ts";
 
-/**
- * An error message quotes a whole sentence only up to this length. For a longer sentence, the quote starts near the
- * words that were not understood, so that truncation does not hide them.
- */
+/** Maximum length of a sentence that an error message quotes in full. */
 const maxQuoted = 60;
 
 /**
- * Returns the part of a sentence to quote in an error about the word at `offset`. A short sentence is quoted in full.
- * For a long one, the quote starts at the word's clause or at the word itself.
+ * Returns the text to quote in an error about the word at `offset`. In a long sentence, the quote starts near that
+ * word, so that the word stays visible when the quote is shortened.
  */
 function partAt({ text, at }: TextFragment, offset: number): TextFragment {
   if (text.trim().length <= maxQuoted) return { text, at };
@@ -23,8 +20,9 @@ function partAt({ text, at }: TextFragment, offset: number): TextFragment {
 }
 
 /**
- * Returns the first part of the text that was not understood, or undefined if there is none. Such a part has a word
- * that the parser could not use, or a statement that could not be converted to flags (`unused`).
+ * Returns the first piece of the text that was not understood, or undefined if there is none.
+ *
+ * @param unused statements that were parsed but could not be converted to flags
  */
 export function findUnaccounted(sentences: readonly Sentence[], unused: readonly Fact[]): TextFragment | undefined {
   const hasFailure = sentences.some(({ parsed }) =>
@@ -34,11 +32,10 @@ export function findUnaccounted(sentences: readonly Sentence[], unused: readonly
   const lastQuestion = sentences.findLastIndex(({ parsed }) => parsed.isAsked);
   for (const [index, sentence] of sentences.entries()) {
     const { facts, gaps, isOpaque } = sentence.parsed;
-    // Reject a sentence that was not understood at all, if it lies between the first statement about the servers and
-    // the last question. Sentences outside that range are ignored, because they may be titles or instructions.
+    // An unknown sentence in the middle of the text may describe an event, so reject it. At the start or the end, it
+    // may be just a title or an instruction.
     if (isOpaque && firstFact !== -1 && index > firstFact && index < lastQuestion) return sentence;
-    // Find the first word that was not understood. A noun such as "the crash" does not count if the text also describes
-    // a crash, because the noun only refers to that event.
+    // The noun "the crash" is harmless if the text also says that a server crashes.
     const gap = gaps.find(({ word }) => word.kind !== "failure" || !hasFailure);
     const offset = gap?.word.at ?? facts.find((fact) => unused.includes(fact))?.at;
     if (offset !== undefined) return partAt(sentence, offset);
@@ -46,7 +43,6 @@ export function findUnaccounted(sentences: readonly Sentence[], unused: readonly
   return undefined;
 }
 
-/** Returns the error that quotes `part` of `text` as not understood. */
 export function notUnderstood(part: TextFragment, text: string, file: string): InputError {
   const position = positionAt(text, part.at + part.text.search(/\S/));
   return new InputError([{ file, ...position, fault: ["unclearSentence", quote(part.text.trim())] }]);

@@ -11,8 +11,8 @@ interface WithParseResult {
 }
 
 /**
- * The kinds of statement, besides server starts, that are kept from a step-by-step description of an election.
- * Statements such as "S2 leads" are dropped, because the simulation computes those results.
+ * The kinds of statement to keep, besides server starts. Results such as "S2 leads" are dropped, because the simulation
+ * computes them.
  */
 const keptFactKinds: ReadonlySet<Fact["says"]> = new Set([
   "event",
@@ -30,9 +30,8 @@ function startOf({ parsed }: WithParseResult): Fact | undefined {
 }
 
 /**
- * Removes stated results, such as "S2 becomes the leader", from a step-by-step description of an election. A text
- * counts as such a description if at least two of its sentences start named servers. Other texts are returned
- * unchanged.
+ * Removes results such as "S2 becomes the leader" from a text that walks through an election step by step. Such a text
+ * has at least two sentences like "Server 1 starts". Other texts are returned unchanged.
  */
 export function dropOutcomes<Sentence extends WithParseResult>(sentences: readonly Sentence[]): readonly Sentence[] {
   const begin = sentences.findIndex(startOf);

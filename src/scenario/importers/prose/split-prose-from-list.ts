@@ -1,6 +1,4 @@
-/**
- * Takes a text that contains both a list of servers and ordinary sentences, and separates the sentences from the list.
- */
+/** Separates the ordinary sentences of a text from the list of servers that it contains. */
 import type { ErrorCode } from "../../../errors/error-codes.ts";
 import { InputError } from "../../../errors/input-error.ts";
 import { quote } from "../../../errors/quote-value.ts";
@@ -44,9 +42,8 @@ function isOutsideList({ text, parsed, general }: Sentence, textHasVotes = false
   // Detect a sentence that does not change the scenario: a general rule, or a remark such as `S1 votes for S2`.
   const isNothing = general !== undefined || (!hasNumbers && !hasUnreadEvent && (hasTalk || names.length === 0));
   if (facts.length === 0 && !isAsked && isNothing) return isProse(text);
-  // Check whether the sentence names a leader or an event. Such a sentence is not part of the server list, even if it
-  // repeats some of the list's data. Example: `The SIDs are 1 to 5, S3 is the leader, and the zxids are in the table
-  // below`.
+  // A sentence about the leader or an event is prose, even if it repeats data from the server list. Example: `The SIDs
+  // are 1 to 5, S3 is the leader, and the zxids are in the table below`.
   const isStory = facts.some(({ says }) => says === "leader" || says === "event");
   const isAgain = (says: Fact["says"]) =>
     isStory && (textHasVotes || (says === "members" && /下表|table|below/i.test(text)));
@@ -76,10 +73,7 @@ export function isTableRow(written: string): boolean {
   });
 }
 
-/**
- * Returns a function that checks whether a fragment of `text` lies in a table row whose cells are separated by
- * semicolons.
- */
+/** Returns a function that checks whether a piece of `text` belongs to a table row such as `1;8;leader`. */
 function semicolonRowTest(text: string): (part: TextFragment) => boolean {
   let line = { from: 0, to: -1, isRow: false };
   return ({ text: part, at }) => {
@@ -95,8 +89,8 @@ function semicolonRowTest(text: string): (part: TextFragment) => boolean {
 }
 
 /**
- * Returns the sentences of a text that are not part of its server list. If a sentence contains list data too, only its
- * other clauses are returned.
+ * Returns the sentences of a text, leaving out its server list. A sentence that mixes prose with list data, such as
+ * zxids, is reduced to its prose clauses.
  */
 export function splitProseFromList(text: string): readonly Sentence[] {
   const isInRow = semicolonRowTest(text);
@@ -115,7 +109,7 @@ export function splitProseFromList(text: string): readonly Sentence[] {
     });
     const from = clauses.lastIndexOf(undefined) + 1;
     const [first] = clauses.slice(from);
-    // Parse the clauses after the list data as one sentence. One clause may refer to another, for example with "it".
+    // Parse the remaining clauses together, because a word such as "it" may refer from one clause to another.
     const trailing = first
       ? [
           (whole?.parsed.names.length ? readSpecific : readSentence)({
@@ -129,8 +123,8 @@ export function splitProseFromList(text: string): readonly Sentence[] {
 }
 
 /**
- * Returns the opening clause of a sentence if it describes an event, such as "When it crashes," before "S1 has…".
- * Without this, the server list parser would skip the clause as a title.
+ * Returns the first clause of a sentence if it describes an event, as in "When it crashes, S1 has zxid 8". The parser
+ * for server lists would mistake that clause for a title.
  */
 function leadingEvent({ text, at }: TextFragment): readonly Sentence[] {
   const [title] = /^\D*[,:]/.exec(text) ?? [];
@@ -143,8 +137,8 @@ function leadingEvent({ text, at }: TextFragment): readonly Sentence[] {
 }
 
 /**
- * Handles a sentence that contains votes such as `(1, 8)`. Returns the introduction before the first vote. Also returns
- * the text after the last vote, if it is a question or starts with a server name.
+ * Returns the prose before and after the votes in a sentence such as "The votes are: (1, 8), (2, 9), who wins?" The
+ * text after the votes counts only if it is a question or starts with a server.
  */
 function findProseAroundVotes({ text, at }: TextFragment): readonly Sentence[] {
   const votes = [...text.matchAll(votePattern)];

@@ -14,8 +14,8 @@ export interface TextFragment {
 export interface Sentence extends TextFragment {
   readonly parsed: ParsedSentence;
   /**
-   * Set if the sentence is about elections in general ("If the leader fails, …"). Its statements are then stored here
-   * and not in `parsed`, because they do not describe the ensemble to simulate.
+   * The statements of a general rule such as "If the leader fails, …". They are kept out of `parsed`, because they do
+   * not describe the scenario.
    */
   readonly general?: readonly Fact[];
 }
@@ -47,10 +47,7 @@ export function splitAtBoundaries(text: string, from: number, end: RegExp): read
   return [...parts, { text: text.slice(begin), at: from + begin }].filter((part) => part.text.trim() !== "");
 }
 
-/**
- * Parses a clause as a statement about the ensemble to simulate. Unlike `readSentence`, it never treats the clause as a
- * general rule about elections.
- */
+/** Like `readSentence`, but also keeps the statements of a general rule such as "If the leader fails, …". */
 export function readSpecific({ text, at }: TextFragment): Sentence {
   const plain = toSimplifiedChinese(text);
   return { text, at, parsed: parseSentence(plain, tokenize(plain)) };
@@ -78,7 +75,7 @@ export function readSentence({ text, at }: TextFragment): Sentence {
   };
 }
 
-/** Returns true if a parsed statement is about specific servers of the ensemble, and so cannot be a general rule. */
+/** Returns true if a statement is about particular servers ("S3 crashes"), so it is not a general rule. */
 function isOfServers(fact: Fact): boolean {
   if (fact.says === "event" || fact.says === "start" || fact.says === "absent") return fact.who.sids.length > 0;
   if (fact.says === "split") return fact.who === undefined;

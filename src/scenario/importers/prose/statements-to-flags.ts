@@ -7,7 +7,7 @@ import type { ServerReference } from "./sentence/parse-server-reference.ts";
 import type { Fact } from "./sentence/statement-types.ts";
 import type { Sentence } from "./split-sentences.ts";
 
-/** The servers already read from a list or table that accompanies the sentences. */
+/** The servers from a list or table, if the input has one besides its sentences. */
 export interface KnownServers {
   readonly sids: readonly number[];
   readonly leader?: number | undefined;
@@ -20,9 +20,7 @@ export interface KnownServers {
 
 export interface FlagConversion {
   readonly flags: ScenarioFlags;
-  /**
-   * The parsed statements that could not be converted to flags. The input must be rejected unless this list is empty.
-   */
+  /** The statements that could not be converted to flags. If there are any, the input must be rejected. */
   readonly unused: readonly Fact[];
 }
 
@@ -33,7 +31,7 @@ export const maxProseServers = 99;
 
 const isStep = ({ says }: Fact) => says === "event" || says === "split" || says === "heal";
 
-/** Builds scenario flags from the statements parsed from sentences, in text order: "S3 crashes" becomes `--fail 3`. */
+/** Builds scenario flags from parsed statements, in text order: "S3 crashes" becomes `--fail 3`. */
 class FlagBuilder {
   private readonly unused: Fact[] = [];
   private readonly steps: StepFlag[] = [];
@@ -90,8 +88,8 @@ class FlagBuilder {
     const up = this.sids.filter((sid) => !this.down.has(sid));
     const others = (without: readonly number[]) => up.filter((sid) => !without.includes(sid));
     if (any !== undefined) {
-      // The text gives only a number of servers, as in "two servers crash". Particular servers can be chosen only if
-      // the choice does not matter: there is no leader, and no zxids or epochs are given.
+      // "Two servers crash" does not say which two. That is acceptable only if there is no leader, and no zxids or
+      // epochs are given.
       const isAlike = !this.known && leader === undefined && this.all("zxid").length + this.all("epoch").length === 0;
       return any === up.length ? up : isAlike && any < up.length ? up.slice(-any) : undefined;
     }
@@ -150,13 +148,12 @@ class FlagBuilder {
   }
 
   /**
-   * Sets `this.leader` to the initial leader that the sentences name. A leader mentioned after a start or a crash is
-   * the result of an election, not the initial leader.
+   * Sets `this.leader` to the server that leads when the scenario begins. A server that only wins a later election does
+   * not count.
    */
   private findLeader(isStory: boolean): void {
     if (isStory) {
-      // The text gives the order in which servers start, so the scenario has no initial leader. Reject a statement that
-      // names a leader before the first server starts.
+      // A scenario with a start order has no initial leader. Reject a text that names one before the first start.
       const before = this.facts.slice(
         0,
         this.facts.findIndex(({ says }) => says === "start"),
@@ -167,13 +164,11 @@ class FlagBuilder {
     const firstEvent = this.facts.findIndex(({ says }) => says === "event");
     for (const [at, fact] of this.facts.entries()) {
       if (fact.says !== "leader" || fact.sid === this.leader) continue;
-      // If the text says that an elected server later crashes, treat that server as the initial leader. Example: `S3
-      // was elected. Now it crashes.`
+      // In `S3 was elected. Now S3 crashes.`, the elected server is the initial leader.
       const fails = (other: Fact) =>
         other.says === "event" && other.event === "fail" && other.who.sids.includes(fact.sid);
       if (fact.isOutcome && !this.facts.slice(at).some(fails)) {
-        // The text says who wins an election and then describes more events. Reject this if there is no initial leader,
-        // because the flags cannot say who leads during those events.
+        // Without an initial leader, reject "S3 wins" if more events follow. The flags cannot make S3 lead during them.
         if (this.leader === undefined && this.facts.slice(at).some(isStep)) this.markUnused(fact);
         continue;
       }
@@ -197,12 +192,10 @@ class FlagBuilder {
       } else if (!who?.every(isAbsent) || fact.who.meant === "all") this.markUnused(fact);
       else for (const sid of who) this.absent.add(sid);
     } else if (fact.says === "start") {
-      // Reject a statement that a server starts after a crash or another event. The generated flags would run all
-      // starts first, which changes the order.
+      // Reject "S1 crashes, then S4 starts". The generated flags put all starts first, which would change the order.
       const isAfterStep = this.steps.length > 0 || fact.who.sids.some((sid) => this.down.has(sid));
       if (isAfterStep || /^(?:leader|newLeader|followers|network)$/.test(fact.who.meant ?? "")) this.markUnused(fact);
-      // Reject "Then S3 starts" if no start came before it, because the text does not say which servers started
-      // earlier.
+      // Reject "Then S3 starts" as the first start, because it is unclear which servers started before S3.
       const isFirstMention = !this.hasStarted && this.leader === undefined && fact.when === undefined;
       if (fact.isFurther && isFirstMention && fact.who.sids.length > 0) this.markUnused(fact);
       this.hasStarted = true;
@@ -261,18 +254,15 @@ class FlagBuilder {
     this.steps.push({ flag: event, text: who.join(",") });
   }
 
-  /**
-   * Returns true if the text says that the event happens first or last, but lists it at a different position among the
-   * events.
-   */
+  /** Returns true if an event is out of order, such as the crash of S2 in "S1 crashes. S2 crashes first." */
   private isMisplaced(fact: Of<"event">): boolean {
     const steps = this.facts.filter(isStep);
     return fact.when !== undefined && fact !== (fact.when === "first" ? steps[0] : steps.at(-1));
   }
 
   /**
-   * Returns true if it is unclear which servers the event affects, for example "the leader crashes" after a new
-   * election may have changed the leader.
+   * Returns true if it is unclear which servers the event affects. For example, "the leader" is unclear after a new
+   * election.
    */
   private isAmbiguous({ who, event, isBackReference }: Of<"event">): boolean {
     if (who.any !== undefined) return event === "fail" && this.steps.length > 0;
@@ -282,8 +272,8 @@ class FlagBuilder {
   }
 
   /**
-   * Adds the steps for `The whole cluster restarts`: first the running servers crash, then all servers restart. If
-   * there is no leader and no earlier step, nothing is added, because all servers start together by default.
+   * Adds the steps for `The whole cluster restarts`: the running servers crash, then all servers restart. A cluster
+   * that has not started yet needs no steps.
    */
   private restartAll(sids: readonly number[]): void {
     const up = sids.filter((sid) => !this.down.has(sid));
@@ -293,10 +283,7 @@ class FlagBuilder {
     this.down.clear();
   }
 
-  /**
-   * Checks that a statement such as `Servers 1 and 2 are left` agrees with the crashes described so far. If it does
-   * not, the input is rejected.
-   */
+  /** Rejects a statement such as `Servers 1 and 2 are left` if it disagrees with the crashes described so far. */
   private checkStillUp(fact: Of<"up">): void {
     const up = this.sids.filter((sid) => !this.down.has(sid));
     const { any, sids, meant } = fact.who;
@@ -309,8 +296,8 @@ class FlagBuilder {
   }
 
   /**
-   * Returns true if "S3 is down" should mean that S3 never starts, rather than that it crashes after an election. This
-   * is the case if the text gives zxids or epochs, and has named no leader, start or other event so far.
+   * Returns true if "S3 is down" should mean that S3 misses the first election, instead of crashing after it. That is
+   * assumed if the text gives the servers' data, but no leader and no earlier start or event.
    */
   private isBeforeFirstElection(): boolean {
     const differ = this.known !== undefined || this.all("zxid").length + this.all("epoch").length > 0;
@@ -336,8 +323,7 @@ class FlagBuilder {
   }
 
   /**
-   * Returns the statements about servers starting, if they give an order, as in "S1 starts, then S2". Returns undefined
-   * if the text gives no start order.
+   * Returns the statements that give a start order, such as "S1 starts, then S2", or undefined if there is no order.
    */
   private startOrder(): readonly Of<"start">[] | undefined {
     const starts = this.all("start").filter(
@@ -382,8 +368,7 @@ class FlagBuilder {
       const isMisplaced =
         (fact.when === "first" && starts.slice(0, at).some(({ when }) => when !== "first")) ||
         (fact.when === "later" && starts.slice(at).some((other) => !isLate(other)));
-      // Reject "S1 starts first, then S2" if the ensemble has more servers. The text does not say whether the other
-      // servers start at all.
+      // Reject "S1 starts first, then S2" if there is also an S3, because it is unclear whether S3 starts.
       const isRestUnclear =
         between.length > 0 && starts.length > 1 && (fact.when === undefined || fact.when === "later");
       if (isMisplaced || isRestUnclear) this.markUnused(fact);
@@ -391,8 +376,7 @@ class FlagBuilder {
     const groups = [...before, ...between, ...after].filter(
       (group, at, all) => group !== "" && all.indexOf(group) === at,
     );
-    // Build the value of `--start`. If there is an initial leader, list only the servers that start late, because the
-    // others are already running.
+    // With an initial leader, `--start` lists only the servers that start late. The others are already running.
     return (this.leader === undefined ? groups : after).join(",") || undefined;
   }
 
@@ -405,8 +389,8 @@ class FlagBuilder {
       const of = fact.of.length > 0 ? fact.of : this.sids;
       const isOne = fact.values.length === 1;
       const isKnown = of.every(this.isMember) && (isOne || fact.values.length === of.length);
-      // Check whether this value only overrides an earlier default, as in "All zxids are 8. S3 has zxid 9." Any other
-      // second value for a server is a contradiction.
+      // Allow an exception to a shared value: "All zxids are 8. S3 has zxid 9." Otherwise, two different values for one
+      // server are a contradiction.
       const isDefault =
         fact.of.length > 0 &&
         facts
@@ -419,7 +403,7 @@ class FlagBuilder {
       else for (const [at, sid] of of.entries()) values.set(sid, fact.values[isOne ? 0 : at] ?? 0);
     }
     if (this.known) {
-      // The sentences may repeat the zxids of the server list that they accompany, but must not contradict them.
+      // The input also has a server list. The sentences may repeat its zxids, but must not contradict them.
       const given = this.known.zxids;
       const isUnknown = (zxid: unknown) => zxid === undefined || zxid === unknownZxid;
       const isOther = this.sids.some(
@@ -443,10 +427,9 @@ class FlagBuilder {
 }
 
 /**
- * Converts the statements parsed from sentences to scenario flags. Returns undefined if it is unknown which servers
- * exist.
+ * Converts parsed statements to scenario flags. Returns undefined if it is unclear which servers exist.
  *
- * @param known the servers from an accompanying list or table
+ * @param known the servers from a list or table in the same input
  */
 function buildFlags(facts: readonly Fact[], known?: KnownServers): FlagConversion | undefined {
   return new FlagBuilder(facts, known).conversion();
@@ -471,10 +454,10 @@ export function collectFacts(sentences: readonly Sentence[], text: string, file:
 }
 
 /**
- * Converts the statements parsed from sentences to scenario flags.
+ * Converts parsed statements to scenario flags.
  *
- * General sentences such as "If the leader fails, …" are normally ignored. There is one exception: if the text names a
- * leader and asks a question, but describes no event, that sentence is read as a crash of the leader.
+ * A general rule such as "If the leader fails, …" is normally ignored. It counts as a real crash only in a text that
+ * has a leader and a question, but no other event.
  */
 export function factsToFlags(
   sentences: readonly Sentence[],

@@ -7,10 +7,7 @@ import type { Description } from "../../model/unvalidated-scenario.ts";
 import { matchColumnName, parseCellValue } from "../../values/field-names.ts";
 import { findSidColumn, type Table, tableToDescription } from "./rows-to-servers.ts";
 
-/**
- * A table's header is searched for in this many non-empty lines at the start of the input. Any lines above the header
- * are treated as titles.
- */
+/** The header of a table must be within this many non-empty lines from the start. Lines above it are titles. */
 const maxHeaderSearchLines = 20;
 
 /**
@@ -63,8 +60,8 @@ function blanked(text: string): string {
 const spreadsheetError = /^\s*(?:#(?:N\/A\b|[A-Z][A-Z/0_]+[!?])|#{3,}[,;\t])/;
 
 /**
- * Returns an error for each table line such as `#3,9`, which could be either a comment or the row of server #3. If
- * another row already has that sid, the line is taken as a comment and causes no error.
+ * Returns an error for each line such as `#3,9`, which could be a comment or the row of server #3. If server 3 has
+ * another row, the line counts as a comment.
  */
 function findUnclearComments(
   { header, rows }: Table,
@@ -85,8 +82,8 @@ function findUnclearComments(
 }
 
 /**
- * Returns the lines from index `from` on, with each comment line replaced by an empty one. If all lines look like
- * comments, they are returned unchanged, because `#` is then part of the server names (`#1`, `#2`).
+ * Returns the lines from index `from` on, with comment lines made empty. If every line looks like a comment, nothing is
+ * changed: the servers are probably named `#1`, `#2` and so on.
  */
 function withoutComments(lines: readonly string[], from: number): readonly string[] {
   const below = lines.slice(from);
@@ -106,19 +103,13 @@ function startsWithSid(table: Table): boolean {
   return typeof parseCellValue("sid", table.rows[0]?.cells[findSidColumn(table.header)]?.text ?? "") === "number";
 }
 
-/**
- * Returns true if the row is the header of a table that has one server per column. Its first cell is empty or a label
- * such as "sid", and all other cells are sids.
- */
+/** Returns true for a row such as `sid, 1, 2, 3`: the header of a table with one server per column. */
 function areSids({ cells: [first, ...others] }: Row): boolean {
   const isName = first?.text === "" || matchColumnName(first?.text ?? "")?.column === "sid";
   return isName && others.length > 1 && others.every(({ text }) => typeof parseCellValue("sid", text) === "number");
 }
 
-/**
- * Inserts an empty first cell if the row starts with a sid. A table with one server per column has an empty top-left
- * cell, which is lost when the row is split at spaces.
- */
+/** Adds the empty top-left cell to a header such as `S1 S2 S3`. That cell is lost when a row is split at spaces. */
 function withCornerCell(row: Row): Row {
   const { cells, line } = row;
   const [first] = cells;
@@ -153,7 +144,7 @@ function transpose(rows: readonly Row[]): Table | undefined {
   };
 }
 
-/** Maximum number of columns tried for a table that has one cell per line. */
+/** Maximum number of columns in a table that was pasted with each cell on its own line. */
 const maxStackedColumns = 9;
 
 /** Reads a table with one cell per line, header first. Some programs copy tables from web pages this way. */
@@ -168,7 +159,7 @@ function readOneCellPerLine(lines: readonly string[]): Table | undefined {
       return { cells: own, line: own[0]?.line ?? 1, isSeparated: true };
     });
     const [header, ...servers] = rows;
-    // If the cell after the first `count` cells is also a column name, the table has more than `count` columns.
+    // If the second row would start with a column name, the header is not finished yet. Try more columns.
     if (matchColumnName(cells[count]?.text ?? "")) continue;
     const isServer = (row: Row) => header && startsWithSid({ header, rows: [row] });
     if (header && isHeader(header) && servers.every(isServer)) return { header, rows: servers };

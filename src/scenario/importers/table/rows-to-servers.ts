@@ -22,16 +22,12 @@ import { buildServerFromFields, isStatusColumn, serversToDescription } from "../
 import { expandVoteColumns, parseVoteTuple } from "../../values/vote-tuples.ts";
 
 export interface Table {
-  /** The table's header row, with the column names. */
   readonly header: Row;
   /** The table's non-empty rows below the header. */
   readonly rows: readonly Row[];
 }
 
-/**
- * The meaning of each column of a server table, such as "sid" or "zxid". An item is undefined if the column's name is
- * unknown, or if another column supplies the same field.
- */
+/** The meaning of each table column, such as "sid" or "zxid". It is undefined for an unknown or duplicate column. */
 type Columns = readonly (Column | undefined)[];
 
 function columnsOf({ cells }: Row): Columns {
@@ -59,7 +55,7 @@ export function tableToDescription(written: Table, file: string): Description {
     const isAgain = matchColumnName(cell.text) && header.cells.slice(0, at).some(({ text }) => text === cell.text);
     if (isAgain) report(cell, ["givenTwice", quote(cell.text)]);
     const known = matchColumnName(cell.text)?.column;
-    // Continue if this column needs no warning: it has no name, it is used, or another column supplies the same field.
+    // No warning is needed for a column that is unnamed, in use, or a duplicate.
     if (cell.text === "" || columns[at] || columnFields.some((field) => field === known)) continue;
     const fault = known ? undefined : unknownNameErrorCode("field", cell.text, columnFields);
     if (fault?.[0] === "unknownNear") report(cell, fault);
@@ -70,16 +66,15 @@ export function tableToDescription(written: Table, file: string): Description {
   const rows = serverRows(table, columns, report).flatMap((row) => expandSidRange(row, columns.indexOf("sid")));
   const isUsed = columns.map((_, at) => rows.some(({ cells }) => (cells[at]?.text ?? "") !== ""));
   const parsed = rows.map(({ cells }) => {
-    // Find a cell with a value but no column name above it, which is an error. The first column is exempt, because it
-    // may hold row numbers.
+    // A value in a column without a name is an error. The first column is exempt, because it may hold row numbers.
     const spare = cells.find(({ text }, at) => text !== "" && at > 0 && (header.cells[at]?.text ?? "") === "");
     if (spare) report(spare, unexpectedCellError(spare));
     return buildServerFromFields(
       columns.flatMap((column, at) => {
         const { text = "" } = cells[at] ?? {};
         if (!column || (text === "" && !isRequiredCell(column, isUsed[at]))) return [];
-        // Pass an empty epoch cell as null, so that validation reports it. The cell may be empty only because
-        // spreadsheet cells were merged, so the default epoch could be wrong.
+        // An empty epoch cell may come from merged spreadsheet cells, so the default epoch could be wrong. Pass null,
+        // so that validation reports an error.
         return { column, name: header.cells[at]?.text ?? "", value: text === "" && column === "epoch" ? null : text };
       }),
     );
@@ -104,8 +99,7 @@ export function tableToDescription(written: Table, file: string): Description {
       const cell = (row ?? header).cells[at] ?? (row ?? header).cells[0];
       const place = { file, line: cell?.line ?? header.line, column: cell?.column ?? 1 };
       if (!row) return { ...place, ...pathToLocation(path) };
-      // Add the column's name to the error location. This is not needed for the sid column, because those errors
-      // already mention the sid.
+      // Name the column in the error. Errors in the sid column do not need this, because they already mention the sid.
       const { text = "" } = header.cells[at] ?? {};
       return text === "" || columns[at] === "sid" ? place : { ...place, path: text };
     },
@@ -119,10 +113,7 @@ function mayBeZxids({ header, rows }: Table, at: number): boolean {
   return given.length > 0 && given.every(isNumber) && !ignoredColumnPattern.test(header.cells[at]?.text ?? "");
 }
 
-/**
- * Handles a table that has both a name column and a sid column. Returns the servers whose name suggests a different
- * sid, such as `zk1` with myid 3. Returns undefined if there are none.
- */
+/** Finds servers whose name and sid disagree, such as `zk1` with myid 3. Returns undefined if there are none. */
 function findMismatchedNames(header: Row, rows: readonly Row[], sidAt: number): NamedServer[] | undefined {
   const at = header.cells.findIndex(({ text }, index) => index !== sidAt && matchColumnName(text)?.column === "sid");
   const named = rows.flatMap(({ cells }) => {
@@ -144,15 +135,15 @@ function expandSidRange(row: Row, at: number): readonly Row[] {
   return sids.map((sid) => ({ ...row, cells: ofOne(sid) }));
 }
 
-/** Returns true if an empty cell in this column must still be parsed, because the value affects the election. */
+/** Returns true if an empty cell in this column must not be skipped, because the column affects the election. */
 function isRequiredCell(column: Column, isUsed: boolean | undefined): boolean {
   return column === "zxid" || (isUsed === true && ["epoch", "counter", "isUp"].includes(column));
 }
 
 /**
- * Returns the table's columns, with undefined in place of those that cannot be used. A yes/no column is unusable if one
- * of its cells cannot be parsed. A zxid counter column is usable only if the table has an epoch column and no zxid
- * column.
+ * Replaces the unusable columns with undefined:
+ * - a status column with a cell that cannot be parsed
+ * - a column of zxid counters, if the table has full zxids too or has no epochs
  */
 function keepUsableColumns(columns: Columns, { rows }: Table): Columns {
   const isHalf = columns.includes("epoch") && !columns.includes("zxid");
@@ -160,8 +151,7 @@ function keepUsableColumns(columns: Columns, { rows }: Table): Columns {
     if (column === "counter") return isHalf ? column : undefined;
     if (!isStatusColumn(column)) return column;
     const given = rows.map(({ cells }) => cells[at]?.text ?? "");
-    // An empty cell in an "is up" column normally means no. If other cells say "no" explicitly, the meaning of the
-    // empty cell is unclear, so the column is not used.
+    // In an "is up" column, an empty cell normally means no. It is ambiguous if other cells say "no" explicitly.
     const isOpen =
       column === "isUp" && given.includes("") && given.some((text) => text && parseStatusCell(column, text)?.isDown);
     return !isOpen && given.every((text) => parseStatusCell(column, text)) ? column : undefined;
@@ -183,8 +173,7 @@ function serverRows({ rows }: Table, columns: Columns, report: (cell: Cell, faul
   return rows.slice(0, second === -1 ? undefined : second).filter((row) => {
     if (row.cells.some(({ text }) => summary.test(text))) return false;
     if (row.isSeparated || typeof parseCellValue("sid", row.cells[sid]?.text ?? "") === "number") return true;
-    // Ignore ordinary text below the table. A line such as `leader: 3` is reported as an error instead, because the
-    // user would expect it to have an effect.
+    // Ignore ordinary text below the table. Report a setting such as `leader: 3`, because the user expects it to work.
     const [first] = row.cells;
     if (first && !cell && /^[\w-]+\s*[:=]/.test(first.text)) report(first, unexpectedCellError(first));
     return false;

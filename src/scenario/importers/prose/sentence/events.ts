@@ -8,8 +8,8 @@ import type { Token } from "./tokenize.ts";
 import { finishSubject, hasUnparsedSubject, isNamed } from "./track-sentence-subject.ts";
 
 /**
- * Handles a word for an event, such as "crashes" or "restarts", and records which servers it affects. They are the
- * sentence's subject (`S3 crashes`), or they follow the word (`the loss of S3`, `挂了2台`).
+ * Records an event such as "crashes" or "restarts". The affected servers may be named before the word (`S3 crashes`) or
+ * after it (`the loss of S3`, `挂了2台`).
  */
 export function readEvent(state: ParserState, event: ServerEventKind): void {
   const order = orderOfEvent(state);
@@ -22,7 +22,7 @@ export function readEvent(state: ParserState, event: ServerEventKind): void {
   }
   if (state.isNot) {
     if (isNamed(subject)) state.refuse();
-    // Accept a negated event about unnamed servers, such as "The others do not fail", because it changes nothing.
+    // A sentence such as "The others do not fail" changes nothing, so accept it.
     else if (subject?.any === undefined && subject?.meant !== "it") state.consume();
     state.consumeNot();
     return;
@@ -45,8 +45,7 @@ export function readEvent(state: ParserState, event: ServerEventKind): void {
     }
   }
   if ((!who && state.asksHere) || (who === subject && hasUnparsedSubject(state))) state.refuse();
-  // Record the event, unless the whole clause is one word. A lone "down", as in `S3, down`, is a status in a server
-  // list.
+  // The single word "down" is not an event. It is a status in a server list, as in `S3, down`.
   else if (who || state.words.length > 1) {
     const inTurn = state.isNear("inTurn") ? (who?.sids ?? []) : [];
     const each: readonly ServerReference[] =
@@ -57,7 +56,7 @@ export function readEvent(state: ParserState, event: ServerEventKind): void {
   state.hasPredicate = true;
 }
 
-/** Reads the words around an event that show its place in the order of events, such as "first", "then" or "after". */
+/** Reads the words that say when an event happens, such as "first", "then" or "after". */
 function orderOfEvent(
   state: ParserState,
 ): Pick<Extract<Fact, { says: "event" }>, "isFurther" | "isBackReference" | "when"> {
@@ -79,8 +78,7 @@ export function readLoss(state: ParserState): void {
   while (state.words[state.at]?.kind === "it") state.at++;
   const isLeader = state.words.slice(state.at, state.at + 3).some(({ kind }) => kind === "leader");
   if (!parseServerReference(state.words, state.at) && !isLeader) {
-    // No server follows the word "loses". Reject a sentence such as `S3 loses its rack`, because its effect on S3 is
-    // unknown.
+    // Reject a sentence such as `S3 loses its rack`, because the effect on S3 is unknown.
     if (isNamed(state.subject)) state.refuse();
     return;
   }
@@ -88,7 +86,7 @@ export function readLoss(state: ParserState): void {
   readEvent(state, "fail");
 }
 
-/** Handles a word such as "alive" or "running". With a negation, it means that the servers have crashed. */
+/** Handles a word such as "alive" or "running". "S3 is not running" is read as a crash of S3. */
 export function readStillUp(state: ParserState): void {
   const { subject } = state;
   const following = subject ? undefined : parseServerReference(state.words, state.at);

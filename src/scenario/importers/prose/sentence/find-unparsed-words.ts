@@ -7,25 +7,18 @@ import type { Token, TokenKind } from "./tokenize.ts";
 /** Records which words of a sentence the parser used, and for what. All numbers are indexes into `words`. */
 export interface WordUsage {
   readonly words: readonly Token[];
-  /**
-   * The indexes of the words that the sentence parser has understood, including words that it knows to have no effect.
-   */
+  /** The indexes of the words that the parser understood or skipped on purpose. */
   readonly consumed: ReadonlySet<number>;
   /** The indexes of the words that produced a scenario step: a start, crash, restart, pause or partition. */
   readonly actions: readonly number[];
-  /**
-   * The indexes of the words that produced any statement about particular servers, such as their role, zxid or crash.
-   */
+  /** The indexes of the words that state something about a server, such as "leader" in "S3 is the leader". */
   readonly claims: readonly number[];
 }
 
 /** A word that could change the election and that the sentence parser did not use. */
 export interface UnparsedWord {
   readonly word: Token;
-  /**
-   * True if the word's clause mentions no event, zxid or epoch. If the text walks through an election step by step,
-   * such a clause only comments on the votes and is ignored.
-   */
+  /** True if the word is in a mere remark, such as "S1 has 2 votes", which mentions no event, zxid or epoch. */
   readonly isComment: boolean;
 }
 
@@ -35,8 +28,8 @@ const events: ReadonlySet<TokenKind> = new Set<TokenKind>([
 ]);
 
 /**
- * Matches words that have no token kind but are safe to ignore, such as "currently". All other unknown words, such as
- * "rarely" or "neighbour", might change a clause's meaning.
+ * Matches words that the parser does not know but can safely ignore, such as "currently". Other unknown words, such as
+ * "rarely", might change the meaning.
  */
 const neutralWords = new RegExp(
   [
@@ -56,10 +49,7 @@ const neutralWords = new RegExp(
  */
 const reorderingWords = /^(?:until|till|earlier|previously|prior|beforehand|ago|unless|instead|twice|thrice)$/;
 
-/**
- * Matches "or" and "one of". A sentence such as "S1 or S2 crashes" must be rejected, because the parser would crash
- * both servers.
- */
+/** Matches "or" and "one of". "S1 or S2 crashes" must be rejected, or the parser would crash both servers. */
 const alternativeWords = /^(?:or|one of)$/;
 
 const isClausePunctuation = ({ kind, text }: Token) => kind === "sign" && /[,:;()]/.test(text);
@@ -67,8 +57,8 @@ const isBoundary = (word: Token) =>
   isClausePunctuation(word) || word.kind === "joint" || (word.kind === "and" && word.text === "and");
 
 /**
- * Returns the range [start, end) of the words around the word at `index`. The range extends in both directions and
- * stops before the first word for which `isEnd` is true.
+ * Returns the range [start, end) of the phrase that contains the word at `index`. `isEnd` identifies the separators
+ * between phrases, such as commas.
  */
 function rangeAround(
   words: readonly Token[],
@@ -84,21 +74,17 @@ export function clauseAround(words: readonly Token[], index: number): readonly T
   return words.slice(...rangeAround(words, index, isBoundary));
 }
 
-/**
- * Returns true if the word at `index` is in a question or in a remark about voting, such as "S1 votes for S2". Naming a
- * server in such a place does not change the scenario.
- */
+/** Returns true if the word at `index` is in a question, or in a harmless remark such as "S1 votes for S2". */
 export function isInRemark(words: readonly Token[], index: number): boolean {
-  // A number before ")" after a word about voting is part of a vote, as in "they vote (1, 8) and (2, 9)".
+  // Accept the numbers inside a vote, as in "they vote (1, 8) and (2, 9)".
   if (words[index + 1]?.text === ")" && words.slice(0, index).some(({ kind }) => kind === "talk")) return true;
   const phrase = words.slice(...rangeAround(words, index, isClausePunctuation));
   return phrase.some(({ kind }) => /^(?:talk|elected|work|ask|whether|data)$/.test(kind));
 }
 
 /**
- * Returns true if the word at `index` shows that events happen in a different order than they are written. An example
- * is "after" in "S1 crashes after S2 restarts". Such a sentence is rejected, because steps are always simulated in the
- * written order.
+ * Returns true if the word at `index` reorders events, like "after" in "S1 crashes after S2 restarts". Such a sentence
+ * is rejected, because events are always simulated in the order in which they are written.
  */
 function contradictsTextOrder({ words, actions }: WordUsage, index: number): boolean {
   const { text = "" } = words[index] ?? {};
@@ -115,8 +101,7 @@ function contradictsTextOrder({ words, actions }: WordUsage, index: number): boo
   }
   if (!/^(?:after|once|when|because|since|if|while)$/.test(text)) return false;
   if (text === "while" && words[index - 1]?.text === "a") return false;
-  // Check where "after" or a similar word stands. In "A after B", B happens first, which contradicts the written order.
-  // In "A, and after B, C", the events are written in the order in which they happen.
+  // "A after B" is out of order, because B happens first. "A, and after B, C" is in the right order.
   const [start] = rangeAround(words, index, isBoundary);
   const previous = words[index - 1];
   const [, end] = rangeAround(words, index, isClausePunctuation);
@@ -133,20 +118,13 @@ function unknownWordTest(text: string): (word: Token) => boolean {
   return ({ kind, at }) => kind === "word" && withoutNeutral[at] !== " ";
 }
 
-/**
- * Returns true if a sentence has unknown words and no word about elections or servers' data. An example is "The power
- * goes out".
- */
+/** Returns true for a sentence such as "The power goes out": it has unknown words, and none about elections or data. */
 export function isOpaque(text: string, words: readonly Token[]): boolean {
   const hasTopic = words.some(({ kind }) => /^(?:talk|elected|work|ask|data|up|zxid|epoch|sid|label)$/.test(kind));
   return !hasTopic && !/\b(?:data|history)\b|数据/i.test(text) && words.some(unknownWordTest(text));
 }
 
-/**
- * Returns the words of a sentence that could change the election and that the parser did not use, in text order.
- *
- * @param text the sentence that was tokenized
- */
+/** Returns the important words that the parser skipped in the sentence `text`, such as an unused "not" or "crash". */
 export function findUnparsedWords(text: string, ledger: WordUsage): readonly UnparsedWord[] {
   const { words, consumed, claims, actions } = ledger;
   const isUnknown = unknownWordTest(text);

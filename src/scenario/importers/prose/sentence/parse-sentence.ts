@@ -1,7 +1,4 @@
-/**
- * Parses one sentence into statements (`Fact`) about the leader, events and their order, and detects whether it asks a
- * question.
- */
+/** Parses one sentence into statements (`Fact`), such as "S3 is the leader". Also detects questions. */
 
 import { findUnparsedWords, isOpaque, type UnparsedWord } from "./find-unparsed-words.ts";
 import { isServerNameToken } from "./parse-server-reference.ts";
@@ -15,16 +12,12 @@ export interface ParsedSentence {
   readonly facts: readonly Fact[];
   readonly isAsked: boolean;
   /**
-   * True if nothing was parsed from the sentence although it contains a word that could change the election, such as
-   * "crash".
+   * True if the sentence has an important word such as "crash", but the parser found no statement or question in it.
    */
   readonly hasUnreadEvent: boolean;
-  /** The words of the sentence that could change the election and that the parser did not use. */
+  /** The important words that the parser skipped, such as an unused "not". They could change the election. */
   readonly gaps: readonly UnparsedWord[];
-  /**
-   * True if the parser understood nothing in the sentence. Such a sentence might describe an event in words that the
-   * parser does not know.
-   */
+  /** True if the parser understood nothing in the sentence, as in "The power goes out". */
   readonly isOpaque: boolean;
   /** True if the sentence contains numbers whose meaning is unknown. */
   readonly hasNumbers: boolean;
@@ -80,10 +73,7 @@ function readNextWord(state: ParserState): void {
   tokenHandlers[word.kind]?.(state, word);
 }
 
-/**
- * Returns true if a clause after the first has a verb that the parser does not know, as in `S3 is the leader and
- * explodes` or `服务器3是leader，炸了`.
- */
+/** Detects an unknown verb in a later clause, as in `S3 is the leader and explodes` or `服务器3是leader，炸了`. */
 function hasUnknownVerb(words: readonly Token[]): boolean {
   const isEnd = ({ kind, text }: Token) =>
     kind === "and" || kind === "joint" || (kind === "sign" && /[,;:]/.test(text));

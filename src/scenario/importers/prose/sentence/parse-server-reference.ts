@@ -1,23 +1,18 @@
 /** Parses references to servers in a sentence: `servers 2, 3 and 5`, `3号和5号`, `S1 to S4`, `2 of them`. */
 import type { Token } from "./tokenize.ts";
 
-/**
- * The servers that a phrase in a sentence refers to. The phrase can give sids ("S1 and S2"), a role or pronoun ("the
- * leader", "it"), or just a count ("two servers").
- */
+/** A phrase that refers to servers, such as "S1 and S2", "the leader", "it" or "two servers". */
 export interface ServerReference {
   readonly sids: readonly number[];
-  /**
-   * The servers that a phrase refers to by role or pronoun ("the leader", "it", "the others"), in addition to any sids.
-   */
+  /** Set if the phrase uses a role or a pronoun, such as "the leader", "it" or "the others". It may list sids too. */
   readonly meant?: "leader" | "newLeader" | "followers" | "it" | "others" | "all" | "network";
   /** The number of servers, if the phrase does not say which ones: `2 servers`. */
   readonly any?: number;
   /** True if the phrase counts only part of the ensemble (`2 followers`), so the number is not the ensemble's size. */
   readonly isPart?: boolean;
   /**
-   * How many sids come before the last "and" in a list of servers. It is used to split a list into the two sides of a
-   * partition: in `1, 2 and 3, 4, 5`, the first side has 2 sids.
+   * The number of sids before the last "and". In `splits into 1, 2 and 3, 4, 5` it is 2, which shows where the first
+   * side of the partition ends.
    */
   readonly before?: number;
 }
@@ -96,8 +91,7 @@ export function parseServerReference(words: readonly Token[], from: number): Fou
     return { found: { sids: [], any: first.value, ...(isPart && { isPart }) }, next };
   }
   const { found: sids, next, before } = parseNumberList(words, from);
-  // If a noun for "server" follows the sids, consume that noun too. Example: 服务器 in `SID为3的服务器` ("the server with sid
-  // 3").
+  // Skip a noun for "server" after the sids, such as 服务器 in `SID为3的服务器` ("the server with sid 3").
   const end = words.slice(next, next + 4).findIndex(({ kind }) => kind === "kind");
   const isAttached = end !== -1 && words.slice(next, next + end).every(({ text }) => /^(?:的|所在|id)$/.test(text));
   return { found: { sids, ...(before !== undefined && { before }) }, next: isAttached ? next + end + 1 : next };

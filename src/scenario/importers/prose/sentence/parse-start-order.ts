@@ -6,12 +6,11 @@ import type { ParserState } from "./parser-state.ts";
 import type { Token } from "./tokenize.ts";
 import { finishSubject, hasUnparsedSubject, isSpecific } from "./track-sentence-subject.ts";
 
-/** Handles a word such as "starts" or "joins". With a negation, it means that the servers never start. */
+/** Handles a word such as "starts" or "joins". "S3 does not start" means that S3 stays down. */
 export function readStart(state: ParserState): void {
   const { subject } = state;
   if (state.asksHere) {
-    // In a question such as "Who leads after startup?", the word "startup" does not describe an event, so mark it as
-    // understood.
+    // In "Who leads after startup?", the word "startup" is not an event, so skip it.
     if (!isSpecific(subject)) state.consume();
     return;
   }
@@ -23,8 +22,7 @@ export function readStart(state: ParserState): void {
     (subject?.meant === "it" && state.isNear("inTurn")) ||
     state.facts.some((fact) => fact.says === "start" && fact.inOrder && fact.who === subject)
   ) {
-    // Add no statement for this word. Another part of the sentence gives the start order and already covers these
-    // servers.
+    // Skip this "start": a phrase such as "in the order 1, 2, 3" already says that these servers start.
     state.consume();
   } else {
     const isLate =
@@ -42,8 +40,7 @@ export function readStart(state: ParserState): void {
           ? "first"
           : undefined;
     const following = subject && subject.any === undefined ? undefined : parseServerReference(state.words, state.at);
-    // If servers are named after the verb, as in `3 servers: start 1, then 2`, they are the ones that start. Close the
-    // previous subject ("3 servers") first.
+    // In `3 servers: start 1, then 2`, the servers after the verb replace "3 servers" as the subject.
     if (following) finishSubject(state);
     const who = following?.found ?? subject;
     state.at = following?.next ?? state.at;
@@ -55,8 +52,7 @@ export function readStart(state: ParserState): void {
       )
     )
       state.consume();
-    // Detect a sentence such as "5 servers, start …", in which a count comes before the verb and other numbers follow
-    // it. The count is then not what starts.
+    // In "5 servers start with S3", a number follows the verb, so the sentence is more than a count of servers.
     const isCountOnly =
       who === subject &&
       clauseAround(state.words, state.trigger).some(
@@ -89,8 +85,7 @@ export function readStartOrder(state: ParserState): void {
     state.refuse();
     return;
   }
-  // If the phrase is about crashes, restarts or pauses, it gives no start order. Example: `5号和4号先后宕机` ("5 and 4 crash
-  // in turn").
+  // "In turn" can also describe crashes, restarts or pauses, as in `5号和4号先后宕机` ("5 and 4 crash in turn").
   if (subject && (state.isNear("down") || state.isNear("back") || state.isNear("pause"))) {
     if (subject.sids.length > 1) state.consume();
     return;
@@ -117,7 +112,7 @@ export function readStartOrder(state: ParserState): void {
   state.hasPredicate = true;
 }
 
-/** Marks the most recently parsed start statement as happening "first", "later" or "last", as in `S3 starts last`. */
+/** Handles "first", "later" or "last" after a start, as in `S3 starts last`. */
 export function markLastStart(state: ParserState, when: "first" | "later" | "last"): void {
   const last = state.facts.at(-1);
   const isNext = state.words[state.at - 2]?.text === ",";

@@ -26,7 +26,7 @@ export function readFieldValue(state: ParserState, says: "zxid" | "epoch" | "sid
     skip();
   }
   if (state.words[state.at]?.kind !== "number") {
-    // No number follows the field name. Check for a comparison such as "S1 has the highest zxid", which gives no value.
+    // No number follows, but the sentence may still compare servers: "S1 has the highest zxid".
     const isCompared = clauseAround(state.words, state.trigger).some(({ kind }) => kind === "talk");
     if (says !== "sid" && isCompared && !state.asksHere && isSpecific(state.subject)) state.add({ says: "data" });
     return;
@@ -43,8 +43,7 @@ export function readFieldValue(state: ParserState, says: "zxid" | "epoch" | "sid
     }
     of = [last];
   }
-  // Check whether the clause says "all". Without that word, a value in a sentence about one server, such as "S1 starts
-  // with zxid 9", must not be applied to all servers.
+  // A single value applies to every server only if the clause says "all". "S1 starts with zxid 9" does not.
   const isShared =
     state.subject?.sids.length === 1 && clauseAround(state.words, state.trigger).some(({ kind }) => kind === "all");
   const isAboutSome = isSpecific(state.subject) || state.subject?.isPart;
@@ -52,15 +51,14 @@ export function readFieldValue(state: ParserState, says: "zxid" | "epoch" | "sid
   state.addPredicate(says === "sid" ? { says: "members", sids: values } : { says, of, values });
 }
 
-/** Handles a plain number in a sentence: one that is not a server name and does not follow "zxid", "epoch" or "sid". */
+/** Handles a number that has no label such as "server", "zxid" or "epoch" before it. */
 export function readBareNumber(state: ParserState, { value = 0 }: Token): void {
   const before = state.words.slice(0, state.at - 1).findLast(({ kind }) => kind !== "fill" && kind !== "is");
   const [sid, ...more] = state.hasPredicate ? [] : (state.subject?.sids ?? []);
-  // A plain number after a server name is a value of the field that was mentioned last. In `Server 1 has a zxid of 100,
-  // server 2 one of 90`, 90 is a zxid.
+  // In `Server 1 has a zxid of 100, server 2 one of 90`, the unlabelled 90 is also a zxid.
   if (sid !== undefined && more.length === 0 && state.lastField !== undefined && before?.value === sid)
     state.addPredicate({ says: state.lastField, of: [sid], values: [value] });
-  // Flag the number as not understood, unless it is next to a word about voting, as in `3 votes` or `votes for 3`.
+  // A number is harmless in `3 votes` or `votes for 3`. Anywhere else, mark it as not understood.
   else if (state.words[state.at]?.kind !== "talk" && before?.kind !== "talk") state.hasNumbers = true;
   else if (!/^(?:zxid|epoch)$/.test(state.words[state.at]?.kind ?? "")) state.consume();
 }

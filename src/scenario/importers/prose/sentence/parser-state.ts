@@ -8,47 +8,35 @@ export const actionFacts: ReadonlySet<Fact["says"]> = new Set(["event", "start",
 
 type Content<One = Fact> = One extends FactPosition ? Omit<One, "at" | "end"> : never;
 
-/**
- * Holds the position, the current subject and the statements found so far while one sentence is read from left to
- * right.
- */
+/** Holds the parser's position and results while it reads one sentence from left to right. */
 export class ParserState {
   readonly facts: Fact[] = [];
   isAsked = false;
   hasNumbers = false;
   subject: ServerReference | undefined;
   /**
-   * True once the parser has read a statement about the current subject, such as "crashes" after "S3". The next server
-   * name then starts a new subject.
+   * True once the subject has its verb, such as "crashes" after "S3". The next server name then starts a new subject.
    */
   hasPredicate = false;
   /** True after a negation such as "not", until a verb uses it or the clause ends. */
   isNot = false;
-  /**
-   * Set if the parser expects a list of servers next, and says what that list means. After "the observers are", it
-   * lists the observers. "order" means that it gives the start order.
-   */
+  /** What the next list of servers in the sentence means: the observers ("the observers are …") or the start order. */
   awaits: "observers" | "order" | undefined;
   /** True if the current clause is a question, so it states nothing about the servers. */
   asksHere = false;
-  /**
-   * True if the current subject is followed by a word that does not change the scenario, such as "votes" or "syncs".
-   */
+  /** True if the subject is followed by a harmless word, as in "S1 votes" or "S1 syncs". */
   hasTalk = false;
   /** True if the parser has read "then" and no event has followed it yet. */
   isThen = false;
-  /** True if the parser has read "too" or "also", so the previous event also applies to the current subject. */
+  /** True after "too" or "also". In "S5 crashes, and S3 too", it shows that S3 crashes. */
   isAlso = false;
-  /** Whether the sentence last mentioned a zxid or an epoch. A later unlabelled number is a value of that field. */
+  /** The field that the sentence mentioned last. A later number without a label is a value of this field. */
   lastField: "zxid" | "epoch" | undefined;
   /** The offset in the sentence at which the current subject begins. */
   subjectFrom = 0;
   /** The offset in the sentence of the first unknown word near the current subject, or undefined if there is none. */
   unknownFrom: number | undefined;
-  /**
-   * The index of the token that the parser is currently handling. For a phrase of several tokens, this is the first
-   * one.
-   */
+  /** The index of the token that the parser is handling. For a phrase, it is the phrase's first token. */
   trigger = 0;
   /** The token index of the most recent negation, such as "not". */
   notAt = 0;
@@ -67,15 +55,16 @@ export class ParserState {
     this.isQuestion = isQuestion;
   }
 
-  /** Records a parsed statement. The tokens just read and the tokens of the subject are marked as understood. */
+  /** Records a statement such as "S3 crashes", and marks its words ("S3" and "crashes") as understood. */
   add(content: Content): void {
     this.consume();
     this.addAboutSubject(content, this.trigger);
   }
 
   /**
-   * Records a parsed statement, and marks only the tokens of the sentence's subject as understood. `origin` is the
-   * index of the token that produced the statement.
+   * Records a statement, and marks only the words of its subject ("S3") as understood.
+   *
+   * @param origin the index of the token that produced the statement
    */
   addAboutSubject(content: Content, origin = this.subjectWords[0] ?? this.trigger - 1): void {
     const isAboutOthers = (content.says === "zxid" || content.says === "epoch") && content.of.length === 0;
@@ -93,14 +82,12 @@ export class ParserState {
     this.addPredicate({ says: "unsupported", isRecognized: true });
   }
 
-  /** Records that the sentence uses unknown words for something that may matter, so that the input is rejected. */
+  /** Rejects the input because of unknown words that may matter, as in "S3 explodes". */
   refuseUnknown(): void {
     this.addPredicate({ says: "unsupported", isRecognized: false });
   }
 
-  /**
-   * Marks the tokens just read as understood. Important words that are never marked cause the sentence to be rejected.
-   */
+  /** Marks the tokens just read as understood. A sentence is rejected if an important word stays unmarked. */
   consume(): void {
     for (let at = this.trigger; at < this.at; at++) this.consumed.add(at);
   }
@@ -109,10 +96,7 @@ export class ParserState {
     for (const at of this.subjectWords) this.consumed.add(at);
   }
 
-  /**
-   * Marks the most recent "not" as understood, and resets `isNot`. Call this only after the negation has been taken
-   * into account.
-   */
+  /** Marks the most recent "not" as understood, and resets `isNot`. Call it after handling the negated verb. */
   consumeNot(): void {
     if (this.isNot) this.consumed.add(this.notAt);
     this.isNot = false;

@@ -3,7 +3,7 @@
 import { parseServerReference, type ServerReference } from "./parse-server-reference.ts";
 import type { ParserState } from "./parser-state.ts";
 
-/** Handles a phrase such as "is cut off" or "cannot reach", which separates the subject from other servers. */
+/** Handles a phrase such as "is cut off" or "cannot reach", as in `S3 is cut off from S1 and S2`. */
 export function readDisconnection(state: ParserState): void {
   const { subject } = state;
   const isOneLink = /reach|see|hear|talk|communicate|通信/.test(state.words[state.at - 1]?.text ?? "");

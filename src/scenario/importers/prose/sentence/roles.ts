@@ -9,11 +9,9 @@ import { setSubjectByRole } from "./track-sentence-subject.ts";
 export function readLeader(state: ParserState): void {
   const before = state.words[state.at - 2];
   const preceding = state.words.slice(0, state.at - 1).filter(({ kind }) => kind !== "fill");
-  // Skip the word "leader" if it follows "elected", as in `S3 is elected as the leader`. The handler for "elected" has
-  // already recorded the leader.
+  // In `S3 is elected as the leader`, the word "elected" has already made S3 the leader, so skip "leader".
   if (preceding.findLast(({ kind }) => kind !== "is")?.kind === "elected" && state.hasPredicate) return;
-  // Detect "is the leader" after another statement about the same server, as in `S3 wins the election and is the
-  // leader`.
+  // Detect "is the leader" as the subject's second verb, as in `S3 wins the election and is the leader`.
   const own = preceding.slice(preceding.findLastIndex(({ kind, text }) => kind === "sign" && /[,:;]/.test(text)) + 1);
   const isIt = state.subject?.meant === "it";
   const [one, ...more] = isIt ? [preceding.findLast(isServerNameToken)?.value] : (state.subject?.sids ?? []);
@@ -70,13 +68,9 @@ export function readObserver(state: ParserState): void {
   else state.awaits = "observers";
 }
 
-/**
- * Handles the word "follower". After named servers (`S1 is a follower`), it changes nothing. Otherwise the followers
- * become the sentence's subject (`the followers crash`).
- */
+/** Handles the word "follower", as in `the followers crash`. `S1 is a follower` changes nothing. */
 export function readFollower(state: ParserState): void {
-  // Detect a sentence such as "S3 crashes, and a follower too". There, "a follower" is a second server and does not
-  // describe S3.
+  // In "S3 crashes, and a follower too", the follower is a second server and not S3.
   const isAnother =
     state.hasPredicate &&
     clauseAround(state.words, state.trigger).every(({ kind }) => /^(?:follower|fill|also|sign)$/.test(kind)) &&

@@ -5,8 +5,8 @@
 import type { ServerReference } from "./parse-server-reference.ts";
 
 /**
- * The position of a parsed statement in its sentence. `at` is the offset of the word that produced the statement, and
- * `end` is the offset after its last word.
+ * Where a statement is in its sentence. `at` is the offset of its key word, such as "crashes". `end` is the offset
+ * after its last word.
  */
 export interface FactPosition {
   readonly at: number;
@@ -21,10 +21,7 @@ export type Fact = FactPosition &
     | { readonly says: "members"; readonly sids: readonly number[] }
     | { readonly says: "zxid"; readonly of: readonly number[]; readonly values: readonly number[] }
     | { readonly says: "epoch"; readonly of: readonly number[]; readonly values: readonly number[] }
-    /**
-     * States that server `sid` is the leader. `isOutcome` is set if the text gives this as the result of the election
-     * ("S3 wins") and not as the initial state.
-     */
+    /** States that server `sid` is the leader. `isOutcome` is set if the server wins an election ("S3 wins"). */
     | { readonly says: "leader"; readonly sid: number; readonly isOutcome?: true }
     | { readonly says: "observers"; readonly sids: readonly number[] }
     | {
@@ -32,22 +29,16 @@ export type Fact = FactPosition &
         readonly event: ServerEventKind;
         readonly who: ServerReference;
         readonly isTogether?: true;
-        /**
-         * True if the sentence says "then", "too" or "again", which shows that this is a new event and not an earlier
-         * one mentioned twice.
-         */
+        /** True if a word such as "then", "too" or "again" shows that this is a new event. */
         readonly isFurther?: boolean;
-        /**
-         * True if the event is in a clause such as "after it crashes", which may repeat an event that was already
-         * described.
-         */
+        /** True in a clause such as "after it crashes", which might just repeat an earlier event. */
         readonly isBackReference?: boolean;
         /** Set if the sentence says that the event happens first or last: "S3 crashes first". */
         readonly when?: "first" | "last";
       }
     /**
-     * States that servers start. `inOrder` is set if they start one at a time. `when` says whether they start first,
-     * last or "later", which means after at least some other servers.
+     * States that servers start. `inOrder` is set if they start one at a time. `when` is set by words such as "first"
+     * in "S3 starts first".
      */
     | {
         readonly says: "start";
@@ -60,11 +51,12 @@ export type Fact = FactPosition &
     | { readonly says: "absent"; readonly who: ServerReference }
     /** States which servers are still running, as in "S1 and S2 are left". */
     | { readonly says: "up"; readonly who: ServerReference }
-    /** A statement about which server has newer data, without any numbers. */
+    /** Compares the servers' data without giving numbers, as in "S2 has newer data". */
     | { readonly says: "data"; readonly isEqual?: boolean }
     /**
-     * States that the network is partitioned. If `sides` has only one side, all other servers form the second side. If
-     * `isLink` is set, the two sides only lose contact with each other, and both still reach the remaining servers.
+     * States that the network is split into `sides`. If only one side is given, the other servers form the second.
+     *
+     * `isLink` is set for "S1 cannot reach S2": both can still reach all other servers.
      */
     | {
         readonly says: "split";
@@ -74,8 +66,7 @@ export type Fact = FactPosition &
       }
     | { readonly says: "heal" }
     /**
-     * A statement that may affect the election but cannot be simulated, so the input is rejected. `isRecognized` is
-     * false if the reason is that its words are unknown.
+     * A statement that cannot be simulated, so the input is rejected. `isRecognized` is false if it uses unknown words.
      */
     | { readonly says: "unsupported"; readonly isRecognized: boolean }
   );

@@ -10,10 +10,7 @@ import { readElected, readFollower, readLeader, readObserver } from "./roles.ts"
 import type { Token, TokenKind } from "./tokenize.ts";
 import { finishSubject, hasUnknownPredicate, isSpecific, setSubjectByRole } from "./track-sentence-subject.ts";
 
-/**
- * Matches nouns such as "servers" and "cluster". With one of these, "all" means the whole ensemble and not just the
- * servers mentioned last.
- */
+/** Matches nouns that make "all" mean the whole ensemble, as in "all servers". */
 const ensembleNouns = /server|node|machine|member|cluster|ensemble|服务器|节点|机器|集群/i;
 
 /** The function that the sentence parser calls for each kind of token. Tokens of other kinds are skipped. */
@@ -29,8 +26,8 @@ export const tokenHandlers: { readonly [kind in TokenKind]?: (state: ParserState
     if (!state.subject || state.hasPredicate) setSubjectByRole(state, "others");
   },
   all: (state) => {
-    // Decide whether "all" or "both" refers to the whole ensemble. It does in `S3 leads, all servers restart`, but not
-    // in `S3 and S5 fail, both restart`.
+    // "All" means the whole ensemble in `S3 leads, all servers restart`. In `S3 and S5 fail, all restart`, it means
+    // only S3 and S5.
     const [before, word] = state.words.slice(Math.max(0, state.at - 2), state.at).slice(-2);
     const isWhole = before?.kind === "kind" || ensembleNouns.test(word?.text ?? "");
     if (!state.subject || (state.hasPredicate && isWhole)) setSubjectByRole(state, "all");
@@ -92,8 +89,7 @@ export const tokenHandlers: { readonly [kind in TokenKind]?: (state: ParserState
   not: readNegation,
   joint: readConjunction,
   talk: (state) => {
-    // Treat the clause as a harmless remark about voting, unless it has an unknown verb. `S3 explodes during the
-    // election` must still be rejected.
+    // A remark about voting is harmless, unless it has an unknown verb: `S3 explodes during the election`.
     if (!hasUnknownPredicate(state)) state.hasTalk = true;
   },
   up: readStillUp,
@@ -119,12 +115,11 @@ export const tokenHandlers: { readonly [kind in TokenKind]?: (state: ParserState
   },
 };
 
-/** Handles "not" and similar words. It sets `state.isNot`, which the handler of the next verb reads. */
+/** Handles "not" and similar words. It sets `state.isNot`, so that the next verb is read as negated. */
 function readNegation(state: ParserState): void {
   state.isNot = true;
   state.notAt = state.trigger;
-  // Decide whether this negation is safe to ignore, as in "no data" or "not a majority". A negation about a particular
-  // server is never ignored.
+  // Some negations are safe to ignore, as in "S1 has no majority" or "there is no data yet".
   const clause = clauseAround(state.words, state.trigger);
   const isAboutQuorum = clause.some(({ text }) => /majority|quorum|过半|半数|多数/.test(text));
   const isAboutData =
@@ -141,8 +136,7 @@ function readNegation(state: ParserState): void {
 /** Handles a word that starts a new clause, such as "if", "after" or "then". */
 function readConjunction(state: ParserState): void {
   if (hasUnknownPredicate(state)) state.refuseUnknown();
-  // Reset the state that applies only to one clause. The subject is kept, because the next clause may be about the same
-  // servers.
+  // A new clause ends any question or negation. The subject stays, because the new clause may be about it too.
   state.asksHere = false;
   state.isNot = false;
   const isNext =

@@ -1,9 +1,6 @@
 /** Splits an English or Chinese sentence into tokens, using a lexicon of the words found in election exercises. */
 
-/**
- * The category of a token. Known words have a key of `lexicon` as their category. The others are "letter", "number",
- * "sign" (punctuation) and "word" (an unknown word).
- */
+/** The category of a token: a key of `lexicon`, or "letter", "number", "sign" (punctuation) or "word" (unknown). */
 export type TokenKind = keyof typeof lexicon | "letter" | "number" | "sign" | "word";
 
 export interface Token {
@@ -37,7 +34,7 @@ const lexicon = {
     String.raw`(?:table|figure|fig\.|example|exercise|chapter|section|step|case|part|port|question|rule|page|version) ?\d+(?:\.\d+)*|\d+[- ]?bits?|(?:\d+|two|three|four|five) (?:cases|situations|scenarios|modes|phases|steps|rules|kinds|types|states|roles|ways|reasons|conditions|things)|by (?:one|1)|one side|(?:\d*n|\d+)(?:[+-]\d+| ?/ ?\d+(?: ?\+ ?\d+)?)`,
     String.raw`[表图例题] ?\d+|第 ?\d+ ?[章节步题次轮]|步骤 ?\d+|[高低前后] ?\d+ ?位|\d+ ?位(?:整数|数字)?|端口 ?\d+|[加增] ?1|(?<![^\n:;。])\(?\d{1,2}[.、)](?= ?\p{L})|[一两二三四五] ?[种个](?=情况|阶段|角色|状态|步骤|条件|模式|规则)`,
   ],
-  /** Words that say which servers are running ("still alive"), and so imply that all other servers are down. */
+  /** Words that say which servers are running, such as "still alive". */
   up: [
     "(?:still |only )*(?:alive|available|up(?! to)|running|left|online)|remains?|(?:takes? part|participates?)(?: in the (?:election|vote))?",
     "(?:参与|参加)(?:了)?(?:本次|这次)?(?:投票|选举)|(?:还|仍然?|都|均)?(?:存活|活着|在线|可用|正常(?:运行|工作)?|在运行)|[还只]?剩(?:下|余)?(?= ?(?:\\d|[一两二三四五六]))",
@@ -85,10 +82,7 @@ const lexicon = {
     "观察者|不(?:能|可以|会)?(?:参与|参加)?(?:投票|选举)|[没无]有?(?:投票|选举)权",
   ],
   follower: ["followers?|following|follows?", "跟随者|追随者|从节点|小弟|从服务器"],
-  /**
-   * Nouns such as "failure" and "failover". Unlike the verb "fails", they often appear in titles, where they do not
-   * mean that a server fails.
-   */
+  /** Nouns such as "failure" and "failover". They often appear in titles, so they do not always mean a crash. */
   failure: [
     "(?:the|a|every|each) (?:crash|failure|outage)|failures?|failover|crash recovery|outages?|crashing|recovery",
     "崩溃恢复|故障(?:恢复|转移)",
@@ -186,7 +180,6 @@ const digits = {
   zh: "零一二三四五六七八九十",
 } as const;
 
-/** The pattern for each token kind, in order of precedence. */
 const tokenPatterns: readonly (readonly [kind: TokenKind, form: string])[] = [
   ...Object.entries(lexicon).map(
     ([kind, [english, chinese]]) => [kind as TokenKind, `(?<![a-z\\d])(?:${english})(?![a-z\\d])|${chinese}`] as const,
@@ -207,16 +200,13 @@ const tokenPatterns: readonly (readonly [kind: TokenKind, form: string])[] = [
 const pattern = new RegExp(tokenPatterns.map(([, form]) => `(${form})`).join("|"), "gu");
 
 /**
- * Matches a capital "A" that is the English article (`A leader is…`) and not a server name (`A crashes`). The next word
- * decides: a word that ends in "s" or "d" is taken as a verb, which makes A a server.
+ * Matches "A" as the English article (`A leader is…`), but not as a server name (`A crashes`). A following word that
+ * ends in "s" or "d" is assumed to be a verb, so A is then a server.
  */
 const article =
   /^A (?!(?:is|was|has|had|and|or|then|now|also|goes|went|comes|came|down|up|lost|led|cannot|can|will|to|from)\b)[A-Za-z-]*(?:[^sd\W]|ss)\b/;
 
-/**
- * Returns the regular expression match for each token in the text. It avoids `matchAll`, which would copy the very long
- * expression on every call.
- */
+/** Returns all token matches in the text. It avoids `matchAll`, which would copy the very long pattern on each call. */
 function matchesIn(text: string): readonly RegExpExecArray[] {
   const matches: RegExpExecArray[] = [];
   pattern.lastIndex = 0;

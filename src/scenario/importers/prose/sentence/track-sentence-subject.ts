@@ -5,26 +5,23 @@ import { parseServerReference, type ServerReference } from "./parse-server-refer
 import { actionFacts, type ParserState } from "./parser-state.ts";
 import type { TokenKind } from "./tokenize.ts";
 
-/**
- * The kinds of token that may stand between a sentence's subject and its verb, such as "and" or "also". Any other token
- * there may name a different subject.
- */
+/** The kinds of token that can appear before a verb without changing its subject, such as "and" or "also". */
 const connecting: ReadonlySet<TokenKind> = new Set<TokenKind>([
   ...(["fill", "is", "sign", "and", "joint", "also", "all", "time", "together", "inTurn", "first", "last"] as const),
   ...(["it", "whether", "not", "word", "label"] as const),
 ]);
 
-/** Returns true if the reference is to specific servers: by sid, as "the leader", or as "it". */
+/** Returns true for phrases such as "S3", "the leader" and "it", but not for "two servers" or "the others". */
 export const isSpecific = (who: ServerReference | undefined): boolean =>
   who !== undefined && (who.sids.length > 0 || who.meant === "leader" || who.meant === "it");
 
-/** Returns true if the reference is to servers by sid, or to "the leader". */
+/** Returns true for phrases such as "S3" and "the leader", but not for "it". */
 export const isNamed = (who: ServerReference | undefined): boolean =>
   who !== undefined && (who.sids.length > 0 || who.meant === "leader");
 
 /**
- * Parses a reference to servers, such as "S1 and S2", at the parser's current position. A plain number is accepted only
- * if the surrounding words show that it means a server, as in "3 crashes".
+ * Parses a phrase such as "S1 and S2" at the current position. A plain number counts as a server only in a context such
+ * as "3 crashes".
  */
 export function findReferenceAtCursor(state: ParserState) {
   const found = parseServerReference(state.words, state.at);
@@ -59,8 +56,10 @@ export function findReferenceAtCursor(state: ParserState) {
 }
 
 /**
- * Handles a phrase that names servers. Usually those servers become the sentence's subject, or are added to it. They
- * can also complete a statement, as in `the leader is S3`. `next` is the index of the token after the phrase.
+ * Handles a phrase that names servers. They usually become the subject, but can also complete a statement such as `the
+ * leader is S3`.
+ *
+ * @param next the index of the token after the phrase
  */
 export function readServerReference(state: ParserState, who: ServerReference, next: number): void {
   const from = state.at;
@@ -68,8 +67,7 @@ export function readServerReference(state: ParserState, who: ServerReference, ne
   const before = state.words[state.at - 1];
   const isJoined = before?.kind === "and" || (before?.kind === "sign" && before.text === ",");
   state.at = next;
-  // In `the rack of server 3`, do not make server 3 the subject. The sentence is about the rack, which may hold other
-  // servers too.
+  // In `the rack of server 3`, the subject is the rack and not server 3. The rack may hold other servers too.
   if (state.subject?.meant === "network" && !state.hasPredicate && before?.text === "of") return;
   if (state.subject?.meant === "newLeader" && !state.hasPredicate && !state.asksHere && who.sids.length === 1) {
     // The server is named as the election's result, as in `The winner is S3`.
@@ -91,8 +89,7 @@ export function readServerReference(state: ParserState, who: ServerReference, ne
     who.sids.length > 0
   ) {
     const [sid = 0] = who.sids;
-    // Only the first server after the word "leader" is the leader, so continue parsing right after it. In `the leader
-    // is S3 and S1 crashes`, S1 belongs to the next statement.
+    // Read only one server. In `the leader is S3 and S1 crashes`, S1 belongs to the next statement.
     state.at = from + 1;
     if (!state.asksHere) state.add({ says: "leader", sid });
     if (before?.kind === "is") state.hasPredicate = true;
@@ -108,8 +105,7 @@ export function readServerReference(state: ParserState, who: ServerReference, ne
     state.subject = { ...state.subject, sids: [...new Set([...state.subject.sids, ...who.sids])] };
     return;
   } else if (state.subject && !state.hasPredicate && !isOrderAt(state, next)) {
-    // Detect a count next to a list of that many servers, as in `3 servers: 1, 2 and 4`. Such a list gives the members
-    // of the ensemble.
+    // In `3 servers: 1, 2 and 4`, the count matches the list, so the list gives the members of the ensemble.
     const { subject } = state;
     if (subject.any !== undefined && subject.any === new Set(who.sids).size) {
       state.addPredicate({ says: "members", sids: who.sids });
@@ -126,16 +122,15 @@ export function readServerReference(state: ParserState, who: ServerReference, ne
 }
 
 /**
- * Returns true if a list of servers is followed by a word for "order", as in `3、1、2 的顺序`. `next` is the index of the
- * token after the list.
+ * Returns true if a word for "order" follows a list of servers, as in `3、1、2 的顺序`. The list ends before token `next`.
  */
 function isOrderAt(state: ParserState, next: number): boolean {
   return state.words.slice(next, next + 2).some(({ kind }) => kind === "inTurn");
 }
 
 /**
- * Ends the sentence's current subject, and records any statement that is only implied for it. For example, `S5 crashes,
- * then S3` implies that S3 crashes.
+ * Ends the sentence's current subject. A subject without a verb may repeat an event: in `S5 crashes, then S3`, S3
+ * crashes too.
  */
 export function finishSubject(state: ParserState): void {
   const { subject } = state;
@@ -156,14 +151,12 @@ export function finishSubject(state: ParserState): void {
     state.addAboutSubject({ says: "start", who: subject });
   else if (isOpen && (state.unknownFrom !== undefined || state.isAlso || last?.says === "event"))
     state.addAboutSubject({ says: "unsupported", isRecognized: false });
-  // Detect a group such as "the rest" that has no verb of its own, as in "S1 crashes, then the rest". Such a sentence
-  // is rejected.
+  // Reject a group of servers that has no verb, such as "the rest" in "S1 crashes, then the rest".
   const isGroup =
     /^(?:followers|others|all|newLeader)$/.test(subject?.meant ?? "") && !state.hasPredicate && !state.hasTalk;
   if (isGroup && isSame && !state.asksHere && last !== undefined && actionFacts.has(last.says))
     state.addAboutSubject({ says: "unsupported", isRecognized: true });
-  // Treat "Who wins among S1 and S2?" as a statement that only S1 and S2 are running. That statement is later checked
-  // against the crashes in the text.
+  // "Who wins among S1 and S2?" implies that only S1 and S2 are running.
   const opener = state.words[(state.subjectWords[0] ?? 0) - 1]?.text ?? "";
   const isAmong = /^(?:among|between|of)$/.test(opener) || state.words[(lastWord ?? -2) + 1]?.text === "中";
   if (
@@ -174,8 +167,7 @@ export function finishSubject(state: ParserState): void {
     !state.facts.some((fact) => fact.end > state.subjectFrom)
   )
     state.addAboutSubject({ says: "up", who: subject });
-  // Forget the unknown words only if they had a subject. Otherwise they may be about the next server named, as in `a
-  // fire destroys S3`.
+  // In `a fire destroys S3`, the unknown words come before the server. So forget them only after a subject was read.
   if (subject !== undefined) state.unknownFrom = undefined;
   state.subject = undefined;
   state.subjectWords = [];
@@ -191,8 +183,8 @@ export function hasUnknownPredicate(state: ParserState): boolean {
 }
 
 /**
- * Returns true if the current verb seems to have its own subject that the parser did not recognize. In "S3 crashes and
- * another node restarts", the verb "restarts" must not be applied to S3.
+ * Returns true if the current verb may belong to servers that the parser did not recognise. In "S3 crashes and another
+ * node restarts", it is not S3 that restarts.
  */
 export function hasUnparsedSubject(state: ParserState): boolean {
   const { subject, words, trigger } = state;
@@ -215,10 +207,7 @@ export function hasUnparsedSubject(state: ParserState): boolean {
   return before.some((word) => !connecting.has(word.kind) && !state.actions.includes(words.indexOf(word)));
 }
 
-/**
- * Makes a role or pronoun, such as "the leader" or "it", the sentence's subject. After "and", as in "S1 and the
- * leader", it is added to the current subject instead.
- */
+/** Makes a phrase such as "the leader" or "it" the subject. In "S1 and the leader", both become the subject. */
 export function setSubjectByRole(
   state: ParserState,
   meant: NonNullable<ServerReference["meant"]>,
