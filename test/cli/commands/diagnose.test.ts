@@ -11,8 +11,8 @@ describe("the program on real logs", () => {
   test("reports a problem with its log line, and exits with code 1", async () => {
     const { code, out, err } = await runIn(folder, ["diagnose", "duplicate-myid"]);
     expect({ code, err }).toEqual({ code: 1, err: "" });
-    expect(out).toBe(`Two servers run with the id 2: duplicate-myid/zookeeper-2.log and
-duplicate-myid/zookeeper-3.log.
+    expect(out).toBe(`Two servers run with the id 2. Their log lines come from
+duplicate-myid/zookeeper-2.log and duplicate-myid/zookeeper-3.log.
   duplicate-myid/zookeeper-2.log:10  Starting quorum peer, myid=2
   duplicate-myid/zookeeper-3.log:10  Starting quorum peer, myid=2
   duplicate-myid/zookeeper-3.log:84  Exception while listening to address /127.0.0.1:23802: java.net.BindException: Address already in use
@@ -199,7 +199,7 @@ S3.
         .replace(/^/gm, `${name}  | `);
     const files = { "all.log": `${lines("zoo1_1", 0)}\n${lines("zoo2_1", 0.1)}\n` };
     const { out } = await run(["diagnose", "all.log"], { files });
-    expect(out).toMatch(/^Two servers run with the id 1: zoo1_1 and zoo2_1\./);
+    expect(out).toMatch(/^Two servers run with the id 1\. Their log lines come from zoo1_1 and zoo2_1\./);
   });
 
   test("saved by PowerShell are read, and their byte order mark is reported", async () => {

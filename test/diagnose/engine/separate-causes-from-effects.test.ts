@@ -183,7 +183,7 @@ test("different ports in one configuration explain two leaders", async () => {
   };
   expect(await kindsOf(files)).toEqual(["two-leaders"]);
   const told = await diagnosisOf(files);
-  expect(told).toContain("because h3/zoo.cfg has different ports in the server lines");
+  expect(told).toContain("because the ports in the server lines of h3/zoo.cfg differ");
   expect(told).toContain("Stop S3 now, so that clients write no more data to S3.");
   // With one list against another nobody knows which is right.
   const even = { "h2/zoo.cfg": files["h2/zoo.cfg"] ?? "", "h3/zoo.cfg": files["h3/zoo.cfg"] };
@@ -437,4 +437,5 @@ test("the configurations of two ensembles on the same hosts are distinguished by
   const told = await diagnosisOf(files);
   expect(told).toContain("2 ensembles");
   expect(told).not.toContain("different ports");
+  expect(told).not.toContain("ports in the server lines");
 });

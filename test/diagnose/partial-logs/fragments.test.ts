@@ -87,7 +87,9 @@ describe("log lines without a server id, such as Kafka's", () => {
     const { code, out } = await told(unresolved);
     expect(code).toBe(1);
     expect(out).toContain("A server cannot reach S2: the host name kafka-2.local does not resolve.");
-    expect(out).toContain("Correct server.2 in zoo.cfg on the server, or its entry in /etc/hosts or DNS.");
+    expect(out).toContain(
+      "Correct server.2 in zoo.cfg on the server, or correct the host's entry in /etc/hosts or DNS.",
+    );
     const chinese = await told(unresolved, "--lang", "zh");
     expect(chinese.out).toContain("某台服务器连不上 S2");
     expect(out + chinese.out).not.toMatch(/S-\d/);

@@ -5,7 +5,7 @@ import type { Doubt, Leadership } from "../../model/diagnosis.ts";
 import { serverLogLocations, verb } from "../../shared-messages/en/common.ts";
 
 const howToGetLogs =
-  "Use the log files, docker compose logs --no-color, or kubectl logs --tail=-1 POD (with -l, kubectl prints only the last 10 lines by default).";
+  "Use the log files, or the output of docker compose logs --no-color or kubectl logs --tail=-1 POD. Without --tail=-1, kubectl logs -l prints only the last 10 lines.";
 
 const checkStatusOrLogs = `Run zkServer.sh status on each server, or provide the server logs. ${howToGetLogs}`;
 
@@ -31,7 +31,7 @@ export function doubtText(
       return {
         why:
           following.length === 0
-            ? `S${doubt.leader} is the leader, but is losing its followers at the end of its log.`
+            ? `S${doubt.leader} is the leader, but the end of its log shows that it is losing its followers.`
             : `${servers(following)} ${pluralForm(following, "follows", "follow")} ${doubt.leader === null ? "a leader" : `S${doubt.leader}`}, but the input does not show whether that leader has a quorum.`,
         get: `Also provide the logs of ${others}. ${howToGetLogs}`,
       };
@@ -46,7 +46,7 @@ export function doubtText(
     case "no-log":
       return {
         why: "The server writes no log, because it cannot find a logging configuration.",
-        get: "Copy log4j.properties (up to 3.7) or logback.xml (from 3.8) from the release into the folder of zoo.cfg. Start the server with zkServer.sh, and provide the new log. Meanwhile, check each server with echo srvr | nc HOST 2181.",
+        get: "Copy the logging configuration from the ZooKeeper release into the folder of zoo.cfg. The file is log4j.properties up to version 3.7, and logback.xml from version 3.8. Start the server with zkServer.sh, and provide the new log. Meanwhile, check each server with echo srvr | nc HOST 2181.",
       };
     case "joining":
       return {
@@ -55,7 +55,7 @@ export function doubtText(
       };
     case "awaited":
       return {
-        why: `${hasLeader}, but the logs end soon after startup, when ${servers(doubt.sids)} could not be reached yet.`,
+        why: `${hasLeader}, but the logs end soon after startup. At that time, ${servers(doubt.sids)} could not be reached yet.`,
         get: `Run zkServer.sh status on ${servers(doubt.sids)}, or provide the rest of the logs. ${howToGetLogs}`,
       };
     case "served":
@@ -66,7 +66,7 @@ export function doubtText(
     case "starting":
       return {
         why: "The log ends during startup, and shows no problem up to that point.",
-        get: `If the log has more lines, provide the whole log. ${howToGetLogs} If nothing is logged for a minute, run jstack PID to see what the server is waiting for. Common causes are DNS, a slow disk and a lack of entropy (try -Djava.security.egd=file:/dev/./urandom).`,
+        get: `If the log has more lines, provide the whole log. ${howToGetLogs} If nothing is logged for a minute, run jstack PID to see what the server is waiting for. A server often waits for DNS, a slow disk or random numbers (entropy). If it waits for random numbers, try the JVM option -Djava.security.egd=file:/dev/./urandom.`,
       };
     case "no-states":
       return {
@@ -85,7 +85,7 @@ export function doubtText(
       };
     case "answers":
       return {
-        why: "The input has only status output, which describes a single moment and does not show a leader with a quorum.",
+        why: "The input has only status output, which describes a single moment. This output does not show a leader with a quorum.",
         get: `Provide the status output or the logs of all servers. ${howToGetLogs}`,
       };
     case "machines":
@@ -103,12 +103,12 @@ export function doubtText(
       };
     case "data":
       return {
-        why: "These data directory files show no problem, but do not show whether the servers are running or who the leader is.",
+        why: "These files from the data directory show no problem. They do not show whether the servers are running, or who the leader is.",
         get: checkStatusOrLogs,
       };
     case "unread":
       return {
-        why: `The configuration shows no problem, but ${list(doubt.files)} ${doubt.files.length === 1 ? "was" : "were"} not recognized, and may contain a problem.`,
+        why: `The configuration shows no problem, but ${list(doubt.files)} ${doubt.files.length === 1 ? "was" : "were"} not recognized. ${pluralForm(doubt.files, "That file", "Those files")} may contain a problem.`,
         get: "Run zkServer.sh status on each server, or provide the server logs.",
       };
     case "mixed":

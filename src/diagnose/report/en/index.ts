@@ -1,4 +1,4 @@
-/** English messages of the report, with those of all rules. */
+/** The English messages of the diagnosis report, combined with the messages of all rules. */
 
 import { list, plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import type { Diagnosis, Doubt, LeaderChange, Leadership } from "../../model/diagnosis.ts";
@@ -63,7 +63,7 @@ export const texts = {
       .replace(/\bS-1\b/g, "the server"),
   /** Messages for a problem that was corrected before the logs end. */
   past: { what: inPast, effect: servedAfterRestart, fix: "No action is needed. The problem is already resolved." },
-  /** Messages for a problem that ended without a visible correction, and so may return. */
+  /** Messages for a problem that has ended but may return, because the logs do not show that it was corrected. */
   over: {
     effect: (sids: readonly number[]) =>
       `The problem has ended. ${sids.length === 0 ? "The servers are" : `${servers(sids)} ${pluralForm(sids, "is", "are")}`} serving at the end of the logs.`,
@@ -73,7 +73,8 @@ export const texts = {
   fix: (text: string) => `Fix: ${text}`,
   notes: "Notes",
   /**
-   * Formats the line with a finding's severity, when it was seen ("" if unknown), and the other servers that have it.
+   * Formats the severity line of a finding. `seen` says when the problem was logged, or is "" if that is unknown.
+   * `others` are the other servers that report the same problem.
    */
   weight: (severity: Severity, seen: string, others: readonly number[]) => {
     const weight = [{ error: "Error", warning: "Warning", note: "Note" }[severity], seen].filter(Boolean).join(", ");
@@ -84,7 +85,7 @@ export const texts = {
   /** Formats the first and last time of a log message, and its count. */
   seen: (from: string, to: string, count: number) =>
     count === 1 ? `at ${from}` : `first ${from}, last ${to}, ${count} times`,
-  /** The summary line. `problems` is null if the diagnosis is inconclusive. */
+  /** Returns the summary line: what was read, and how many problems were found. `problems` is null if the diagnosis is inconclusive. */
   looked: (
     problems: number | null,
     { logs, configs, myids, answers, dataFiles, servers: sids, elections }: Diagnosis["looked"],
@@ -106,7 +107,7 @@ export const texts = {
   undecided: (why: string) => `Inconclusive: ${why}`,
   /** The separator between two sentences. */
   space: " ",
-  /** Names the leader, the followers, the missing servers and the servers without a log. */
+  /** Returns sentences that name the leader, its followers, the missing servers and the servers without a log. */
   service: (service: Leadership) => {
     const { unlogged } = service;
     return `${describeLeader(service)}${unlogged.length === 0 ? "" : ` There is no log of ${servers(unlogged)}.`}`;

@@ -5,7 +5,7 @@ import type { Doubt, Leadership } from "../../model/diagnosis.ts";
 import { serverLogLocations } from "../../shared-messages/zh-CN/common.ts";
 
 const howToGetLogs =
-  "可以使用日志文件、docker compose logs --no-color 或 kubectl logs --tail=-1 POD（带 -l 时，kubectl 默认只输出最后 10 行）。";
+  "可以使用日志文件，也可以使用 docker compose logs --no-color 或 kubectl logs --tail=-1 POD 的输出。不加 --tail=-1 时，kubectl logs -l 只输出最后 10 行。";
 
 export function doubtText(
   doubt: Doubt,

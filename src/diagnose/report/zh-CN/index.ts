@@ -1,4 +1,4 @@
-/** Simplified Chinese messages of the report, with those of all rules. */
+/** Simplified Chinese messages of the diagnosis report, combined with the messages of all rules. */
 
 import { list, padBeforeChinese, servers } from "../../../locales/zh-CN/grammar.ts";
 import { messages as clientsMessages } from "../../rules/clients/messages.zh-CN.ts";

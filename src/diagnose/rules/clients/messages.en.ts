@@ -1,6 +1,6 @@
 /** English messages for the findings about clients. */
 
-import { list, pluralForm, servers } from "../../../locales/en/grammar.ts";
+import { list, plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import type { ClientTls } from "../../model/findings/connections.ts";
 import { duration, protocolNames, Servers, subject, verb } from "../../shared-messages/en/common.ts";
 import { joinServers, nameServers, restart, restoreLostData } from "../../shared-messages/en/procedures.ts";
@@ -8,7 +8,7 @@ import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
 
 const longerSessionHint =
-  " A session timeout of 15 s or more usually outlasts an election (maxSessionTimeout must allow that value).";
+  " A session usually survives an election if the session timeout is 15 s or more. On the servers, maxSessionTimeout must allow that value.";
 
 const networkPathFix =
   "Check the firewalls and security groups between the client and the address that it connects to. In Kubernetes, also check kube-proxy on the client's node, the NetworkPolicy, and the endpoints of the Service (kubectl get endpoints).";
@@ -63,10 +63,10 @@ export const clientTlsText = {
       case "missing":
         return "Give the rejected clients a key store (zookeeper.ssl.keyStore.location). If you do not need client certificates, set ssl.clientAuth=none on all servers.";
       case "version":
-        return "Compare the Java version, ssl.protocol, ssl.enabledProtocols and ssl.ciphersuites between the servers and the clients (zookeeper.ssl.… on clients).";
+        return "Compare the Java version, ssl.protocol, ssl.enabledProtocols and ssl.ciphersuites between the servers and the clients. On a client, the names of these settings start with zookeeper.ssl.";
       default:
         return reason === null
-          ? 'ZooKeeper logs the reason at level WARN, in an "Exception caught" line, but this log has no such line. Enable the level WARN, or check the log of a client. Health checks that only open a connection also cause this error.'
+          ? 'ZooKeeper logs the reason for a TLS failure in an "Exception caught" line, but this log has no such line. Enable the log level WARN to get that line, or check the log of a client. Health checks that only open a connection also cause this error.'
           : "Compare the key stores and trust stores of the affected clients (zookeeper.ssl.*) with those of the servers (ssl.*).";
     }
   },
@@ -77,12 +77,12 @@ export const messages: Messages<
 > = {
   "client-ahead": {
     what: ({ sids, seen, own, begun, alone, fresh }) => {
-      const zxids = `The clients have seen zxid ${seen}, but the server is at ${own}.`;
+      const zxids = `The clients have seen zxid ${seen}, but the server's last zxid is ${own}.`;
       if (fresh) return `${Servers(sids)} started with empty data, but clients remember the earlier data. ${zxids}`;
       if (begun)
         return `${Servers(sids)} ${verb(sids, "rejects", "reject")} clients that have already seen the newer epoch of a new leader. ${zxids}`;
       return alone
-        ? `${servers(sids)} runs standalone, and its clients were connected to another server before, which has different data. ${zxids}`
+        ? `${servers(sids)} runs standalone. Its clients were previously connected to another server that has different data. ${zxids}`
         : `Clients have seen newer data than ${servers(sids)} ${verb(sids, "has", "have")}. ${zxids}`;
     },
     effect: ({ sids, begun, alone, fresh }) =>
@@ -95,7 +95,7 @@ export const messages: Messages<
             : "The server rejects those clients until it has caught up with the zxid that the clients have seen.",
     fix: ({ sids, begun, alone, fresh }) =>
       fresh
-        ? `If you do not need the old data, restart the clients, so that they forget the old zxid. The quoted lines show their addresses (127.0.0.1 means an older client process on the server's host). Continue only if you need the old data. ${restoreLostData()}`
+        ? `If you do not need the old data, restart the clients, so that they forget the old zxid. The quoted lines show the clients' addresses. The address 127.0.0.1 means an older client process on the server's host. Continue only if you need the old data. ${restoreLostData()}`
         : begun
           ? numberSteps([
               "Find the leader: run echo srvr | nc HOST 2181 for each server.",
@@ -104,17 +104,17 @@ export const messages: Messages<
             ])
           : alone
             ? `To keep ${nameServers(sids)} standalone, give each client the address of only one server. Continue only if you want an ensemble. ${joinServers("Write the same server.N lines into zoo.cfg on all servers, and a myid file into each dataDir.")}`
-            : "Check whether data was lost or restored from a backup, or whether the clients used another ensemble before. If the change was intended, restart the clients, so that they forget the old zxid.",
+            : "Check whether data was lost or restored from a backup, or whether the clients used another ensemble before. If the server has the data that you want, restart the clients, so that they forget the old zxid.",
   },
   "client-cut-off": {
     what: ({ trouble, servers: called, listens }) => {
       const at = called.length === 0 ? "its server" : list(called);
       if (trouble === "unreached")
-        return `A client's connection to ${at} times out although the server is running, so the network probably blocks it.`;
-      const failure = trouble === "refused" ? `is refused at ${at}` : `gets no response from ${at}`;
+        return `A client's connection to ${at} times out, although the server is running. The network probably blocks the connection.`;
+      const failure = trouble === "refused" ? `gets "connection refused" from ${at}` : `gets no response from ${at}`;
       return listens.length > 0
-        ? `A client ${failure}, probably because it uses the wrong port: ${pluralForm(listens, "the server listens", "the servers listen")} on ${list(listens.map(String))}.`
-        : `A client ${failure}, although the server is running and listens on that port. The client probably reaches another host.`;
+        ? `A client ${failure}. The client probably uses the wrong port: ${pluralForm(listens, "the server listens", "the servers listen")} on ${list(listens.map(String))}.`
+        : `A client ${failure}, although the server is running and listens on that port. The client probably connects to the wrong host.`;
     },
     effect: () => noSession,
     fix: ({ listens, trouble }) => {
@@ -122,7 +122,7 @@ export const messages: Messages<
       if (listens.length > 0)
         return `Use port ${listens[0]} in the client's connect string. A port that Docker publishes is for clients on other hosts. A client in a container must use the port that the server itself listens on.`;
       return numberSteps([
-        "Check that the host name in the connect string leads to the server when it is used on the client's host. In a container, localhost is the container itself, and a service name resolves only inside its own network.",
+        "On the client's host, check that the host name in the connect string resolves to the server. In a container, localhost is the container itself, and a service name resolves only inside its own network.",
         "If the host name is right, check the firewalls, security groups and proxies between the client and the server. A proxy's log shows whether the proxy reaches the server.",
       ]);
     },
@@ -136,7 +136,7 @@ export const messages: Messages<
         "too-long": `A client drops its connection to ${at}: a response is longer than the client's jute.maxbuffer.`,
         "unknown-user": `A client cannot authenticate (SASL) to ${at}.`,
         forbidden: `A client's request to ${at} is denied by the ACL of a znode.`,
-        paused: `A client's process or host paused for ${duration(pausedMs)}, which is longer than its session timeout.`,
+        paused: `A client's process or host paused for ${duration(pausedMs)}, which is longer than the client's session timeout.`,
         "too-new": `A client sends ${at} a request that this version of ZooKeeper does not support (Unimplemented).`,
         foreign: `A client connects to ${at}, which responds with ${protocolNames[speaks ?? "text"]}. That is the wrong port for this client.`,
         leaderless: "A Kubernetes operator queried all servers, and found no leader.",
@@ -152,7 +152,7 @@ export const messages: Messages<
     },
     effect: ({ trouble, hadSession, expiredMs }) => {
       if (expiredMs !== undefined)
-        return "The client's ephemeral nodes are deleted. The client must open a new session and register again.";
+        return "The client's ephemeral nodes are deleted. The client must open a new session and create those nodes again.";
       if (trouble === "none") return "The client's log shows no problem.";
       if (trouble === "too-new" || trouble === "forbidden") return "The client is connected, but the request fails.";
       if (trouble === "paused") return "The client's sessions have expired, and their ephemeral nodes are deleted.";
@@ -165,9 +165,9 @@ export const messages: Messages<
           "Find the znode whose data or list of children is large enough to exceed the limit.",
         ]),
         "unknown-user":
-          "Compare the Client section of the client's JAAS file (java.security.auth.login.config) with the Server section on the servers. With Kerberos, also check the keytab, the clocks, and that the server's principal is zookeeper/HOST.",
+          "Compare the Client section of the client's JAAS file (java.security.auth.login.config) with the Server section on the servers. With Kerberos, also check the keytab and the clocks. The server's principal must be zookeeper/HOST.",
         "too-new":
-          "Check the servers' version with srvr. Use a client release that supports that version, or upgrade the servers to 3.5 or later: one at a time, with the leader last. After an upgrade from 3.4, a server without a snapshot needs snapshot.trust.empty=true until it has written one.",
+          "Check the servers' version with the srvr command. Use a client release that supports that version, or upgrade the servers to 3.5 or later. Upgrade one server at a time, and the leader last. After an upgrade from 3.4, a server without a snapshot needs snapshot.trust.empty=true until it has written a snapshot.",
         forbidden:
           "Make the client authenticate as the user that created the znode. In zkCli.sh, getAcl PATH shows the permissions, and setAcl changes them.",
         paused:
@@ -181,12 +181,12 @@ export const messages: Messages<
         refused:
           "Check that the server is running, and that its clientPort is the port that the client uses. If the server has exited, look for the reason in its log.",
         closed: hadSession
-          ? `Check the server's log for the time when the client lost its connection. The server may have exited or lost its leader.${expiredMs === undefined ? "" : longerSessionHint}`
-          : "Check the server's log. The usual cause is that the server has no leader, and rejects clients until there is one.",
+          ? `Check what the server logged when the client lost its connection. The server may have exited or lost its leader.${expiredMs === undefined ? "" : longerSessionHint}`
+          : "Check the server's log. The usual cause is that the server has no leader, and rejects clients until a leader is elected.",
         unreached: networkPathFix,
         silent: `Check the server's log for long pauses, and check any firewall or load balancer between the client and the server.${expiredMs === undefined ? "" : longerSessionHint}`,
         unresolved:
-          "Correct the client's connect string, or the DNS entry. The name of a container or pod resolves only while it is running, and only inside its own network (check with docker compose ps -a or kubectl get svc,pods).",
+          "Correct the client's connect string, or the DNS entry. The name of a container or pod resolves only while that container or pod is running, and only inside its own network. Check with docker compose ps -a or kubectl get svc,pods.",
         none: "No action is needed.",
       })[trouble],
   },
@@ -200,14 +200,14 @@ export const messages: Messages<
       tls
         ? clientTlsText.fix(sids, tls)
         : plain
-          ? "Make the rejected clients connect to clientPort, or enable TLS in the clients: zookeeper.client.secure=true, zookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty, and a trust store. Health checks that only open a connection should use clientPort too."
+          ? "Make the rejected clients connect to clientPort, or enable TLS in the clients. For TLS, a client needs zookeeper.client.secure=true, zookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty, and a trust store. Health checks that only open a connection should use clientPort too."
           : "Give the rejected clients a JAAS file (java.security.auth.login.config) whose Client section has a user that the servers know. If you do not need authentication, remove sessionRequireClientSASLAuth and enforce.auth.enabled on all servers.",
   },
   "too-many-connections": {
     what: ({ sids, clients, limit }) =>
-      `${Servers(sids)} ${verb(sids, "refuses", "refuse")} connections from ${list(clients)}: maxClientCnxns allows only ${limit} per address.`,
+      `${Servers(sids)} ${verb(sids, "refuses", "refuse")} connections from ${list(clients)}: maxClientCnxns allows only ${plural(limit, "connection")} per address.`,
     effect: () =>
-      "Clients at an address that has reached the limit must connect to another server, or their sessions expire.",
+      "Once an address has reached the connection limit, its clients must connect to another server. Otherwise their sessions expire.",
     fix: () =>
       "Check whether a client at that address leaks connections. If all the connections are needed, raise maxClientCnxns in zoo.cfg.",
   },

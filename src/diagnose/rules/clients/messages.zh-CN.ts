@@ -60,7 +60,7 @@ const clientTlsText: typeof englishClientTls = {
         return "比较服务器与客户端的 Java 版本，以及 ssl.protocol、ssl.enabledProtocols 和 ssl.ciphersuites（客户端为 zookeeper.ssl.…）。";
       default:
         return reason === null
-          ? "原因在 Exception caught 那一行里：它的级别是 WARN，这份日志没有记录。也可以查看客户端的日志。只建立连接的健康检查也会造成这一条。"
+          ? "TLS 失败的原因记录在 Exception caught 行中，但这份日志没有这一行。请开启 WARN 级别的日志，或查看客户端的日志。只建立连接的健康检查也会导致这个错误。"
           : "对照检查这些客户端（zookeeper.ssl.*）与服务器（ssl.*）的密钥库和信任库。";
     }
   },
@@ -97,7 +97,7 @@ export const messages: Messages<
             ])
           : alone
             ? `如果${nameServers(sids)}本来就是单机，只把这一台的地址告诉客户端。如果要组成集群，请注意 ${joinServers("在每台服务器的 zoo.cfg 中写入相同的 server.N 行，在各自的 dataDir 中写好 myid 文件。")}`
-            : "查明数据是否丢失过、是否从备份恢复，或者客户端是否来自另一个集群；如果情况正常，重新启动客户端，它们就会忘掉见过的 zxid。",
+            : "查明数据是否丢失过、是否从备份恢复，或者客户端是否来自另一个集群；如果服务器上的数据正是你需要的，重启客户端，以清除客户端记住的 zxid。",
   },
   "client-cut-off": {
     what: ({ trouble, servers: called, listens }) => {
@@ -141,7 +141,7 @@ export const messages: Messages<
       }[trouble];
     },
     effect: ({ trouble, hadSession, expiredMs }) => {
-      if (expiredMs !== undefined) return "客户端的临时节点已被删除，客户端要建立新的会话，并重新注册。";
+      if (expiredMs !== undefined) return "客户端的临时节点已被删除，客户端要建立新的会话，并再次创建这些节点。";
       if (trouble === "none") return "客户端日志中没有问题。";
       if (trouble === "too-new" || trouble === "forbidden") return "客户端已连接，但请求失败。";
       if (trouble === "paused") return "客户端的会话已过期，临时节点也已被删除。";

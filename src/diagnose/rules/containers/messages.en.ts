@@ -25,11 +25,11 @@ export const messages: Messages<
       const where = containers.length === 0 ? "" : ` for ${list(containers)}`;
       return {
         "list-format": `${name} is not in the format that Bitnami's image expects.`,
-        "bare-addresses": `${name} has addresses without "server.N=", which the official image requires.`,
+        "bare-addresses": `${name} has addresses without "server.N=". The official image requires that prefix.`,
         "client-port-suffix": `${name} has client ports after a semicolon, which ZooKeeper 3.4 does not support.`,
         "empty-entry": `${name} has an extra semicolon, so the image writes an empty server line.`,
         "no-client-port": `${name} is not set${where}.`,
-        "no-id": `${name} is not set${where}, although there is a server list.`,
+        "no-id": `${name} is not set${where}, although a server list is configured.`,
       }[problem];
     },
     effect: ({ problem }) =>
@@ -56,11 +56,11 @@ export const messages: Messages<
     what: ({ started, ended, age }) =>
       `The rolling update was too fast. ${ended} was stopped when ${started} was only ${plural(age, "second")} old, probably before ${started} had rejoined the ensemble.`,
     effect: () =>
-      "If the remaining servers are not a quorum, no clients are served until one of the two pods has rejoined.",
+      "Two pods were probably out of the ensemble at the same time. If the remaining servers are not a quorum, no clients are served until one of the two pods has rejoined.",
     fix: () =>
       `Do not delete any data:${numberSteps([
         "Wait until the pods are running. The servers then elect a leader automatically.",
-        "Before the next update, give the StatefulSet a readinessProbe that succeeds only if srvr answers with a Mode line. Alternatively, set updateStrategy to OnDelete and delete one pod at a time, the leader last, waiting for each pod to rejoin.",
+        "Before the next update, give the StatefulSet a readinessProbe that succeeds only if the output of srvr has a Mode line. Alternatively, set updateStrategy to OnDelete and delete one pod at a time, with the leader last. Wait for each pod to rejoin before you delete the next pod.",
       ])}`,
   },
   "host-port": {
@@ -77,7 +77,7 @@ export const messages: Messages<
       isRequired
         ? `The container exits at startup, because ${wanted} is missing.`
         : wanted.endsWith("_ID")
-          ? "The containers get the default id, 1."
+          ? "Every container gets the default server id, which is 1."
           : "Each container runs standalone, not as part of an ensemble.",
     fix: ({ name, wanted, servers, isRequired }) => {
       if (isRequired) return `Rename ${name} to ${wanted}.`;
@@ -87,7 +87,7 @@ export const messages: Messages<
         );
       return wanted.endsWith("_ID")
         ? `Rename ${name} to ${wanted}. If a volume already has a myid file, correct that file too, because the image does not overwrite it.`
-        : joinIfUsed(`Replace ${name} with ${wanted}, in the list format of this image.`);
+        : joinIfUsed(`Replace ${name} with ${wanted}. Write the server list in the format that this image expects.`);
     },
   },
   "no-server-list": {
@@ -114,9 +114,9 @@ export const messages: Messages<
         return `${list(isolated)} ${pluralForm(isolated, "shares", "share")} no Docker network with ${list(hosts)}.`;
       const lines = `The server ${pluralForm(ids, "line", "lines")} of ${servers(ids)} ${pluralForm(ids, "names", "name")} ${list(hosts)}`;
       return self
-        ? `${lines}, which ${contained ? "inside a container refers to that container itself" : "on each machine refers to that machine itself"}.`
+        ? `${lines}. ${contained ? "Inside a container, such an address refers to the container itself" : "On each machine, such an address refers to the machine itself"}.`
         : known.length === 0
-          ? `${lines}, but containers that are started without --network cannot resolve each other's names.`
+          ? `${lines}. However, containers that are started without --network cannot resolve each other's names.`
           : `${lines}, but no container in the file has such a name. The known names are ${list(known)}.`;
     },
     effect: ({ ids, isolated }) => `The other servers cannot reach ${isolated ? list(isolated) : servers(ids)}.`,
@@ -129,14 +129,14 @@ export const messages: Messages<
             ? `Put the containers on one network:${numberSteps(["Run docker network create zk.", "Use the container names (--name) in the server lines. Every container can then use the ports 2888 and 3888.", "Start all containers with --network zk."])}`
             : self
               ? "Use the service names in the server lines, or set network_mode: host for all services."
-              : "Use the service name in the server line, or add the host name from the server line to the service as a network alias.",
+              : "Use the service name in the server line. Or keep the host name in that line, and give the service a network alias with that name.",
   },
   "pods-unnamed": {
     what: ({ why, set, service, wanted, has }) =>
       why === "selector"
-        ? `The Service ${service} selects pods with ${wanted}, but the pods of the StatefulSet ${set} have ${has || "no such label"}.`
+        ? `The Service ${service} selects pods with the label "${wanted}", but the pods of the StatefulSet ${set} have ${has ? `"${has}"` : "no such label"}.`
         : why === "service"
-          ? `The host names in the server lines use the Service ${wanted}, but the serviceName of the StatefulSet ${set} is ${has}.`
+          ? `The host names in the server lines use the Service ${wanted}, but the StatefulSet ${set} has "serviceName: ${has}".`
           : `The Service ${service} of the StatefulSet ${set} is not headless.`,
     effect: ({ set, service, ids, hosts }) =>
       `Names such as ${hosts[0] ?? `${set}-0.${service}`} do not resolve, so ${ids.length === 0 ? "the servers" : servers(ids)} cannot be reached.`,
@@ -149,16 +149,16 @@ export const messages: Messages<
   },
   "scaled-down": {
     what: ({ set, count, missing }) =>
-      `${Servers(missing)} ${verb(missing, "is", "are")} not running. The StatefulSet ${set} is scaled to ${count}, but the configuration lists more servers.`,
+      `${Servers(missing)} ${verb(missing, "is", "are")} not running. The StatefulSet ${set} is scaled to ${plural(count, "replica")}, but the configuration lists more servers.`,
     effect: ({ missing, standing }) => withQuorumState(`${servers(missing)} cannot vote`, standing),
     fix: ({ set, namespace, wanted }) =>
       `Scale the StatefulSet up: kubectl ${namespace === "" ? "" : `-n ${namespace} `}scale statefulset ${set} --replicas=${wanted}. If an operator or a Helm chart manages the StatefulSet, set the same number of replicas there. Do not change the data or the server lines.`,
   },
   sidecar: {
     what: () =>
-      "The pods have an Istio sidecar, and zoo.cfg has no quorumListenOnAllIPs=true. That is probably why the servers cannot reach each other.",
+      "The pods have an Istio sidecar, and zoo.cfg does not set quorumListenOnAllIPs=true. That is probably why the servers cannot reach each other.",
     effect: () =>
-      "ZooKeeper listens for other servers only on the address of its pod, but before Istio 1.10, the sidecar forwards connections to 127.0.0.1.",
+      "ZooKeeper listens for other servers only on the address of its pod. Before Istio 1.10, the sidecar forwards connections to 127.0.0.1 instead.",
     fix: () =>
       `Add quorumListenOnAllIPs=true to zoo.cfg (the ConfigMap) for all servers, and restart the pods ${oneAtATime}. Alternatively, bypass the sidecar by setting traffic.sidecar.istio.io/excludeInboundPorts and excludeOutboundPorts to "2888,3888". If the problem remains, run diagnose again with a server log.`,
   },
@@ -166,7 +166,7 @@ export const messages: Messages<
     what: ({ sids, hosts, ports }) =>
       `The ${pluralForm(Math.max(1, sids.length + hosts.length), "container", "containers")} of ${serversAndHosts(sids, hosts)} ${pluralForm(Math.max(1, sids.length + hosts.length), "does", "do")} not publish ${pluralForm(ports, "port", "ports")} ${list(ports.map(String))}.`,
     effect: () =>
-      "Servers on other hosts cannot connect to an unpublished port, so they cannot exchange votes or follow a leader through it.",
+      "Servers on other hosts cannot connect to a port that is not published. They cannot use that port to exchange votes or to follow a leader.",
     fix: ({ ports }) =>
       `Start every container with ${ports.map((port) => `-p ${port}:${port}`).join(" ")} (in a Compose file, use "ports"). Alternatively, start all containers with --network host.`,
   },

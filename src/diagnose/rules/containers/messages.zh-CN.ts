@@ -51,7 +51,8 @@ export const messages: Messages<
   "hasty-update": {
     what: ({ started, ended, age }) =>
       `滚动更新过快：${started} 启动仅 ${age} 秒，很可能还没有重新加入集群，${ended} 就被停止了。`,
-    effect: () => "如果剩余的服务器不过半，在这两个 Pod 之一重新加入之前，集群无法提供服务。",
+    effect: () =>
+      "两个 Pod 很可能同时不在集群中。如果剩余的服务器不过半，在这两个 Pod 之一重新加入之前，集群无法提供服务。",
     fix: () =>
       `不要删除任何数据：${numberSteps([
         "等待所有 Pod 运行起来，服务器会自动选出 Leader。",
@@ -128,7 +129,7 @@ export const messages: Messages<
       why === "selector"
         ? `Service ${service} 选择带 ${wanted} 的 Pod，而 StatefulSet ${set} 的 Pod ${has ? `带的是 ${has}` : "没有这个标签"}。`
         : why === "service"
-          ? `server 行中的名字用的是 Service ${wanted}，而 StatefulSet ${set} 的是 ${has}。`
+          ? `server 行中的主机名用的是 Service ${wanted}，而 StatefulSet ${set} 的 serviceName 是 ${has}。`
           : `StatefulSet ${set} 的 Service ${service} 不是 headless。`,
     effect: ({ set, service, ids, hosts }) =>
       `${hosts[0] ?? `${set}-0.${service}`} 这样的名字无法解析：连不上${ids.length === 0 ? "这些服务器" : ` ${servers(ids)}`}。`,
@@ -149,7 +150,8 @@ export const messages: Messages<
   sidecar: {
     what: () =>
       "Pod 带有 Istio sidecar，而 zoo.cfg 中没有 quorumListenOnAllIPs=true：服务器之间连不上，很可能就是这个原因。",
-    effect: () => "ZooKeeper 只在 Pod 的地址上等待其他服务器，而 sidecar（Istio 1.10 之前）转发到的是 127.0.0.1。",
+    effect: () =>
+      "ZooKeeper 只在 Pod 的地址上监听其他服务器的连接，而 sidecar（Istio 1.10 之前）转发到的是 127.0.0.1。",
     fix: () =>
       `在所有服务器的 zoo.cfg（ConfigMap）中加上 quorumListenOnAllIPs=true，并逐个重启 Pod${oneAtATime}；或让 sidecar 不处理这些端口：traffic.sidecar.istio.io/excludeInboundPorts 和 excludeOutboundPorts 设为 "2888,3888"。如果仍然如此，请带上一台服务器的日志重新运行 diagnose。`,
   },

@@ -13,11 +13,11 @@ import {
 } from "../../shared-messages/en/procedures.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 
-/** Formats the zxids as "zxid 0x100000003 before, 0x0 now". Lists each server if their zxids differ. */
+/** Returns a clause such as "the last zxid was 0x100000003, and is now 0x0", or one clause per server if their zxids differ. */
 function zxidText(lost: readonly { readonly sid: number; readonly had: string; readonly now: string }[]): string {
-  const pairs = lost.map(({ had, now }) => `${had} before, ${now} now`);
-  if (new Set(pairs).size <= 1) return `zxid ${pairs[0]}`;
-  return lost.map(({ sid }, at) => `S${sid} zxid ${pairs[at]}`).join("; ");
+  const pairs = lost.map(({ had, now }) => `was ${had}, and is now ${now}`);
+  if (new Set(pairs).size <= 1) return `the last zxid ${pairs[0]}`;
+  return lost.map(({ sid }, at) => `the last zxid of S${sid} ${pairs[at]}`).join("; ");
 }
 
 const spreadsIfLeader =
@@ -44,14 +44,14 @@ export const messages: Messages<
     effect: ({ severity, holder }) => {
       if (severity !== "error") return "The other servers still have the data, and the leader sends the missing part.";
       const kept = holder === null ? "" : ` S${holder.sid} has newer data (zxid ${holder.zxid}).`;
-      return `If servers without the data form a quorum, they elect a leader and serve as if the data had never been written.${kept}`;
+      return `If servers without the data form a quorum, they elect a leader. They then serve clients as if the data had never been written.${kept}`;
     },
     fix: ({ sids, severity, holder }) => {
-      const why = `Check whether dataDir of ${nameServers(sids)} is on storage that is lost at a restart.`;
+      const why = `Check whether dataDir of ${nameServers(sids)} is on temporary storage, which is emptied at a restart.`;
       if (severity !== "error") return `No action is needed if the data was removed on purpose. ${why}`;
       return holder === null
         ? `${why} ${restoreLostData()}`
-        : `Do not remove the data of S${holder.sid}. ${why} Rebuild the ensemble from the data of S${holder.sid}. Writes made since the loss will remain only in the backup copies:${rebuildFrom(holder.sid)}`;
+        : `Do not remove the data of S${holder.sid}. ${why} Rebuild the ensemble from the data of S${holder.sid}. Writes made since the data loss will remain only in the backup copies that you make below:${rebuildFrom(holder.sid)}`;
     },
   },
   digest: {
@@ -62,25 +62,25 @@ export const messages: Messages<
   },
   diverged: {
     what: ({ sids, snapshot, truncated }) =>
-      `S${sids[0]} still has transactions that its leader discarded: its log was truncated to zxid ${truncated}, but its snapshot has zxid ${snapshot}.`,
+      `S${sids[0]} still has transactions that its leader discarded. The transaction log of S${sids[0]} was truncated to zxid ${truncated}, but its snapshot has the later zxid ${snapshot}.`,
     effect: ({ sids }) => `Clients of S${sids[0]} may see data that no other server has (ZOOKEEPER-1549).`,
     fix: ({ sids }) => resyncFromLeader(sids),
   },
   "other-epoch": {
-    what: ({ sids, from }) => `S${from} acknowledges an epoch that is not the epoch of leader S${sids[0]}.`,
+    what: ({ sids, from }) => `S${from} acknowledges an epoch that differs from the epoch of leader S${sids[0]}.`,
     effect: ({ from }) => `The acknowledgement of S${from} does not count, so the leader may not reach a quorum.`,
     fix: ({ from }) => `First ${restart([from])}. Continue only if the error returns. ${resyncFromLeader([from])}`,
   },
   overwritten: {
     what: ({ sids, had, leader, taken }) =>
-      `${first(sids)} replaced its data (zxid ${had}) with the data of leader S${leader}, which was elected with ${taken === "0x0" ? "no data" : `older data (zxid ${taken})`}.`,
+      `${first(sids)} replaced its data (zxid ${had}) with the data of leader S${leader}. S${leader} was elected with ${taken === "0x0" ? "no data" : `older data (zxid ${taken})`}.`,
     effect: ({ taken }) =>
       taken === "0x0"
         ? "The ensemble has lost all earlier writes."
-        : `The ensemble has lost the writes after zxid ${taken}. A majority of the servers probably had their data removed, or restored from an older copy.`,
+        : `The ensemble has lost the writes after zxid ${taken}. On a majority of the servers, the data was probably removed or restored from an older copy.`,
     fix: (finding) =>
       finding.isCut
-        ? `The transaction log of ${nameServers(finding.sids)} was truncated, so you need a backup, or a server that has not followed S${finding.leader} yet. If there is such a server, stop that server now. ${restoreLostData()}`
+        ? `The transaction log of ${nameServers(finding.sids)} was truncated. To recover the data, you need a backup, or a server that has not followed S${finding.leader} yet. If there is such a server, stop that server now. ${restoreLostData()}`
         : rescueOverwritten(finding),
   },
   "znodes-differ": {
@@ -90,13 +90,13 @@ export const messages: Messages<
     },
     effect: () => spreadsIfLeader,
     fix: ({ sids, hosts }) =>
-      `Query the servers again, because the counts can differ briefly during writes. Continue only if the znode counts still differ. ${resyncFromLeader(sids, { hosts })}`,
+      `Query the servers again, because their znode counts can differ briefly during writes. Continue only if the znode counts still differ. ${resyncFromLeader(sids, { hosts })}`,
   },
   "zxid-rollover": {
-    what: ({ sids }) => `Leader S${sids[0]} ran out of zxids in its epoch.`,
+    what: ({ sids }) => `Leader S${sids[0]} ran out of zxids (transaction ids) in its epoch.`,
     effect: () =>
       "The leader steps down to start a new epoch. This causes a short election every 4,294,967,295 transactions.",
     fix: () =>
-      "No action is needed. To choose the time of the next such election, restart the leader before the zxids run out, while all other servers are up.",
+      "No action is needed. To choose the time of the next election yourself, restart the leader before the zxids run out again. All other servers must be up during that restart.",
   },
 };

@@ -42,7 +42,7 @@ export const messages: Messages<
     effect: ({ severity, holder }) => {
       if (severity !== "error") return "其他服务器还有这些数据，Leader 会同步缺少的部分。";
       const kept = holder === null ? "" : `；S${holder.sid} 有较新的数据（zxid ${holder.zxid}）`;
-      return `没有这些数据的服务器一旦过半，就会选出没有这些数据的 Leader，如同从未写入过${kept}。`;
+      return `缺少数据的服务器一旦过半，就会选出 Leader 并提供服务，就像这些数据从未写入过一样${kept}。`;
     },
     fix: ({ sids, severity, holder }) => {
       const why = `检查${nameServers(sids)}的 dataDir 所在的存储是否会在重启时丢失。`;

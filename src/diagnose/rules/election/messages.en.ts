@@ -1,9 +1,10 @@
 /** English messages for the findings about elections. */
 
-import { formatSupport, list, pluralForm, servers } from "../../../locales/en/grammar.ts";
+import { list, plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import type { StateReason } from "../../../trace/format/events.ts";
 import type { MissingCause } from "../../model/findings/replication.ts";
 import {
+  countSupport,
   duration,
   first,
   leaderName,
@@ -64,11 +65,11 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
         case "few":
           return `${looks}. S${leader} was elected, but ${why.followers.length === 0 ? "no server" : `only ${servers(why.followers)}`} reported following S${leader}, so there is no quorum.`;
         case "leads":
-          return `${first(sids)} has been LEADING without followers for ${duration(ms)}, although ${led} and a quorum agrees on that leader.`;
+          return `${first(sids)} has been LEADING without followers for ${duration(ms)}, although ${led}. A quorum agrees on that leader.`;
         case "old-list":
           return `${looks}, although ${led}. ${first(sids)} still connects to ${servers(why.removed)}, which ${pluralForm(why.removed, "was", "were")} removed from the ensemble.`;
         case "rounds":
-          return `${looks}, although ${led}. The other servers report different election rounds (${list(why.rounds.map(({ sid, round }) => `S${sid} ${round}`))}), so their votes do not add up to a quorum.`;
+          return `${looks}, although ${led}. The other servers report different election rounds: ${list(why.rounds.map(({ sid, round }) => `round ${round} on S${sid}`))}. Votes from different rounds do not add up to a quorum.`;
         default:
           return `${looks}, although ${led}.`;
       }
@@ -77,7 +78,7 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
       if (why?.is === "few")
         return `No client is served until S${leader} steps down after initLimit ticks. Then a new election begins.`;
       return why?.is === "leads"
-        ? `S${sids[0]} serves no clients and cannot commit writes, so this is not a split brain.`
+        ? `S${sids[0]} serves no clients and cannot commit writes. There is no split brain, because only the real leader commits writes.`
         : `S${sids[0]} serves no clients and does not count towards a quorum.`;
     },
     fix: ({ sids, leader, why }) => {
@@ -85,13 +86,13 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
         case "old-list":
           return `S${sids[0]} has an outdated member list.${numberSteps([`Back up the dynamic configuration file of S${sids[0]}.`, `Copy the server lines from the newest dynamic file of a working server into the dynamic file of S${sids[0]}.`, `Restart S${sids[0]}.`])}`;
         case "few":
-          return `${why.unheard.length === 0 ? "" : `Start ${servers(why.unheard)}, or find out why no votes from ${servers(why.unheard)} arrive. `}The next election should resolve the problem. A large initLimit delays that election; initLimit=10 is usually enough.`;
+          return `${why.unheard.length === 0 ? "" : `Start ${servers(why.unheard)}, or find out why no votes from ${servers(why.unheard)} arrive. `}The next election should resolve the problem. A large initLimit delays that election. Usually, initLimit=10 is enough.`;
         case "leads":
           return `Wait until initLimit ticks have passed. S${sids[0]} then steps down and follows ${leaderName(leader)}. If that does not happen, restart S${sids[0]}.`;
         case "rounds":
           return `Restart ${leaderName(leader)} at a quiet time, while all other servers are running. After the election, all servers are in the same election round. Do not change any data. Releases from 3.4.4 on do not have this bug (ZOOKEEPER-1514).`;
         case "waits":
-          return `Wait, or restart S${sids[0]}. S${sids[0]} last sent its vote before there was a leader, and will send the next one in ${duration(why.asksInMs)}.`;
+          return `Wait, or restart S${sids[0]}. S${sids[0]} last sent its vote before there was a leader, and will send its vote again in ${duration(why.asksInMs)}.`;
         default:
           return `Check that S${sids[0]} and ${leader === null ? "the other servers" : `S${leader}`} can reach each other's election and quorum ports, and have the same server lines.`;
       }
@@ -109,7 +110,7 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
         const held =
           mute.length === 0
             ? ""
-            : `. They are waiting for ${servers(mute)}, which ${pluralForm(mute, "does", "do")} not answer`;
+            : `. These servers are waiting for ${servers(mute)}, which ${pluralForm(mute, "does", "do")} not answer`;
         return `${Servers(looking)} ${look} without success, although there are enough of them for a quorum${held}.`;
       }
       const others = voteless?.sids.filter((sid) => !looking.includes(sid)) ?? [];
@@ -122,7 +123,7 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
       // If none of the LOOKING servers has a vote, they must all be observers.
       if (support.have === 0 && support.unit === "votes")
         return `No quorum: ${servers(looking)} ${look}, but ${pluralForm(looking, "is only an observer", "are only observers")}. A quorum needs ${support.need} of the ${support.of} voting servers${away}.`;
-      return `No quorum: ${servers(looking)} ${look}. Only ${formatSupport(support)} ${support.have === 1 ? "is" : "are"} present, and ${support.need} are needed${away}.${more}`;
+      return `No quorum: ${servers(looking)} ${look}. Only ${countSupport(support)} ${support.have === 1 ? "is" : "are"} present, and ${support.need} are needed${away}.${more}`;
     },
     effect: ({ looking, perhaps, support }) => {
       if (support.guessed)
@@ -140,7 +141,7 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
         return `Start ${servers(sids)}. The ensemble uses groups or weights, so run diagnose again with zoo.cfg to see which servers are enough for a quorum.`;
       if (short <= 0)
         return missing.some(({ why }) => why === "timeout")
-          ? `Start ${servers(sids)}, or upgrade to 3.5.8, 3.6.1 or later. Older releases delay all votes while they wait for a server that does not answer. As a workaround, set the system property zookeeper.cnxTimeout=500.`
+          ? `Start ${servers(sids)}, or upgrade to 3.5.8, 3.6.1 or later. In older releases, a server delays all its votes while it waits for a peer that does not answer. As a workaround, set the system property zookeeper.cnxTimeout=500.`
           : `Restart ${servers(looking)} one at a time, so that they reconnect and vote again. If that does not help, compare their server lines and versions. If zoo.cfg has groups or weights, run diagnose again with that file.`;
       const isShut = missing.every(({ why }) => why === "timeout" || why === "no-route");
       if (pinged && isShut && !(unwalled && pinged === "all")) return pingHint(sids, pinged, open);
@@ -155,20 +156,22 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
         const others = sids.filter((sid) => !unheard.includes(sid));
         return `${reconnectFix(unheard, looking)}${others.length === 0 ? "" : `\nAlso start ${servers(others)}.`}`;
       }
-      // Suggest a firewall or a host that is down. If only ZooKeeper were down, the host would refuse the connection.
+      // The likely cause is a firewall, or a host that is down. A running host without ZooKeeper would refuse the connection.
       if (missing.every(({ why }) => why === "timeout" || why === "no-route" || why === "silent"))
         return unwalled
           ? noFirewallHint(sids)
           : `Check that ${servers(sids)} ${pluralForm(sids, "is", "are")} up, and that no firewall, security group or route blocks the election and quorum ports.`;
       const some = support.unit === "votes" && short < sids.length ? `at least ${short} of ` : "";
       const isLocal = missing.every(({ why }) => why === "local");
-      const elsewhere = ` ${first(looking)} tries to reach ${servers(sids)} at a local address. If ${servers(sids)} should run on another host, start the program that forwards the local ports (a sidecar or stunnel), or put the real addresses in the server lines.`;
+      const elsewhere = ` ${first(looking)} tries to reach ${servers(sids)} at a local address. If ${servers(sids)} should run on another host, put the real addresses in the server lines. Or start the program that forwards the local ports, such as a sidecar or stunnel.`;
       return `Start ${some}${servers(sids)}.${isLocal ? elsewhere : ""}${voteless ? ` ${addVotersFix(voteless)}` : ""}`;
     },
   },
   "repeated-elections": {
     what: ({ elections, withinMs, triggers: why }) => {
-      const reasons = why.map(({ reason, times }) => `${electionTriggers[reason] ?? reason} (${times})`);
+      const reasons = why.map(
+        ({ reason, times }) => `${electionTriggers[reason] ?? reason} (${plural(times, "time")})`,
+      );
       return `There were ${elections} elections within ${duration(withinMs)}${reasons.length === 0 ? "" : `: ${list(reasons)}`}.`;
     },
     effect: () => "No client is served during an election, and sessions may expire.",
@@ -180,11 +183,11 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
   "two-leaders": {
     what: ({ leaders, hosts, both, lists }) => {
       const why = lists
-        ? `, because ${list(lists.files)} ${pluralForm(lists.files, "has", "have")} different ${lists.ports ? "ports in the server lines" : "server lines"} from the other files`
+        ? `, because the ${lists.ports ? "ports in the server lines of" : "server lines in"} ${list(lists.files)} differ from those in the other files`
         : "";
       return `${list([...(leaders.length > 0 ? [servers(leaders)] : []), ...hosts])} lead at the same time${both.length === 0 ? "" : `, and ${servers(both)} ${pluralForm(both, "follows", "follow")} both`}. There are two ensembles${why}.`;
     },
-    effect: () => "Writes to one ensemble are missing in the other.",
+    effect: () => "Data that clients write to one ensemble is missing from the other ensemble.",
     fix: ({ leaders, lists }) => {
       const [odd, ...others] = lists?.sids ?? [];
       const right = leaders.filter((sid) => sid !== odd);

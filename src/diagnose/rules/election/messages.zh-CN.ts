@@ -75,7 +75,7 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
     effect: ({ sids, leader, why }) => {
       if (why?.is === "few") return `经过 initLimit 个 tick，S${leader} 才会退位，选举重新开始；在此之前没有服务。`;
       return why?.is === "leads"
-        ? `S${sids[0]} 不提供服务，也写不进任何数据：这不是脑裂。`
+        ? `S${sids[0]} 不提供服务，也无法提交写入。只有真正的 Leader 能提交写入，所以这不是脑裂。`
         : `S${sids[0]} 不提供服务，也不计入过半。`;
     },
     fix: ({ sids, leader, why }) => {
@@ -143,7 +143,7 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
         const others = sids.filter((sid) => !unheard.includes(sid));
         return `${reconnectFix(unheard, looking)}${others.length === 0 ? "" : `\n同时启动 ${servers(others)}。`}`;
       }
-      // Suggest a firewall or a host that is down. If only ZooKeeper were down, the host would refuse the connection.
+      // The likely cause is a firewall, or a host that is down. A running host without ZooKeeper would refuse the connection.
       if (away.every(({ why }) => why === "timeout" || why === "no-route" || why === "silent"))
         return unwalled
           ? noFirewallHint(sids)

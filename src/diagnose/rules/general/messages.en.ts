@@ -24,14 +24,14 @@ const repairFix = (sids: readonly number[]) =>
 const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
   "members-unwritten": {
     what: (who) => `${who} cannot write its member list (the file zoo.cfg.dynamic.VERSION)`,
-    effect: "The server uses the new member list now, but returns to the old one after a restart.",
-    fix: "Give the ZooKeeper user write access to the folder of zoo.cfg. If that folder is a ConfigMap or read-only, copy zoo.cfg to a volume at startup, and start the server with the copy.",
+    effect: "The server uses the new member list now, but will use the old member list again after a restart.",
+    fix: "Give the ZooKeeper user write access to the folder of zoo.cfg. If that folder is read-only or comes from a ConfigMap, copy zoo.cfg to a volume at startup, and start the server with the copy.",
   },
   "members-stale": {
-    what: (who) => `${who} received a member list that is older than its own`,
+    what: (who) => `${who} received a member list that is older than its own list`,
     effect: "A server that restarted with old files calculates the quorum from an outdated member list.",
     fix: (sids) =>
-      `Compare the zoo.cfg.dynamic files of all servers. The newest file has the highest number at the end of its name. On ${nameServers(sids)}, back up the old file and replace that file with the newest one. Then ${restart(sids)}.`,
+      `Compare the zoo.cfg.dynamic files of all servers. The newest file has the highest number at the end of its name. On ${nameServers(sids)}, back up the old file, and then replace the old file with the newest file. Then ${restart(sids)}.`,
   },
   "epoch-unwritten": {
     what: (who, about) => `${who} cannot write its epoch${about === "" ? "" : ` (${about})`}`,
@@ -51,14 +51,14 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
   },
   "init-short": {
     what: (who) =>
-      `${who} was elected and enough followers connected, but they did not synchronize within initLimit ticks`,
+      `${who} was elected and enough followers connected, but the followers did not synchronize within initLimit ticks`,
     effect: "The leader steps down, and a new election begins.",
     fix: "Raise initLimit on all servers, and check for a large snapshot, a slow disk or a slow network.",
   },
   "syncs-limited": {
-    what: (who) => `${who} rejects followers, because too many are synchronizing at once`,
+    what: (who) => `${who} rejects followers, because too many followers are synchronizing at once`,
     effect: "The rejected followers retry until they are accepted.",
-    fix: "Start the followers one at a time, or raise the limit (leader.maxConcurrentSnapshots in 3.5, leader.maxConcurrentSnapSyncs and leader.maxConcurrentDiffSyncs from 3.6).",
+    fix: "Start the followers one at a time, or let more followers synchronize at once. In ZooKeeper 3.5, raise leader.maxConcurrentSnapshots. From 3.6, raise leader.maxConcurrentSnapSyncs and leader.maxConcurrentDiffSyncs.",
   },
   unpurged: {
     what: (who) => `${who} cannot remove old snapshots and logs`,
@@ -69,7 +69,7 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
     what: (who, about) =>
       `${who} does not know the user ${about === "" ? "in an authentication request" : `"${about}"`}`,
     effect: "Connections that authenticate as this user are rejected.",
-    fix: 'Add user_NAME="PASSWORD" to the JAAS file of the server: in the Server section for clients, or in QuorumServer for other servers. Or correct the user name on the connecting side.',
+    fix: 'Add user_NAME="PASSWORD" to the JAAS file of the server. Use the Server section if the user is a client, or the QuorumServer section if the user is another server. Or correct the user name on the client or server that connects.',
   },
   "no-login": {
     what: (who) => `${who} has no SASL login configured, but clients try to authenticate with SASL`,
@@ -85,8 +85,8 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
   "keys-unread": {
     what: (who) => `${who} cannot read a key store or trust store`,
     effect:
-      "The server keeps using the keys that it loaded before. TLS connections fail if no keys were loaded, and also after the next restart.",
-    fix: "Check the path, password, type and permissions of the store that was changed last. Connections between servers use ssl.quorum.keyStore and ssl.quorum.trustStore. Client connections use ssl.keyStore and ssl.trustStore. To replace a store safely, write a new file and rename it (mv).",
+      "The server keeps using the keys that it loaded before. If the server has not loaded any keys, TLS connections fail now. Otherwise they fail after the next restart.",
+    fix: "Check the path, password, type and permissions of the store that was changed last. Connections between servers use ssl.quorum.keyStore and ssl.quorum.trustStore. Client connections use ssl.keyStore and ssl.trustStore. To replace a store safely, write a new file first, and then rename that file to the old name (mv).",
   },
   "keys-unwatched": {
     what: (who) => `${who} cannot watch its key store or trust store for changes`,
@@ -98,14 +98,14 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
     what: (who, about) =>
       `${who} cannot load ${about ? `the authentication provider ${about}` : "an authentication provider"}`,
     effect:
-      "The server starts without the provider, and rejects clients that use the provider's authentication scheme.",
+      "The server starts without the authentication provider, and rejects clients that use the provider's authentication scheme.",
     fix: `Put the provider's jar and its dependencies in the lib folder of every server, or correct the class name (authProvider.N in zoo.cfg). Then restart the servers ${oneAtATime}.`,
   },
   "auth-refused": {
     what: (who, about) =>
       `${who} rejects clients that try to authenticate${about === "" ? "" : ` with the scheme "${about}"`}`,
-    effect: "The clients get AuthFailed, and are disconnected.",
-    fix: "Check the clients' user names and passwords. If the servers do not support the scheme, add its provider on all servers (authProvider.N in zoo.cfg), or use a different scheme.",
+    effect: "The clients get an AuthFailed error, and are disconnected.",
+    fix: "Check the clients' user names and passwords. If the servers do not support the clients' authentication scheme, add a provider for that scheme on all servers (authProvider.N in zoo.cfg), or use a different scheme.",
   },
   "ensemble-strange": {
     what: (who, about) => `${who} has clients that expect a different ensemble${about === "" ? "" : `, "${about}"`}`,
@@ -114,33 +114,33 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
   },
   "log-uncut": {
     what: (who, about) =>
-      `${who} cannot remove ${about || "a transaction log"}, which has transactions that the leader discarded`,
+      `${who} cannot remove ${about || "a transaction log"}. That file has transactions that the leader discarded`,
     effect:
-      "After a restart, the server loads those transactions again, and its data differs from that of the other servers.",
+      "After a restart, the server loads the discarded transactions again. Its data then differs from the data of the other servers.",
     fix: (sids) =>
       resyncFromLeader(sids, { change: "Make the user that runs ZooKeeper the owner of dataLogDir (chown)." }),
   },
   "log-short": {
     what: (who) => `The transaction logs of ${inSentence(who)} end before its last snapshot`,
     effect:
-      "Transaction logs were lost or moved, or the server was killed while writing them. The server's data may differ from that of the other servers.",
+      "Transaction logs were lost or moved, or the server was killed while it was writing a log. The server's data may differ from the data of the other servers.",
     fix: (sids) =>
       `Check that dataLogDir of ${nameServers(sids)} is still the same folder as before. ${resyncFromLeader(sids)}`,
   },
   "proposal-missed": {
     what: (who) => `${who} never received a transaction that the leader committed`,
-    effect: "The server's data may differ from that of the other servers, and its clients may read old values.",
+    effect: "The server's data may differ from the data of the other servers, and its clients may read old values.",
     fix: (sids) =>
-      `${resyncFromLeader(sids)}\nReleases before 3.9.4 keep running after they miss a transaction, so upgrade all servers, one at a time.`,
+      `${resyncFromLeader(sids)}\nBefore ZooKeeper 3.9.4, a server keeps running after it misses a transaction. Upgrade all servers, one at a time.`,
   },
   "snapshots-skipped": {
-    what: (who) => `${who} is still writing a snapshot when the next one is due`,
+    what: (who) => `${who} is still writing a snapshot when the next snapshot is due`,
     effect: "The server skips the snapshot. Its transaction logs grow, and its next start takes longer.",
     fix: "Use a faster disk, put dataLogDir on a separate disk, or raise snapCount.",
   },
   "quota-exceeded": {
     what: (who, about) =>
-      `${who} has clients that write more${about === "" ? "" : ` below ${about}`} than the quota allows`,
+      `${who} has clients that write more data than the quota${about === "" ? "" : ` of ${about}`} allows`,
     effect: "If the quota is a hard limit and quotas are enforced, these writes fail.",
     fix: "Find the client that writes to that path, or raise the quota (setquota in zkCli.sh).",
   },
@@ -151,21 +151,21 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
   },
   "answer-misread": {
     what: (who, about) =>
-      `${who} has clients that use the protocol from before 3.4${about === "" ? "" : ` (${about})`}`,
+      `${who} has clients that use a protocol older than ZooKeeper 3.4${about === "" ? "" : ` (${about})`}`,
     effect:
-      "ZooKeeper 3.9.0 to 3.9.2 sends these clients one byte too many, which probably makes some of them reconnect repeatedly.",
+      "ZooKeeper 3.9.0 to 3.9.2 sends these old clients a response that is one byte too long. This probably makes some of the clients reconnect repeatedly.",
     fix: "Upgrade the servers to 3.9.3 or later, or upgrade these clients.",
   },
   "login-ended": {
     what: (who) => `${who} cannot renew its Kerberos ticket`,
     effect: "Once the ticket expires, SASL authentication to and from this server fails.",
     fix: (sids) =>
-      `Check that the server can reach the KDC (kinit with its keytab), and that the clocks of the server and the KDC agree. Use a keytab (useKeyTab=true in the JAAS file), not only a ticket cache. Then ${restart(sids)}.`,
+      `Check that the server can reach the Kerberos server (KDC): run kinit with the server's keytab. Check that the clocks of the server and the KDC agree. Use a keytab (useKeyTab=true in the JAAS file), not only a ticket cache. Then ${restart(sids)}.`,
   },
   "learner-strange": {
     what: (who) => `Something other than a follower connects to the quorum port of ${inSentence(who)}`,
     effect: "The connection is dropped.",
-    fix: "Find out what connects to the quorum port: a health check, a port scanner, or a server of a much older release.",
+    fix: "Find out what connects to the quorum port. It may be a health check, a port scanner, or a server of a much older release.",
   },
 };
 
@@ -177,18 +177,19 @@ export const messages: Messages<"harmless" | "log-copy" | "mishap" | "other-time
         refusal:
           "This KeeperException is a normal reply to a client, for example because a znode already exists or does not exist.",
         expiry: "Client sessions expire, because the clients sent nothing within the session timeout.",
-        command: "Something connects without opening a session, as health checks do (ruok, srvr, or a port check).",
+        command:
+          "A program connects without opening a session. Health checks do this, for example with ruok, srvr or a port check.",
         early:
           "Some peers could not be reached, probably because they had not started yet. A starting server connects to all peers at once.",
-        admin: `${sids.length === 0 ? "A server runs" : `${Servers(sids)} ${verb(sids, "runs", "run")}`} without an AdminServer, which failed to start. The usual reason is that its port is in use.`,
+        admin: `${sids.length === 0 ? "A server runs" : `${Servers(sids)} ${verb(sids, "runs", "run")}`} without an AdminServer, because the AdminServer failed to start. The usual reason is that the AdminServer port is in use.`,
       })[what],
     effect: ({ what }) =>
       what === "expiry"
         ? "The clients' ephemeral znodes are removed. The server is not affected."
         : what === "early"
-          ? "There is no effect if those peers start later. They then connect by themselves."
+          ? "There is no harm if those peers start later, because each peer connects when it starts."
           : what === "admin"
-            ? "Elections and clients are not affected. Only the HTTP commands are unavailable."
+            ? "Elections and clients are not affected. Only the AdminServer's HTTP commands are unavailable."
             : "The server and other clients are not affected.",
     fix: ({ what }) =>
       ({
@@ -230,7 +231,7 @@ export const messages: Messages<"harmless" | "log-copy" | "mishap" | "other-time
       `${first(sids)} logged an error that zk-elect does not recognize: ${reason ?? said}.`,
     effect: ({ serves }) =>
       serves
-        ? "The server kept running, but the operation may have failed."
+        ? "The server kept running, but the operation that caused the error may have failed."
         : "This error may be why the logs do not show a leader.",
     fix: () => "Read the stack trace below the quoted line, and search for the error's text.",
   },

@@ -50,7 +50,7 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
     fix: "在所有服务器上调大 initLimit，并查看是否快照太大、磁盘或网络太慢。",
   },
   "syncs-limited": {
-    what: (who) => `${who}拒绝了要来同步的服务器：同时来的太多`,
+    what: (who) => `${who}拒绝了一些跟随者：同时进行同步的跟随者太多`,
     effect: "被拒绝的跟随者会一再重试，直到轮到自己。",
     fix: "逐台启动跟随者，或调大上限（3.5 中是 leader.maxConcurrentSnapshots，3.6 起是 leader.maxConcurrentSnapSyncs 和 leader.maxConcurrentDiffSyncs）。",
   },
@@ -102,12 +102,12 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
   },
   "log-uncut": {
     what: (who, about) => `${who}无法删除${about === "" ? "一个事务日志" : ` ${about}`}，其中有 Leader 已丢弃的事务`,
-    effect: "下次启动后，这些事务又会出现，它的数据将与其他服务器不同。",
+    effect: "重启后，该服务器会重新加载这些已丢弃的事务，数据将与其他服务器不同。",
     fix: (sids) => resyncFromLeader(sids, { change: "把 dataLogDir 交给运行 ZooKeeper 的用户（chown）。" }),
   },
   "log-short": {
     what: (who) => `${who}的事务日志比最新的快照结束得早`,
-    effect: "日志丢失或被移走，或者写日志时进程被杀：它的数据可能与其他服务器不同。",
+    effect: "事务日志丢失或被移走，或者写日志时进程被杀。该服务器的数据可能与其他服务器不同。",
     fix: (sids) => `检查${nameServers(sids)}的 dataLogDir 是否还是原来的目录。然后${resyncFromLeader(sids)}`,
   },
   "proposal-missed": {
@@ -155,7 +155,7 @@ export const messages: Messages<"harmless" | "log-copy" | "mishap" | "other-time
         "hang-up": `${sids.length === 0 ? "" : `${servers(sids)} 的`}客户端没有关闭会话就断开了连接。`,
         refusal: "这种 KeeperException 是给客户端的答复：它要创建的节点已经存在，或它要访问的节点不存在。",
         expiry: "有客户端的会话过期了：在那么长的时间里没有收到它的消息。",
-        command: "有人连接后没有建立会话，健康检查就是这样（ruok、srvr，或只测试端口）。",
+        command: "有程序连接后没有建立会话。健康检查（ruok、srvr 或端口检查）通常如此。",
         early: "有些服务器连不上，很可能是当时还没有启动。每台服务器一启动就会连接所有其他服务器。",
         admin: `${all(sids)}没有 AdminServer：它没能启动，通常是端口已被占用。`,
       })[what],
@@ -165,7 +165,7 @@ export const messages: Messages<"harmless" | "log-copy" | "mishap" | "other-time
         : what === "early"
           ? "只要这些服务器随后启动，就没有影响：它们会主动连接。"
           : what === "admin"
-            ? "选举和客户端都不受影响，只是不能通过 HTTP 使用它的命令。"
+            ? "选举和客户端都不受影响，只是无法使用 AdminServer 的 HTTP 命令。"
             : "服务器和其他客户端都不受影响。",
     fix: ({ what }) =>
       ({
@@ -202,7 +202,7 @@ export const messages: Messages<"harmless" | "log-copy" | "mishap" | "other-time
   "unknown-error": {
     what: ({ sids, said, reason }) => `${of(sids)}记录了一个本工具不认识的错误：${reason ?? said}。`,
     effect: ({ serves }) =>
-      serves ? "该服务器仍在运行，但当时要做的事也许没有做成。" : "没有服务器提供服务，原因也许就在这里。",
+      serves ? "该服务器仍在运行，但引发该错误的操作可能已经失败。" : "日志中看不到 Leader，原因可能就是这个错误。",
     fix: () => "查看那一行下面的堆栈，并搜索该错误的文本。",
   },
 };

@@ -21,8 +21,8 @@ import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts
 function saslFix(sids: readonly number[], peer: number | null, reason: string): string {
   if (/clock skew/i.test(reason)) return clockFix;
   return /digest/i.test(reason)
-    ? `In the JAAS file of ${peer === null ? "the rejected server" : `S${peer}`}, the user and password in the QuorumLearner section must match a user_NAME entry in the QuorumServer section of the other servers. Check this for both directions of the connection.`
-    : `Check whether the keytab of ${nameServers(sids)} is out of date (compare klist -kt KEYTAB with kvno PRINCIPAL), and whether the host name matches the principal. Then generate the keytab again.`;
+    ? `Look up the user and password in the QuorumLearner section of the JAAS file of ${peer === null ? "the rejected server" : `S${peer}`}. On the other servers, the QuorumServer section must have a matching user_NAME entry. Check this for both directions of the connection.`
+    : `Check whether the keytab of ${nameServers(sids)} is out of date: compare the key versions that klist -kt KEYTAB and kvno PRINCIPAL print. Also check whether the host name matches the principal. Then generate the keytab again.`;
 }
 
 const clockFix = "Synchronize the clocks of all hosts (NTP), including the Kerberos server.";
@@ -40,7 +40,7 @@ const certificates = (of: readonly number[]) =>
 function certificateValidity({ of, ends, begins }: Certificate): string {
   const isOne = of.length < 2;
   if (begins) return `${isOne ? "is" : "are"} not valid until ${begins}`;
-  if (ends) return isOne ? `expired on ${ends}` : `have expired, the first on ${ends}`;
+  if (ends) return isOne ? `expired on ${ends}` : `have expired (the earliest on ${ends})`;
   return `${isOne ? "is" : "are"} not currently valid`;
 }
 
@@ -82,7 +82,7 @@ export const certificateText = {
           isOne ? `Restart only ${owners}.` : `Restart ${owners} ${oneAtATime}.`,
         ]);
       case "name":
-        return `Reissue ${certificate} with the host names from the server lines as subject alternative names, and check that reverse DNS returns these names. Or set ssl.quorum.hostnameVerification=false.`;
+        return `Reissue ${certificate} with the host names from the server lines as subject alternative names. Check that reverse DNS returns these names. Or set ssl.quorum.hostnameVerification=false.`;
       case "untrusted":
         return by.length === 1 && !isOne
           ? `Add the CA that issued these certificates to ssl.quorum.trustStore of ${servers(by)}, and restart ${servers(by)}.`
@@ -111,19 +111,20 @@ export const messages: Messages<
   "bad-greeting": {
     what: ({ sids, version, speaks }) => {
       if (speaks === "much-newer")
-        return `${Servers(sids)} ${verb(sids, "is", "are")} older than 3.4.6, and cannot read connections from newer servers.`;
+        return `${Servers(sids)} ${verb(sids, "is", "are")} older than ZooKeeper 3.4.6, and cannot read connections from newer servers.`;
       if (speaks === "ipv6") return `${Servers(sids)} cannot parse the IPv6 addresses that other servers send.`;
-      if (speaks === "newer") return `${Servers(sids)} cannot read connections from servers of 3.6 or later.`;
+      if (speaks === "newer")
+        return `${Servers(sids)} cannot read connections from servers that run ZooKeeper 3.6 or later.`;
       return speaks === null || speaks === "text"
         ? `${Servers(sids)} received a connection that does not use ZooKeeper's election protocol${version === null ? "" : ` (version ${version})`}.`
         : `${Servers(sids)} received ${protocolNames[speaks]} connections on the election port.`;
     },
     effect: ({ speaks }) =>
       speaks === "tls"
-        ? "The connections are dropped. If they come from a server that uses TLS, the two servers cannot exchange votes."
+        ? "The connections are dropped. If they come from another server that uses TLS, the two servers cannot exchange votes."
         : speaks === "ipv6"
           ? "The connections are dropped, so the servers cannot exchange votes."
-          : "The connection is dropped. If it comes from a server that runs another ZooKeeper version or uses TLS, that server's votes are lost.",
+          : "The connection is dropped. It may come from a server that runs another ZooKeeper version or uses TLS. In that case, the votes of that server are lost.",
     fix: ({ speaks }) => {
       if (speaks === "much-newer")
         return `Releases from 3.4.6 on understand both the old and the new connection format.${numberSteps([
@@ -136,13 +137,13 @@ export const messages: Messages<
         return "Set multiAddress.enabled=false on the newer servers, until all servers run 3.6 or later.";
       if (speaks === "tls") return sslQuorumFix;
       if (speaks === "http" || speaks === "ssh")
-        return "Find the program that connects to the election port, such as a health check, a monitoring tool or a port scanner. ZooKeeper servers do not use that protocol there.";
+        return "Find the program that connects to the election port, such as a health check, a monitoring tool or a port scanner. ZooKeeper servers do not use that protocol on the election port.";
       return "Find out what connects to the election port. It may be a server with another version, a server that uses TLS, or a port scanner.";
     },
   },
   "fips-digest": {
     what: ({ sids }) =>
-      `${Servers(sids)} cannot authenticate to the other servers: FIPS mode, which is the default from 3.9, does not allow DIGEST-MD5.`,
+      `${Servers(sids)} cannot authenticate to the other servers: FIPS mode does not allow DIGEST-MD5. FIPS mode is the default from ZooKeeper 3.9.`,
     effect: ({ sids }) => `${subject(sids)} cannot receive votes.`,
     fix: ({ sids }) =>
       `Start ${nameServers(sids)} with -Dzookeeper.fips-mode=false (in SERVER_JVMFLAGS). Do not upgrade another server until ${nameServers(sids)} ${verb(sids, "has", "have")} rejoined. Or switch all servers to Kerberos or TLS authentication.`,
@@ -156,7 +157,7 @@ export const messages: Messages<
       if (port === "client" && speaks === "tls")
         return "Connect to that port without TLS, or set secureClientPort and use that port for TLS.";
       if (speaks === "http")
-        return "Find the browser, health check or monitoring tool that uses this port. Send HTTP to the AdminServer (port 8080, /commands/ruok) or to the metricsProvider port instead. A load balancer can use a TCP check. Do not change jute.maxbuffer.";
+        return "Find the browser, health check or monitoring tool that uses this port. Send its HTTP requests to the AdminServer (port 8080, path /commands/ruok) or to the metricsProvider port instead. A load balancer can use a TCP check. Do not change jute.maxbuffer.";
       return "Find the program that connects to this port: it is not a ZooKeeper client. Do not change jute.maxbuffer.";
     },
   },
@@ -167,14 +168,14 @@ export const messages: Messages<
     fix: ({ sids, reason }) =>
       /clock skew/i.test(reason ?? "")
         ? clockFix
-        : `Compare the QuorumLearner section in the JAAS file of ${nameServers(sids)} with the QuorumServer section on the other servers. With Kerberos, also check quorum.auth.kerberos.servicePrincipal, and that each host name matches its principal.`,
+        : `Compare the QuorumLearner section in the JAAS file of ${nameServers(sids)} with the QuorumServer section on the other servers. With Kerberos, also check quorum.auth.kerberos.servicePrincipal. Each server's host name must match its principal.`,
   },
   "sasl-refused": {
     what: ({ sids, peer, addresses, principal, reason }) => {
       const rejected = peer === null ? list(addresses) || "a server" : `S${peer}`;
       const why =
         principal !== null
-          ? `no server line has the host name in that server's principal, ${principal}`
+          ? `the host name in its Kerberos principal (${principal}) is not in any server line`
           : reason === null
             ? "SASL is required, but that server does not authenticate"
             : `SASL authentication fails (${reason})`;
@@ -183,11 +184,11 @@ export const messages: Messages<
     effect: ({ peer }) => `${peer === null ? "The rejected server" : `S${peer}`} receives no votes, and cannot join.`,
     fix: ({ sids, peer, observes, principal, reason }) =>
       principal !== null
-        ? "On all servers, write each host name in the server lines exactly as in its principal (service/host@REALM)."
+        ? "On all servers, correct the host names in the server lines. Each name must be exactly the host in that server's Kerberos principal (service/host@REALM)."
         : reason !== null
           ? saslFix(sids, peer, reason)
           : observes
-            ? `Upgrade to 3.8.5, 3.9.4 or later. In earlier releases, an observer does not authenticate if its id is lower than those of the other servers. As a workaround, give S${peer} the highest id.`
+            ? `Upgrade to 3.8.5, 3.9.4 or later. In earlier releases, an observer does not authenticate if its id is lower than the ids of the other servers. As a workaround, give S${peer} the highest id.`
             : `On ${peer === null ? "the rejected server" : `S${peer}`}, set quorum.auth.enableSasl=true and quorum.auth.learnerRequireSasl=true, and check the QuorumLearner section of the JAAS file.`,
   },
   tls: {

@@ -40,7 +40,7 @@ export const messages: Messages<
   "addresses-exchanged": {
     what: ({ sids, peers }) => `${first(sids)} has the addresses of ${servers(peers)} swapped.`,
     effect: ({ sids }) =>
-      `${subject(sids)} sends votes to the wrong server, and tries to follow a server that does not lead. One of these servers may then find no leader.`,
+      `${subject(sids)} sends votes to the wrong server, and tries to follow a server that does not lead. As a result, one of the servers may find no leader.`,
     fix: ({ sids, peers }) =>
       numberSteps([
         `On ${nameServers(sids)}, correct ${list(peers.map((sid) => `server.${sid}`))} in zoo.cfg to match the other servers, or correct /etc/hosts.`,
@@ -52,7 +52,7 @@ export const messages: Messages<
       if (how === "connection") return `${first(sids)} received a connection from a server with the same id.`;
       if (scaled) return `The ${copiesOf(scaled)} all have the id ${sids[0]}.`;
       return how === "logs"
-        ? `${capitalize(spellOutCount(files.length))} servers run with the id ${sids[0]}: ${list(files)}.`
+        ? `${capitalize(spellOutCount(files.length))} servers run with the id ${sids[0]}. Their log lines come from ${list(files)}.`
         : sids.length > 1
           ? `The ids ${list(sids)} are each used twice: ${list(partedPlaces(files))}.`
           : `The id ${sids[0]} is used ${files.length > 2 ? `${spellOutCount(files.length)} times` : "twice"}: ${list(partedPlaces(files))}.`;
@@ -66,8 +66,8 @@ export const messages: Messages<
       if (how === "connection")
         return numberSteps([
           "Compare the myid files of all servers (ZOO_MY_ID in containers), and correct any duplicate.",
-          "If all ids are unique, the server connects to itself. Check whether another server's host name resolves to this server's address (/etc/hosts, DNS).",
-          "Check whether another server has 0.0.0.0 as its own address. That address does not work in ZooKeeper 3.5.0 to 3.5.7, and in 3.6.0.",
+          "If all ids are unique, the server is connecting to itself. Check whether another server's host name resolves to this server's address (/etc/hosts, DNS).",
+          "Check whether another server has 0.0.0.0 as its own address. That address does not work in ZooKeeper 3.5.0 to 3.5.7, or in 3.6.0.",
         ]);
       return numberSteps([
         "Correct the myid files (ZOO_MY_ID in containers), so that each id is used once.",
@@ -80,13 +80,13 @@ export const messages: Messages<
       const mismatch = `${host === "" ? "A server" : `The server on ${host}`} runs as S${sids[0]}, but its myid file says ${file}`;
       if (how === "changed") return `${mismatch}. The server has not been restarted since the myid file changed.`;
       return how === "elsewhere"
-        ? `${mismatch}. That file was written before the server started, so the server reads another myid file.`
+        ? `${mismatch}. That file was written before the server started, so the server must have read a different myid file.`
         : `The log is from S${sids[0]}, but the myid file says ${file}.`;
     },
     effect: ({ sids, file, how }) =>
       how === "unknown"
         ? `Either the myid file belongs to another server, or the file was changed and the server still runs as S${sids[0]}.`
-        : `The server uses the address and the vote of S${sids[0]}, and no server runs as S${file}.`,
+        : `The server uses the address of S${sids[0]} and votes as S${sids[0]}. No server runs as S${file}.`,
     fix: ({ sids, host, how }) => {
       const where = host === "" ? "" : ` on ${host},`;
       if (how === "changed")
@@ -98,9 +98,9 @@ export const messages: Messages<
   },
   "ids-moved": {
     what: ({ hosts }) =>
-      `${hosts.length === 1 ? "A server has the id of another server" : "Servers have each other's ids"}: ${list(hosts.map(({ host, id, wanted }) => `${host} has ${id} instead of ${wanted}`))}.`,
+      `${hosts.length === 1 ? "A server has the id of another server" : "Servers have each other's ids"}: ${list(hosts.map(({ host, id, wanted }) => `${host} has the id ${id} instead of ${wanted}`))}.`,
     effect: () =>
-      "A server with the wrong id cannot listen on the address in that id's server line, or is mistaken for the other server. Such a server takes no part in elections.",
+      "A server with the wrong id takes no part in elections. Either it cannot listen on the address that belongs to that id, or it is mistaken for another server.",
     fix: ({ hosts }) =>
       numberSteps([
         `Stop ZooKeeper on ${list(hosts.map(({ host }) => host))}.`,
@@ -114,12 +114,12 @@ export const messages: Messages<
     effect: () => "The server does not start.",
     fix: ({ sids, cut, swept, variable }) =>
       variable
-        ? `The image writes myid from ${variable} into the image's data folder, but the mounted zoo.cfg has another dataDir. Set dataDir to the image's folder (/data in the official image), and mount the volume there.`
+        ? `The image creates the myid file from ${variable}, in the image's own data folder. However, the mounted zoo.cfg sets dataDir to a different folder. Set dataDir to the image's data folder (/data in the official image), and mount the volume there.`
         : swept
           ? `The system may have emptied /tmp at boot, which removes both myid and the data.${moveDataDir(sids)}`
           : cut
-            ? "Use / or \\\\ in the dataDir path in zoo.cfg. Java drops a single \\, which changes the path."
-            : "Write the server's id into the file myid in its dataDir. If the version-2 folder is also gone on several servers, do not start those servers together: they could elect a leader without the data.",
+            ? "Use / or \\\\ in the dataDir path in zoo.cfg. Java drops a single backslash, which changes the path."
+            : "Write the server's id into the file myid in its dataDir. If the version-2 folder is also gone on several servers, do not start those servers together. They could elect a leader that has no data.",
   },
   "myid-not-number": {
     what: ({ sids, found, field, variable }) =>
@@ -131,13 +131,13 @@ export const messages: Messages<
       if (field)
         return recreateMyid(
           sids,
-          `Use the pod's number as the id: fieldPath: metadata.labels['apps.kubernetes.io/pod-index'] (Kubernetes 1.28 or later), or \${HOSTNAME##*-} in the start command. Pod numbers start at 0, so the server lines must start at 0 too.`,
+          `Use the pod's number as the id. From Kubernetes 1.28, use fieldPath: metadata.labels['apps.kubernetes.io/pod-index']. Or use \${HOSTNAME##*-} in the start command. Pod numbers start at 0, so the server lines must start at server.0.`,
         );
       if (found.startsWith("ï»¿")) return "Save myid without a byte-order mark (BOM), for example with echo 1 > myid.";
       return variable
         ? recreateMyid(
             sids,
-            `Set ${variable} to the N of the server's own server.N line. In a pod, the start command can take the number from the end of the host name.`,
+            `Set ${variable} to the number N in the server's own server.N line. In a pod, the start command can take the number from the end of the host name.`,
           )
         : "Write the server's id into the first line of myid. Use only digits, with no spaces.";
     },
@@ -150,8 +150,8 @@ export const messages: Messages<
       const myids = `the myid ${pluralForm(ids, "file", "files")} of ${servers(ids)}`;
       if (pods)
         return pods.from === pods.wanted
-          ? `The StatefulSet ${pods.set} has ${pods.count} pods. List all pods (in the server lines, or with --servers), or reduce the StatefulSet to replicas: ${listed.length}.`
-          : `The start script gives ${pods.set}-0 the id ${pods.from}, but that pod's line is server.${pods.wanted}. Make the script write the pod's number${pods.wanted === 0 ? "" : ` plus ${pods.wanted}`} into myid.`;
+          ? `The StatefulSet ${pods.set} has ${pods.count} pods. Give every pod a server line, or pass the number of pods to the start script with --servers. Or set "replicas: ${listed.length}" in the StatefulSet.`
+          : `The start script gives ${pods.set}-0 the id ${pods.from}, but the server list has that pod as server.${pods.wanted}. Make the script write the pod's number${pods.wanted === 0 ? "" : ` plus ${pods.wanted}`} into myid.`;
       if (refused)
         return `If the refused reconfiguration was meant to add ${servers(ids)}, fix the cause of the refusal, and run the reconfiguration again. Otherwise correct ${myids}.`;
       if (setup?.isNumbered)

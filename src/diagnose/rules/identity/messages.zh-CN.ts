@@ -146,7 +146,7 @@ export const messages: Messages<
     fix: ({ id, ids, setup, dynamic, refused, removed, pods, listed }) => {
       if (pods)
         return pods.from === pods.wanted
-          ? `StatefulSet ${pods.set} 有 ${pods.count} 个 Pod：列出所有 Pod（server 行或 --servers），或设置 replicas: ${listed.length}。`
+          ? `StatefulSet ${pods.set} 有 ${pods.count} 个 Pod：为每个 Pod 写一行 server，或用 --servers 把 Pod 的数量传给启动脚本；也可以设置 replicas: ${listed.length}。`
           : `启动脚本给 ${pods.set}-0 的 ID 是 ${pods.from}，而该 Pod 对应的是 server.${pods.wanted}：让脚本把 Pod 的编号${pods.wanted === 0 ? "" : `加 ${pods.wanted} 后`}写进 myid。`;
       if (refused)
         return `如果 ${servers(ids)} 是要通过那次被拒绝的更改加入的，先解决被拒绝的原因，再重新提交更改；否则改正 ${servers(ids)} 的 myid 文件。`;

@@ -14,8 +14,8 @@ const refusals = {
 };
 
 /**
- * Returns whether the unknown server (`stranger`) is the reporting server itself, which is then missing from its own
- * server list.
+ * Returns whether a server is missing from its own server list. `sids` are the servers that report an unknown id, and
+ * `stranger` is that id.
  */
 const isRemoved = (sids: readonly number[], stranger: number) => sids.length === 1 && sids[0] === stranger;
 
@@ -34,7 +34,7 @@ export const messages: Messages<
       if (one && renamed.length === 1)
         return `${one.host} is server.${one.id} in ${list(files)}, but server.${one.other} in the other files.`;
       if (how === "id")
-        return `${list(renamed.map(({ host }) => host))} have different ids in ${list(files)} than in the other files: ${list(renamed.map(({ id }) => String(id)))}, not ${list(renamed.map(({ other }) => String(other)))}.`;
+        return `${list(renamed.map(({ host }) => host))} have the ids ${list(renamed.map(({ id }) => String(id)))} in ${list(files)}, but the ids ${list(renamed.map(({ other }) => String(other)))} in the other files.`;
       const lines = ids.length > 2 ? `The server lines of ${servers(ids)}` : list(ids.map((id) => `server.${id}`));
       if (how === "missing") return `${lines} ${pluralForm(ids, "is", "are")} missing from ${list(files)}.`;
       const other =
@@ -52,7 +52,7 @@ export const messages: Messages<
           standing,
         );
       if (how === "missing")
-        return `Servers with those files ignore the votes of ${servers(ids)}, and calculate the quorum differently from the other servers.`;
+        return `A server whose configuration lacks ${servers(ids)} ignores the votes of ${servers(ids)}. Such a server also calculates the quorum differently from the other servers.`;
       if (how === "id")
         return "A server ignores votes from ids that are not in its server list, and does not start if its own id is missing.";
       return how === "role"
@@ -76,7 +76,7 @@ export const messages: Messages<
       const action = {
         sender: "received votes from",
         vote: "received votes for",
-        target: "tried to send to",
+        target: "tried to send a message to",
         leader: "tried to follow",
       }[how];
       return `${Servers(sids)} ${action} S${stranger}, but ${verb(sids, "does", "do")} not list S${stranger} as a ${how === "target" || how === "leader" ? "server" : "voting member"}.`;
@@ -84,15 +84,15 @@ export const messages: Messages<
     effect: ({ sids, stranger }) =>
       isRemoved(sids, stranger)
         ? `S${stranger} cannot take part in elections.`
-        : `The votes of S${stranger} do not count, and the servers calculate the quorum differently. S${stranger} may be unable to join, or there may be two leaders.`,
+        : `The votes of S${stranger} do not count, and the servers calculate the quorum differently. S${stranger} may be unable to join the ensemble, or two leaders may be elected.`,
     fix: ({ sids, stranger }) =>
       isRemoved(sids, stranger)
-        ? `If a reconfiguration removed S${stranger} on purpose, stop S${stranger}. Otherwise add S${stranger} again (reconfig -add in zkCli.sh, connected to a working server). Or correct server.${stranger} in the configuration of S${stranger}, including the dynamic file, and restart S${stranger}.`
+        ? `If a reconfiguration removed S${stranger} on purpose, stop S${stranger}. Otherwise add S${stranger} again: connect zkCli.sh to a working server, and run reconfig -add. Or correct server.${stranger} in the configuration of S${stranger}, including the dynamic file, and restart S${stranger}.`
         : `Make the server lines identical on all servers, starting with ${servers(sids)}. Then restart the servers ${oneAtATime}.`,
   },
   "no-vote": {
     what: ({ sids, leader, observes }) =>
-      `${first(sids)} ${observes ? "observes" : "follows"} S${leader} without a vote, because S${sids[0]} is not in the leader's member list.`,
+      `${first(sids)} ${observes ? "observes" : "follows"} S${leader} but has no vote, because S${sids[0]} is not in the leader's member list.`,
     effect: ({ sids }) => `S${sids[0]} serves clients, but does not count in elections or towards a quorum.`,
     fix: ({ sids, isStatic }) =>
       isStatic
@@ -102,7 +102,7 @@ export const messages: Messages<
   "observer-counted": {
     what: ({ sids, leader }) => `${first(sids)} is an observer, but S${leader} counts S${sids[0]} as a voting member.`,
     effect: ({ sids }) =>
-      `S${sids[0]} raises the size of the quorum, but never acknowledges a write. The ensemble therefore tolerates fewer failures.`,
+      `S${sids[0]} is counted when the quorum size is calculated, but never acknowledges a write. The ensemble therefore tolerates fewer failures.`,
     fix: ({ sids }) =>
       `Add :observer to the end of server.${sids[0]} on all servers, and restart the servers ${oneAtATime}. If S${sids[0]} should vote instead, remove :observer and peerType=observer from the zoo.cfg of S${sids[0]}.`,
   },
@@ -113,14 +113,14 @@ export const messages: Messages<
         : `${servers(sids)} ${pluralForm(sids, "connects", "connect")} to ${servers(strangers)}, which ${pluralForm(strangers, "is", "are")} not in any zoo.cfg. The old member list probably came from the other servers.`,
     effect: ({ sids, strangers, isLed }) =>
       isLed
-        ? `${servers(strangers)} still ${pluralForm(strangers, "counts", "count")} as down, so the ensemble tolerates fewer failures.`
-        : `${servers(sids)} ${pluralForm(sids, "counts", "count")} ${servers(strangers)} as down, so a quorum needs more of the remaining servers. Votes from new members are ignored.`,
+        ? `${servers(strangers)} still ${pluralForm(strangers, "counts", "count")} as ${pluralForm(strangers, "a member that is", "members that are")} down, so the ensemble tolerates fewer failures.`
+        : `${servers(sids)} ${pluralForm(sids, "counts", "count")} ${servers(strangers)} as ${pluralForm(strangers, "a member that is", "members that are")} down. More of the remaining servers must therefore be up to form a quorum. Votes from new members are ignored.`,
     fix: ({ sids, strangers, how }) =>
       how === "unread"
         ? `To load the new zoo.cfg, ${restart(sids)}. Do not change any data.`
         : how === "dynamic"
           ? `To remove ${servers(strangers)}, connect zkCli.sh to a current member and run reconfig -remove ${strangers.join(",")}. With reconfigEnabled=true, editing zoo.cfg does not remove a member.`
-          : "Upgrade all servers to 3.5.9, 3.6.2 or later, one at a time and the leader last. Older releases keep the old member list across restarts (ZOOKEEPER-3829). You do not need to change data or host names.",
+          : "Upgrade all servers to 3.5.9, 3.6.2 or later. Upgrade one server at a time, and the leader last. Older releases keep the old member list across restarts (ZOOKEEPER-3829). You do not need to change data or host names.",
   },
   "reconfig-refused": {
     what: ({ why, joins, sids }) =>
@@ -129,23 +129,23 @@ export const messages: Messages<
         : `A reconfiguration was refused: ${refusals[why]}.`,
     effect: ({ why, joins, waiting = [] }) =>
       joins
-        ? `The server exits repeatedly.${waiting.length === 0 ? "" : ` ${servers(waiting)} ${pluralForm(waiting, "is", "are")} LOOKING without a quorum, so no client is served. This does not resolve itself.`}`
+        ? `The server exits repeatedly.${waiting.length === 0 ? "" : ` ${servers(waiting)} ${pluralForm(waiting, "is", "are")} LOOKING without a quorum, so no client is served. The ensemble will not recover by itself.`}`
         : `The member list is unchanged${why === "few" ? "" : ", so a server that was being added has no vote"}.`,
     fix: ({ why, joins }) =>
       joins && why === "quorum"
-        ? "Keep all data. Restore a quorum without a reconfiguration: start the missing servers with their old data and the old member list. Or update the Kubernetes operator whose script requests the reconfiguration. In future, delete one pod at a time, and wait until the new pod is ready."
+        ? "Keep all data. Start the missing servers with their old data and the old member list. This restores the quorum without a reconfiguration. Or update the Kubernetes operator, because its script requests the reconfiguration. In future, delete one pod at a time, and wait until the new pod is ready."
         : {
             off: `Set reconfigEnabled=true on all servers, or change the server lines on all servers. Then restart the servers ${oneAtATime}.`,
             few: "Keep at least two voting members. With standaloneEnabled=false, one voting member is enough.",
             groups: "Pass the complete new member list, with reconfig -members or reconfig -file in zkCli.sh.",
             auth: "Run reconfig as the super user (zookeeper.DigestAuthenticationProvider.superDigest), or give the user write permission on /zookeeper/config.",
             quorum:
-              "First find out why the other members are down. A reconfiguration needs a quorum of both the old and the new members. As long as the ensemble has a quorum, remove servers that are permanently gone (reconfig -remove ID). Start new servers as observers, and add them one at a time.",
+              "First find out why the other members are down. A reconfiguration needs a quorum of the old members and a quorum of the new members. If a server is permanently gone, remove that server while the ensemble still has a quorum (reconfig -remove ID). Start new servers as observers, and add them one at a time.",
           }[why],
   },
   "voter-left": {
     what: ({ sids }) =>
-      `Leader S${sids[0]} stepped down, because some servers that had voted for it started a new election (LOOKING).`,
+      `Leader S${sids[0]} stepped down, because some servers that had voted for S${sids[0]} started a new election (LOOKING).`,
     effect: () => "Another election follows.",
     fix: () => "Check whether those servers lost their connections or restarted.",
   },

@@ -45,7 +45,8 @@ export const messages: Messages<
           `其他服务器连接 ${servers(standing.without)} 时用的端口无人监听，收不到它的消息`,
           standing,
         );
-      if (how === "missing") return `那些服务器不理会 ${servers(ids)} 的选票，按另一份成员名单计算过半。`;
+      if (how === "missing")
+        return `配置中缺少 ${servers(ids)} 的服务器会忽略 ${servers(ids)} 的选票，计算过半的方式也与其他服务器不同。`;
       if (how === "id") return "服务器不理会自己名单中没有的 ID 投来的票；名单中没有自己的 ID 时，它无法启动。";
       return how === "role" ? "各台按不同的成员名单计算过半。" : `有的服务器会到错误的地址去找 ${servers(ids)}。`;
     },
@@ -122,7 +123,7 @@ export const messages: Messages<
         : `成员保持原样${why === "few" ? "" : "：要加入的服务器没有投票权"}。`,
     fix: ({ why, joins }) =>
       joins && why === "quorum"
-        ? "跳过这一步，先让过半的服务器运行起来：用原来的数据和成员列表启动不在线的服务器，或者升级发出该请求的 operator。不要删除任何数据。以后每次只删除一个 pod，等它就绪后再删下一个。"
+        ? "用原来的数据和成员列表启动不在线的服务器，这样不必更改成员就能恢复过半。也可以升级发出该请求的 operator。不要删除任何数据。以后每次只删除一个 pod，等它就绪后再删下一个。"
         : {
             off: `在所有服务器上设置 reconfigEnabled=true，或者修改所有服务器的 server 行。然后逐台重启${oneAtATime}。`,
             few: "至少保留两名有投票权的成员；设置 standaloneEnabled=false 后，一名也可以。",

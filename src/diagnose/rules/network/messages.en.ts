@@ -31,7 +31,7 @@ const connectionErrors: Record<ConnectCause, string> = {
 };
 
 /**
- * Returns what may block a port: "NetworkPolicy" for the address of a pod, and otherwise "firewall, security group".
+ * Names what may block an address: "NetworkPolicy" if the address belongs to a pod, otherwise "firewall, security group".
  */
 const firewallsFor = (address: string) => (isOfPod(address) ? "NetworkPolicy" : "firewall, security group");
 
@@ -59,16 +59,18 @@ export const messages: Messages<
       `S${sids[0]} loses its connection to ${servers(peers)} before any vote arrives${count > 1 ? ` (${plural(count, "time")})` : ""}.`,
     effect: ({ sids, peers }) => `S${sids[0]} exchanges no votes with ${servers(peers)}.`,
     fix: () =>
-      "A proxy or sidecar probably accepts the connection, but cannot forward it. Check whether there is a proxy or sidecar between the servers. With Istio, exclude ports 2888 and 3888 from the sidecar, or set quorumListenOnAllIPs=true.",
+      "A proxy or sidecar probably accepts the connection, but cannot forward the connection to the server. Check whether there is a proxy or sidecar between the servers. With Istio, exclude ports 2888 and 3888 from the sidecar, or set quorumListenOnAllIPs=true.",
   },
   firewalled: {
     what: ({ sids, hosts, ports, callers }) => {
       const closed =
-        ports.length === 0 ? "" : ` and does not open ${pluralForm(ports, "port", "ports")} ${list(ports.map(String))}`;
+        ports.length === 0
+          ? ""
+          : ` and does not allow ${pluralForm(ports, "port", "ports")} ${list(ports.map(String))}`;
       const cut =
         callers.length === 0
           ? ""
-          : `${ports.length === 0 ? ", which is probably why" : ", so"} ${servers(callers)} cannot connect`;
+          : `. That is ${ports.length === 0 ? "probably " : ""}why ${servers(callers)} cannot connect`;
       return `The firewall of ${serversAndHosts(sids, hosts)} is on${closed}${cut}.`;
     },
     effect: ({ sids, hosts, callers, peers, standing }) =>
@@ -76,7 +78,7 @@ export const messages: Messages<
         ? `${serversAndHosts(sids, hosts)} can be elected leader, but no follower can connect, so a new election begins.`
         : peers.length > 0
           ? withQuorumState(`${servers(peers)} cannot vote`, standing)
-          : "Other servers cannot connect to that host, unless a firewall rule that is not in the input allows the connection.",
+          : "Other servers cannot connect to that host, unless the firewall has an allow rule that the input does not show.",
     fix: ({ by, ports, open }) =>
       `Open the quorum and election ports on every server: ${openPortsFix(open, by, ports)}.`,
   },
@@ -93,7 +95,7 @@ export const messages: Messages<
         : "The other servers cannot connect to that address, so their votes do not arrive.",
     fix: ({ sids, reached }) =>
       reached
-        ? `Set quorumListenOnAllIPs=true, or use 0.0.0.0 in the server's own server line (3.5.8, 3.6.1 or later). Then ${restart(sids)}. In Docker Swarm, you can instead set endpoint_mode: dnsrr, so that the service name resolves to the container.`
+        ? `Set quorumListenOnAllIPs=true. With ZooKeeper 3.5.8, 3.6.1 or later, you can use 0.0.0.0 in the server's own server line instead. Then ${restart(sids)}. In Docker Swarm, you can instead set endpoint_mode: dnsrr, so that the service name resolves to the container.`
         : numberSteps([
             "Replace localhost in the server lines with the real host name.",
             "Correct /etc/hosts, so that the host's own name does not resolve to 127.0.1.1 or 127.0.0.1. Alternatively, set quorumListenOnAllIPs=true.",
@@ -109,7 +111,7 @@ export const messages: Messages<
     },
     effect: ({ isUp }) =>
       isUp
-        ? "The server takes no part in elections. Either it runs standalone, or it could not open the port."
+        ? "The server takes no part in elections. Either the server runs standalone, or it could not open the election port."
         : "No server is running on that host.",
     fix: ({ isUp }) =>
       isUp
@@ -127,7 +129,7 @@ export const messages: Messages<
       return `${first(sids)} ${silentMs === null ? "has " : ""}received no votes from ${servers(peers)}${time}, although ${servers(peers)} ${running}.`;
     },
     effect: ({ sids, peers, longestWaitMs }) =>
-      `Votes between ${servers([...sids, ...peers])} are probably lost${longestWaitMs > 0 ? `. The wait between retries has grown to ${duration(longestWaitMs)}` : ""}.`,
+      `Votes between ${servers([...sids, ...peers])} are probably lost${longestWaitMs > 0 ? `. The wait before a server sends its vote again has grown to ${duration(longestWaitMs)}` : ""}.`,
     fix: ({ sids, peers, mutual, isHeard }) =>
       isHeard && !mutual
         ? reconnectFix(peers, sids)
@@ -152,12 +154,12 @@ export const messages: Messages<
         ? "Neither side has a quorum, so no client is served until the network is restored."
         : "Only a side with a quorum can elect a leader and serve clients.",
     fix: ({ leader }) =>
-      `Check the network between the two sides (switch, firewall, route)${leader === null ? "" : ". A pause of the leader does not explain this, because a paused leader loses all its followers"}.`,
+      `Check the network between the two sides (switch, firewall, route)${leader === null ? "" : ". The cause is not a pause of the leader: a paused leader loses all its followers, not only some"}.`,
   },
   unreachable: {
     what: ({ sids, peer, peers, cause, peerRuns, movedTo, port, uncalled }) =>
       port !== undefined
-        ? `${cannotReachText(sids, peers)}: the election port of S${peer} is ${port}, but the connections go to a different port.`
+        ? `${cannotReachText(sids, peers)}: the election port of S${peer} is ${port}, but connections from the other servers go to a different port.`
         : movedTo !== null
           ? `${cannotReachText(sids, peers)} at its old address. The new address of S${peer} is ${movedTo}.${uncalled ? ` Also, ${servers(uncalled.by)} ${pluralForm(uncalled.by, "does", "do")} not connect back to ${servers(uncalled.sids)}.` : ""}`
           : `${cannotReachText(sids, peers)}: ${connectionErrors[cause]}${peerRuns ? `, although ${servers(peers)} ${pluralForm(peers, "is", "are")} running` : ""}.`,
@@ -185,7 +187,7 @@ export const messages: Messages<
       open,
     }) => {
       if (fronted)
-        return `S${peer} listens on the address that the other servers connect to, so something in front of S${peer} probably refuses the connection. In Docker Swarm, the cause is the virtual address of the service: use 0.0.0.0 in each server's own server line, or set quorumListenOnAllIPs=true, or set endpoint_mode: dnsrr. Otherwise, look for a firewall that rejects connections to ${address}.`;
+        return `S${peer} listens on the address that the other servers connect to, so something between the servers probably refuses the connection. In Docker Swarm, the cause is the virtual address of the service. To avoid that address, use 0.0.0.0 in each server's own server line, set quorumListenOnAllIPs=true, or set endpoint_mode: dnsrr. Outside Docker Swarm, look for a firewall that rejects connections to ${address}.`;
       if (port !== undefined)
         return `Compare server.${peer} in all zoo.cfg files. If the other servers all use port ${/\d+$/.exec(address)?.[0]}, correct that line on S${peer}, and restart only S${peer}.`;
       if (movedTo !== null && uncalled) {
@@ -193,7 +195,7 @@ export const messages: Messages<
         return `Do not change any data.${numberSteps([`On ${servers(all)}, look up the host name of S${peer} (getent hosts NAME).`, "If you get the old address, correct DNS.", `If you get the new address, ${restart(all)}. Java and older ZooKeeper releases cache addresses (networkaddress.cache.ttl).`])}`;
       }
       if (movedTo !== null)
-        return `Check that the host name resolves to the new address on ${servers(sids)}, then ${restart(sids)}. Java and older ZooKeeper releases cache addresses (networkaddress.cache.ttl).`;
+        return `On ${servers(sids)}, check that the host name resolves to the new address. Then ${restart(sids)}. Java and older ZooKeeper releases cache addresses (networkaddress.cache.ttl).`;
       if (peerRuns && !mayBeRefused(cause) && isMutual(sids, peers))
         return `The network probably drops the connections. Open the election and quorum ports between all servers (${firewallsFor(address)}).`;
       if (peerRuns)
@@ -203,7 +205,7 @@ export const messages: Messages<
       if (cause === "no-route") return noRouteHint(peers, unwalled, open);
       const self = loopbackOf(address);
       if (self)
-        return `If S${peer} is on another host, correct /etc/hosts on ${servers(sids)}: the name of S${peer} resolves to the local address ${self}. If all servers share one host, start ${servers(peers)}.`;
+        return `If S${peer} is on another host, correct /etc/hosts on ${servers(sids)}. The host name of S${peer} now resolves to the local address ${self}. If all servers share one host, start ${servers(peers)}.`;
       return mayBeRefused(cause)
         ? `Start ${servers(peers)}, or check ${pluralForm(peers, "its log", "their logs")} to see why the process exited. If S${peer} is running, check that S${peer} listens on ${address}.`
         : `Check that ${servers(peers)} ${pluralForm(peers, "is", "are")} up, and that no firewall, network policy or route blocks ${address}.`;
@@ -221,15 +223,15 @@ export const messages: Messages<
           ),
     fix: ({ sids, peers, hosts, unanswered }) => {
       if (unanswered)
-        return `The DNS server of ${servers(sids)} does not answer. Check the nameserver line in /etc/resolv.conf, and that DNS is running (CoreDNS in Kubernetes).`;
+        return `The DNS server of ${servers(sids)} does not answer. Check the nameserver line in /etc/resolv.conf. Also check that the DNS server (CoreDNS in Kubernetes) is running.`;
       if (hosts.some(isOfPod))
         return numberSteps([
           "Check that those pods exist (kubectl get pods).",
           "Set publishNotReadyAddresses: true in the headless Service, and podManagementPolicy: Parallel in the StatefulSet. Otherwise a pod's name does not resolve until the pod is ready, and the pod is not ready until there is a quorum.",
-          "If both settings are already present, check that the host name ends with the cluster's domain (/etc/resolv.conf in a pod).",
+          "If both settings are already present, check that the host name ends with the cluster's domain. The file /etc/resolv.conf in any pod shows that domain.",
         ]);
       const lines = peers.length === 0 ? "the server line" : list(peers.map((peer) => `server.${peer}`));
-      const correct = `Correct ${lines} in zoo.cfg on ${servers(sids)}, or ${pluralForm(peers, "its entry", "their entries")} in /etc/hosts or DNS. Any other server with the same line needs the same correction.`;
+      const correct = `Correct ${lines} in zoo.cfg on ${servers(sids)}, or correct the ${pluralForm(peers, "host's entry", "hosts' entries")} in /etc/hosts or DNS. Any other server with the same line needs the same correction.`;
       // Host names without a domain may be Docker container names, so add a hint about containers.
       return hosts.every((host) => /^[a-z][\w-]*$/i.test(host))
         ? `${correct} A container's name resolves only while that container is running, and only within the same network.`
@@ -242,16 +244,16 @@ export const messages: Messages<
         ? `${Servers(sids)} ${verb(sids, "has", "have")} 0.0.0.0 as ${verb(sids, "its", "their")} own election address.`
         : proven
           ? `${first(sids)} has 0.0.0.0 as its own address, so ${servers(peers)} cannot connect back.`
-          : `${first(sids)} repeatedly drops its connections to ${servers(peers)}, which is normal for a server with a lower id, but ${servers(peers)} never ${pluralForm(peers, "connects", "connect")} back.`,
+          : `${first(sids)} repeatedly drops its connections to ${servers(peers)}. That is normal, because the server with the higher id must connect back. However, ${servers(peers)} never ${pluralForm(peers, "connects", "connect")} back.`,
     effect: ({ sids, peers }) =>
       peers.length === 0
-        ? "In 3.5.0 to 3.5.7 and in 3.6.0, servers with larger ids cannot connect back to that address. Later releases are not affected."
+        ? "In ZooKeeper 3.5.0 to 3.5.7 and in 3.6.0, servers with higher ids cannot connect back to a server whose address is 0.0.0.0. Later releases are not affected."
         : `S${sids[0]} receives no votes from ${servers(peers)}, and cannot join the ensemble.`,
     fix: ({ sids, peers, proven }) => {
       const own = `server.${sids.length === 1 ? sids[0] : "N"}`;
       return proven || peers.length === 0
         ? `In ${verb(sids, "that", "each")} server's own zoo.cfg, replace 0.0.0.0 in ${own} with the real address. Set quorumListenOnAllIPs=true if needed. Or upgrade to 3.5.8, 3.6.1 or later.`
-        : `The logs do not show the cause.${numberSteps([`Check whether ${servers(peers)} can connect to the election port of S${sids[0]} (firewall, NAT, network policy).`, `In 3.5.0 to 3.5.7 and in 3.6.0, check whether ${own} is 0.0.0.0 in the zoo.cfg of S${sids[0]}. If so, use the real address.`, `If S${sids[0]} has a new address, as a new pod does, ${restart(peers)}.`])}`;
+        : `The logs do not show the cause.${numberSteps([`Check whether ${servers(peers)} can connect to the election port of S${sids[0]} (firewall, NAT, network policy).`, `If you run ZooKeeper 3.5.0 to 3.5.7 or 3.6.0, check whether ${own} is 0.0.0.0 in the zoo.cfg of S${sids[0]}. If so, use the real address.`, `If S${sids[0]} has a new address, as a new pod does, ${restart(peers)}.`])}`;
     },
   },
 };

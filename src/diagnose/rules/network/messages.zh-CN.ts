@@ -139,7 +139,7 @@ export const messages: Messages<
     effect: ({ halved }) =>
       halved ? "哪一边都不过半：在重新连通之前，谁也不能提供服务。" : "只有过半的一边在选出 Leader 之后才能提供服务。",
     fix: ({ groups, leader }) =>
-      `检查 ${groups.map(servers).join(" 与 ")} 之间的网络（交换机、防火墙、路由）${leader === null ? "" : "：如果是 Leader 停顿，它会失去所有跟随者"}。`,
+      `检查 ${groups.map(servers).join(" 与 ")} 之间的网络（交换机、防火墙、路由）${leader === null ? "" : "。原因不是 Leader 停顿：停顿的 Leader 会失去所有跟随者，而不只是一部分"}。`,
   },
   unreachable: {
     what: ({ sids, peer, peers, cause, peerRuns, movedTo, port, uncalled }) =>
@@ -222,7 +222,7 @@ export const messages: Messages<
       if (peers.length === 0) return `${sids.length === 0 ? of(sids) : `${servers(sids)} `}自己的选举地址是 0.0.0.0。`;
       return proven
         ? `${of(sids)}自己的地址是 0.0.0.0，所以 ${servers(peers)} 无法连回来。`
-        : `${of(sids)}一再断开自己到 ${servers(peers)} 的连接，而对方从不连回来。`;
+        : `${of(sids)}反复断开到 ${servers(peers)} 的连接。这是正常的，因为应当由 ID 较大的服务器反向连接；但对方始终没有连回来。`;
     },
     effect: ({ sids, peers }) =>
       peers.length === 0

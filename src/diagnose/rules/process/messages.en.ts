@@ -1,9 +1,10 @@
 /** English messages for the findings about stopped or paused processes. */
 
-import { formatSupport, plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
+import { plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import type { ExitCause, ExitCode, Killer, NotStartedCause, PodEnsemble } from "../../model/findings/processes.ts";
 import {
   abortFixes,
+  countSupport,
   duration,
   first,
   Servers,
@@ -20,7 +21,7 @@ import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 const isUnstarted = (by: Killer): by is NotStartedCause => Object.hasOwn(notStartedReasons, by);
 
 const notStartedReasons: Readonly<Record<NotStartedCause, (its: string, areMany: boolean) => string>> = {
-  pending: (its, areMany) => `no node can schedule ${its} ${areMany ? "pods" : "pod"}`,
+  pending: (its, areMany) => `Kubernetes cannot schedule ${its} ${areMany ? "pods" : "pod"} on any node`,
   forbidden: (its, areMany) => `a quota or policy forbids ${its} ${areMany ? "pods" : "pod"}`,
   image: (its) => `${its} image cannot be pulled`,
   volume: (its, areMany) => `${its} ${areMany ? "volumes" : "volume"} cannot be attached or mounted`,
@@ -33,12 +34,12 @@ const exitCodeMeanings: Readonly<Record<ExitCode, string>> = {
   3: "an unusable dataDir",
   4: "that the AdminServer could not start, usually because port 8080 is in use",
   10: "a failed write to disk",
-  12: "a commit that does not match the leader's proposal",
-  13: "data that does not match the leader's",
+  12: "that a commit did not match the leader's proposal",
+  13: "that the server's data did not match the leader's data",
   14: "that the election port could not be opened",
 };
 
-/** Returns two sentences on how many pods of an ensemble are ready, and what that means for the quorum. */
+/** Returns two sentences: how many pods of the ensemble are ready, and whether the ensemble still serves clients. */
 function readyText({ namespace, ready, of }: PodEnsemble): string {
   const need = Math.floor(of / 2) + 1;
   const where = namespace === "" ? "" : ` in ${namespace}`;
@@ -54,7 +55,7 @@ const exitFixes: Readonly<Record<ExitCause, (sids: readonly number[]) => string>
   "out-of-step": (sids) =>
     `Start ${nameServers(sids)} again, so that ${nameServers(sids)} can fetch the missing writes from the leader. Continue only if the same error returns. ${resyncFromLeader(sids)}`,
   bug: (sids) =>
-    `Restart ${nameServers(sids)}. This is probably a bug in ZooKeeper. If the exception returns, search ZooKeeper's issue tracker for its text, and upgrade to the newest release.`,
+    `Restart ${nameServers(sids)}. This is probably a bug in ZooKeeper. If the exception returns, search ZooKeeper's issue tracker for the text of the exception, and upgrade to the newest release.`,
 };
 
 export const messages: Messages<
@@ -84,11 +85,11 @@ export const messages: Messages<
         : thread
           ? /Worker(?:Receiver|Sender)\b/.test(said ?? "")
             ? "The server can no longer exchange votes, so it cannot find a leader until it is restarted."
-            : "The process may keep running, but not work correctly."
+            : "The process may keep running, but may not work correctly."
           : "The server serves no clients, and does not count towards a quorum.",
     fix: ({ sids, said, flaw }) =>
       /^#? ?SIG/.test(said ?? "")
-        ? "The JVM crashed, and hs_err_pid*.log has the details. SIGBUS usually means that a disk is full, possibly the disk of /tmp. For other crashes, update Java."
+        ? "The JVM crashed, and hs_err_pid*.log has the details. If the signal is SIGBUS, the usual cause is a full disk, possibly the disk that holds /tmp. For other crashes, update Java."
         : said === null
           ? "Look for the last error above the quoted line."
           : flaw === null
@@ -131,22 +132,22 @@ export const messages: Messages<
               : "After each failure, the server is unavailable until it has started and synchronized again.",
     fix: ({ by, unit, pod }) =>
       ({
-        pending: `Check the pod's events${pod ? ` (kubectl describe pod ${pod})` : ""}. Common causes are too few nodes for podAntiAffinity, too little memory, an unbound volume claim, or a volume that only another node can use.`,
+        pending: `Check the pod's events${pod ? ` (kubectl describe pod ${pod})` : ""}. Often there are too few nodes to satisfy podAntiAffinity, or the nodes have too little memory. Other common causes are an unbound volume claim, and a volume that only another node can use.`,
         forbidden:
           "Fix the problem that the event names: a quota, a security policy (PodSecurity, SCC), or a missing service account.",
         image:
           "Correct the image's name, tag or pull secret. Old Bitnami images have moved to docker.io/bitnamilegacy.",
         volume:
-          "Find what holds the volume (kubectl get pod -o wide, kubectl get volumeattachment). A failed node or an old pod must release the volume first.",
+          "Find out which node or pod still uses the volume (kubectl get pod -o wide, kubectl get volumeattachment). If that is a failed node or an old pod, it must release the volume first.",
         setup: `Check the pod's events${pod ? ` (kubectl describe pod ${pod})` : ""} for a missing ConfigMap, Secret, volume or command, and create or correct the missing item.`,
-        unit: "Correct the unit (systemctl cat). Its command, user or working directory does not exist, or is not accessible.",
+        unit: "The command, user or working directory in the systemd unit file does not exist, or is not accessible. Show the unit file with systemctl cat UNIT, and correct the wrong setting.",
         evicted:
-          "Set suitable requests for the pod (memory, ephemeral-storage), put data and logs on a volume, and free up space on the node.",
-        node: "Bring the node back online. Only if the node is permanently switched off, delete the pod by force (kubectl delete pod --force), so that a new pod can replace it. Keep the volume claim, which holds the data.",
+          "Set suitable resource requests for the pod (memory, ephemeral-storage). Put the data and logs on a volume, and free up space on the node.",
+        node: "Bring the node back online. Force the deletion of the pod (kubectl delete pod --force) only if the node is permanently switched off. A new pod can then replace the old pod. Keep the volume claim, which holds the data.",
         memory:
-          "Raise the memory limit of the container or host, or keep the heap well below that limit (-Xmx in SERVER_JVMFLAGS, or ZK_SERVER_HEAP).",
+          "Raise the memory limit of the container or host, or keep the Java heap well below that limit. Set the heap size with -Xmx in SERVER_JVMFLAGS, or with ZK_SERVER_HEAP.",
         probe:
-          "If the log shows that the server was serving, correct the probe. Use only ruok, because srvr and mntr fail without a quorum, and raise timeoutSeconds and failureThreshold. If the server was still loading its data, add a startupProbe or raise initialDelaySeconds.",
+          "If the log shows that the server was serving, correct the liveness probe. Use only the ruok command in the probe, because srvr and mntr fail without a quorum. Also raise timeoutSeconds and failureThreshold. If the server was still loading its data, add a startupProbe or raise initialDelaySeconds.",
         itself: `Check the end of the server's log: ${
           unit === undefined
             ? `kubectl logs --previous ${pod ?? "POD, or docker logs CONTAINER"}`
@@ -157,11 +158,11 @@ export const messages: Messages<
         emulated:
           'Use an image for the host\'s CPU. The official image (zookeeper) is available for amd64 and arm64. Check the "platform:" key in the Compose file, and pull the image again.',
         uncalled:
-          "The last line of the container's output names the command (docker logs CONTAINER, kubectl logs --previous POD). Correct the command or entrypoint. A script must be executable (chmod +x) and have LF line endings.",
+          "Read the container's output (docker logs CONTAINER, kubectl logs --previous POD). Its last line names the command that failed. Correct the command or entrypoint. A script must be executable (chmod +x) and have LF line endings.",
         stopped:
           "Start the server (systemctl start UNIT, or docker start). To start the server at boot, run systemctl enable UNIT.",
         signal:
-          "Find out what killed the process: the OOM killer (dmesg), the container's memory limit, a supervisor, or a user.",
+          "Find out what killed the process. It may be the kernel's out-of-memory (OOM) killer, which dmesg shows. It may also be the container's memory limit, a supervisor or a user.",
       })[by],
   },
   "killed-by-hand": {
@@ -173,7 +174,7 @@ export const messages: Messages<
     effect: () => "The server has not been started again, so clients cannot connect.",
     fix: ({ port }) =>
       port === 8080
-        ? "Set admin.serverPort=8081 in zoo.cfg, or admin.enableServer=false, because the AdminServer uses port 8080, which the other program needs. Then start the server again (zkServer.sh start)."
+        ? "ZooKeeper's AdminServer uses port 8080, but another program needs that port. Set admin.serverPort=8081 or admin.enableServer=false in zoo.cfg. Then start the server again (zkServer.sh start)."
         : "Start the server again (zkServer.sh start).",
   },
   neighbour: {
@@ -190,7 +191,7 @@ export const messages: Messages<
     effect: ({ sids, hosts }) =>
       `${pluralForm(Math.max(1, sids.length + hosts.length), "That server", "Those servers")} cannot vote.`,
     fix: () =>
-      "Start the server (zkServer.sh start). If it exits immediately, run diagnose again with its log (logs/zookeeper-*.out). Note that jps lists only your own processes, unless you run it as root.",
+      "Start the server (zkServer.sh start). If it exits immediately, run diagnose again with its log (logs/zookeeper-*.out). Note that jps lists only your own processes, unless you run jps as root.",
   },
   "open-files": {
     what: ({ sids }) => `${first(sids)} cannot open any more files or connections.`,
@@ -202,10 +203,12 @@ export const messages: Messages<
     what: ({ sids, reason, count }) =>
       `${first(sids)} ${/thread/i.test(reason) ? "could not start a new thread" : "ran out of memory"}${timesText(count)}: ${reason}.`,
     effect: ({ severity }) =>
-      severity === "warning" ? servedAfterRestart : "The server exits, often after repeated long pauses.",
+      severity === "warning"
+        ? servedAfterRestart
+        : "The server exits. Before that, it often pauses several times for a long time.",
     fix: ({ reason, heapVariable = "-Xmx in SERVER_JVMFLAGS or ZK_SERVER_HEAP" }) =>
       /thread/i.test(reason)
-        ? "Raise the thread limit of the server's user or container (ulimit -u, pids limit). If a container reports EPERM, update Docker to 20.10.10 or later, because older versions do not let newer images create threads."
+        ? "Raise the thread limit of the server's user or container (ulimit -u, pids limit). If a container reports EPERM, update Docker to 20.10.10 or later, because older Docker versions do not let newer images create threads."
         : /insufficient memory|reserve enough|[Cc]annot allocate/.test(reason)
           ? `The host or container has less free memory than the JVM needs. Reduce the heap size (${heapVariable}), or add memory.`
           : `Give the server a larger heap (${heapVariable}), but stay below the memory limit of its container. Then find out why the data grew.`,
@@ -227,12 +230,14 @@ export const messages: Messages<
         since === null
           ? `${pluralForm(sids, "was", "were")} never reached in these logs, and ${pluralForm(sids, "is", "are")} probably down`
           : `${pluralForm(sids, "has", "have")} probably been down since ${timeOf(since)}`;
-      const left = support.guessed ? "" : `. ${formatSupport(support)} are up, and ${support.need} are needed`;
+      const left = support.guessed
+        ? ""
+        : `. ${countSupport(support)} ${support.have === 1 ? "is" : "are"} up, and ${support.need} are needed`;
       return `${servers(sids)} ${down}${left}.`;
     },
     effect: ({ sids, until, standing }) =>
       until !== null
-        ? `${servers(sids)} cannot vote while down.`
+        ? `${servers(sids)} cannot vote while it is down.`
         : withQuorumState(`${servers(sids)} cannot vote`, standing),
     fix: ({ sids, until }) =>
       until !== null
@@ -241,15 +246,15 @@ export const messages: Messages<
   },
   "stopped-outside": {
     what: ({ sids, starts, withinMs, led }) =>
-      `${servers(sids)} started ${starts} times within ${duration(withinMs)}, without logging an error first. Something probably keeps stopping ${led ? "the leader" : servers(sids)}.`,
+      `${servers(sids)} started ${starts} times within ${duration(withinMs)}, and logged no error before the restarts. Another program probably keeps stopping ${led ? "the leader" : servers(sids)}.`,
     effect: ({ led }) =>
       led
         ? "Each restart causes an election, during which no client is served."
         : "After each restart, the server must synchronize again.",
     fix: ({ mute }) =>
       mute
-        ? "Remove leaderServes=no, or use ruok in health checks. With leaderServes=no, a leader answers srvr as if it were not serving, so health checks restart the leader."
-        : "Check for a failing liveness probe (kubectl describe pod), the OOM killer (exit code 137, dmesg), or a supervisor. If a probe is the cause, give the probe more time.",
+        ? "Remove leaderServes=no, or use ruok in health checks. With leaderServes=no, a leader answers the srvr command as if it were not serving. A health check that uses srvr then restarts the leader."
+        : "Find out what stops the server. It may be a failing liveness probe (kubectl describe pod), the out-of-memory (OOM) killer (exit code 137, dmesg), or a supervisor. If a probe is the cause, give the probe more time.",
   },
   supervised: {
     what: ({ by, problem, servers: count, list: managed }) => {
@@ -269,13 +274,13 @@ export const messages: Messages<
           `Start ${by} with --hostname NAME, using a name that the other hosts can resolve. Then correct the server list in ${by}.`,
         );
       return problem === "together"
-        ? "Restart the servers one at a time, and wait until each reports leader or follower (echo srvr | nc HOST 2181). Note that a configuration change restarts all servers."
+        ? "Restart the servers one at a time, and wait until each server reports that it is the leader or a follower (echo srvr | nc HOST 2181). Note that a configuration change restarts all servers."
         : `Run diagnose again with ZooKeeper's own log: ${serverLogLocations[by]}.`;
     },
   },
   "unit-returns": {
     what: ({ by }) =>
-      `${by === "systemd" ? "systemd" : "Supervisor"} runs zkServer.sh start, which returns as soon as the server is launched.`,
+      `${by === "systemd" ? "systemd" : "Supervisor"} runs zkServer.sh start, but that command exits as soon as it has launched the server.`,
     effect: () => "The service manager assumes that the server has exited, and kills or restarts the server.",
     fix: ({ by }) =>
       by === "systemd"

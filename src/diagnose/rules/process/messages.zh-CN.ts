@@ -16,7 +16,7 @@ import {
 } from "../../shared-messages/zh-CN/common.ts";
 import { joinIfUsed, nameServers, resyncFromLeader } from "../../shared-messages/zh-CN/procedures.ts";
 
-/** Returns two sentences on how many pods of an ensemble are ready, and what that means for the quorum. */
+/** Returns a message that says how many pods of the ensemble are ready, and whether the ensemble still serves clients. */
 function readyText({ namespace, ready, of: count }: PodEnsemble): string {
   const need = Math.floor(count / 2) + 1;
   const left = `${namespace === "" ? "" : `${namespace} 中的 `}${count} 台服务器只有 ${ready} 台就绪，${count === 2 ? "两台缺一不可" : `需要 ${need} 台`}`;
@@ -124,12 +124,12 @@ export const messages: Messages<
         volume:
           "查看是谁占用了存储卷（kubectl get pod -o wide、kubectl get volumeattachment）：要先让已失效的节点或旧的 Pod 释放它。",
         setup: `在该 Pod 的事件中查看${pod ? `（kubectl describe pod ${pod}）` : ""}缺少哪个 ConfigMap、Secret、存储卷或命令，创建或改正它。`,
-        unit: "改正 systemd 的 unit（systemctl cat）：其中的命令路径、用户或目录不存在，或无权使用。",
+        unit: "systemd 的 unit 文件中，命令、用户或工作目录不存在，或无权访问。用 systemctl cat UNIT 查看该文件，并改正有误的设置。",
         evicted: "为该 Pod 设置合适的 requests（memory、ephemeral-storage），把数据和日志放在卷中，并为节点腾出空间。",
         node: "恢复该节点。只有确定该节点已关机且不会再启动，才强制删除 Pod（kubectl delete pod --force），让新的 Pod 接替。保留存储卷申领，数据在那里。",
         memory: "调大容器或主机的内存限制，或让堆明显小于该限制（SERVER_JVMFLAGS 中的 -Xmx，或 ZK_SERVER_HEAP）。",
         probe:
-          "如果日志表明服务器当时在正常服务，问题就在探针：只问 ruok，因为没有过半时 srvr 和 mntr 都会失败；并调大 timeoutSeconds 和 failureThreshold。如果服务器当时还在加载数据，就延长启动时间：使用 startupProbe，或调大 initialDelaySeconds。",
+          "如果日志表明服务器当时在正常服务，问题就在存活探针：探针中只使用 ruok 命令，因为没有过半时 srvr 和 mntr 都会失败；并调大 timeoutSeconds 和 failureThreshold。如果服务器当时还在加载数据，就延长启动时间：使用 startupProbe，或调大 initialDelaySeconds。",
         itself: `查看该服务器日志的末尾：${
           unit === undefined
             ? `kubectl logs --previous ${pod ?? "POD，或 docker logs CONTAINER"}`
@@ -151,7 +151,7 @@ export const messages: Messages<
     effect: () => "之后没有重新启动，客户端连不上。",
     fix: ({ port }) =>
       port === 8080
-        ? "在 zoo.cfg 中设置 admin.serverPort=8081，或 admin.enableServer=false：它的 AdminServer 占用 8080，而另一个程序也要用这个端口。然后再次启动该服务器（zkServer.sh start）。"
+        ? "在 zoo.cfg 中设置 admin.serverPort=8081，或 admin.enableServer=false：ZooKeeper 的 AdminServer 占用 8080，而另一个程序也要用这个端口。然后再次启动该服务器（zkServer.sh start）。"
         : "再次启动该服务器（zkServer.sh start）。",
   },
   neighbour: {
@@ -182,7 +182,7 @@ export const messages: Messages<
       severity === "warning" ? servedAfterRestart : "该服务器会退出，退出之前往往多次长时间停顿。",
     fix: ({ reason, heapVariable = "SERVER_JVMFLAGS 中的 -Xmx 或 ZK_SERVER_HEAP" }) =>
       /thread/i.test(reason)
-        ? "调大它的用户或容器可以拥有的线程数（ulimit -u、pids 限制）。如果容器中报 EPERM，把 Docker 更新到 20.10.10 及以后的版本：旧版本不让新镜像创建线程。"
+        ? "调大该服务器的用户或容器的线程数上限（ulimit -u、pids 限制）。如果容器中报 EPERM，把 Docker 更新到 20.10.10 及以后的版本：旧版本不让新镜像创建线程。"
         : /insufficient memory|reserve enough|[Cc]annot allocate/.test(reason)
           ? `机器或容器的空闲内存少于它的 JVM 所要的：调小堆（${heapVariable}），或增加内存。`
           : `给它的 JVM 更大的堆（${heapVariable}，要小于容器的限制），并查明数据为什么变多。`,
@@ -217,7 +217,7 @@ export const messages: Messages<
     effect: ({ led }) => (led ? "每次都要重新选举，其间没有服务。" : "每次都要重新同步。"),
     fix: ({ mute }) =>
       mute
-        ? "去掉 leaderServes=no：有了它，Leader 对 srvr 的应答就像出了故障，健康检查会把它重新启动；或者让健康检查改用 ruok。"
+        ? "去掉 leaderServes=no：设置该项后，Leader 对 srvr 的应答与未提供服务时相同，健康检查会因此重启 Leader。也可以让健康检查改用 ruok。"
         : "检查是什么停止了进程：存活探针（kubectl describe pod）、OOM killer（退出码 137，dmesg）或守护程序；给探针更多时间。",
   },
   supervised: {

@@ -23,13 +23,13 @@ const followProblem = (cause: FollowCause, address: string) => {
 const followProblems: Record<FollowCause, string> = {
   "read-timeout": "reading from the leader timed out",
   unreachable: "the leader's quorum port cannot be reached",
-  "leader-older": "the leader's epoch is lower than the follower's",
+  "leader-older": "the leader's epoch is lower than the follower's epoch",
   "no-address": "the leader has no reachable address (IllegalArgumentException)",
   unresolved: "the leader's host name does not resolve",
   closed: "the connection ends before synchronization is complete",
   "too-long": "a packet is longer than jute.maxbuffer",
   tls: "the TLS connection fails",
-  gap: "transactions are missing from what the leader sends",
+  gap: "some transactions are missing from the data that the leader sends",
   other: "synchronization does not finish",
 };
 
@@ -41,8 +41,8 @@ const syncedText = (synced: readonly number[] | null) =>
       : `only ${servers(synced)} ${pluralForm(synced, "was", "were")} synchronized`;
 
 /**
- * Returns the sentence "A quorum needs N servers". Returns "" if at least N servers were synchronized, because N must
- * then come from an incomplete member list.
+ * Returns the sentence "A quorum needs N servers". Returns "" if N or more servers were synchronized. The leader had no
+ * quorum, so in that case N is wrong: it was calculated from an incomplete member list.
  */
 const neededText = ({ need, synced }: { readonly need: number; readonly synced: readonly number[] | null }) =>
   need > 1 && (synced?.length ?? 0) < need ? `. A quorum needs ${need} servers` : "";
@@ -54,7 +54,7 @@ function chooseSide(sids: readonly number[]): string {
   const rebuild = rebuildFrom(
     only ?? `Choose the server with the newest data among ${name}. This is the source server.`,
   );
-  return `Do not restart the other servers yet: ${name} could win the election and overwrite their data. If the other servers were emptied or restored from an old copy by mistake, use procedure A. If their data is right, use B.\nA: Rebuild the ensemble from the data of ${name}:${rebuild}\nB: ${resyncFromLeader(sids)}`;
+  return `Do not restart the other servers yet: ${name} could win the election and overwrite the data of the other servers. If the other servers were emptied or restored from an old copy by mistake, use procedure A. If their data is right, use procedure B.\nA: Rebuild the ensemble from the data of ${name}:${rebuild}\nB: ${resyncFromLeader(sids)}`;
 }
 
 const portsInBrackets = (ports: readonly number[] | undefined) =>
@@ -79,7 +79,7 @@ export const messages: Messages<
 > = {
   "cannot-commit": {
     what: ({ sids }) =>
-      `${servers(sids)} leads, but is not allowed to commit, because its configuration designates another server as the leader.`,
+      `${servers(sids)} is the leader, but is not allowed to commit writes. Its configuration designates another server as the leader.`,
     effect: () => "Clients cannot write or open sessions.",
     fix: ({ sids }) =>
       `Restart ${servers(sids)} as soon as the host name of ${servers(sids)} resolves. If the members never change, set reconfigEnabled=false.`,
@@ -87,7 +87,7 @@ export const messages: Messages<
   "cannot-follow": {
     what: ({ sids, leader, cause, reason, address, elsewhere, elected, ports }) =>
       elected
-        ? `No elected leader can be followed: ${servers(elected)} ${verb(elected, "was", "were")} elected, but ${pluralForm(elected, "its quorum port", "their quorum ports")}${portsInBrackets(ports)} cannot be reached.`
+        ? `The servers cannot follow any leader that they elect: ${servers(elected)} ${verb(elected, "was", "were")} elected, but ${pluralForm(elected, "its quorum port", "their quorum ports")}${portsInBrackets(ports)} cannot be reached.`
         : elsewhere
           ? `${Servers(sids)} cannot follow ${leaderName(leader)} at ${address}. On another host, the name ${elsewhere.name} has the address ${elsewhere.address}.`
           : `${Servers(sids)} cannot follow ${leaderName(leader)}: ${cause === "other" && reason !== "" ? reason : followProblem(cause, address)}.`,
@@ -105,11 +105,11 @@ export const messages: Messages<
       if (cause === "no-address")
         return wildcard
           ? `In each server's own zoo.cfg, replace 0.0.0.0 in the server line with the real address. Set quorumListenOnAllIPs=true if needed. Then restart the servers ${oneAtATime}.`
-          : `Upgrade to 3.6.1 or later, because 3.6.0 pings the leader before it connects. As a workaround, allow ICMP, or start with -Dzookeeper.multiAddress.reachabilityCheckEnabled=false. If server.${leader ?? "N"} is 0.0.0.0 in any zoo.cfg, use the real address.`;
+          : `In ZooKeeper 3.6.0, a follower connects to the leader only if the leader answers a ping. Upgrade to 3.6.1 or later. As a workaround, allow ping (ICMP), or start with -Dzookeeper.multiAddress.reachabilityCheckEnabled=false. If server.${leader ?? "N"} is 0.0.0.0 in any zoo.cfg, use the real address.`;
       if (cause === "unresolved")
-        return `Correct server.${leader ?? "N"} in zoo.cfg on ${servers(sids)}, or its entry in /etc/hosts or DNS.`;
+        return `Correct server.${leader ?? "N"} in zoo.cfg on ${servers(sids)}, or correct the host's entry in /etc/hosts or DNS.`;
       if (cause === "closed")
-        return `Check the log of ${leaderName(leader)} for the times of these failures. If that log has no error, a proxy or sidecar probably closes the connection: let the quorum port (2888 by default) bypass the proxy.`;
+        return `Check what ${leaderName(leader)} logged at the times of these failures. If that log has no error, a proxy or sidecar probably closes the connection. In that case, let the quorum port (2888 by default) bypass the proxy.`;
       if (cause === "too-long") return "Raise jute.maxbuffer to the same value on all servers.";
       if (cause === "tls")
         return "Use the same sslQuorum setting on all servers, and compare their certificates, host names and trust stores (ssl.quorum.*).";
@@ -120,23 +120,23 @@ export const messages: Messages<
       if (cause === "other")
         return "Fix the problem that the exception names, and check what the leader logged at that time.";
       if (cause === "leader-older" && newer)
-        return `The data of ${nameServers(sids)} is newer than that of ${leaderName(leader)}. ${chooseSide(sids)}`;
+        return `The data of ${nameServers(sids)} is newer than the data of ${leaderName(leader)}. ${chooseSide(sids)}`;
       if (cause === "unreachable" && anywhere.test(address))
-        return `${address} is a local address on ${servers(sids)}. Put the real address in server.${leader ?? "N"} in zoo.cfg on all servers, including the leader's own file. In 3.5.0 to 3.5.7 and in 3.6.0, a server that has 0.0.0.0 in its own line sends that address to the other servers.`;
+        return `${address} is a local address on ${servers(sids)}, not the leader's address. Put the real address in server.${leader ?? "N"} in zoo.cfg on all servers, including the leader. In ZooKeeper 3.5.0 to 3.5.7 and in 3.6.0, a server that has 0.0.0.0 in its own line sends that address to the other servers.`;
       if (cause === "unreachable")
-        return `Open ${address === "" ? "the leader's quorum port (2888 by default)" : `${address} to ${servers(sids)} (firewall, security group)`}. Check that the leader and its followers have the same server line for the leader, and resolve the leader's host name to the same address.`;
+        return `${address === "" ? "Open the leader's quorum port (2888 by default)" : `Allow ${servers(sids)} to connect to ${address} (firewall, security group)`}. Check that the leader's server line is the same on the leader and its followers. The leader's host name must also resolve to the same address on all these servers.`;
       if (cause === "leader-older") return chooseSide(sids);
-      return "If the snapshot is large, raise initLimit. Check the leader for a slow disk, a slow network and long GC pauses. If only small packets get through (ping -M do -s 1472), correct the MTU.";
+      return "If the snapshot is large, raise initLimit. Check the leader for a slow disk, a slow network and long GC pauses. Test with ping -M do -s 1472 whether large packets get through. If only small packets do, correct the MTU of the network.";
     },
   },
   "follower-returns": {
     what: ({ sids, follower, count }) =>
-      `S${follower} joined leader S${sids[0]} ${count} times, and disconnected again.`,
+      `S${follower} joined leader S${sids[0]} ${count} times, and disconnected each time.`,
     effect: ({ follower }) => `Each time, S${follower} is unavailable until synchronization is complete.`,
     fix: ({ sids, follower, reason }) =>
       reason === undefined
         ? `Run diagnose again with the log of S${follower}. That log should show why S${follower} exits or disconnects.`
-        : `${reason === "" ? `Check the exceptions in the log of S${follower}.` : `S${follower} logged: ${reason}.`} Check the log of leader S${sids[0]} for the same times. If there is no error in the logs, look for a proxy or firewall between the two servers, and compare their versions.`,
+        : `${reason === "" ? `Check the exceptions in the log of S${follower}.` : `S${follower} logged: ${reason}.`} Check what leader S${sids[0]} logged at the same times. If there is no error in the logs, look for a proxy or firewall between the two servers, and compare their versions.`,
   },
   "follower-silent": {
     what: ({ sids, followers, hosts, ended, late, loading, mutual }) => {
@@ -153,7 +153,7 @@ export const messages: Messages<
     fix: ({ sids, followers, hosts, loading, mutual }) => {
       const whom = lostFollowers(followers, hosts, "that follower");
       if (loading)
-        return `Raise initLimit in zoo.cfg on all servers, because a large snapshot, a slow network or a slow disk needs more time. Restart S${sids[0]}, then the other servers, ${oneAtATime}.`;
+        return `Raise initLimit in zoo.cfg on all servers. Synchronization takes longer with a large snapshot, a slow network or a slow disk. Restart S${sids[0]}, then the other servers, ${oneAtATime}.`;
       if (mutual)
         return `Check the network between S${sids[0]} and ${whom} for packet loss, or a firewall or VPN that drops connections. You can also raise syncLimit.`;
       return followers.length + hosts.length > 1
@@ -163,7 +163,7 @@ export const messages: Messages<
   },
   "leader-lost": {
     what: ({ sids, leader, times: count, together }) =>
-      `${servers(sids)} lost the connection to ${leaderName(leader)} ${count} times${together ? ", each time at the same moment, so the leader itself probably failed" : ""}.`,
+      `${servers(sids)} lost the connection to ${leaderName(leader)} ${count} times${together ? ". They always lost the connection at the same moment, so the leader itself probably failed" : ""}.`,
     effect: () =>
       "Each time, no client is served until a new leader is elected. These logs contain only warnings, so they do not show the new leader.",
     fix: ({ leader, together }) =>
@@ -186,7 +186,7 @@ export const messages: Messages<
       if (deserted)
         return `${first(sids)} was elected leader, but ${late.length === 0 ? "no server" : `only ${servers(late)}`} connected as a follower. At the end of the election, ${servers(deserted.by)} voted for S${deserted.to} instead.`;
       const known = syncedText(synced);
-      return `${first(sids)} was elected${count === 1 ? "" : ` ${count} times`}, but no quorum synchronized within initLimit ticks${known === "" ? "" : `: ${known}`}.`;
+      return `${first(sids)} was elected${count === 1 ? "" : ` ${count} times`}, but too few followers synchronized within initLimit ticks${known === "" ? "" : `: ${known}`}.`;
     },
     effect: (finding) =>
       finding.deserted
@@ -194,9 +194,9 @@ export const messages: Messages<
         : `S${finding.sids[0]} steps down, and a new election begins${neededText(finding)}.`,
     fix: ({ sids, deaf, late, deserted }) =>
       deserted
-        ? "The next election resolves the problem. To shorten the wait, set initLimit only as high as a full synchronization needs (usually 10). From 3.6 on, you can also set the system property zookeeper.leader.maxTimeToWaitForEpoch=5000 (in ms)."
+        ? "The next election resolves the problem. To make that election start sooner, lower initLimit, but leave enough time for a full synchronization. Usually, initLimit=10 is enough. From 3.6 on, you can also set the system property zookeeper.leader.maxTimeToWaitForEpoch=5000 (in ms)."
         : deaf.length > 0
-          ? `First find out why S${sids[0]} receives no votes from ${servers(deaf)}. Without those votes, S${sids[0]} finds out too late that it was elected.`
+          ? `First find out why S${sids[0]} receives no votes from ${servers(deaf)}. Without those votes, S${sids[0]} learns too late that it was elected.`
           : late.length > 0
             ? `${servers(late)} connected, but did not finish synchronizing in time. Check for a large snapshot, a slow disk or a slow network, and raise initLimit if needed.`
             : "Check whether the quorum port is blocked, or a follower's disk is slow. If the snapshot is large, raise initLimit.",
@@ -210,7 +210,7 @@ export const messages: Messages<
       `S${finding.sids[0]} steps down, and no client is served until a new leader is elected${neededText(finding)}.`,
     fix: ({ late }) =>
       late
-        ? "The followers did not acknowledge writes within syncLimit ticks. Check their disks and their network."
-        : "Check the followers' logs for the reason: a shutdown, long GC pauses, network problems, or a syncLimit that is too small.",
+        ? "The followers did not acknowledge writes within syncLimit ticks. Check the followers' disks and the network."
+        : "Check the followers' logs to see why they disconnected. Possible reasons are a shutdown, long GC pauses, network problems, or a syncLimit that is too small.",
   },
 };

@@ -37,8 +37,8 @@ const syncedText = (synced: readonly number[] | null) => {
 };
 
 /**
- * Returns the sentence "A quorum needs N servers" in Chinese. Returns "" if at least N servers were synchronized,
- * because N must then come from an incomplete member list.
+ * Returns the sentence "A quorum needs N servers" in Chinese. Returns "" if N or more servers were synchronized. The
+ * leader had no quorum, so in that case N is wrong: it was calculated from an incomplete member list.
  */
 const neededText = ({ need, synced }: { readonly need: number; readonly synced: readonly number[] | null }) =>
   need > 1 && (synced?.length ?? 0) < need ? `；需要 ${need} 台` : "";
@@ -69,7 +69,7 @@ export const messages: Messages<
   | "quorum-lost"
 > = {
   "cannot-commit": {
-    what: ({ sids }) => `${all(sids)}是 Leader，却不能提交任何写入：它认为配置指定的是另一台服务器。`,
+    what: ({ sids }) => `${all(sids)}是 Leader，却不能提交任何写入：其配置指定了另一台服务器担任 Leader。`,
     effect: () => "客户端不能写入，也不能建立会话。",
     fix: ({ sids }) =>
       `等 ${servers(sids)} 自己的主机名能解析之后，重启 ${servers(sids)}；如果成员从不变化，设置 reconfigEnabled=false。`,
@@ -95,7 +95,7 @@ export const messages: Messages<
       if (cause === "no-address")
         return wildcard
           ? `在每台服务器自己的 zoo.cfg 里，把 server 行中的 0.0.0.0 改成真实地址（需要时加上 quorumListenOnAllIPs=true），然后逐台重启${oneAtATime}。`
-          : `3.6.0 在连接 Leader 之前先 ping 它：请升级到 3.6.1 或更高版本。在此之前放行 ping（ICMP），或用 -Dzookeeper.multiAddress.reachabilityCheckEnabled=false 启动。如果某个 zoo.cfg 中的 server.${leader ?? "N"} 是 0.0.0.0，请改成真实地址。`;
+          : `在 3.6.0 中，跟随者只有 ping 通 Leader 才会连接。请升级到 3.6.1 或更高版本。在此之前放行 ping（ICMP），或用 -Dzookeeper.multiAddress.reachabilityCheckEnabled=false 启动。如果某个 zoo.cfg 中的 server.${leader ?? "N"} 是 0.0.0.0，请改成真实地址。`;
       if (cause === "unresolved")
         return `在 ${servers(sids)} 上改正 zoo.cfg 中的 server.${leader ?? "N"}，或它在 /etc/hosts 或 DNS 中的记录。`;
       if (cause === "closed")

@@ -30,21 +30,21 @@ function describeRefusal({ problem, key, value, other }: FindingOf<"refused-sett
     case "needs":
       return key.endsWith("Address")
         ? [`${key} is set, but ${other} is not.`, `Set ${other}, or remove ${key}.`]
-        : [`${key} is true, but ${other} is not.`, `Set ${other}=true, or set ${key}=false.`];
+        : [`${key} is true, but ${other} is not true.`, `Set ${other}=true, or set ${key}=false.`];
     case "session-timeouts":
       return [
         `The minimum session timeout (${value} ms) is above the maximum (${other} ms).`,
-        "Lower minSessionTimeout or raise maxSessionTimeout. Their defaults are 2 and 20 ticks.",
+        "Lower minSessionTimeout or raise maxSessionTimeout. By default, the minimum is 2 ticks and the maximum is 20 ticks.",
       ];
     case "client-address":
       return [
         `${key} is ${value}, but the client ${key === "clientPort" ? "port" : "address"} in the server's own server line is ${other}.`,
-        "Use the same client address and port in the settings and in the server line, or remove the part after the semicolon from the server lines.",
+        "Make clientPort and clientPortAddress match the part after the semicolon in the server line. Or remove that part from the server lines.",
       ];
     case "no-voter":
       return [
         "The configuration has no voting server.",
-        "Add a server line without :observer for each voting server. For a standalone server, remove the server lines and standaloneEnabled=false.",
+        "Add a server line without :observer for each voting server. For a standalone server, remove the server lines, and remove the setting standaloneEnabled=false.",
       ];
     case "one-voter":
       return [
@@ -65,7 +65,7 @@ function describeRefusal({ problem, key, value, other }: FindingOf<"refused-sett
       return [
         "dataDir is not set.",
         "Set dataDir to the folder that contains the server's myid file.",
-        "If the input contains the whole configuration file, the server does not start.",
+        "The server does not start, unless dataDir is set in a part of the configuration that is missing from the input.",
       ];
   }
 }
@@ -86,7 +86,7 @@ export const messages: Messages<
   "bad-server-line": {
     what: ({ key, value, keys }) =>
       keys.length > 1
-        ? `ZooKeeper cannot parse the lines of ${list(keys)}. The first is ${key}=${value}.`
+        ? `ZooKeeper cannot parse the lines of ${list(keys)}. The first of these lines is ${key}=${value}.`
         : `ZooKeeper cannot parse the line ${key}=${value}.`,
     effect: () => "The server does not start.",
     fix: ({ value, bare }) =>
@@ -109,7 +109,7 @@ export const messages: Messages<
     fix: ({ id, times, free, alone }) => {
       const correction =
         free !== undefined
-          ? `On all servers, change the ${free > id ? "second" : "first"} of these lines to server.${free}. Write ${free} into the myid file of the server that the changed line names.`
+          ? `On all servers, change the ${free > id ? "second" : "first"} of these lines to server.${free}. On the host in that line, write ${free} into the myid file.`
           : `Give each server its own id (server.1, server.2${times > 2 ? ", server.3" : ""}, …), and use the same lines on all servers. Write each server's id into its myid file.`;
       return alone ? joinIfUsed(correction) : correction;
     },
@@ -117,19 +117,19 @@ export const messages: Messages<
   "line-ends": {
     what: () => "zoo.cfg has Windows line endings (CRLF).",
     effect: () =>
-      "The server reads the file correctly, but on Linux, zkServer.sh status fails although the server is running. Up to version 3.5.2, zkServer.sh stop fails too.",
+      "The server reads zoo.cfg correctly. On Linux, however, zkServer.sh status fails even while the server is running. Up to version 3.5.2, zkServer.sh stop fails too.",
     fix: () => "Convert the line endings (sed -i 's/\\r$//' zoo.cfg), and run zkServer.sh status again.",
   },
   "long-limit": {
     what: ({ key, ticks, ms, keys }) =>
-      `${list(keys)} ${pluralForm(keys, "is", "are")} measured in ticks, not in milliseconds: ${key}=${ticks} is ${duration(ms)}.`,
+      `${list(keys)} ${pluralForm(keys, "is", "are")} measured in ticks, not in milliseconds: ${key}=${ticks} means ${duration(ms)}.`,
     effect: () =>
-      "If a server hangs or stops responding, the other servers may wait for that whole time before they react.",
+      "If a server hangs or stops responding, the other servers may wait until this long limit expires before they react.",
     fix: ({ keys }) =>
       `Set ${list(keys.map((key) => `${key}=${usualValues[key]}`))} on all servers. A large data set may need a higher initLimit.`,
   },
   "misplaced-line": {
-    what: ({ keys }) => `${list(keys)} ${pluralForm(keys, "is", "are")} in the same file as dynamicConfigFile.`,
+    what: ({ keys }) => `${list(keys)} ${pluralForm(keys, "is", "are")} in a file that also sets dynamicConfigFile.`,
     effect: () => "The server does not start. With dynamicConfigFile, only the dynamic file may list members.",
     fix: ({ keys }) => `Move ${list(keys)} to the dynamic file, or remove dynamicConfigFile.`,
   },
@@ -155,8 +155,9 @@ export const messages: Messages<
         return comment
           ? `ZooKeeper reads the comments after ${list(keys)} as part of the values.`
           : `ZooKeeper cannot use the values of ${list(keys)} as written. For example, ${key} is "${read}".`;
-      const is = { path: "", text: "", number: ", which is not a number", switch: ", which is not true or false" };
-      return `ZooKeeper reads ${key} as "${read}"${is[want]}.`;
+      if (want === "number") return `ZooKeeper reads ${key} as "${read}", which is not a number.`;
+      if (want === "switch") return `ZooKeeper reads ${key} as "${read}", which is not true or false.`;
+      return `ZooKeeper reads ${key} as "${read}".`;
     },
     effect: ({ want, readAsFalse, keys }) =>
       readAsFalse
@@ -164,7 +165,7 @@ export const messages: Messages<
         : want === "switch" && !keys.some((key) => /^(?:standalone|reconfig)Enabled$/.test(key))
           ? "From ZooKeeper 3.7, the server does not start. Older versions treat the value as false."
           : want === "path"
-            ? "The server uses a different path than intended, so it does not find the files in the intended folder."
+            ? "The server uses the wrong path, so it does not find the files in the folder that you meant."
             : want === "port"
               ? "From ZooKeeper 3.5, the whitespace is read as part of the port, and the server does not start."
               : "The server does not start.",
@@ -178,7 +179,7 @@ export const messages: Messages<
             : want === "path"
               ? "Write the path without quotes. Use / or \\\\ instead of a single backslash."
               : expandExponent(read)
-                ? `Write the number in full: ${expandExponent(read)}. In Helm values, put large numbers in quotes, or Helm converts them to exponent notation.`
+                ? `Write the number in full: ${expandExponent(read)}. In Helm values, put large numbers in quotes. Otherwise Helm converts large numbers to exponent notation.`
                 : "Write only the value, without a unit or quotes.",
   },
   "refused-setting": {
@@ -191,8 +192,8 @@ export const messages: Messages<
       `tickTime is ${tickMs} ms on ${sids.length === 0 ? "one server" : servers(sids)}, but ${otherTickMs} ms on another server.`,
     effect: ({ severity, timeoutMs, otherTickMs }) =>
       severity === "error"
-        ? `A follower with the shorter tick waits only ${timeoutMs} ms for the leader. A leader with the longer tick pings every ${otherTickMs / 2} ms, so that follower keeps disconnecting.`
-        : "Timeouts differ between servers, and the default limits for session timeouts do too.",
+        ? `A follower with the shorter tickTime waits only ${timeoutMs} ms for a ping from the leader. A leader with the longer tickTime sends a ping only every ${otherTickMs / 2} ms. The follower therefore keeps disconnecting.`
+        : "The servers use different timeouts. Their default minimum and maximum session timeouts also differ.",
     fix: ({ otherTickMs }) => `Use the same tickTime on all servers, such as tickTime=${otherTickMs}.`,
   },
   "setting-missing": {

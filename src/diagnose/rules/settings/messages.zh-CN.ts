@@ -39,7 +39,7 @@ function describeRefusal({ problem, key, value, other }: FindingOf<"refused-sett
     case "client-address":
       return [
         `${key} 是 ${value}，但本机 server 行中的客户端${key === "clientPort" ? "端口" : "地址"}是 ${other}。`,
-        "两处使用相同的客户端地址和端口，或删除 server 行中分号及其后的部分。",
+        "让 clientPort 和 clientPortAddress 与 server 行中分号后的部分一致，或删除 server 行中分号及其后的部分。",
       ];
     case "no-voter":
       return [
@@ -65,7 +65,7 @@ function describeRefusal({ problem, key, value, other }: FindingOf<"refused-sett
       return [
         "没有设置 dataDir。",
         "把 dataDir 设为存放该服务器 myid 文件的目录。",
-        "如果这是完整的配置文件，服务器无法启动。",
+        "服务器无法启动，除非输入中没有包含的那部分配置设置了 dataDir。",
       ];
   }
 }

@@ -28,7 +28,7 @@ function describeChange({ unread, listed, image }: StandAlone): string {
   if (unread?.why === "elsewhere")
     return `Write the server lines into ${unread.read}, or make the start command use ${unread.file}.`;
   if (unread)
-    return `The image writes ${unread.read} only if that file is missing. Copy the existing file to a safe place, then remove the original from the volume or mount.`;
+    return `The image writes ${unread.read} only if that file is missing. Copy the existing file to a safe place. Then remove the original file from the volume or mount.`;
   const hosts = hostsIn(listed);
   if (image?.list)
     return `Give each container its own ${image.id} (1, 2, …), and give all containers the same ${image.list}${hosts.length > 0 ? `: ${listFor(image.id, hosts)}` : ""}.`;
@@ -44,10 +44,10 @@ const standAlone: Messages["stand-alone"] = {
     const runs = all.length > 1 ? `${who} each run standalone` : `${who} runs standalone`;
     if (listed) return `${runs}, although clients are configured to use ${list(listed)}.`;
     if (unread?.why === "elsewhere")
-      return `${runs}: the configuration in use is ${unread.read}, but the server lines are in ${unread.file}.`;
+      return `${runs}. The configuration in use is ${unread.read}, but the server lines are in ${unread.file}.`;
     if (unread?.why === "later") return `${runs}: ${unread.read} had no server lines at startup.`;
     if (unread)
-      return `${runs}: the configuration in use is ${unread.read}, and the server list that is set in ${unread.file} is missing from that configuration.`;
+      return `${runs}. The configuration in use is ${unread.read}, which does not contain the server list that is set in ${unread.file}.`;
     return `${runs}: there are no server lines in ${all.length > 1 ? "their" : "its"} configuration.`;
   },
   effect: ({ meant, sids, hosts }) => {
@@ -62,7 +62,7 @@ const standAlone: Messages["stand-alone"] = {
     const change = describeChange(finding);
     if (sids.length + hosts.length > 1) return joinServers(change);
     // Offer procedure A first, because it keeps the other servers running if they are already an ensemble.
-    return `If the other servers are already an ensemble with the data that you want, use procedure A. Otherwise use B.\nA: ${resyncFromLeader(sids, { hosts, change })}\nB: ${joinServers(change)}`;
+    return `If the other servers are already an ensemble with the data that you want, use procedure A. Otherwise use procedure B.\nA: ${resyncFromLeader(sids, { hosts, change })}\nB: ${joinServers(change)}`;
   },
 };
 
@@ -70,38 +70,39 @@ const settingFixes: Readonly<Record<SettingProblem, string>> = {
   "client-port":
     "Versions before 3.5 do not accept a client port at the end of a server line. Remove ;2181 and set clientPort, or upgrade.",
   "no-file":
-    "Create the file (for example, run cp zoo_sample.cfg zoo.cfg in conf), or start the server with the path of an existing file. In a container, check whether a folder or an old volume that is mounted over conf hides the image's files. If so, remove that mount, or put the file into the mounted folder.",
+    "Create the file (for example, run cp zoo_sample.cfg zoo.cfg in conf), or start the server with the path of an existing file. In a container, check whether a folder or an old volume is mounted over conf. Such a mount hides the image's files. Remove that mount, or put the file into the mounted folder.",
   template:
     "A template variable was not substituted. Look for the reason in the preceding log lines, and correct zoo.cfg.",
   port: "Remove whatever follows the port number in the line that the error names. Even a trailing space causes this error.",
   line: "Write one server.N=host:2888:3888 line per server. Use the same lines on all servers.",
   number:
-    "Find the line in zoo.cfg that has the value from the error, and keep only the number: no unit, bracket or trailing comment. If a start script generates zoo.cfg from container variables, correct the variable.",
+    "Find the line in zoo.cfg that has the value from the error. Keep only the number, and remove any unit, bracket or trailing comment. If a start script generates zoo.cfg from container variables, correct the variable.",
   addresses:
     "Use only one address in each server line, or start all servers with the JVM option -Dzookeeper.multiAddress.enabled=true (all must run 3.6 or later).",
   class:
-    "Add the jar with the missing class to the lib folder (the full release includes the jar), or remove the setting that names the class from zoo.cfg.",
+    "Add the jar with the missing class to the lib folder. The full ZooKeeper release includes that jar. Or, in zoo.cfg, remove the setting that names the class.",
   folder: `Docker creates a folder if the file to be mounted does not exist on the host.${numberSteps([
     "On the host, remove that empty folder (rmdir).",
     "Write the configuration file at the same path.",
     "Create the container again.",
   ])}`,
   unreadable:
-    "Let the user that runs ZooKeeper read the file that the error names (chown or chmod; with SELinux, add :z to the volume option).",
+    "Give the user that runs ZooKeeper read access to the file in the error (chown or chmod). With SELinux, add :z to the volume option.",
   "service-link":
-    "Kubernetes sets variables for each Service, and one of them has the same name as a ZooKeeper setting. Set enableServiceLinks: false for the pods, or rename the Service.",
+    "Kubernetes sets environment variables for each Service. One of these variables has the same name as a ZooKeeper setting. Set enableServiceLinks: false for the pods, or rename the Service.",
   dynamic: "Move the server lines to the file that dynamicConfigFile names, or remove dynamicConfigFile from zoo.cfg.",
-  voters: "Observers do not vote. Add server lines without :observer, preferably three, on all servers.",
+  voters:
+    "Observers do not vote, so the ensemble needs voting servers, preferably three. On all servers, add a server line without :observer for each voting server.",
   nobody:
-    "The member list is empty. Copy the server lines from a running server into the file that dynamicConfigFile names (zoo.cfg.dynamic). If a Kubernetes operator manages the servers, copy that file to a safe place and then remove the original: the operator's script writes a new one.",
+    "The member list is empty. Copy the server lines from a running server into the file that dynamicConfigFile names (zoo.cfg.dynamic). If a Kubernetes operator manages the servers, copy that file to a safe place and then remove the original. The operator's script then writes a new file.",
   other: "Correct zoo.cfg, then start the server again.",
 };
 
 /** Returns the fix for a start command that does not match the image. */
 function imageMismatchFix({ image, path }: { readonly image: string; readonly path: string }): string {
-  const missing = `The image${image === "" ? "" : ` (${image})`} has no ZooKeeper ${path === "" ? "where the start script looks" : `at ${path}`}`;
-  const since = path.includes("apache-zookeeper") ? ", which is the folder in images from 3.5.5 on" : "";
-  return `${missing}${since}. Use the image tag that comes with the chart or script, or a chart that matches the image. Also check that no volume is mounted over that folder.`;
+  const missing = `The image${image === "" ? "" : ` (${image})`} has no ZooKeeper ${path === "" ? "in the folder that the start script uses" : `at ${path}`}.`;
+  const since = path.includes("apache-zookeeper") ? " Only images of version 3.5.5 or later use that folder." : "";
+  return `${missing}${since} Use the image tag that comes with the Helm chart or start script, or use a chart that matches the image. Also check that no volume is mounted over that folder.`;
 }
 
 type CannotBind = FindingOf<"cannot-bind">;
@@ -123,8 +124,8 @@ const cannotBind: Messages["cannot-bind"] = {
     if (loner) return `${first(sids)} cannot listen on its client port: a standalone server holds that port.`;
     if (swapped)
       return sids.length === 1
-        ? `${first(sids)} has the id of another server, and cannot listen on the address in that server's line.`
-        : `${Servers(sids)} have the ids of other servers, and cannot listen on the addresses in those servers' lines.`;
+        ? `${first(sids)} has the id of another server. The address for that id is not a local address, so the server cannot listen on that address.`
+        : `${Servers(sids)} have the ids of other servers. The addresses for those ids are not local addresses, so the servers cannot listen on those addresses.`;
     if (why === "foreign" && sids.length > 1)
       return `${Servers(sids)} cannot listen on their ${portPurposes[port]}s: the addresses in their server lines${address === "" ? "" : `, such as ${address},`} are not local addresses.`;
     if (why === "unresolved")
@@ -144,19 +145,19 @@ const cannotBind: Messages["cannot-bind"] = {
     if (serves) return "The second process exits. The first process keeps running.";
     if (port === "election") return `${subject(sids)} cannot take part in elections, and may exit.`;
     if (port !== "quorum") return doesNotStart;
-    return `${subject(sids)} cannot lead if elected: no follower can connect, so another election starts.`;
+    return `${subject(sids)} can be elected leader, but no follower can connect. Another election then starts.`;
   },
   fix: (finding) => {
     const { sids, port, address, why, loner, swapped, serves, unset, services, apart } = finding;
     const name = nameServers(sids);
     if (loner) return replaceStandalone(sids, loner);
     if (services)
-      return `Use the service names in ${services.list}: ${listFor(services.id, services.names)}. Containers from one compose file reach each other by these names, and cannot listen on the host's address.`;
+      return `Use the service names in ${services.list}: ${listFor(services.id, services.names)}. Containers from one compose file reach each other by these names. A container cannot listen on the host's address.`;
     if (apart)
       return `A container cannot listen on the host's address. In ${apart.list} of each container, write 0.0.0.0 for the container's own entry (0.0.0.0:2888:3888), and keep the other entries. Or use the host network (network_mode: host, --network host).`;
     if (unset)
       return `${unset} is not set, so every container has id 1.${numberSteps([
-        `Set the id of each container to the N of its own server.N line (-e ${unset}=N).`,
+        `Set the id of each container to the number N in its own server.N line (-e ${unset}=N).`,
         "Recreate the containers, keeping the data volumes.",
       ])}`;
     if (serves) return `Use zkServer.sh restart, or the service manager, to ${restart(sids)}.`;
@@ -168,26 +169,26 @@ const cannotBind: Messages["cannot-bind"] = {
         ],
       )}`;
     if (why === "foreign" && sids.length > 1)
-      return "In containers or behind NAT, set quorumListenOnAllIPs=true. If the addresses in the server lines are the hosts' real addresses, the myid files are mixed up. Each myid file must contain the N of its own host's server.N line.";
+      return "In containers or behind NAT, set quorumListenOnAllIPs=true. If the addresses in the server lines are the hosts' real addresses, the myid files are mixed up. Each myid file must contain the number N from the server.N line of its own host.";
     if (why === "unresolved")
-      return `A server resolves its own name only at startup. Once the ${verb(sids, "name resolves", "names resolve")}, ${restart(sids)}. To prevent this problem, set quorumListenOnAllIPs=true, or upgrade to 3.8.4, 3.9.2 or later.${isOfPod(address) ? " If the name never resolves, check whether the cluster uses another domain (see the search line in /etc/resolv.conf of any pod). If so, set clusterDomain for ZooKeeper too (zookeeper.clusterDomain in a parent chart)." : ""}`;
+      return `A server resolves its own name only at startup. Once the ${verb(sids, "name resolves", "names resolve")}, ${restart(sids)}. To prevent this problem, set quorumListenOnAllIPs=true, or upgrade to 3.8.4, 3.9.2 or later.${isOfPod(address) ? " If the name never resolves, check whether the Kubernetes cluster uses another domain. The search line in /etc/resolv.conf of any pod shows the domain. If the domain differs, set clusterDomain for ZooKeeper too. In a parent Helm chart, that setting is zookeeper.clusterDomain." : ""}`;
     if (why === "family")
       return "Remove -Djava.net.preferIPv4Stack=true from the JVM options, or use IPv4 names or addresses in the server lines.";
     if (why === "denied" && rootPort(address) !== undefined)
-      return `Only root may use ports below 1024. Set ${portSettings[port]} in zoo.cfg, or any port from 1024 up, then start ${name} again.`;
+      return `Only root may use ports below 1024. Set ${portSettings[port]} in zoo.cfg, or choose any other port from 1024 up. Then start ${name} again.`;
     if (why === "denied")
-      return "Use another port, or allow ZooKeeper to use this port. Only root may use ports below 1024. SELinux may deny other ports (check with ausearch -m avc -ts recent, allow with semanage port), and Windows reserves some ports (netsh interface ipv4 show excludedportrange protocol=tcp).";
+      return "Use another port, or allow ZooKeeper to use this port. Only root may use ports below 1024. SELinux may deny other ports: check with ausearch -m avc -ts recent, and allow the port with semanage port. Windows reserves some ports, which netsh interface ipv4 show excludedportrange protocol=tcp lists.";
     if (port === "admin")
       return "Set admin.serverPort in zoo.cfg to a different port (the default is 8080), or set admin.enableServer=false.";
     if (port === "metrics") return "Set metricsProvider.httpPort in zoo.cfg to a different port (the default is 7000).";
     if (port === "client")
       return numberSteps([
-        "Find the process that uses the port (ss -ltnp). It may be a running ZooKeeper, or the one that HBase starts (HQuorumPeer in jps; HBASE_MANAGES_ZK=false turns that off).",
+        "Find the process that uses the port (ss -ltnp). It may be a ZooKeeper server that is already running. HBase also starts its own ZooKeeper, which jps lists as HQuorumPeer. To prevent that, set HBASE_MANAGES_ZK=false.",
         "Stop that process, or set clientPort to a different port.",
         `Start ${name} again.`,
       ]);
     if (why === "other")
-      return `A server does not reopen the port by itself, so ${restart(sids)}. If the problem returns, fix the problem that the exception names. If there is no exception and sslQuorum=true is set, check that the Netty jars are installed.`;
+      return `A server does not reopen the port by itself, so ${restart(sids)}. If the port closes again, fix the problem that the exception names. If there is no exception and sslQuorum=true is set, check that the Netty jars are installed.`;
     return why === "in-use"
       ? numberSteps([
           "Find the process that uses the port (ss -ltnp). It may be another server on that host, or a server with the same id.",
@@ -214,7 +215,7 @@ export const messages: Messages<
     fix: ({ sids, problem, program, reason, unfit }) => {
       if (unfit) return imageMismatchFix(unfit);
       if (!program) return abortFixes[problem];
-      return `Process ${/\d+/.exec(reason)?.[0]} is ${program}, not ZooKeeper, so leave that process running.${numberSteps(
+      return `Process ${/\d+/.exec(reason)?.[0]} is the program "${program}", not ZooKeeper, so leave that process running.${numberSteps(
         ["Remove zookeeper_server.pid from dataDir. Keep all other files.", `Start ${nameServers(sids)} again.`],
       )}`;
     },
@@ -237,13 +238,13 @@ export const messages: Messages<
     effect: () => "The server cannot open TLS connections, so it fails to start or cannot talk to the other servers.",
     fix: ({ reason }) =>
       /trustAnchors/.test(reason)
-        ? `The trust store has no certificate that Java trusts. This happens with a store from openssl pkcs12 -nokeys.${numberSteps(
+        ? `The trust store has no certificate that Java trusts. This happens if the store was created with openssl pkcs12 -nokeys.${numberSteps(
             [
               "On each server, import your CA certificate: keytool -importcert -alias ca -file ca.crt -keystore TRUSTSTORE.",
               `Restart the servers ${oneAtATime}.`,
             ],
           )}`
-        : "Check the path, password and type of ssl.quorum.keyStore and ssl.quorum.trustStore (ssl.keyStore for clients). Check that the user that runs ZooKeeper can read the files.",
+        : "Check the path, password and type of ssl.quorum.keyStore and ssl.quorum.trustStore. For client connections, check ssl.keyStore. The user that runs ZooKeeper must be able to read these files.",
   },
   "no-client-port": {
     what: ({ sids }) =>
@@ -257,14 +258,14 @@ export const messages: Messages<
   "not-started": {
     what: ({ why, script }) =>
       ({
-        usage: `No server was started: ${script} only printed its usage.`,
-        path: `No server was started: Windows cannot run the program that ${script} calls, which is usually java.`,
+        usage: `No server was started: ${script} only printed its usage message.`,
+        path: `No server was started: Windows cannot run a program that ${script} calls. That program is usually java.`,
         unknown: `No server was started: the shell cannot find ${script}.`,
       })[why],
-    effect: () => "That command started no process, so there is no server log from it.",
+    effect: () => "That command started no process, so no server log was written.",
     fix: ({ why, script, call }) =>
       why === "path"
-        ? "Check the output of echo %JAVA_HOME%. It must be the path of a JDK, without quotes, a trailing space or \\bin. Open a new terminal window after you change JAVA_HOME."
+        ? "Check the output of echo %JAVA_HOME%. JAVA_HOME must be the path of a JDK. The path must have no quotes, and must not end with a space or with \\bin. Open a new terminal window after you change JAVA_HOME."
         : why === "unknown"
           ? `Change to the script's folder (bin, or bin\\windows for Kafka), and run .\\${script}.`
           : `Add the action to the command: ${call}.`,
@@ -272,9 +273,9 @@ export const messages: Messages<
   "stand-alone": standAlone,
   "start-unfinished": {
     what: ({ sids, since }) =>
-      `${first(sids)} probably did not finish starting: its log shows a start at ${timeOf(since)}, but no election afterwards, although the logs of the other servers continue.`,
+      `${first(sids)} probably did not finish starting. Its log shows a start at ${timeOf(since)}, but no election afterwards. The logs of the other servers continue after that time.`,
     effect: () => "The server cannot vote until it has started.",
     fix: ({ sids }) =>
-      `Check whether the process of ${nameServers(sids)} is running. If the process is not running, look for the reason in the console output (zookeeper.out, docker logs or journalctl). If the process is running, the server may still be loading its data, or waiting for a disk or DNS (jstack PID).`,
+      `Check whether the process of ${nameServers(sids)} is running. If the process is not running, look for the reason in the console output (zookeeper.out, docker logs or journalctl). If the process is running, the server may still be loading its data, or waiting for a disk or DNS. Run jstack PID to see what the server is doing.`,
   },
 };

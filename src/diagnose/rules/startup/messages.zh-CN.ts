@@ -147,7 +147,7 @@ export const messages: Messages<
       if (swapped)
         return `如果是磁盘挂到了别的主机上，把磁盘各自换回来。否则：${numberSteps([`在${nameServers(sids)}的主机上，把本机地址所在 server 行的编号写入 myid 文件。`, `重启${nameServers(sids).trimEnd()}。`])}`;
       if (why === "foreign" && sids.length > 1)
-        return "设置 quorumListenOnAllIPs=true（容器中、NAT 之后都需要）。如果这些地址各在一台主机上，就是 myid 文件弄混了：每台的编号必须是自己地址所在的那一行。";
+        return "设置 quorumListenOnAllIPs=true（容器中、NAT 之后都需要）。如果这些地址各在一台主机上，就是 myid 文件弄混了：每台的 myid 必须是本机地址所在 server.N 行的编号 N。";
       if (why === "unresolved")
         return `等名字能解析之后，${restart(sids)}：服务器一直沿用启动时的结果。设置 quorumListenOnAllIPs=true，或使用 3.8.4、3.9.2 及以后的版本，可以避免。${isOfPod(address) ? "如果名字一直无法解析，就是这个 Kubernetes 的域名与其中的不同（见任一 Pod 的 /etc/resolv.conf 中的 search）：给 ZooKeeper 也设置 clusterDomain（包含它的 chart 中是 zookeeper.clusterDomain）。" : ""}`;
       if (why === "family")

@@ -19,7 +19,7 @@ const roles: Readonly<Record<string, string>> = {
 function notServingFix(name: string, restartedAt: string | undefined): string {
   return restartedAt === undefined
     ? `These lines do not show the cause. Check whether ${name} has a leader (echo srvr | nc HOST 2181), and provide the logs of the other servers.`
-    : `At ${timeOf(restartedAt)}, ${name} restarted without logging an error. Check whether the process was killed, for example for lack of memory (dmesg), and whether a large snapshot makes the start slow. Provide the logs of the other servers.`;
+    : `At ${timeOf(restartedAt)}, ${name} restarted without logging an error. Check whether the process was killed, for example for lack of memory (dmesg). Also check whether a large snapshot makes startup slow. Provide the logs of the other servers.`;
 }
 
 export const messages: Messages<
@@ -44,11 +44,11 @@ export const messages: Messages<
           if (mute) return `${who} is the leader, and does not serve clients (leaderServes=no)`;
           return `${who} ${mode === "follower" && leader !== null ? `follows S${leader}` : (roles[mode] ?? mode)}${zxid === null ? "" : ` (zxid ${zxid})`}`;
         });
-      const run = `${list(alive)} ${pluralForm(alive, "is", "are")} running (imok), which does not show whether there is a leader`;
+      const run = `${list(alive)} ${pluralForm(alive, "is", "are")} running (imok), but that answer does not show whether there is a leader`;
       const parts = [...(told.length > 0 ? [list(told)] : []), ...(alive.length > 0 ? [run] : [])];
       return `According to the status output, ${parts.join("; ")}.`;
     },
-    effect: () => "The status output shows only the moment of the query.",
+    effect: () => "The status output shows only the state at the moment of the query.",
     fix: () => "To see what happened earlier, provide the logs of all servers.",
   },
   "command-blocked": {
@@ -95,8 +95,8 @@ export const messages: Messages<
       blocked && sids.length > 0
         ? noRouteHint(sids)
         : left
-          ? `Start ${servers(sids)}. If a server exits immediately, look for the reason at the end of its log. Do not change the server lines: the stopped servers may have newer data.`
-          : "On that host, check that the process is running and which ports zoo.cfg sets. Then read the end of the server's log.",
+          ? `Start ${servers(sids)}. If a server exits immediately, look for the reason at the end of its log. Do not change the server lines, because the stopped servers may have newer data than the running servers.`
+          : "On that host, check that ZooKeeper is running. Check which ports are set in zoo.cfg. Then read the end of the server's log.",
   },
   "not-ready": {
     what: ({ sids, hosts }) => {
@@ -115,14 +115,14 @@ export const messages: Messages<
       const isOne = all.length < 2;
       return isUp
         ? `${who} ${isOne ? "reports that it is" : "report that they are"} not serving requests.`
-        : `${who} ${isOne ? "is" : "are"} not serving, or not running: zkServer.sh gets no status.`;
+        : `${who} ${isOne ? "is" : "are"} either not serving or not running: zkServer.sh gets no status.`;
     },
     effect: () => "Clients cannot use a server that is not serving.",
     fix: ({ isUp, sids, first, restartedAt }) =>
       first
         ? notServingFix(nameServers(sids), restartedAt)
         : isUp
-          ? `Check the log of ${nameServers(sids)}. A server reports that it is not serving if it has no leader, is still starting, or leads with leaderServes=no.`
+          ? `Check the log of ${nameServers(sids)}. A server reports that it is not serving while it has no leader or is still starting. A leader with leaderServes=no reports the same.`
           : numberSteps([
               `On ${nameServers(sids)}, check whether jps lists QuorumPeerMain.`,
               "If jps lists QuorumPeerMain, the server probably has no leader. Check that more than half of the servers are running and can reach each other.",
@@ -133,7 +133,7 @@ export const messages: Messages<
     what: ({ sids, ports }) =>
       ports.includes("client")
         ? `${Servers(sids)} ${verb(sids, "logs", "log")} a NullPointerException for each client connection while there is no leader.`
-        : `A program connects to the ${list(ports)} ${pluralForm(ports, "port", "ports")} of ${servers(sids)} and disconnects without sending data. This is probably a health check, a load balancer, monitoring or a port scanner.`,
+        : `A program connects to the ${list(ports)} ${pluralForm(ports, "port", "ports")} of ${servers(sids)} and disconnects without sending data. The program is probably a health check, a load balancer, a monitoring tool or a port scanner.`,
     effect: ({ sids, ports }) =>
       ports.includes("client")
         ? "Each of these connections hangs, so a health check on the client port fails until there is a leader."

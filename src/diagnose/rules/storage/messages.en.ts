@@ -27,8 +27,8 @@ import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
 
 const databaseProblems: Record<DatabaseProblem, string> = {
-  "current-epoch": "its currentEpoch file is older than the data",
-  "accepted-epoch": "its acceptedEpoch file is older than its currentEpoch",
+  "current-epoch": "the epoch in its currentEpoch file is older than the data",
+  "accepted-epoch": "the epoch in its acceptedEpoch file is older than the epoch in its currentEpoch file",
   "no-snapshot": "there are transaction logs but no snapshot",
   "cut-short": "a data file is empty, truncated or damaged (a full disk can cause this)",
   "too-long": "a transaction is longer than jute.maxbuffer",
@@ -44,7 +44,7 @@ const databaseProblems: Record<DatabaseProblem, string> = {
   other: "the files cannot be read",
 };
 
-/** The database problems whose heading also quotes the exception. */
+/** For these database problems, the heading of the finding also quotes the exception. */
 const quotesException: ReadonlySet<DatabaseProblem> = new Set(["other", "log", "snapshot", "inconsistent", "gap"]);
 
 /** Returns the fix for a standalone server, which has no peer to copy data from. */
@@ -55,7 +55,7 @@ const standaloneDatabaseFix = (sids: readonly number[], problem: DatabaseProblem
 };
 
 const trustEmptySnapshotFix = (sids: readonly number[]) =>
-  `If ${nameServers(sids)} was upgraded from 3.4, set snapshot.trust.empty=true (available from 3.5.6), start ${nameServers(sids)}, and skip the steps below. Keep that setting until version-2 has a snapshot.* file: before 3.5.10, 3.6.4 and 3.7.0, a follower may not write a snapshot at startup.`;
+  `If ${nameServers(sids)} was upgraded from 3.4, set snapshot.trust.empty=true (available from 3.5.6). Then start ${nameServers(sids)}, and skip the steps below. Keep that setting until version-2 has a snapshot.* file. In releases before 3.5.10, 3.6.4 and 3.7.0, a follower does not always write a snapshot at startup.`;
 
 const diskProblems: Record<Exclude<DiskProblem, "broken">, string> = {
   full: "its disk is full",
@@ -79,22 +79,22 @@ function diskFix({ sids, problem, reason }: FindingOf<"disk-failed">): string {
         `Start ${name}.`,
       ]);
     case "sealed":
-      return "A mounted ConfigMap is read-only. With readOnlyRootFilesystem, the container's own files are read-only too. Mount a writable volume (emptyDir) at the path in the error, or remove the step that writes there.";
+      return "A mounted ConfigMap is read-only. With readOnlyRootFilesystem, the container's own files are read-only too. Mount a writable volume (emptyDir) at the path in the error, or remove the startup step that writes to that path.";
     case "denied":
       if (/zookeeper\S*\.(?:out|log)\b/.test(reason))
         return `Set ZOO_LOG_DIR to a folder that is writable for the ZooKeeper user, then start ${name}.`;
       return /\.cfg\b|\/conf\//.test(reason)
-        ? `Let the user that runs ZooKeeper write to the file in the error and to its folder (chown), or mount a writable volume there. Then start ${name}.`
+        ? `Give the user that runs ZooKeeper write access to the file in the error, and to its folder (chown). Or mount a writable volume at that folder. Then start ${name}.`
         : `Make the user that runs ZooKeeper the owner of dataDir and dataLogDir (chown, or fsGroup in Kubernetes), then start ${name}.`;
     case "unreadable":
-      return `If ZooKeeper was once started as root, there can be files that only root may read. Do not remove any data.${numberSteps(
+      return `If ZooKeeper was once started as root, some files may be readable only by root. Do not remove any data.${numberSteps(
         [
           "Make the user that runs ZooKeeper the owner of everything in dataDir and dataLogDir (chown -R).",
           `Start ${name} as that user.`,
         ],
       )}`;
     case "gone":
-      return `Find out what removed the folder. For example, the system cleans up /tmp. ${resyncFromLeader(sids, { change: "Set dataDir (and dataLogDir) to a new, empty folder that is not cleaned up, and write the myid file into dataDir." })}`;
+      return `Find out what removed the folder. For example, the operating system removes old files from /tmp. ${resyncFromLeader(sids, { change: "Set dataDir (and dataLogDir) to a new, empty folder that is not cleaned up, and write the myid file into dataDir." })}`;
     case "relative":
       return "A relative path depends on the folder from which the server is started. Set dataDir (and dataLogDir) to an absolute path, such as /var/lib/zookeeper. The user that runs ZooKeeper must own that folder.";
     case "broken":
@@ -111,13 +111,13 @@ export const messages: Messages<"database" | "disk-failed" | "disk-full" | "no-d
           : `${first(sids)} cannot load its data: ${databaseProblems[problem]}${quotesException.has(problem) && reason !== "" ? ` (${reason})` : ""}.`,
       effect: ({ problem }) =>
         problem === "epoch-large"
-          ? "The server starts, but the next epoch number is too large for a zxid. If this server takes part in electing a leader, no server can follow that leader."
+          ? "The server starts, but the next epoch number is too large for a zxid. If this server helps to elect a leader, no server can follow the elected leader."
           : "The server does not start.",
       fix: ({ sids, problem, leader, empty, alone }) => {
         const name = nameServers(sids);
         if (empty) return removeEmptyLogs(sids, empty);
         if (problem === "too-long")
-          return `Start ${name} with the system property jute.maxbuffer set to more than the length in the error (in SERVER_JVMFLAGS). Then set the same value on all servers.`;
+          return `In SERVER_JVMFLAGS, set the system property jute.maxbuffer to more than the length in the error, and start ${name}. Then set the same value on all servers.`;
         if (problem === "newer")
           return `Start ${name} with the ZooKeeper version that wrote the data. Older versions cannot read the transactions in those files.`;
         if (problem === "mixed-up") return sortDataFiles(sids);
@@ -126,7 +126,7 @@ export const messages: Messages<"database" | "disk-failed" | "disk-full" | "no-d
         if (problem === "no-snapshot")
           return `${trustEmptySnapshotFix(sids)} Continue only if ${name} was not upgraded. ${resyncFromLeader(sids)}`;
         return problem === "cut-short"
-          ? `If a log.* file of ${name} has 0 bytes, use procedure A. Otherwise use B.\nA: ${removeEmptyLogs(sids)}\nB: ${resyncFromLeader(sids)}`
+          ? `If a log.* file of ${name} has 0 bytes, use procedure A. Otherwise use procedure B.\nA: ${removeEmptyLogs(sids)}\nB: ${resyncFromLeader(sids)}`
           : resyncFromLeader(sids);
       },
     },
@@ -137,7 +137,7 @@ export const messages: Messages<"database" | "disk-failed" | "disk-full" | "no-d
       },
       effect: ({ severity, runs }) =>
         runs
-          ? "The server cannot stay leader or follower, or cannot acknowledge writes."
+          ? "The server either cannot keep its role as leader or follower, or cannot acknowledge writes."
           : severity === "warning"
             ? servedAfterRestart
             : "The server serves no clients, and does not count towards a quorum.",
@@ -154,26 +154,25 @@ export const messages: Messages<"database" | "disk-failed" | "disk-full" | "no-d
         `${Servers(sids)} cannot vote: ${pluralForm(sids, "its database is", "their databases are")} empty, and db.autocreate=false forbids voting without data.`,
       effect: () => "Without these votes no leader is elected, although the servers can reach each other.",
       fix: () =>
-        `If the servers should have data, do not initialize anything. Check that dataDir is the right folder, and that its disk is mounted. Only for a new ensemble:${initializeEnsemble()}`,
+        `If the servers should have data, do not initialize anything. Check that dataDir is the right folder, and that its disk is mounted. Follow these steps only for a new ensemble:${initializeEnsemble()}`,
     },
     "slow-disk": {
       what: ({ sids, longestMs, count, lost }) =>
         `The ${pluralForm(sids, "disk", "disks")} of ${servers(sids)} ${pluralForm(sids, "is", "are")} slow: writing the transaction log took ${pluralForm(count, "", "up to ")}${duration(longestMs)}${lost ? `, and leader S${lost.leader} lost its followers at ${timeOf(lost.at)}` : ""}.`,
-      effect: () => "Writes are slow. If a write takes longer than syncLimit, followers disconnect.",
+      effect: () => "Writes are slow. If a write takes longer than syncLimit ticks, followers disconnect.",
       fix: () => "Put dataLogDir on a dedicated disk, and check which other processes write to the current disk.",
     },
     standstill: {
       what: ({ sids, ms, dataMs, left }) => {
-        const data = dataMs === null ? "" : `reading or writing its data${left ? ` took ${duration(dataMs)}` : ""}`;
         return left
-          ? `${first(sids)} stalled for ${duration(ms)} before it started a new election${data === "" ? ", probably because of a slow shutdown" : `: ${data}`}.`
-          : `${first(sids)} spent ${duration(ms)} ${data}.`;
+          ? `${first(sids)} stalled for ${duration(ms)} before it started a new election. ${dataMs === null ? "The cause was probably a slow shutdown" : `Reading or writing its data took ${duration(dataMs)}`}.`
+          : `${first(sids)} spent ${duration(ms)} reading or writing its data.`;
       },
       effect: ({ left }) =>
         left
           ? "The server neither voted nor served clients during that time. If the other servers needed its vote, they had no quorum."
           : "The server may be unavailable for a similar time after each restart or leader change.",
       fix: ({ sids }) =>
-        `Check the disk (iostat -x), memory, swap and GC pauses of ${nameServers(sids)} at that time. To shorten loading, lower snapCount, and keep fewer or smaller znodes (see zk_znode_count and zk_approximate_data_size in mntr).`,
+        `Check the disk (iostat -x), memory, swap and GC pauses of ${nameServers(sids)} at that time. To make the data load faster, lower snapCount, and keep fewer or smaller znodes. The mntr command shows the number of znodes (zk_znode_count) and their size (zk_approximate_data_size).`,
     },
   };

@@ -43,7 +43,7 @@ const databaseProblems: Record<DatabaseProblem, string> = {
   other: "文件无法读取",
 };
 
-/** The database problems whose heading also quotes the exception. */
+/** For these database problems, the heading of the finding also quotes the exception. */
 const quotesException: ReadonlySet<DatabaseProblem> = new Set(["other", "log", "snapshot", "inconsistent", "gap"]);
 
 /** Returns the fix for a standalone server, which has no peer to copy data from. */
@@ -140,7 +140,7 @@ export const messages: Messages<"database" | "disk-failed" | "disk-full" | "no-d
     "slow-disk": {
       what: ({ sids, longestMs, count, lost }) =>
         `${servers(sids)} 的磁盘慢：写事务日志${count === 1 ? "用了" : "最长用了"} ${duration(longestMs)}${lost ? `，Leader S${lost.leader} 在 ${timeOf(lost.at)} 失去了跟随者` : ""}。`,
-      effect: () => "写入变慢。如果一次写入的耗时超过 syncLimit，跟随者就会断开连接。",
+      effect: () => "写入变慢。如果一次写入的耗时超过 syncLimit 个 tick，跟随者就会断开连接。",
       fix: () => "让 dataLogDir 独占一块磁盘，并查明还有哪些进程在写这块磁盘。",
     },
     standstill: {

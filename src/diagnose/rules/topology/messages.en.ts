@@ -24,7 +24,7 @@ export const messages: Messages<
   "even-ensemble": {
     what: ({ participants }) => `The ensemble has an even number of voting servers (${participants}).`,
     effect: ({ participants: n }) =>
-      `A quorum needs ${n / 2 + 1} servers, so only ${n / 2 - 1} may fail. An ensemble of ${n - 1} servers tolerates the same number of failures.`,
+      `A quorum needs ${n / 2 + 1} servers, so only ${plural(n / 2 - 1, "server")} may fail. A smaller ensemble of ${n - 1} servers tolerates the same number of failures.`,
     fix: ({ participants: n }) => `Use ${n - 1} or ${n + 1} voting servers, or make one server an observer.`,
   },
   groupless: {
@@ -46,7 +46,7 @@ export const messages: Messages<
   },
   "observer-votes": {
     what: ({ sids }) => `${first(sids)} has peerType=observer, but its server line lacks :observer.`,
-    effect: () => "The server line takes precedence, so the server votes and counts towards the quorum.",
+    effect: () => "The server line takes precedence over peerType, so the server votes and counts towards the quorum.",
     fix: () => "On all servers, add :observer after the election port in that server line.",
   },
   "port-collision": {
@@ -57,7 +57,7 @@ export const messages: Messages<
     effect: ({ lines }) =>
       lines
         ? "Depending on its version, the server either does not start or cannot open both ports."
-        : "Only one listener can open the port, so a server fails to start or cannot take part in elections.",
+        : "A port can be opened only once. A server therefore fails to start, or cannot take part in elections.",
     fix: ({ lines, port }) =>
       lines
         ? `Use two different ports:${numberSteps([`On all servers, write ${lines.length > 1 ? "each of these lines" : "the line"} as server.N=HOST:${twoPorts(port)}.`, "Open both ports in the firewalls.", `Restart the servers ${oneAtATime}.`])}`

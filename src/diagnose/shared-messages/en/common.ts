@@ -1,6 +1,7 @@
 /** English phrases that the messages of several topics share. */
 
 import { formatSupport, list, plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
+import type { Support } from "../../../trace/cluster/quorum.ts";
 import type { ForeignProtocol } from "../../model/findings/connections.ts";
 import type { FirewallTool } from "../../model/findings/hosts.ts";
 import type { Supervisor } from "../../model/findings/processes.ts";
@@ -16,15 +17,15 @@ export const protocolNames: Readonly<Record<ForeignProtocol, string>> = {
   text: "another protocol",
 };
 
-/** The sentence that describes the impact of a startup failure, if a restart has resolved the failure. */
+/** The effect of a failure that a restart has resolved. */
 export const servedAfterRestart =
   "The server was unavailable until it restarted, and served clients after the restart.";
 
-/** Returns the fix for votes that only travel in one direction. */
+/** Returns the fix for the case that the servers in `to` receive no votes from the servers in `from`. */
 export function reconnectFix(from: readonly number[], to: readonly number[]): string {
   return numberSteps([
-    `Check that ${servers(from)} can connect to ${servers(to)} on the election port (3888 by default), and the other way round.`,
-    "If a firewall drops idle connections, raise its idle timeout, or set the system property zookeeper.tcpKeepAlive=true.",
+    `Check that ${servers(from)} can connect to ${servers(to)} on the election port (3888 by default). Also check the opposite direction.`,
+    "If a firewall drops idle connections, raise the firewall's idle timeout, or set the system property zookeeper.tcpKeepAlive=true.",
     `To replace the old connection, ${restart(from)}. You do not need to delete any data.`,
   ]);
 }
@@ -72,7 +73,11 @@ export function duration(ms: number): string {
 /** Returns the time of day in a timestamp. */
 export const timeOf = (at: string) => /\d\d:\d\d:\d\d/.exec(at)?.[0] ?? at;
 
-/** Returns a sentence about the quorum without the absent servers, or "" if the quorum is unknown. */
+/** Formats how many servers or groups are available, with the unit: "2 of 3 voting servers", "1 of 3 groups". */
+export const countSupport = (support: Support) =>
+  support.unit === "votes" ? `${support.have} of ${plural(support.of, "voting server")}` : formatSupport(support);
+
+/** Says whether the remaining servers are still a quorum. Returns "" if no server is absent, or the quorum is unknown. */
 function quorumStateText({ without, left, support, elsewhere, leader }: QuorumState): string {
   if (without.length === 0 || support.guessed) return "";
   if (elsewhere.length > 0 && support.have < support.need) {
@@ -87,16 +92,16 @@ function quorumStateText({ without, left, support, elsewhere, leader }: QuorumSt
   const stillQuorum = `${servers(left)} still ${pluralForm(left, "has", "have")} a quorum`;
   if (unit === "groups") {
     if (spare < 0)
-      return `Without ${servers(without)}, only ${formatSupport(support)} are available, but a quorum needs ${need}, so the ensemble cannot serve clients.`;
+      return `Without ${servers(without)}, only ${formatSupport(support)} ${have === 1 ? "is" : "are"} available, but a quorum needs ${plural(need, "group")}. The ensemble cannot serve clients.`;
     return spare === 0 ? `${bareQuorum}.` : `${stillQuorum} of the ${of} groups.`;
   }
   if (spare < 0)
-    return `${have === 0 ? "No voting server is" : `Only ${servers(left)} ${pluralForm(left, "is", "are")}`} left, and a quorum needs ${need} of ${of}, so the ensemble cannot serve clients.`;
+    return `${have === 0 ? "No voting server is" : `Only ${servers(left)} ${pluralForm(left, "is", "are")}`} left, and a quorum needs ${need} of the ${of} voting servers. The ensemble cannot serve clients.`;
   if (spare === 0) return `${bareQuorum}, so the next failure stops the ensemble.`;
   return `${stillQuorum}, and can tolerate ${plural(spare, "more failure")}.`;
 }
 
-/** Ends the sentence `text`, and adds one about the remaining quorum. */
+/** Returns `text` with a full stop, followed by a sentence that says whether the remaining servers are a quorum. */
 export const withQuorumState = (text: string, standing: QuorumState) =>
   `${text}. ${quorumStateText(standing)}`.trimEnd();
 
@@ -123,23 +128,23 @@ export const openPortsFix = (
 ) =>
   closed.length > 0 || open.length > 1
     ? openPortCommands[by](closed.length > 0 ? closed : open)
-    : `${openPortCommands[by](open)}; also open the quorum port, which is the first port in the server lines`;
+    : `${openPortCommands[by](open)}. Also open the quorum port, which is the first port in the server lines`;
 
 /** Returns the fix for unreachable servers, depending on whether their hosts answer a ping. */
 export const pingHint = (sids: readonly number[], pinged: "all" | "none", open?: readonly number[]) =>
   pinged === "none"
     ? `${servers(sids)} ${pluralForm(sids, "does", "do")} not answer a ping. Check whether the ${pluralForm(sids, "host is off or has", "hosts are off or have")} a new address (ip addr), and correct /etc/hosts if needed.`
-    : `${servers(sids)} ${pluralForm(sids, "answers", "answer")} a ping, so a firewall or security group probably blocks the connection. Open the election and quorum ports on ${servers(sids)} (${openPortsFix(open)}).`;
+    : `${servers(sids)} ${pluralForm(sids, "answers", "answer")} a ping, so a firewall or security group probably blocks the connection. Open the election and quorum ports on ${servers(sids)}: ${openPortsFix(open)}.`;
 
 /** Returns the fix for unreachable servers whose firewalls are known to be off. */
 export const noFirewallHint = (sids: readonly number[]) =>
-  `The firewall of ${servers(sids)} is off, so the cause is elsewhere. Check that the ${pluralForm(sids, "host answers", "hosts answer")} a ping, and that the address in the quoted line is correct (/etc/hosts). Then check the network between the servers (security groups, virtual machine networks).`;
+  `The firewall of ${servers(sids)} is off, so that firewall is not the cause. Check that the ${pluralForm(sids, "host answers", "hosts answer")} a ping, and that the address in the quoted line is correct (/etc/hosts). Then check the network between the servers (security groups, virtual machine networks).`;
 
 /** Returns the fix for "no route to host", an error that firewalld also causes when it rejects a connection. */
 export const noRouteHint = (sids: readonly number[], unwalled?: true, open?: readonly number[]) =>
   unwalled
     ? noFirewallHint(sids)
-    : `Check that ${servers(sids)} ${pluralForm(sids, "is", "are")} up. If a ping gets an answer, a firewall probably blocks the connection: open the election and quorum ports (${openPortsFix(open)}).`;
+    : `Check that ${servers(sids)} ${pluralForm(sids, "is", "are")} up. If a ping gets an answer, a firewall probably blocks the connection. In that case, open the election and quorum ports: ${openPortsFix(open)}.`;
 
 /** Lists servers and hosts, as in "S1, S2 and zk3". Returns "a machine" if there are none. */
 export function serversAndHosts(sids: readonly number[], hosts: readonly string[]): string {
@@ -150,26 +155,26 @@ export function serversAndHosts(sids: readonly number[], hosts: readonly string[
 /** The fix for each reason why a server aborts its startup. */
 export const abortFixes: Readonly<Record<AbortProblem, string>> = {
   sources:
-    "Install the binary package, not the source package. The name of the binary package ends in -bin.tar.gz (for Kafka, it starts with kafka_2).",
+    "Install the binary package, not the source package. The name of ZooKeeper's binary package ends in -bin.tar.gz. The name of Kafka's binary package starts with kafka_2.",
   "old-java": "Start the server with a newer Java: set JAVA_HOME, and check with java -version.",
   "no-java": "Install Java, or set JAVA_HOME to the folder of the installed Java.",
   jars: "The class path probably lacks some jars, or has jars of another version. Unpack the whole release (apache-zookeeper-VERSION-bin.tar.gz) into an empty folder, or use the official image.",
-  kdc: "The Kerberos server does not respond. Check that it is running, that its port 88 is open for UDP and TCP, and that its address (kdc) in krb5.conf is correct.",
-  jaas: "Check the module and the credentials (user and password, or keytab and principal) in the JAAS file (java.security.auth.login.config). The section Server is for clients; QuorumServer and QuorumLearner are for connections between servers.",
+  kdc: "The Kerberos server does not respond. Check that the Kerberos server is running, and that its port 88 is open for UDP and TCP. Also check its address in the kdc line of krb5.conf.",
+  jaas: "Check the login module and the credentials in the JAAS file (java.security.auth.login.config). The credentials are a user and password, or a keytab and principal. The Server section is for client connections. The QuorumServer and QuorumLearner sections are for connections between servers.",
   cgroups:
-    "This Java is too old for the cgroups of the host. Use an image with a newer Java. As a workaround, set JAVA_TOOL_OPTIONS=-XX:-UseContainerSupport.",
+    "This version of Java is too old for the cgroups (container resource limits) of the host. Use an image with a newer Java. As a workaround, set JAVA_TOOL_OPTIONS=-XX:-UseContainerSupport.",
   option:
     "This version of Java rejects the JVM option in the quoted line. Correct or remove the option (in SERVER_JVMFLAGS, JVMFLAGS, conf/java.env or KAFKA_OPTS).",
   agent: "Correct the path of the agent (-javaagent) in the JVM options, or remove that option.",
   "agent-port":
-    "The port of JMX or of the agent (-javaagent) is in use. Check whether a server is already running. If not, choose another port, or remove the port setting.",
+    "The JMX port, or the port of the Java agent (-javaagent), is in use. Check whether a server is already running. If not, choose another port, or remove the port setting.",
   cpu: "Use an image that is built for the CPU of the host (arm64 or amd64). Choose a newer tag, or use docker pull --platform.",
   shell: "The script needs bash. Run the script directly or with bash, not with sh.",
   script:
     "Save the script with Unix line endings (LF, not CRLF) and rebuild the image, or correct the path of the command.",
   ordinal: "Run the servers as a StatefulSet, because the server id comes from the number at the end of the pod name.",
   arguments:
-    "Pass only the path of zoo.cfg. With several arguments, ZooKeeper reads the first as a port. On Windows, run zkServer.cmd without arguments: only zkServer.sh accepts start.",
+    'Pass the path of zoo.cfg as the only argument. With several arguments, ZooKeeper reads the first argument as a port. On Windows, run zkServer.cmd without arguments. Only zkServer.sh accepts the argument "start".',
   running:
     "Check whether the process in the quoted line is a ZooKeeper server (ps -p PID). If not, remove zookeeper_server.pid from dataDir, and start the server again.",
   variable:
@@ -181,14 +186,14 @@ export const abortFixes: Readonly<Record<AbortProblem, string>> = {
   missing:
     "Create the folder that the error names (mkdir -p). Make the user that runs ZooKeeper the owner of that folder.",
   quotes:
-    "Set JAVA_HOME without quotes, to a path without parentheses. For example, write C:\\PROGRA~2\\Java\\jre8 for a Java in C:\\Program Files (x86).",
+    "Set JAVA_HOME without quotes, to a path without parentheses. For example, write C:\\PROGRA~2\\Java\\jre8 if Java is installed in C:\\Program Files (x86).",
   output:
     "Look for the reason at the end of the console output (logs/zookeeper-*.out or zookeeper.out), or pass that file to diagnose too.",
   daemon:
     "Correct the mount path, command, network or port that Docker names in the error, then start the container again.",
   "name-taken": `Start the existing container (docker start). If you want a new container instead:${replaceContainer()}`,
   supervisor:
-    "Correct the systemd unit. Use Type=forking with PIDFile= set to the file that zkServer.sh start writes (zookeeper_server.pid in dataDir), or use Type=simple with zkServer.sh start-foreground.",
+    "Correct the systemd unit. With zkServer.sh start, use Type=forking, and set PIDFile= to the file zookeeper_server.pid in dataDir. Or use Type=simple with zkServer.sh start-foreground.",
   "own-name": "Add the host's own name and address to /etc/hosts.",
   "large-id":
     "Give the server a smaller id, in its myid file and in the server.N lines on all servers. If you do not need TTL nodes, you can remove zookeeper.extendedTypesEnabled instead.",
@@ -197,7 +202,7 @@ export const abortFixes: Readonly<Record<AbortProblem, string>> = {
   other: "Correct the problem that the quoted line names, then start the server again.",
 };
 
-/** Where to find the log of a server that each supervisor starts. */
+/** For each supervisor, where to find the log of a ZooKeeper server that the supervisor starts. */
 export const serverLogLocations: Readonly<Record<Supervisor, string>> = {
   Exhibitor: "zookeeper.out, in the ZooKeeper folder or in the folder where Exhibitor was started",
   Supervisor: "supervisorctl tail -100000 zookeeper",

@@ -29,7 +29,10 @@ const verbs: readonly (readonly [now: string, then: string])[] = [
   ["writes", "wrote"],
 ];
 
-/** Matches whole words only, because host names and paths may contain the same letters. Skips infinitives. */
+/**
+ * One pattern per verb, with its past tense. A pattern matches only a whole word, because a host name or path may
+ * contain the same letters. It does not match an infinitive after "not" or "to".
+ */
 const patterns = verbs.map(
   ([now, then]) => [new RegExp(`(?<!\\b(?:not|to) )(?<![\\w./:@-])(?:${now})(?![\\w/@-]|[.:]\\w)`, "g"), then] as const,
 );

@@ -10,7 +10,7 @@ import { openPortCommands, usualPorts } from "../en/common.ts";
 import { numberSteps } from "../shared/data-recovery-steps.ts";
 import { replaceContainer, restart } from "./procedures.ts";
 
-/** The sentence that describes the impact of a startup failure, if a restart has resolved the failure. */
+/** The effect of a failure that a restart has resolved. */
 export const servedAfterRestart = "该服务器在重启之前不可用，重启之后恢复了服务。";
 
 /** Names all servers, with the space that must precede Chinese text: 「S1、S2 」. */
@@ -23,7 +23,7 @@ export const protocolNames: Readonly<Record<ForeignProtocol, string>> = {
   text: "其他协议",
 };
 
-/** Returns the fix for votes that only travel in one direction. */
+/** Returns the fix for the case that the servers in `to` receive no votes from the servers in `from`. */
 export function reconnectFix(from: readonly number[], to: readonly number[]): string {
   return numberSteps([
     `检查 ${servers(from)} 与 ${servers(to)} 之间的选举端口（默认 3888）双向是否都能连通。`,
@@ -69,7 +69,7 @@ export function duration(ms: number): string {
 /** Returns the time of day in a timestamp. */
 export const timeOf = (at: string) => /\d\d:\d\d:\d\d/.exec(at)?.[0] ?? at;
 
-/** Describes the quorum without the absent servers. */
+/** Says whether the remaining servers are still a quorum. */
 function quorumStateText({ without, left, support, elsewhere, leader }: QuorumState): string {
   if (without.length === 0 || support.guessed) return "";
   if (elsewhere.length > 0 && support.have < support.need) {
@@ -180,7 +180,7 @@ export const abortFixes: Readonly<Record<AbortProblem, string>> = {
   other: "解决所引行中提到的问题，再启动服务器。",
 };
 
-/** Where to find the log of a server that each supervisor starts. */
+/** For each supervisor, where to find the log of a ZooKeeper server that the supervisor starts. */
 export const serverLogLocations: Readonly<Record<Supervisor, string>> = {
   Exhibitor: "ZooKeeper 的目录或启动 Exhibitor 的目录中的 zookeeper.out",
   Supervisor: "supervisorctl tail -100000 zookeeper",

@@ -57,7 +57,7 @@ test("an id that is the pod's name is reported", async () => {
   ]);
   const env = { ZOO_MY_ID: "valueFrom: { fieldRef: { fieldPath: metadata.name } }" };
   const { out } = await run(["diagnose", "a.log", "a.yaml"], { files: { "a.log": log, "a.yaml": set("hs", env) } });
-  expect(out).toContain("Set ZOO_MY_ID to the N of");
+  expect(out).toContain("Set ZOO_MY_ID to the number N in");
 });
 
 test("a file that is not recognized makes the result inconclusive", async () => {

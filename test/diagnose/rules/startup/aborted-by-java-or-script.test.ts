@@ -358,8 +358,8 @@ test("the fix names the program that now has the process id from the pid file", 
     own: "[root@zk1 ~]# jps\n812 QuorumPeerMain\n990 Jps\n",
   };
   const fix = async (text: string) => (await run(["diagnose", "a"], { files: { a: start + text } })).out;
-  expect(await fix(rows.ps)).toContain("Process 812 is tuned, not ZooKeeper");
-  expect(await fix(rows.java)).toContain("Process 812 is Kafka");
+  expect(await fix(rows.ps)).toContain('Process 812 is the program "tuned", not ZooKeeper');
+  expect(await fix(rows.java)).toContain('Process 812 is the program "Kafka"');
   expect(await fix(rows.own)).not.toContain("not ZooKeeper");
 });
 
