@@ -60,7 +60,8 @@ describe("the built program", () => {
   });
 
   test("table without a trace asks for one", async () => {
-    const err = "zk-elect: no trace; name a file, or pipe one in: zk-elect simulate --json | zk-elect table\n";
+    const err =
+      "zk-elect: no trace was given; pass a trace file, or use a pipe: zk-elect simulate --json | zk-elect table\n";
     expect(await runProgram(["table"])).toEqual({ code: 2, out: "", err });
   });
 });

@@ -49,13 +49,13 @@ describe("the reported differences", () => {
   test("name the protocols that lack a majority and those that do not need one", () => {
     const none = { leader: null, up: [1, 2] };
     expect(told(row("zookeeper", none), row("raft", none))).toEqual([
-      "No leader with zookeeper and raft: 2 of 5 servers are up, and 3 are needed.",
+      "zookeeper and raft have no leader: 2 of 5 servers are up, and 3 are needed.",
     ]);
     expect(told(row("zookeeper", none), row("curator", { leader: 1, up: [1, 2], service: true }))).toEqual([
-      "No leader with zookeeper: 2 of 5 servers are up, and 3 are needed. curator has one: it uses an external ZooKeeper, and so needs no majority of these servers.",
+      "zookeeper has no leader: 2 of 5 servers are up, and 3 are needed. curator does have a leader. It uses an external ZooKeeper, so it needs no majority of these servers.",
     ]);
     // Enough are up: the numbers do not say why.
-    expect(told(row("zookeeper"), row("raft", { leader: null }))).toEqual(["No leader with raft."]);
+    expect(told(row("zookeeper"), row("raft", { leader: null }))).toEqual(["raft has no leader."]);
   });
 
   test("name the protocols that wait for a session to expire", () => {
@@ -92,7 +92,7 @@ describe("the reported differences", () => {
     const split = found()[1];
     expect(split).toMatchObject({ kind: "nobody", split: true, believing: [{ protocols: ["raft"], is: [5] }] });
     expect(split && formatDifference(split, compareMessagesOf("en"))).toBe(
-      "No leader with zookeeper and raft: no side of the split network has a majority.",
+      "zookeeper and raft have no leader: no side of the split network has a majority.",
     );
     expect(found()[2]).toMatchObject({ kind: "times", shortest: { is: 4 }, longest: { is: 12 }, all: false });
     expect(found({ heal: true })[1]).toMatchObject({ kind: "nobody", split: false });
@@ -129,7 +129,7 @@ describe("the reported differences", () => {
         lasting("kafka-controller", 2),
       ),
     ).toEqual([
-      "With raft and kafka-controller, the other servers reject the old leader. With znode-race, an old leader can still write to other systems, so they must reject its writes (fencing). With elasticsearch, both masters keep working if minimum_master_nodes is less than a majority.",
+      "With raft and kafka-controller, the other servers reject the old leader. With znode-race, an old leader can still write to other systems, so those systems must reject its writes (fencing). With elasticsearch, both masters keep working if minimum_master_nodes is less than a majority.",
     ]);
     // For a moment only: it steps down, whatever that setting is.
     expect(told(row("zookeeper"), row("elasticsearch", { twoLeadersMs: 4 }))).toEqual([]);
@@ -142,7 +142,7 @@ describe("the reported differences", () => {
       row("curator", { write: "outside" }),
     ];
     expect(told(...rows)).toEqual([
-      "Writes not committed when the leader failed: kept with zookeeper, lost with raft.",
+      "Writes that were not committed when the leader failed are kept with zookeeper, lost with raft.",
     ]);
     expect(told(row("raft"), row("zookeeper", { write: "committed-lost" }))).toEqual([
       "Committed writes are lost with zookeeper.",
@@ -152,7 +152,7 @@ describe("the reported differences", () => {
   test("point out the protocols in which all servers watch one znode", () => {
     const rows = [row("zookeeper"), row("curator", { watches: 1 }), row("znode-race", { watches: 4 })];
     expect(told(...rows)).toEqual([
-      "With znode-race, all servers watch one znode, and all wake up when it is deleted (herd effect). With curator, each server watches only the one before it.",
+      "With znode-race, all servers watch one znode, and all wake up when it is deleted (herd effect). With curator, each server watches only the znode of the server before it in the queue.",
     ]);
   });
 

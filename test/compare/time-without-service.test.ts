@@ -60,7 +60,7 @@ test("an outage that only a later step ends is reported with that step", async (
   const { out } = await run(["compare", "c.yaml"], { files });
   expect(out).toMatch(/raft +│ S5 +│ - +│ 0 ms +│ to step 3 +│/);
   expect(out.replaceAll("\n", " ")).toContain(
-    '"To step 3" means that the period lasted until that scenario step ended it.',
+    '"To step 3" means that the period lasted until that step of the scenario.',
   );
 });
 

@@ -8,7 +8,7 @@ function judge(real: (number | null)[], simulated: (number | null)[], divergence
   return [verdict.kind, ...formatVerdict(verdict, "(replay)\n", labMessagesOf("en")).trimEnd().split("\n")];
 }
 
-const timing = expect.stringContaining("the likely cause is timing");
+const timing = expect.stringContaining("timing probably caused the difference");
 const contradiction = expect.stringContaining("The real logs contradict the model.");
 
 test("the same leader after every step is an agreement", () => {

@@ -60,9 +60,9 @@ describe("a healthy ensemble", () => {
         4    OBSERVING  0x100000007  zk4:2181
 
       1 more voter may fail (3 of 3 voters serving).
-      If S3 crashes now, S2 should be elected: same zxid, highest sid.
+      If S3 crashes now, S2 should be elected: the zxids tie, and its sid is highest.
 
-      A network partition shows here only after about 10 s (syncLimit).
+      A network partition takes about 10 s (syncLimit) to show in this report.
       "
     `);
   });
@@ -87,14 +87,14 @@ describe("a healthy ensemble", () => {
         ?    OBSERVING  0x100000007  zk4:2181
 
       If these are all the members, 1 more voter may fail (3 of 3 voters serving).
-      If zk3:2181 crashes now, the highest sid decides between zk1:2181 and zk2:2181,
-      which have the same zxid.
-      This is uncertain. The sids are not known. There may be more members than were
-      given.
+      If zk3:2181 crashes now, zk1:2181 and zk2:2181 tie on zxid, so the one with the
+      highest sid wins.
+      This is uncertain. The sids are not known. The ensemble may have more members
+      than you listed.
 
       To see the sids, add conf to 4lw.commands.whitelist, or give a zoo.cfg or the
       AdminServer URLs.
-      A network partition shows here only after about syncLimit ticks.
+      A network partition takes about syncLimit ticks to show in this report.
       "
     `);
   });
@@ -203,7 +203,7 @@ describe("a failure", () => {
       No more voters may fail (2 of 3 voters serving).
       If S3 crashes now, no quorum is left to elect a leader.
 
-      A network partition shows here only after about 10 s (syncLimit).
+      A network partition takes about 10 s (syncLimit) to show in this report.
       "
     `);
   });
@@ -218,7 +218,8 @@ describe("a failure", () => {
     expect(result).toMatchObject({ code: 1, leader: null, next: null });
     expect(result.requests.filter(({ host }) => host === "zk3")).toHaveLength(1);
     expect(result.screen).toMatchInlineSnapshot(`
-      "No server answers as the leader. 3 of 4 servers report that they are serving.
+      "No server reports that it is the leader. 3 of 4 servers report that they are
+      serving.
 
         sid  state      zxid         address
         1    FOLLOWING  0x100000007  zk1:2181
@@ -228,10 +229,10 @@ describe("a failure", () => {
 
       zk3:2181: connected, but no answer within the timeout. The process may be paused
       or overloaded.
-      The servers still report a leader. It was not given, did not answer, or has just
-      failed.
+      The servers still report a leader. Either you did not list the leader's address,
+      or the leader did not answer or has just failed.
 
-      A network partition shows here only after about 10 s (syncLimit).
+      A network partition takes about 10 s (syncLimit) to show in this report.
       "
     `);
   });
@@ -240,7 +241,7 @@ describe("a failure", () => {
     const result = await status({ zk1: recorded("looking"), zk2: stopped, zk3: stopped });
     expect(result.code).toBe(1);
     expect(result.screen).toMatchInlineSnapshot(`
-      "No server answers as the leader.
+      "No server reports that it is the leader.
 
         sid  state        zxid  address
         ?    NOT_SERVING  -     zk1:2181

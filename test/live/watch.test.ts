@@ -51,7 +51,7 @@ test("--watch prints each change with its time, and the bounds of the time witho
     "09:54:13  S1 (zk1:2181)  FOLLOWING → NOT_SERVING
     09:54:13  S2 (zk2:2181)  FOLLOWING → NOT_SERVING
     09:54:13  S3 (zk3:2181)  LEADING → UNREACHABLE
-    09:54:13  No server answers as the leader.
+    09:54:13  No server reports that it is the leader.
     09:54:13  S1 (zk1:2181)  NOT_SERVING → FOLLOWING
     09:54:13  S2 (zk2:2181)  NOT_SERVING → LEADING
     09:54:13  S2 is the leader (epoch 2). No leader was seen for 1 to 3 s."
@@ -66,7 +66,7 @@ test("--watch --json prints one document per change", async () => {
 
 test("--watch reports that the same server was elected again between two polls", async () => {
   const { changes } = await watch([{ zk1, zk2, zk3 }, { zk3: leads(3, "0x200000000") }]);
-  expect(changes).toEqual(["09:54:13  S3 is the leader (epoch 2). The change took at most 1 s."]);
+  expect(changes).toEqual(["09:54:13  S3 is the leader (epoch 2). The leader change took at most 1 s."]);
 });
 
 test("--watch gives only a lower bound if there was no leader at the start", async () => {
@@ -76,7 +76,7 @@ test("--watch gives only a lower bound if there was no leader at the start", asy
 
 test("--watch reports two leaders, and no gap when one of them steps down", async () => {
   const { changes } = await watch([{ zk1, zk2, zk3 }, { zk2: leads(2, "0x200000000") }, { zk3: looking }]);
-  expect(changes[1]).toContain("S2 and S3 each answer as the leader.");
+  expect(changes[1]).toContain("S2 and S3 each claim to be the leader.");
   expect(changes.at(-1)).toBe("09:54:13  S2 is the leader (epoch 2).");
 });
 

@@ -46,19 +46,19 @@ test.each([
   [2, "2 transactions are written", "写入 2 个事务", "寫入 2 個交易"],
   [
     { n: 2, reach: [3] },
-    "2 transactions are written; before the next step only S3 gets them",
+    "2 transactions are written, but only S3 receives them before the next step",
     "写入 2 个事务，在下一步之前只有 S3 收到",
     "寫入 2 個交易，在下一步之前只有 S3 收到",
   ],
   [
     { n: 1, reach: [4, 5] },
-    "1 transaction is written; before the next step only S4 and S5 get it",
+    "1 transaction is written, but only S4 and S5 receive it before the next step",
     "写入 1 个事务，在下一步之前只有 S4、S5 收到",
     "寫入 1 個交易，在下一步之前只有 S4、S5 收到",
   ],
   [
     { n: 1, reach: [] },
-    "1 transaction is written; before the next step only the leader has it",
+    "1 transaction is written, but only the leader has it before the next step",
     "写入 1 个事务，在下一步之前只有 Leader 自己有",
     "寫入 1 個交易，在下一步之前只有 Leader 自己有",
   ],

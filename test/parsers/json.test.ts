@@ -27,7 +27,7 @@ describe("problems in JSON", () => {
     const text = '{"servers": [\n {"sid": 1, "zxid": 9007199254740993},\n {"sid": 9007199254740993}\n]}';
     expect(await problemsOf(text, "-")).toEqual([
       '-:2:21: servers[0].zxid: 9007199254740993 loses precision as a number; write it as a string, "0x20000000000001"',
-      "-:3:10: servers[1].sid: expected a server id, an integer from 0 to 9007199254740991, found 9007199254740993",
+      "-:3:10: servers[1].sid: expected a server id (an integer from 0 to 9007199254740991), found 9007199254740993",
     ]);
   });
 
@@ -43,7 +43,7 @@ describe("problems in JSON", () => {
     const text = '{\n  "servers": [\n    { "sid": 1, "zxidd": 8 },\n    { "sid": "two" }\n  ],\n  "leader": 4\n}';
     expect(await problemsOf(text, "c.json")).toEqual([
       'c.json:3:17: servers[0]: unknown field "zxidd"; did you mean zxid?',
-      'c.json:4:14: servers[1].sid: expected a server id, an integer from 0 to 9007199254740991, found "two"',
+      'c.json:4:14: servers[1].sid: expected a server id (an integer from 0 to 9007199254740991), found "two"',
     ]);
   });
 

@@ -19,7 +19,7 @@ test.each([
   ],
   [
     "servers: 5\ntitle: Why: the votes\n",
-    "2:8: a second colon in the line; put quotes around a value that contains a colon",
+    "2:8: the line has a second colon; put quotes around a value that contains a colon",
   ],
   ["servers:\n- sid: 1\n zxid: 8\n", "3:1: not indented like the lines around it"],
   ["servers:\n-{ sid: 1 }\n-{ sid: 2 }\n", '2:1: no space after the dash; expected "- "'],

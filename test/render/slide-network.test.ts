@@ -41,5 +41,5 @@ test("a slide on which a higher zxid loses says why, instead of the rule that it
   const svg = await slideOf("partition");
   expect(svg).toContain("Why not S2, whose zxid is higher? It was cut off");
   expect(svg).not.toContain("then the higher zxid");
-  expect(svg).toContain("Solid blue: the leader at the end. Solid orange: the closest comparison of two votes.");
+  expect(svg).toContain("Solid blue: the leader at the end. Solid orange: the comparison won by the smallest margin.");
 });

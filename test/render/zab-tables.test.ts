@@ -272,8 +272,8 @@ describe("broadcast", () => {
     const text = textOf(deposed());
     expect(text).toContain(
       [
-        "Step 1 of 3: 2 transactions are written; before the next step only the leader",
-        "has them",
+        "Step 1 of 3: 2 transactions are written, but only the leader has them before the",
+        "next step",
         "2 transactions are logged only on S3: 1 of 5, 3 needed; nothing is committed.",
         "",
       ].join("\n"),
@@ -291,7 +291,7 @@ describe("broadcast", () => {
     ];
     const text = textOf(told(head, states, ...carried), { selection: phases });
     expect(text).toContain("1:9 is committed now: leader S2 has it in its history.");
-    expect(text).toContain("Step 1 of 2: 1 transaction is written; before the next step only S2");
+    expect(text).toContain("Step 1 of 2: 1 transaction is written, but only S2");
   });
 });
 

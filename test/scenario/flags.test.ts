@@ -215,15 +215,15 @@ describe("invalid flags", () => {
       },
       [
         '--servers: expected a number of servers, or server ids such as 1,2,4, found "x"',
-        '--zxid: expected a zxid for all servers, or one for each such as 8,8,7, found ""',
-        '--epoch: expected an epoch for all servers, or one for each such as 1,1,2, found "-1"',
+        '--zxid: expected one zxid for all servers, or one per server such as 8,8,7, found ""',
+        '--epoch: expected one epoch for all servers, or one per server such as 1,1,2, found "-1"',
         '--leader: expected a server id, found "none"',
         '--seed: expected an integer, found "1.5"',
         '--latency: expected milliseconds such as 1, or a range such as 1-20, found "20-"',
         '--loss: expected a probability from 0 to 1, found "half"',
         '--start: expected server ids such as 1,2,3, or 1+2,3 to start 1 and 2 together, found "1,,2"',
         '--fail: expected server ids such as 3,5, found "3,"',
-        '--partition: expected the server ids of each side such as 1,2,3/4,5, found "1/"',
+        '--partition: expected the server ids on each side of the partition, such as 1,2,3/4,5, found "1/"',
       ],
     ],
     [{ servers: "0" }, ["--servers: expected a number of servers from 1 to 2000, found 0"]],
@@ -237,7 +237,7 @@ describe("invalid flags", () => {
     ],
     [
       { servers: "2", zxid: "-" },
-      ['--zxid: "-" means the highest zxid of the other servers, but no server has a zxid'],
+      ['--zxid: "-" stands for the highest zxid of the other servers, but no other server has a zxid'],
     ],
     [{ servers: "3", steps: [partition("1,4/2")] }, ["--partition: no server 4; servers are 1 to 3"]],
     [{ servers: "1,2,2" }, ["--servers: server 2 is in this list twice"]],
@@ -250,11 +250,11 @@ describe("invalid flags", () => {
         "--fail: no server 9; servers are 1 to 3",
       ],
     ],
-    [{ servers: "3", latency: "20-1" }, ["--latency: expected [min, max] with min at most max, found [20, 1]"]],
+    [{ servers: "3", latency: "20-1" }, ["--latency: expected [min, max] with min not larger than max, found [20, 1]"]],
     [
       { servers: "3", leader: "1", steps: [start("1")] },
       [
-        "--leader: server 1 is the initial leader, so it is already up, but --start starts it; remove --start or the leader",
+        "--leader: server 1 is the initial leader, so it is already up and --start cannot start it; remove either --start or the initial leader",
       ],
     ],
     [
@@ -264,7 +264,10 @@ describe("invalid flags", () => {
         "--resume: server 4 has not been paused; pause it first: --pause 4 --resume 4",
       ],
     ],
-    [{ servers: "5", steps: [start("1,2,3"), restart("4")] }, ["--restart: server 4 has not crashed; use --start"]],
+    [
+      { servers: "5", steps: [start("1,2,3"), restart("4")] },
+      ["--restart: server 4 has not crashed; use --start instead"],
+    ],
   ])("%j is rejected", async (flags, problems) => {
     expect(await failure(() => withFlags(flags))).toEqual(problems);
   });
@@ -286,7 +289,7 @@ describe("invalid flags", () => {
 
   test("a file that is not a scenario is rejected even with flags", async () => {
     expect(await failure(() => withFlags({ servers: "3" }, "- 1"))).toEqual([
-      "c.yaml:1:1: expected a scenario, an object with the field servers, found a list",
+      "c.yaml:1:1: expected a scenario (an object with a servers field), found a list",
     ]);
   });
 

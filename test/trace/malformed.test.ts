@@ -24,7 +24,9 @@ describe("a truncated trace", () => {
     for (const line of [2, lineOf("vote"), lineOf("receive"), count]) {
       const whole = written.slice(0, line - 1).join("\n");
       const half = written[line - 1]?.slice(0, 20);
-      expect(await complaint(`${whole}\n${half}`)).toMatch(new RegExp(`^${line}:: not JSON, or cut short`));
+      expect(await complaint(`${whole}\n${half}`)).toMatch(
+        new RegExp(`^${line}:: this line is not JSON, or is cut short`),
+      );
     }
   });
 
@@ -68,27 +70,33 @@ describe("input that is not a trace", () => {
   });
 
   test("a second header, as in two concatenated traces, is rejected", async () => {
-    expect(await complaint([written[0], ...written].join("\n"))).toMatch(/^2:: a second header/);
+    expect(await complaint([written[0], ...written].join("\n"))).toMatch(/^2:: found a second trace header/);
   });
 
   test("anything after the result is rejected", async () => {
     expect(await complaint(`${text}${written[1]}\n`)).toMatch(
       new RegExp(`^${count + 1}:: unexpected text after the result`),
     );
-    expect(await complaint(`${text}what?\n`)).toMatch(new RegExp(`^${count + 1}:: not JSON`));
-    expect(await complaint(`[${written.join(",")}] more`)).toMatch(/^1:: not JSON/);
+    expect(await complaint(`${text}what?\n`)).toMatch(new RegExp(`^${count + 1}:: this line is not JSON`));
+    expect(await complaint(`[${written.join(",")}] more`)).toMatch(/^1:: this line is not JSON/);
   });
 });
 
 describe("an invalid field", () => {
   test.each<[string, string, string | RegExp, string, string]>([
-    ["a zxid in upper case", "vote", '"zxid":"0x8"', '"zxid":"0xA"', "vote.zxid: expected a zxid"],
+    [
+      "a zxid in upper case",
+      "vote",
+      '"zxid":"0x8"',
+      '"zxid":"0xA"',
+      "vote.zxid: expected a lower-case hexadecimal zxid",
+    ],
     [
       "a zxid of more than 64 bits",
       "vote",
       '"zxid":"0x8"',
       '"zxid":"0x10000000000000000"',
-      "vote.zxid: expected a zxid",
+      "vote.zxid: expected a lower-case hexadecimal zxid",
     ],
     ["a zxid that is a number", "vote", '"zxid":"0x8"', '"zxid":8', "vote.zxid: expected string, found 8"],
     ["a missing zxid", "vote", '"zxid":"0x8",', "", "vote.zxid: missing"],

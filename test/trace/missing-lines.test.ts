@@ -89,6 +89,6 @@ test("table and explain report missing lines on standard error", async () => {
   for (const command of ["table", "explain"]) {
     const { code, err } = await run([command, "votes"], { files: { votes: ndjson(votes) } });
     expect(code).toBe(0);
-    expect(err).toMatch(/^zk-elect: note: lines are missing from the trace before line \d+, where S1 changed;/);
+    expect(err).toMatch(/^zk-elect: note: lines are missing from the trace before line \d+, including a change on S1;/);
   }
 });

@@ -217,6 +217,8 @@ test("the input is closed if the caller stops reading", async () => {
   for await (const batch of readTraceInBatches(chunks())) if (batch.length > 0) break;
   expect(closed).toBe(true);
   closed = false;
-  expect((await readUpTo(chunks())).error).toMatchObject({ message: "a second header; expected only one trace" });
+  expect((await readUpTo(chunks())).error).toMatchObject({
+    message: "found a second trace header; expected only one trace",
+  });
   expect(closed).toBe(true);
 });

@@ -29,8 +29,8 @@ interface Written {
 }
 
 /**
- * Describes the zxids in a group of votes: they are real writes, they are all 0, or they only mark the start of an
- * epoch.
+ * The kind of zxids in a group of votes. `writes`: zxids of real writes. `nothing`: all are 0. `epoch`: they only mark
+ * the start of an epoch.
  */
 type Held = "writes" | "nothing" | "epoch";
 
@@ -64,13 +64,13 @@ function passedOverText(leader: number, why: PassedOverReason): string {
     case "led":
       return `It came back after S${leader} was elected, so its own vote changes nothing. ${staysLeader}`;
     case "early":
-      return `It voted too early, while S${leader} was still FOLLOWING, and S${leader} was then elected without counting that vote.`;
+      return `Its vote came too early, while S${leader} was still FOLLOWING. S${leader} was then elected without counting that vote.`;
     case "leading":
       return `It was still LEADING and waiting for followers, so it did not vote when S${leader} was elected.`;
     case "uncounted":
-      return `S${leader} had a majority and decided before it counted that vote.`;
+      return `S${leader} already had a majority, and decided without counting that server's vote.`;
     case "weightless":
-      return "Its weight is 0, and such a server cannot lead.";
+      return "Its weight is 0, and a server with weight 0 cannot lead.";
     case "slow":
       return `Its vote takes ${formatSpan(why.latency, " to ")} ms to reach S${leader}, and S${leader} decided without it.`;
     case "cut-off":
@@ -88,14 +88,14 @@ interface Doubt {
 }
 
 function doubtText({ why, empty, isOddStart }: Doubt, count: number): string {
-  const successNotice = `told that ${pluralForm(count, "it", "they")} succeeded`;
+  const theWrites = pluralForm(count, "the write", "the writes");
   switch (why) {
     case "observer":
-      return `An observer gets only committed writes, so clients were ${successNotice}: a real ensemble cannot reach this initial state.`;
+      return `An observer gets only committed writes, so clients were told that ${theWrites} succeeded. A real ensemble cannot reach this initial state.`;
     case "quorum":
-      return `A quorum had ${them(count)}, so clients may have been ${successNotice}.${isOddStart ? " A real ensemble reaches this initial state only through a bug such as ZOOKEEPER-4643." : ""}`;
+      return `A quorum had ${theWrites}, so clients may have been told that ${pluralForm(count, "it", "they")} succeeded.${isOddStart ? " A real ensemble reaches this initial state only through a bug such as ZOOKEEPER-4643." : ""}`;
     case "members":
-      return `If ${shortServers(empty)}, which had no data, ${pluralForm(empty, "is a new member", "are new members")}, ${pluralForm(count, "it was", "they were")} committed under the old membership, and clients were told so.`;
+      return `${shortServers(empty)} had no data. If ${pluralForm(empty, "it is a new member", "they are new members")}, the old members had committed ${theWrites} and reported success to clients.`;
   }
 }
 
@@ -105,7 +105,7 @@ const moments = {
   "epoch-accepted": ", new epoch accepted",
   "transactions-written": ", data written",
   "epoch-written": ", epoch written",
-  acknowledged: ", just up to date",
+  acknowledged: ", just synchronized",
 };
 
 /** A group of servers that repeatedly choose the same leader and then give up on it. */
@@ -121,12 +121,12 @@ function vainText({ sids, leader, reason, isCutOff }: VainChoice): string {
   const who = shortServers(sids);
   if (leader === undefined) return `${who} ${pluralForm(sids, "looks", "look")} for a leader again`;
   if (sids.includes(leader)) return `${who} ${pluralForm(sids, "is", "are")} elected, but too few servers follow`;
-  const begins = `${pluralForm(sids, "begins", "begin")} again`;
+  const startsAgain = `${pluralForm(sids, "starts", "start")} a new election`;
   if (reason !== "leader-unreachable") {
-    return `${who} ${pluralForm(sids, "follows", "follow")} S${leader}, ${pluralForm(sids, "loses", "lose")} it, and ${begins}`;
+    return `${who} ${pluralForm(sids, "follows", "follow")} S${leader}, ${pluralForm(sids, "loses", "lose")} that leader, and ${startsAgain}`;
   }
-  const why = isCutOff ? `which receives too few votes to lead` : `which does not respond as a leader`;
-  return `${who} ${pluralForm(sids, "counts", "count")} enough votes for S${leader}, ${why}, and ${begins}`;
+  const why = isCutOff ? `S${leader} itself receives too few votes` : `S${leader} does not respond as a leader`;
+  return `${who} ${pluralForm(sids, "counts", "count")} enough votes for S${leader}, but ${why}, so ${who} ${startsAgain}`;
 }
 
 /**
@@ -161,8 +161,8 @@ export const en = {
   /** The heading of a column that several servers share. */
   columns: (sids: readonly number[]) => serverLabel(sids),
   /**
-   * The text in a server's table cell for each state. The table of a ZooKeeper election shows FOLLOWING, OBSERVING and
-   * LEADING instead of the first three texts.
+   * The text in a server's table cell for each state. For a ZooKeeper election, the table shows FOLLOWING, OBSERVING
+   * and LEADING instead of `follows`, `observes` and `leads`.
    */
   holding: {
     follows: "follows",
@@ -195,7 +195,7 @@ export const en = {
   /** The legend that explains the filled shapes in a picture of the election. */
   filled: {
     leader: "Solid blue: the leader at the end.",
-    comparison: "Solid orange: the closest comparison of two votes.",
+    comparison: "Solid orange: the comparison won by the smallest margin.",
   },
 
   // Labels for the rows of the election table.
@@ -257,12 +257,12 @@ export const en = {
   subject: capitalize,
   sentences: (texts: readonly string[]) => texts.join(" "),
   failsWithLeader: (leader: number, others: readonly number[]) =>
-    others.length === 0 ? `Leader S${leader} fails` : `Leader S${leader} fails, and ${shortServers(others)} with it`,
-  /** Gives the start of servers as the cause of an election in real logs. */
+    others.length === 0 ? `Leader S${leader} fails` : `Leader S${leader} fails together with ${shortServers(others)}`,
+  /** Describes the server start or restart that caused an election in real logs. */
   startsUp: (sids: readonly number[], again: boolean) =>
     `${shortServers(sids)} ${again ? pluralForm(sids, "restarts", "restart") : pluralForm(sids, "starts", "start")}`,
   /**
-   * Gives the loss of the leader as the cause of an election. `down` is used if the logs do not show whether the leader
+   * Describes how the leader was lost before an election. `how` is "down" if the logs do not show whether the leader
    * crashed or was stopped.
    */
   leaderLeaves: (leader: number, how: "exits" | "down" | "silent" | "gives-up") =>
@@ -311,11 +311,11 @@ export const en = {
     if (guessed) return explainUnknownQuorum(voters, guessed);
     const aside = [
       observers > 0 ? `, and ${plural(observers, "observer")} without a vote` : "",
-      weightless.length > 0 ? `, and ${shortServers(weightless)} with weight 0, which cannot lead or elect` : "",
+      weightless.length > 0 ? `, and ${shortServers(weightless)} with weight 0 (cannot lead, vote not counted)` : "",
     ].join("");
     if (unit === "groups") {
       const which = groups.map((sids) => serverLabel(sids)).join(" | ");
-      return `${who} in ${plural(total, "group")} (${which})${aside}: a leader needs more than half of the weight in ${pluralForm(need, "this group", `each of ${need} groups`)}.`;
+      return `${who} in ${plural(total, "group")} (${which})${aside}. A leader must win ${pluralForm(need, "this group", `${need} groups`)}. Winning a group takes more than half of its weight.`;
     }
     return `${who}${aside}, so ${need} vote${pluralForm(need, " is", "s are")} needed.`;
   },
@@ -325,18 +325,18 @@ export const en = {
     counter === 0n
       ? `${epoch}:0 marks the start of epoch ${epoch}; it is not a write.`
       : epoch === 0n
-        ? `0:${counter} is write ${counter}; the number before the colon rises with each new leader.`
+        ? `0:${counter} is write ${counter}. The number before the colon rises with each new leader.`
         : `${epoch}:${counter} is write ${counter} of epoch ${epoch}; each new leader begins an epoch.`,
   rule: "The higher epoch wins, then the higher zxid (last write), then the higher sid.",
   notServing: (isLog: boolean): string =>
     isLog
-      ? "(LEADING) means elected, but the logs do not show it serving clients."
-      : "(LEADING) means elected, but not serving clients yet.",
+      ? "(LEADING) marks an elected server that the logs do not show serving clients."
+      : "(LEADING) marks an elected server that is not serving clients yet.",
   unknownState: '"unknown" means that the logs do not show the state of that server.',
 
-  /** Describes slow and cut links. Empty if the scenario has none. */
+  /** Describes the scenario's slow and cut network links. Returns "" if there are none. */
   network: formatNetwork,
-  chosenDelays: "zk-elect check chose the delays in this run.",
+  chosenDelays: "The message delays in this run were chosen by zk-elect check.",
 
   // Messages that are printed below the election table.
   /** Explains why servers changed their votes. `numbers` is the deciding comparison, such as "8 > 7". */
@@ -372,7 +372,7 @@ export const en = {
    * same server list.
    */
   overlapMeaning: (isLog: boolean) =>
-    `${isLog ? "If their server lists are the same, only" : "Only"} one can have a majority and commit writes. A leader without a majority gives up after initLimit or syncLimit.`,
+    `${isLog ? "If their server lists are the same, only" : "Only"} one of them can have a majority and commit writes. A leader without a majority gives up after initLimit or syncLimit.`,
   lateVotes: (sids: readonly number[], leader: number, isPast: boolean) =>
     `The ${pluralForm(sids, "vote", "votes")} of ${shortServers(sids)} ${isPast ? "changed" : pluralForm(sids, "changes", "change")} nothing, because S${leader} ${isPast ? "was" : "is"} already the leader.`,
   passedOver: (sid: number, leader: number, by: BetterBy | undefined, why: PassedOverReason) => {
@@ -391,18 +391,18 @@ export const en = {
    * missing.
    */
   sendsAll: (leader: number, sids: readonly number[], most: number) =>
-    `S${leader} sent ${shortServers(sids)} the writes that they were missing, up to ${most} each.`,
+    `S${leader} sent ${shortServers(sids)} the writes that they were missing (at most ${most} per server).`,
   /**
    * Explains that servers joined a newer election. Also says that the election number does not decide the winner,
    * because it is often confused with the leader's epoch.
    */
   newerElection: (sids: readonly number[], epoch: number, there: number | undefined) =>
-    `${there === undefined ? "Another server" : `S${there}`} was already in election ${epoch}, so ${shortServers(sids)} voted again in that election. This number (electionEpoch, n.round in logs) does not decide who wins.`,
+    `${there === undefined ? "Another server" : `S${there}`} was already in election ${epoch}, so ${shortServers(sids)} voted again in that election. The election number (electionEpoch, or n.round in logs) does not decide who wins.`,
   /** Describes a step in which the same failed election repeats forever. */
   repeats: (ms: number, choices: readonly VainChoice[]) =>
     `This repeats forever, every ${duration(ms)}: ${choices.map(vainText).join("; ")}.`,
   fromSnapshot: (zxid: string, sids: readonly number[], leader: number) =>
-    `No write has zxid ${zxid}: ${shortServers(sids)} got it with the snapshot that S${leader} sent when ${pluralForm(sids, "it", "they")} joined.`,
+    `No write has zxid ${zxid}. ${shortServers(sids)} got this zxid from a snapshot when ${pluralForm(sids, "it", "they")} joined S${leader}.`,
   /**
    * Explains that one write in `epoch` would have made all zxids equal. `wins` is the server that would then have won.
    */
@@ -416,15 +416,15 @@ export const en = {
   },
   /** Reports writes that TRUNC removed from a server's log but not from its data tree (ZOOKEEPER-1549). */
   staysInTree: (written: Written, sids: readonly number[]) =>
-    `${shortServers(sids)} ${pluralForm(sids, "removes", "remove")} ${write(written)} from ${pluralForm(sids, "its log", "their logs")}, but not from the data: the last snapshot has ${them(written.count)} (ZOOKEEPER-1549). Clients that read from ${shortServers(sids)} keep seeing ${them(written.count)}.`,
+    `${shortServers(sids)} ${pluralForm(sids, "removes", "remove")} ${write(written)} from ${pluralForm(sids, "its log", "their logs")}. But the last snapshot still contains ${pluralForm(written.count, "that write", "those writes")}, so clients that read from ${shortServers(sids)} keep seeing ${them(written.count)} (ZOOKEEPER-1549).`,
   /** Reports a server that fails the epoch check at startup, in QuorumPeer.loadDataBase. */
   cannotStart: (sid: number, zxid: string) =>
-    `S${sid} does not start: its currentEpoch file is older than the epoch of its last write, ${zxid}. It exits at once and does not vote.`,
+    `S${sid} does not start: the epoch in its currentEpoch file is lower than the epoch of its last write (zxid ${zxid}). It exits at once and does not vote.`,
   /**
    * Reports truncated writes that reappear, because they stayed in the leader's data tree and are sent in a snapshot.
    */
   comesBack: (written: Written, leader: number, sids: readonly number[]) =>
-    `${capitalize(write(written))}, which ${pluralForm(written.count, "was", "were")} never committed, ${pluralForm(written.count, "comes", "come")} back: S${leader} still had ${them(written.count)} in its data, and sends this data to ${shortServers(sids)} as a snapshot.`,
+    `Uncommitted ${write(written)} ${pluralForm(written.count, "comes", "come")} back. S${leader} still had ${them(written.count)} in its data, and sends a snapshot of this data to ${shortServers(sids)}.`,
   lost: (written: Written, sids: readonly number[], doubt: Doubt | undefined) => {
     const lost = `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} lost: only ${shortServers(sids)} had ${them(written.count)}`;
     return doubt
@@ -433,15 +433,15 @@ export const en = {
   },
   /** Reports committed writes that are lost because a server with a newer epoch but older data won. */
   undone: (written: Written, leader: number, left: readonly number[]) =>
-    `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} lost, though clients were told that ${pluralForm(written.count, "it", "they")} succeeded: S${leader} leads without ${them(written.count)}, because the epoch is compared first. Up to ZooKeeper 3.8.4 and 3.9.1, a crash between saving an epoch and saving the data can cause this (ZOOKEEPER-4643).${left.length > 0 ? ` Only ${shortServers(left)} still ${pluralForm(left, "has", "have")} ${them(written.count)}.` : ""}`,
+    `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} lost, though clients were told that ${pluralForm(written.count, "it", "they")} succeeded.${left.length > 0 ? ` Only ${shortServers(left)} still ${pluralForm(left, "has", "have")} ${them(written.count)}.` : ""} S${leader} won without ${them(written.count)}, because epochs are compared before zxids. Up to ZooKeeper 3.8.4 and 3.9.1, this can happen if a server crashes after it saves a new epoch but before it saves the data (ZOOKEEPER-4643).`,
   survived: (written: Written, leader: number, sids: readonly number[]) =>
     `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} not lost: ${shortServers(sids)} had already logged ${them(written.count)}, including the new leader, S${leader}.`,
   open: (written: Written, sids: readonly number[]) =>
     `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} not committed: only ${shortServers(sids)} ${pluralForm(sids, "has", "have")} ${them(written.count)}, and no client has been told that ${pluralForm(written.count, "it", "they")} succeeded.`,
   /** Reports committed writes that are lost because the disks of the servers in `wiped` were erased. */
   committedLost: (written: Written, wiped: readonly number[]) =>
-    `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} lost, though clients were told that ${pluralForm(written.count, "it", "they")} succeeded: ${shortServers(wiped)} had ${them(written.count)}, and got ${pluralForm(wiped, "an empty disk", "empty disks")}.`,
-  kept: "Every write that a majority had is kept.",
+    `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} lost, though clients were told that ${pluralForm(written.count, "it", "they")} succeeded. ${shortServers(wiped)} had ${them(written.count)}, but ${pluralForm(wiped, "its disk was", "their disks were")} erased.`,
+  kept: "Every write that reached a majority is kept.",
   ends: (text: string) => `${capitalize(text)}.`,
   expected: (leader: number | null) =>
     leader === null ? "No leader was expected." : `The expected leader was S${leader}.`,

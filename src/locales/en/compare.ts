@@ -3,7 +3,7 @@ import type { Row, Runs } from "../../compare/protocol-results.ts";
 import type { Support } from "../../trace/cluster/quorum.ts";
 import { splitWriteOutcomes } from "../shared/group-protocols-by-lost-writes.ts";
 import { groupByWatchPattern } from "../shared/znode-watch-patterns.ts";
-import { list, plural } from "./grammar.ts";
+import { list, plural, pluralForm } from "./grammar.ts";
 
 /** One message function per kind of difference. The type ensures that every language covers every kind. */
 type DifferenceMessages = {
@@ -23,17 +23,18 @@ function formatProtocolGroups<T>(groups: readonly Group<T>[], text: (is: T) => s
 }
 
 function shortText({ unit, have, need, of: total }: Support): string {
-  const what = unit === "groups" ? "groups have their majority" : "servers are up";
+  const what = unit === "groups" ? "groups have a majority within the group" : "servers are up";
   return `${have} of ${total} ${what}, and ${need} are needed`;
 }
 
 const difference: DifferenceMessages = {
   nobody: ({ without, short, split, elsewhere }) => {
     const why = short ? shortText(short) : split && "no side of the split network has a majority";
-    const text = `No leader with ${list(without)}${why ? `: ${why}` : ""}.`;
+    const text = `${list(without)} ${pluralForm(without, "has", "have")} no leader${why ? `: ${why}` : ""}.`;
     if (!short || elsewhere.length === 0) return text;
-    const [have, need] = elsewhere.length === 1 ? ["has one: it uses", "needs"] : ["have one: they use", "need"];
-    return `${text} ${list(elsewhere)} ${have} an external ZooKeeper, and so ${need} no majority of these servers.`;
+    return elsewhere.length === 1
+      ? `${text} ${list(elsewhere)} does have a leader. It uses an external ZooKeeper, so it needs no majority of these servers.`
+      : `${text} ${list(elsewhere)} do have a leader. They use an external ZooKeeper, so they need no majority of these servers.`;
   },
   sessions: ({ waiting: { protocols } }) =>
     `${list(protocols)} ${protocols.length === 1 ? "waits" : "wait"} for the failed server's ZooKeeper session to expire (see the sessionTimeout setting).`,
@@ -42,7 +43,7 @@ const difference: DifferenceMessages = {
       ...(refused.length > 0 ? [`With ${list(refused)}, the other servers reject the old leader.`] : []),
       ...(unguarded.length > 0
         ? [
-            `With ${list(unguarded)}, an old leader can still write to other systems, so they must reject its writes (fencing).`,
+            `With ${list(unguarded)}, an old leader can still write to other systems, so those systems must reject its writes (fencing).`,
           ]
         : []),
       ...(both.length > 0
@@ -53,7 +54,9 @@ const difference: DifferenceMessages = {
     const { uncommitted, committed } = splitWriteOutcomes(groups);
     return [
       ...(uncommitted.length > 0
-        ? [`Writes not committed when the leader failed: ${formatProtocolGroups(uncommitted, (fate) => fates[fate])}.`]
+        ? [
+            `Writes that were not committed when the leader failed are ${formatProtocolGroups(uncommitted, (fate) => fates[fate])}.`,
+          ]
         : []),
       ...(committed.length > 0 ? [`Committed writes are lost with ${list(committed)}.`] : []),
     ].join(" ");
@@ -62,7 +65,7 @@ const difference: DifferenceMessages = {
     `The leader varies from run to run with ${list(protocols.map(({ protocol }) => protocol))}: see the counts below.`,
   watches: ({ groups }) => {
     const [herding, queueing] = groupByWatchPattern(groups);
-    return `With ${list(herding)}, all servers watch one znode, and all wake up when it is deleted (herd effect). With ${list(queueing)}, each server watches only the one before it.`;
+    return `With ${list(herding)}, all servers watch one znode, and all wake up when it is deleted (herd effect). With ${list(queueing)}, each server watches only the znode of the server before it in the queue.`;
   },
 };
 
@@ -84,23 +87,23 @@ export const en = {
     /** Heading of the histogram's bucket column. */
     histogram: "ms without a leader",
   },
-  /** Explains those columns of the protocol comparison table whose headings are not self-explanatory. */
+  /** The legend below the protocol comparison table, keyed by column. */
   meaning: {
     without: "time in which no server believed it was the leader",
     service: "time after a failure in which no leader could do its work",
     two: "time in which more than one server believed it was the leader",
     /** Explains a dash in the "could win" column. */
-    eligible: "-: the leader was not replaced",
+    eligible: '"-" means that the leader was not replaced',
     write: "writes that were not committed when the leader failed",
     /** Explains special values in the "write" column. */
     writes: {
-      none: "-: there were none",
-      outside: "elsewhere: the protocol only elects a leader and stores no writes",
+      none: '"-" means that there were no such writes',
+      outside: '"elsewhere" means that the protocol only elects and stores no writes',
     },
   },
-  /** Explains the table cells that read "to step N". Such a cell means that a period lasted until step N ended it. */
+  /** The legend for table cells that read "to step N". */
   ofSteps: (steps: readonly number[]) =>
-    `"To step ${steps.join(", ")}" means that the period lasted until that scenario step ended it.`,
+    `"To step ${steps.join(", ")}" means that the period lasted until that step of the scenario.`,
   /** Says which of several runs the tables show. */
   ofSeed: (seed: number) => `The two tables show the run with seed ${seed}.`,
   /** Explains a leader that is shown in brackets. */
@@ -110,7 +113,7 @@ export const en = {
    * those of etcd.
    */
   paperTimeout:
-    "Raft's times above use the paper's election timeout of 150 to 300 ms. etcd waits 1000 to 2000 ms by default. To use its timeout, add:",
+    "The Raft times above use the election timeout of the Raft paper, 150 to 300 ms. etcd waits 1000 to 2000 ms by default. To use etcd's timeout, add:",
   nobody: "none",
   nothing: "-",
   toTheEnd: "to the end",
@@ -128,7 +131,7 @@ export const en = {
     outside: "elsewhere",
   } satisfies Record<Row["write"], string>,
   /** ZooKeeper's election rule. */
-  zookeeper: "the server with the highest epoch, then zxid, then sid (3.4 to 3.9)",
+  zookeeper: "the server with the highest epoch, then zxid, then sid (ZooKeeper 3.4 to 3.9)",
 
   differences: "What differs",
   /** Says which of several runs the listed differences come from. */

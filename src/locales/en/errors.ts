@@ -10,6 +10,7 @@ const sidsText = (sids: SidSummary) =>
   "from" in sids ? `${sids.from} to ${sids.to}` : `${sids.first.join(", ")}${sids.more ? ", …" : ""}`;
 const havingServers = (sids: readonly number[]) =>
   `${pluralForm(sids, "server", "servers")} ${list(sids)} ${pluralForm(sids, "has", "have")}`;
+const countElections = (total: number) => (total === 0 ? "no elections" : plural(total, "election"));
 const didYouMean = (words: readonly string[]) =>
   `did you mean ${words.length > 1 ? "one of " : ""}${words.join(", ")}?`;
 
@@ -27,9 +28,9 @@ export const en: ErrorMessages = {
   isKraft: (command) =>
     `configures Kafka in KRaft mode, which uses Raft instead of ZooKeeper; to see a Raft election, run: ${command}`,
   unfilledVariable: (name) =>
-    `takes its servers from the variable ${name}, which is not set in a .env file next to it; pass the output of docker compose config instead`,
+    `reads its server list from the variable ${name}, but no .env file in the same folder sets this variable; pass the output of docker compose config instead`,
   isTemplate: (place) =>
-    `is a template in which ${place} is not filled in; pass the zoo.cfg from a server instead. If a server uses this file, ZooKeeper reads the placeholder as the value`,
+    `is a template in which ${place} is not filled in; pass the zoo.cfg from a server instead. If this file already comes from a server, ZooKeeper uses the placeholder text as the value`,
   isKeeper: (command) =>
     `configures ClickHouse Keeper, which supports ZooKeeper clients but elects its leader with Raft; to see a Raft election, run: ${command}`,
   isDescription: "is a scenario, not a log; use zk-elect explain to see which server it elects",
@@ -40,7 +41,7 @@ export const en: ErrorMessages = {
     `expected a scenario (YAML, JSON, a table or zoo.cfg), found ${line}; try describing the cluster with flags, for example: ${flagExample}`,
   isImage: (kind) => `is an image (${kind}); only text files can be read`,
   isData: (which) =>
-    `is a ZooKeeper ${which === "log" ? "transaction log" : "snapshot"}, which holds only data; pass the server's log instead: zookeeper*.out, zookeeper.log, docker logs, kubectl logs or journalctl`,
+    `is a ZooKeeper ${which === "log" ? "transaction log" : "snapshot"}, which holds only data; pass the server's log instead: zookeeper*.out, zookeeper.log, or the output of docker logs, kubectl logs or journalctl`,
   notText: "is not a text file",
   isDocument: (kind) => `is a document (${kind}), not a text file; save it as plain text, or as CSV if it is a table`,
   tooLong: (max) => `has more than ${max} characters, too many for a scenario`,
@@ -54,13 +55,13 @@ export const en: ErrorMessages = {
   deepJson: (max) => `not valid JSON: more than ${max} levels deep`,
   moreFiles: (count) => `and ${count} more files with the same problem`,
   moreProblems: (count) => `and ${count} more problems`,
-  fullWidthSign: (found, plain) => `a full-width "${found}"; expected "${plain}"`,
-  noBlankBehindColon: (field) => `no space after the colon of ${field}; expected "${field}: "`,
+  fullWidthSign: (found, plain) => `found the full-width character "${found}"; expected "${plain}"`,
+  noBlankBehindColon: (field) => `no space after "${field}:"; expected "${field}: "`,
   noBlankBehindDash: 'no space after the dash; expected "- "',
-  equalsSign: (field) => `"=" after ${field}; expected YAML syntax, "${field}: "`,
+  equalsSign: (field) => `found "=" after ${field}; expected YAML syntax, "${field}: "`,
   yamlTab: "indented with a tab; expected spaces",
   yamlIndent: "not indented like the lines around it",
-  yamlColon: "a second colon in the line; put quotes around a value that contains a colon",
+  yamlColon: "the line has a second colon; put quotes around a value that contains a colon",
   yamlQuote: "a quoted string has no closing quote",
   yamlBracket: (bracket) => `a closing ${bracket} is missing before this position`,
   yamlSign: (sign) => `a value that begins with ${sign} must be quoted`,
@@ -71,31 +72,33 @@ export const en: ErrorMessages = {
   aliasInItself: "not valid YAML: an alias refers to the node that contains it",
   deepYaml: (max) => `more than ${max} levels deep`,
   commentOrServer: (row) =>
-    `the row ${row} can be a server or a comment; remove the "#" for a server, or add a space after it for a comment`,
-  secondTable: "a second table; expected only one per file",
-  secondDocument: "a second YAML document; expected only one scenario per file",
+    `the row ${row} could be a server or a comment. If it is a server, remove the "#". If it is a comment, add a space after the "#"`,
+  secondTable: "found a second table; expected only one per file",
+  secondDocument: "found a second YAML document; expected only one scenario per file",
   givenTwice: (field) => `field ${field} is given twice`,
-  maybeZxids: (column) => `are these numbers zxids? If so, rename the column to zxid; otherwise remove ${column}`,
+  maybeZxids: (column) =>
+    `the column ${column} may contain zxids. If it does, rename the column to zxid. Otherwise, remove the column`,
 
   // Errors in a scenario's fields and values.
   unknown: (kind, word) => `unknown ${kind} ${word}`,
   unknownOf: (kind, word, known) => `unknown ${kind} ${word}; known: ${known.join(", ")}`,
   fieldOf: (field, owner) => `unknown field ${field}; it belongs in ${owner}`,
   unknownNear: (kind, word, words) => `unknown ${kind} ${word}; ${didYouMean(words)}`,
-  electsBy: (system, protocol) => `unknown protocol ${system}; that system elects like ${protocol}, so use ${protocol}`,
+  electsBy: (system, protocol) =>
+    `unknown protocol ${system}; that system's election is based on ${protocol}, so use ${protocol}`,
   missing: "missing",
   missingField: (expected) => `missing; expected ${formatPart(expected)}`,
   expected: (what, found) => `expected ${formatPart(what)}, found ${formatPart(found)}`,
   tooManyItems: (max, found) => `expected at most ${max} items, found ${found}`,
   tooManySteps: (max, found) => `expected at most ${max} steps, found ${found}`,
-  noAction: (known) => `the step has no action; known: ${known.join(", ")}`,
-  severalActions: (actions) => `${actions.join(" and ")} in one step; use one step per action`,
+  noAction: (known) => `the step has no action; add one of: ${known.join(", ")}`,
+  severalActions: (actions) => `found ${actions.join(" and ")} in one step; use one step per action`,
   largeZxid: (zxid, max) => `${zxid} does not fit in 64 bits (0x0 to ${max})`,
-  largeHalf: (zxid, max) => `${zxid}: epoch and counter are 32 bits each (0 to ${max})`,
+  largeHalf: (zxid, max) => `${zxid} is out of range; the epoch and the counter must each fit in 32 bits (0 to ${max})`,
   inexactZxid: (zxid, hex) => `${zxid} loses precision as a number; write it as a string, "${hex}"`,
-  latencyReversed: (min, max) => `expected [min, max] with min at most max, found [${min}, ${max}]`,
-  linkNowhere: "the link names no server; expected from, to, or both",
-  linkToItself: "a link from a server to itself; expected two servers",
+  latencyReversed: (min, max) => `expected [min, max] with min not larger than max, found [${min}, ${max}]`,
+  linkNowhere: 'the link names no server; expected the field "from", the field "to", or both',
+  linkToItself: "the link goes from a server to itself; expected two different servers",
   linkAsUsual: "the link has no settings; expected latency, loss, or both",
   slowHeartbeat: (heartbeat, least) =>
     `the heartbeat interval is ${heartbeat} ms; expected less than the shortest electionTimeout, ${least} ms`,
@@ -106,7 +109,7 @@ export const en: ErrorMessages = {
   noRound: (round, last) => `no round ${round}; ${last === 0 ? "no vote was cast" : `the last one is ${last}`}`,
   noServer: (sid, known) =>
     `no server ${sid}; ${"first" in known ? pluralForm(known.first, "the only server is", "servers are") : "servers are"} ${sidsText(known)}`,
-  noOtherZxid: '"-" means the highest zxid of the other servers, but no server has a zxid',
+  noOtherZxid: '"-" stands for the highest zxid of the other servers, but no other server has a zxid',
   sameId: (id, containers, variable, isUnset) =>
     `${list(containers)} have the same id, ${id}${isUnset ? ` (the default if ${variable} is not set)` : ""}; give each its own ${variable}`,
   idNotListed: (container, id, sids) =>
@@ -114,15 +117,15 @@ export const en: ErrorMessages = {
   listsDiffer: (containers, sids) =>
     `${list(containers)} have server lists that differ for ${servers(sids)}; use the same list everywhere`,
   podsUnlisted: (replicas, listed) =>
-    `the replicas field is ${replicas}, but the server list names ${listed} of these pods; make the two numbers match`,
-  sidTaken: (sid, by) => `sid ${sid} is taken by ${formatPart(by)}`,
+    `the replicas field asks for ${replicas} pods, but the server list names only ${listed} of them; make the two numbers match`,
+  sidTaken: (sid, by) => `sid ${sid} is already used by ${formatPart(by)}`,
   onlyObservers: "every server is an observer; expected at least one participant",
   observerWith: (sid, field) => `server ${sid} is an observer; only participants have a ${field}`,
   groupless: (sids) =>
     `${pluralForm(sids, "server", "servers")} ${sids.join(", ")} ${pluralForm(sids, "has", "have")} no group; if one server has a group, every participant needs one`,
   weightAlone: "weights apply only with groups; give every participant a group",
   acceptedBehind: (accepted, current) =>
-    `the accepted epoch, ${accepted}, is less than the current epoch, ${current}; a server accepts an epoch before it serves in it`,
+    `the accepted epoch (${accepted}) must not be less than the current epoch (${current}), because a server accepts an epoch before it uses that epoch`,
   noTransaction: (zxid) => `${zxid} is not a transaction; the first transaction of an epoch has counter 1`,
   logDescends: (zxid, before) =>
     `${zxid} comes after ${before}; expected the log's zxids in ascending order, without duplicates`,
@@ -132,17 +135,19 @@ export const en: ErrorMessages = {
   otherThanLog: (zxid, last) => `${zxid} is not the last zxid in the server's log; expected ${last}, or omit zxid`,
   snapshotAhead: (snapshot, zxid) => `the snapshot goes up to zxid ${snapshot}, but the server's last zxid is ${zxid}`,
   snapshotGap: (expected, first, snapshot) =>
-    `expected a snapshot up to ${expected} or later, since the log begins with ${first}; found ${snapshot}`,
-  committedNowhere: (zxid) => `${zxid} is committed, but no server has it`,
+    `the snapshot ends at zxid ${snapshot}, but the log begins at ${first}, which leaves a gap; the snapshot must reach at least ${expected}`,
+  committedNowhere: (zxid) => `zxid ${zxid} is marked as committed, but no server has it`,
   committedShort: (zxid, have, total, need) =>
-    `${zxid} is committed, but only on ${have} of ${total} participants; a quorum is ${need}`,
-  committedAhead: (zxid, leader) => `${zxid} is committed, but leader ${leader} does not have it`,
+    `zxid ${zxid} is marked as committed, but it is on only ${have} of ${total} participants; a commit needs ${need}`,
+  committedAhead: (zxid, leader) =>
+    `zxid ${zxid} is marked as committed, but the leader, server ${leader}, does not have it`,
 
   // Errors in Kafka's partitions.
-  partitionTaken: (name, index) => `the name ${name} is taken by partitions[${index}]`,
+  partitionTaken: (name, index) => `the name ${name} is already used by partitions[${index}]`,
   notReplica: (sid, replicas) =>
-    `server ${sid} has no replica of this partition; replicas are on ${sidsText(replicas)}`,
-  noInSync: (replicas) => `no in-sync replica; expected at least one of ${sidsText(replicas)}`,
+    `server ${sid} has no replica of this partition; the servers with a replica are: ${sidsText(replicas)}`,
+  noInSync: (replicas) =>
+    `the partition has no in-sync replica; list at least one of these servers: ${sidsText(replicas)}`,
   tooFewBrokers: (factor, brokers) =>
     `a replication factor of ${factor} needs that many servers, but the cluster has ${brokers}`,
 
@@ -152,11 +157,11 @@ export const en: ErrorMessages = {
   // Errors in a zoo.cfg file.
   notInZooCfg: "is not a zoo.cfg setting; use a flag or a scenario file instead",
   commentBehind: "a comment after a value becomes part of the value; move it to its own line",
-  noServerLine: "no server.N line; a standalone server holds no election",
+  noServerLine: "no server.N line was found, so this is a standalone server, which has no election",
   serversElsewhere: (file) => `the servers are listed in another file, ${file}; pass that file instead`,
   sidAfterDot: (max) => `expected a server id from 0 to ${max} after "server."`,
   groupAfterDot: (max) => `expected a group number from 0 to ${max} after "group."`,
-  sidOnLine: (sid, line) => `sid ${sid} is taken by line ${line}`,
+  sidOnLine: (sid, line) => `sid ${sid} is already used by line ${line}`,
   groupAgain: (group) => `group ${group} is already defined`,
   twiceInGroup: (sid) => `server ${sid} is in this group twice`,
   inOtherGroup: (sid, group) => `server ${sid} is already in group ${group}`,
@@ -173,52 +178,52 @@ export const en: ErrorMessages = {
   isDown: (sid) => `server ${sid} is down`,
   isUp: (sid) => `server ${sid} has not crashed; it is up`,
   isNotPaused: (sid) => `server ${sid} is not paused`,
-  startInstead: (sid, word = "start") => `server ${sid} has not crashed; use ${word}`,
-  resumeInstead: (sid, word = "resume") => `server ${sid} has not crashed; use ${word}`,
-  restartCrashed: (sid, word = "restart") => `server ${sid} has crashed; use ${word}`,
+  startInstead: (sid, word = "start") => `server ${sid} has not crashed; use ${word} instead`,
+  resumeInstead: (sid, word = "resume") => `server ${sid} has not crashed; use ${word} instead`,
+  restartCrashed: (sid, word = "restart") => `server ${sid} has crashed; use ${word} instead`,
   failFirst: (sids, flags) =>
     `${havingServers(sids)} not crashed; crash ${pluralForm(sids, "it", "them")} first: ${flags}`,
   pauseFirst: (sids, flags) =>
     `${havingServers(sids)} not been paused; pause ${pluralForm(sids, "it", "them")} first: ${flags}`,
-  momentOfMany: (sids) => `only one server can fail during the previous step, but ${sids.length} are listed`,
+  momentOfMany: (sids) => `a fail step with the field at can crash only one server, but this step lists ${sids.length}`,
   reachObserver: (sid, participants) =>
-    `server ${sid} is an observer and gets no proposals; only participants do: ${sidsText(participants)}`,
-  restartDown: (sid, word = "restart") => `server ${sid} is down; use ${word}`,
+    `server ${sid} is an observer, so it receives no proposals; choose from the participants: ${sidsText(participants)}`,
+  restartDown: (sid, word = "restart") => `server ${sid} is down; use ${word} instead`,
   leaderObserves: (sid) => `server ${sid} is an observer and cannot lead`,
   leaderWeightless: (sid) => `server ${sid} has weight 0 and cannot lead`,
   allDown: "all servers are down, so there is nothing to run; leave at least one server out of this list",
   leaderStarts: (sid, by) =>
-    `server ${sid} is the initial leader, so it is already up, but ${formatPart(by)} starts it; remove ${formatPart(by)} or the leader`,
+    `server ${sid} is the initial leader, so it is already up and ${formatPart(by)} cannot start it; remove either ${formatPart(by)} or the initial leader`,
   unclearSentence: (found) =>
-    `${found} is not understood; reword it, or use flags. An example of flags, unrelated to your text: ${flagExample}`,
-  whichUnsaid: (found) => `${found} does not say which servers; name them by their ids`,
+    `${found} is not understood; reword it, or use flags. This general example shows how to use flags: ${flagExample}`,
+  whichUnsaid: (found) => `${found} does not say which servers are meant; name them by their ids`,
   tooMuchSaid: (max) => `the text has more than ${max} statements about the servers; shorten it, or write it as steps`,
   tooWordy: (max) => `has more than ${max} characters, too many for a scenario written in sentences; shorten it`,
   leaderUnsaid: "the text does not name the leader; add, for example: S3 is the leader.",
-  leaderDown: (sid) => `server ${sid} is down after the last step and cannot lead`,
+  leaderDown: (sid) => `server ${sid} is down after the last step, so it cannot be the expected leader`,
   unsettled: (events, ms) =>
-    `the cluster has not settled after ${events} events, ${ms} ms into the scenario; add \`for\` to a step to limit its duration`,
+    `the simulation reached its limit of ${events} events at ${ms} ms, before the cluster settled; add the field \`for\` to a step to limit its duration`,
   electionTooLarge: (servers, maxEvents) =>
     `an election among ${servers} servers would take the simulation past its limit of ${maxEvents} events; use fewer servers`,
   waitTooLong: (step, ms, maxEvents) =>
-    `step ${step} lasts ${ms} ms, which would take the simulation past its limit of ${maxEvents} events; shorten its \`wait\` or \`for\``,
+    `step ${step} lasts ${ms} ms, which would take the simulation past its limit of ${maxEvents} events; reduce \`wait\` or \`for\` in that step`,
   waitTraceTooLong: (step, ms, maxLines) =>
-    `step ${step} lasts ${ms} ms, so the trace would exceed its limit of ${maxLines} lines for waits; shorten its \`wait\` or \`for\``,
+    `step ${step} lasts ${ms} ms, so waiting would add more than the limit of ${maxLines} lines to the trace; reduce \`wait\` or \`for\` in that step`,
 
   // Errors in command-line arguments.
   noServers: "no servers given; pass --servers, a file, or the name of a built-in scenario",
-  flagTwice: (first, second) => `is given twice, ${first} and ${second}; expected it once`,
+  flagTwice: (first, second) => `is given twice, as ${first} and as ${second}; give it only once`,
   valueCount: (values, servers, sids) =>
     `${values} values for ${servers} servers (${sidsText(sids)}); expected one value for all, or one per server`,
   noScenario: (name) => `no scenario or file ${name}; zk-elect scenarios lists the built-in ones`,
   noScenarioTerm: (name, command) => `no scenario or file ${name}; to look up this term, run: ${command}`,
   noScenarioNumber: (name, option) => `no scenario or file ${name}; did you mean ${option}?`,
   fieldAsOption: (option, field, example) =>
-    `unknown option ${option}; ${field} is a field of a scenario file; for an example, run: zk-elect scenarios ${example}`,
+    `unknown option ${option}; set the field ${field} in a scenario file instead. For an example file, run: zk-elect scenarios ${example}`,
   noScenarioNear: (name, meant) => `no scenario or file ${name}; ${didYouMean(meant)}`,
   noBuiltin: (name) => `no built-in scenario ${name}; zk-elect scenarios lists them`,
   noBuiltinNear: (name, meant) => `no built-in scenario ${name}; ${didYouMean([meant])}`,
-  noTrace: "no trace; name a file, or pipe one in: zk-elect simulate --json | zk-elect table",
+  noTrace: "no trace was given; pass a trace file, or use a pipe: zk-elect simulate --json | zk-elect table",
   otherThanTrace: (kind, command) =>
     `is ${kind === "log" ? "a server log, not a trace; to see its elections" : "a scenario, not a trace; to run it"}: ${command}`,
   scenarioAsTrace: (name, command) => `${name} is a built-in scenario, not a trace; to run it: ${command}`,
@@ -228,7 +233,7 @@ export const en: ErrorMessages = {
   changedTwice: (target) => `${target} is changed twice`,
   takesNoValue: (found) => `takes no value, found ${found}`,
   nobodyStarts: (leader) =>
-    `the scenario begins with leader ${leader} and has no start step to change; mark a server as up or down instead`,
+    `the start order cannot be changed, because the scenario begins with server ${leader} as the leader and has no start step; mark a server as up or down instead`,
   nobodyToStart: "no server is left to start",
   severalEnsembles: (commands) =>
     `these logs come from ${commands.length} ensembles; pass one ensemble at a time: ${commands.join(", or ")}`,
@@ -237,19 +242,20 @@ export const en: ErrorMessages = {
   encrypted: (command) => `is encrypted; unpack it first, with its password: ${command}`,
   archivePart: (command) => `is one part of a split archive; join the parts first: ${command}`,
   newestFirstTooLarge: (maxMiB) =>
-    `has the newest line first and is larger than ${maxMiB} MiB, too large to reverse in memory; export it with the oldest line first, or export a shorter period`,
+    `is sorted with the newest line first, and a log over ${maxMiB} MiB is too large to reverse in memory; export it with the oldest line first, or export a shorter period`,
   unpacksToMore: (command) =>
     `unpacks to more than 250 times its size, which is unusual for logs; if you trust it, unpack it yourself: ${command}`,
   longPipe: (megabytes) => `is an archive of more than ${megabytes} MB; save it to a file and pass the file name`,
-  noLogFiles: "contains no logs: no file is named like a log (*.log, *.out, optionally .gz) or starts like one",
+  noLogFiles: "contains no logs: no file has a log name (*.log, *.out, optionally .gz) or begins with log lines",
   notServerLog: "is not a ZooKeeper server log, or contains nothing about elections",
   noFileNear: (meant) => `no such file or directory; ${didYouMean([meant])}`,
   noLogs: "no logs given; expected files, directories or patterns, or logs on standard input",
-  noElectionThen: (total) => `no election in that period; the logs have ${total === 0 ? "none" : total} (see --list)`,
+  noElectionThen: (total) => `no election in that period; the logs have ${countElections(total)} (see --list)`,
   noLinesThen: (first, last) => `no log lines in that period; the logs cover ${first} to ${last}`,
   noElection: (number, total) =>
-    `election ${number} is not in these logs; they have ${total === 0 ? "none" : total} (see --list)`,
-  counterexampleRerun: "a counterexample cannot be simulated again, because zk-elect check chose its delays",
+    `election ${number} is not in these logs; they have ${countElections(total)} (see --list)`,
+  counterexampleRerun:
+    "a counterexample cannot be simulated again, because its message delays were chosen by zk-elect check",
   nothingToCheck:
     "the scenario has no election to check; add a step that causes one, such as --fail with the leader's sid",
   tooManyVoters: (found, max) => `check handles at most ${max} voting servers, but the scenario has ${found}`,
@@ -260,17 +266,17 @@ export const en: ErrorMessages = {
   outputIsInput: "is also an input of this command and would be overwritten; nothing was written",
   goesNotWith: (option) => `cannot be used with ${option}`,
   goesOnlyWith: (option) => `can be used only with ${option}`,
-  questionAsCommand: (text, command) => `unknown command ${text}; for an answer, run: ${command}`,
+  questionAsCommand: (text, command) => `unknown command ${text}; to look it up, run: ${command}`,
   inputAsCommand: (name, command) => `unknown command ${name}; to use it as input, run: ${command}`,
   fileBehindOption: (command) => `pass the file as an argument, without an option: ${command}`,
   isAddress: (command) =>
     `is a network address, but only files can be read; save its content to a file first: ${command}`,
   commandFirst: (command) => `put options after the command: ${command}`,
   flagWithValue: (option, value) => `option ${option} takes no value, found ${value}`,
-  valuesApart: (option) => `join the values of an option without spaces: ${option}`,
-  optionOf: (option, commands) => `unknown option ${option}; it belongs to ${commands.join(", ")}`,
+  valuesApart: (option) => `write the values of an option without spaces between them: ${option}`,
+  optionOf: (option, commands) => `unknown option ${option}; it works only with ${commands.join(", ")}`,
   formatAsFile: (name, format) =>
-    `${name} is a format, not a file; use --format ${format}, or ./${name} for a file of that name`,
+    `${name} is a format, not a file; use --format ${format}. If you do mean a file, write ./${name}`,
   noCommand: (name) => `unknown command ${name}; zk-elect help lists the commands`,
   noArgument: (name) => `missing required argument ${name}`,
   noOptionArgument: (option) => `option ${option} needs a value`,
@@ -281,7 +287,8 @@ export const en: ErrorMessages = {
   // Errors of the `status` command.
   noAddress: "no server address was given; for example, run zk-elect status zk1:2181,zk2:2181,zk3:2181",
   tooManyAddresses: (found, max) => `${found} addresses were given; expected at most ${max}`,
-  notWithWatch: (option) => `--watch cannot be combined with ${option}; it prints text or JSON to standard output`,
+  notWithWatch: (option) =>
+    `--watch cannot be combined with ${option}; --watch only prints text or JSON to standard output`,
   notPem: (label) => `has no ${label} block; expected a PEM file, not a JKS or PKCS #12 store`,
   keyWithoutCert: "--key needs --cert",
   unusableKey: (code) => `cannot use --cert with this key (${code}); expected a matching key without a passphrase`,
@@ -290,13 +297,14 @@ export const en: ErrorMessages = {
   headless: (header) =>
     `the trace is missing its header line, ${header}; keep the first and last lines when you filter a trace`,
   otherDocument: (type) => `is JSON of type ${type}, not a trace; zk-elect simulate --json writes one`,
-  notTrace: (header) => `not a trace; expected the header ${header} first, as zk-elect simulate --json writes it`,
+  notTrace: (header) =>
+    `not a trace; a trace begins with the header ${header}, like the output of zk-elect simulate --json`,
   emptyTrace: "the trace is empty; expected its header as the first line",
   cutTrace: "the trace is cut short after this line; expected a result as the last line",
-  cutLine: "not JSON, or cut short; expected one JSON object per line",
-  noType: "expected an object with a type",
-  secondHeader: "a second header; expected only one trace",
+  cutLine: "this line is not JSON, or is cut short; expected one JSON object per line",
+  noType: "expected an object with a type field",
+  secondHeader: "found a second trace header; expected only one trace",
   afterResult: "unexpected text after the result, which must be the last line",
 
-  internalError: (text) => `internal error: ${text} (ZK_ELECT_DEBUG=1 shows where)`,
+  internalError: (text) => `internal error: ${text} (set ZK_ELECT_DEBUG=1 to see the stack trace)`,
 };

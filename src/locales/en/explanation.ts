@@ -6,7 +6,7 @@ export const en = {
   whyNot: "Why not the others",
   whyNobody: "Why nobody was elected",
   unknown: "What the trace does not show",
-  cut: (line: number) => `The trace is cut after line ${line}; this explanation covers only that part.`,
+  cut: (line: number) => `The trace is cut off after line ${line}, so this explanation stops there.`,
   /** Joins sentences into a paragraph. */
   sentences: (texts: readonly string[]) => texts.join(" "),
   /** Formats the list of servers that labels an entry of the explanation. */

@@ -51,7 +51,7 @@ export const en = {
       ["zk-elect learn", "learn the election in fifteen short lessons"],
       ["zk-elect scenarios", "list the built-in examples"],
       ["zk-elect diagnose logs/", "find problems in your own ensemble"],
-      ["zk-elect explain logs/", "explain its last election"],
+      ["zk-elect explain logs/", "explain your ensemble's last election"],
     ] as readonly Example[],
   },
 
@@ -70,7 +70,7 @@ export const en = {
     tz: "time zone of the logs, such as Asia/Shanghai or +08:00 (default: UTC)",
 
     servers: "number of servers, or their sids: 5, or 1,2,4",
-    zxid: "last zxid of each server (8,8,7), or one for all; a zxid is 8, 0x100000008, 1:8, or - if unknown",
+    zxid: "last zxid of each server (8,8,7), or one zxid for all; write a zxid as 8, 0x100000008 or 1:8, or as - if unknown",
     epoch: "currentEpoch of each server, or one for all",
     observers: "servers that do not vote: 4,5",
     leader: "the initial leader",
@@ -128,7 +128,7 @@ export const en = {
         full: "show every vote and every comparison",
         brief: "print only the answer, in one line",
         source: "name the Java class and method for each step",
-        json: "print the facts (the same as --format json)",
+        json: "print the explanation as JSON (the same as --format json)",
       },
       examples: [
         ["zk-elect explain late-joiner", ""],
@@ -140,7 +140,7 @@ export const en = {
       ],
     },
     table: {
-      description: "show a saved trace the way simulate shows a run",
+      description: "show a saved trace as an election table, as simulate does",
       arguments: { trace: "a trace file (NDJSON or a JSON array), or - for standard input (the default in a pipe)" },
       options: { json: "print the trace as one JSON document (the same as --format json)" },
       examples: [
@@ -243,16 +243,17 @@ export const en = {
     },
     check: {
       description: "try every order of messages in an election: who can win, and can two servers lead?",
-      arguments: { scenario: `${scenario} (default: three empty servers)` },
+      arguments: { scenario: `${scenario} (default: three servers without data)` },
       options: {
-        wait: "when a server may stop waiting: at any time, only when no message is in transit to it, or only when no message is in transit at all",
-        slow: "allow at most k slow connections; other messages arrive in a fixed order (default: 2 with five or more voters)",
-        faults: "allow at most this many faults in a run, such as loss=1,timeout=1,crash=1",
+        wait: "when a server may stop waiting for votes. any: at any time; own: when no message is in transit to that server; all: when no message is in transit at all",
+        slow: "allow at most k slow connections; other messages arrive in a fixed order (default: 2 if there are five or more voters)",
+        faults: "maximum number of each kind of fault in a run, such as loss=1,timeout=1,crash=1",
         property: "check only these properties: agreement, one-leader, best-vote",
-        states: "stop the search after n states, with exit code 4 (default: 8000000, or 500 MB)",
-        walks: "try n random orders instead of all orders",
+        states:
+          "stop the search after n states, with exit code 4 (default: 8000000, or fewer if they would need more than 500 MB)",
+        walks: "try n random message orders instead of all orders",
         counterexample: "print the shortest run that violates this property, as a trace",
-        seed: "seed for --walks; without --walks, for random latency and loss before the election",
+        seed: "random seed for --walks; without --walks, the seed for latency and loss before the election",
       },
       examples: [
         ["zk-elect check", "three servers, any delay"],
@@ -278,11 +279,11 @@ export const en = {
       description: "answer questions about what happens next in an election",
       arguments: { scenario: input },
       options: {
-        random: "keep asking about random elections; use --seed to get the same ones again",
+        random: "keep asking about random elections; use --seed to repeat the same elections",
         questions: "maximum number of questions",
         answers: "grade these answers, such as a,c,b (- skips a question); exit 1 unless all are right",
         json: "print questions and answers as one JSON document (the same as --format json)",
-        seed: "seed for the elections of --random; without --random, for random latency and loss",
+        seed: "seed for the elections of --random; without --random, the seed for latency and loss",
       },
       examples: [
         ["zk-elect quiz five-server-restart", ""],
@@ -379,8 +380,8 @@ event, with its time t in ms. zxids are strings such as "0x100000008".
   zk-elect simulate --json | zk-elect explain              explain a trace
   zk-elect schema trace                                    every field
 
-All other commands print one document. With --format document, it always has
-a type and a version field. --json keeps the layout of release 0.1.
+All other commands print one JSON document. --format document always includes
+the fields type and version. --json keeps the layout of zk-elect 0.1.
 
   zk-elect schema                                          list the formats
 `,

@@ -24,7 +24,7 @@ export const en = {
     picture: "show the votes as a table",
   },
   /** The prompt of `simulate --play`, below the rows that are shown so far. */
-  play: (row: number, total: number) => `Row ${row} of ${total} (Enter: next, a number: that row, q: stop) `,
+  play: (row: number, total: number) => `Row ${row} of ${total} (Enter: next, number: go to that row, q: stop) `,
   /** The prompt at the end of a full screen. */
   continue: "(Enter: continue, q: stop) ",
   afterTrace: `
@@ -54,17 +54,17 @@ export const en = {
   /** Reports the zxid that was assumed for servers whose zxid the scenario leaves unknown. */
   assumedZxid: (sids: readonly number[], zxid: string) => {
     const names = list(sids.map((sid) => `S${sid}`));
-    return `note: the last write (zxid) of ${names} is not given; assuming ${zxid}, the highest of the others`;
+    return `note: the last write (zxid) of ${names} is not given; assuming ${zxid}, the highest zxid among the other servers`;
   },
   /** Warns that ZooKeeper's QuorumPeerConfig would reject observers with a single participant. */
   observersAlone: (sid: number) =>
-    `note: a real S${sid} would not start: observers with only one participant are an invalid configuration unless standaloneEnabled=false`,
+    `note: a real S${sid} would not start: ZooKeeper rejects a configuration that has observers but only one participant, unless standaloneEnabled=false`,
   /** Warns that followers have a newer epoch or zxid than the initial leader. */
   aheadOfLeader: (sids: readonly number[], leader: number, by: "epoch" | "zxid") =>
-    `note: ${list(sids.map((sid) => `S${sid}`))} ${pluralForm(sids, "has", "have")} ${by === "epoch" ? "a newer epoch" : "newer writes"} than leader S${leader}: this cannot happen in a real ensemble, because followers get all their data from the leader`,
+    `note: ${list(sids.map((sid) => `S${sid}`))} ${pluralForm(sids, "has", "have")} ${by === "epoch" ? "a newer epoch" : "newer writes"} than leader S${leader}. This cannot happen in a real ensemble, because followers get all their data from the leader`,
   /** Warns that a server table may have omitted the servers that are down. */
   leftOut: (sids: readonly number[], total: number) =>
-    `note: the table has ${sids.length} servers, which are assumed to be the whole ensemble; if the ensemble has ${total} servers and the others are down, add --servers ${total} --start ${sids.join("+")}`,
+    `note: the ${sids.length} servers in the table are assumed to be the whole ensemble. If the ensemble has ${total} servers and the others are down, add --servers ${total} --start ${sids.join("+")}`,
   /** Warns that `--server` was given without a scenario, probably as a typo for `--servers`. */
   serverOfExample: (sids: readonly number[]) =>
     `note: --server ${sids.join(",")} only shows ${list(sids.map((sid) => `S${sid}`))} in the default example; to define your own ensemble, use --servers`,
@@ -76,16 +76,16 @@ export const en = {
     `note: the zxid ${zxid} is read as decimal; if it is hexadecimal, as in log file names, write 0x${zxid}`,
   /** Warns that a scenario without an initial leader holds a first election before `--fail` takes effect. */
   failWithoutLeader: (sids: readonly number[]) =>
-    `note: before --fail, all servers elect a leader, which makes their zxids equal; to skip that election, use --down ${sids.join(",")} instead, or add --leader SID`,
+    `note: the servers elect a first leader before --fail takes effect, and this makes their zxids equal. To skip that election, use --down ${sids.join(",")} instead, or add --leader SID`,
   /** Warns that a single `start` step starts all its servers at the same time. */
   startsTogether: (sids: readonly number[]) =>
     `note: a single start step starts the servers together; to start them in turn, use one step per server or --start ${sids.join(",")}`,
   /** Explains the order in which Kubernetes starts the servers. There is one message per `PodOrder`. */
   pods: {
     inOrder: (sids: readonly number[]) =>
-      `note: the pods start one after another (podManagementPolicy: OrderedReady) and are assumed to become ready without a leader; to start them together, use --start ${sids.join("+")}`,
+      `note: the pods start one after another (podManagementPolicy: OrderedReady). The simulation assumes that a pod becomes ready even without a leader. To start the pods together, use --start ${sids.join("+")}`,
     firstAlone: (sids: readonly number[]) =>
-      `note: only S${sids[0]} starts: the others wait until it is ready (podManagementPolicy: OrderedReady). But its readiness probe requires a leader, which needs a quorum. Set podManagementPolicy: Parallel to start them together; to simulate that, use --start ${sids.join("+")}`,
+      `note: only S${sids[0]} starts, because the other pods wait until it is ready (podManagementPolicy: OrderedReady). S${sids[0]} never becomes ready: its readiness probe requires a leader, and a leader needs a quorum. Set podManagementPolicy: Parallel to start the pods together. To simulate that, use --start ${sids.join("+")}`,
     joining: (sids: readonly number[]) =>
       `note: the operator starts S${sids[0]} as a one-server ensemble, and the others join it; to start them together, use --start ${sids.join("+")}`,
   },
@@ -94,17 +94,18 @@ export const en = {
     `note: ${servers(sids)} ${pluralForm(sids, "is", "are")} in the list of servers, but the file starts no container for ${pluralForm(sids, "it", "them")}`,
   /** Reports members that have no container in the file and are assumed to run elsewhere. */
   elsewhere: (sids: readonly number[], others: readonly number[]) =>
-    `note: the file has no container for ${anyServer(sids)}, so ${pluralForm(sids, "it is", "they are")} assumed to run elsewhere; if not, use --start ${others.join("+")}`,
+    `note: the file has no container for ${anyServer(sids)}, so ${pluralForm(sids, "it is", "they are")} assumed to run elsewhere; if ${pluralForm(sids, "it is", "they are")} not running, use --start ${others.join("+")}`,
   /** Warns that zxids such as "1:8,2:8" were read as `epoch:counter`, although the user may have meant `sid:zxid`. */
   sidsAsEpochs: ({ text, sid, counter }: ZxidPair, counters: readonly string[]) =>
-    `note: ${text} is read as write ${counter} of epoch ${sid}; if it means S${sid} with zxid ${counter}, use --zxid ${counters.join(",")}`,
+    `note: ${text} is read as write ${counter} of epoch ${sid}. If you meant that S${sid} has zxid ${counter}, use --zxid ${counters.join(",")}`,
   /** Warns that lines were removed from a trace, for example by grep. */
   gap: (sid: number, line: number) =>
-    `note: lines are missing from the trace before line ${line}, where S${sid} changed; the output may be wrong`,
+    `note: lines are missing from the trace before line ${line}, including a change on S${sid}; the output may be wrong`,
   votesMissing: (votes: number, total: number) =>
-    `note: lines are missing from the trace, which shows only ${votes} of the ${total} votes that were received; the output may be wrong`,
+    `note: lines are missing from the trace, so the output may be wrong. The trace shows only ${votes} of the ${total} votes that were received`,
   /** Reports that a truncated trace is simulated again from the scenario in its header. */
-  runAgain: (line: number) => `the trace is cut after line ${line}; running the scenario from its header again`,
+  runAgain: (line: number) =>
+    `the trace is cut off after line ${line}, so the scenario in the trace's header is simulated again`,
 };
 
 /** The notices that every language must define. */

@@ -25,7 +25,7 @@ export const en = {
   atCut: (office: string, leading: readonly number[]) => {
     const [one, ...more] = leading;
     const who = one === undefined ? `there is no ${office}` : `S${one} is the ${office}`;
-    return `At the point where the trace is cut off, ${more.length > 0 ? takes(leading, office) : who}.`;
+    return `Where the incomplete trace ends, ${more.length > 0 ? takes(leading, office) : who}.`;
   },
   /** A note for the heading of the last step in a truncated trace. */
   upToCut: (at: string | undefined) => (at === undefined ? "until the trace ends" : `${at}, until the trace ends`),
@@ -56,7 +56,7 @@ export const protocolBoard = {
   stillLeads: (sids: readonly number[]) => `${shortServers(sids)} still ${pluralForm(sids, "leads", "lead")}`,
 
   failsInOffice: (office: string, leader: number, others: readonly number[]) =>
-    `${capitalize(office)} S${leader} fails${others.length === 0 ? "" : `, and ${shortServers(others)} with it`}`,
+    `${capitalize(office)} S${leader} fails${others.length === 0 ? "" : ` together with ${shortServers(others)}`}`,
   becomes: (office: string, sid: number) => `S${sid} becomes the ${office}`,
   stays: (office: string, sid: number) => `S${sid} stays the ${office}`,
   isInTheEnd: (office: string, sid: number) => `S${sid} is the ${office} in the end`,
@@ -69,14 +69,14 @@ export const protocolBoard = {
    * the run ends.
    */
   overlap: (office: string, sids: readonly number[], ms: number | undefined) =>
-    `${capitalize(spellOutCount(sids.length))} ${office}s at once, ${shortServers(sids)}: ${ms === undefined ? "to the end" : `for ${formatThousands(ms)} ms`}.`,
+    `${shortServers(sids)} ${ms === undefined ? "are" : "were"} ${office}s at the same time ${ms === undefined ? "until the run ends" : `for ${formatThousands(ms)} ms`}.`,
   /** Reports the time without a leader. `times` holds the duration of each period, in ms. */
   vacancy: (office: string, times: readonly number[]) => {
     const [first = 0] = times;
     if (times.length === 1) return `No ${office} for ${formatThousands(first)} ms.`;
     return `There were ${times.length} periods with no ${office}, lasting ${formatThousands(times.reduce((sum, ms) => sum + ms, 0))} ms in total.`;
   },
-  vacantFromThen: (office: string) => `No ${office} from then on.`,
+  vacantFromThen: (office: string) => `There is no ${office} for the rest of the run.`,
 };
 
 export type ProtocolBoardMessages = typeof protocolBoard;

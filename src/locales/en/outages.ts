@@ -12,10 +12,10 @@ import { shortServers } from "./grammar.ts";
 const parts: OutagePhaseMessages = {
   noticed: (ms, patience) => `${ms} ms until the failure was noticed${patience && ` (${patience})`}`,
   tooFew: (ms) => `${ms} ms until enough servers were back`,
-  vain: (ms) => `${ms} ms lost on a leader that never served`,
+  vain: (ms) => `${ms} ms spent on a leader that never served clients`,
   votes: (ms) => `${ms} ms voting`,
   wait: (ms) => `${ms} ms waiting for a better vote`,
-  serving: (ms, leader) => `${ms} ms until S${leader} served`,
+  serving: (ms, leader) => `${ms} ms until S${leader} served clients`,
 };
 
 function timeText(outages: readonly Outage[]): string {

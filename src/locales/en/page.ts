@@ -14,11 +14,11 @@ export const en = {
   scene: "Scene",
   steps: "Go to a step",
   contents: "Choose a step, or start with the first.",
-  keys: "← → or PageUp, PageDown: previous or next; Home, End: first or last; Space: play; p: quiz me",
+  keys: "← or PageUp: back · → or PageDown: next · Home: first · End: last · Space: play · p: quiz me",
 
   // Labels in the drawing of the cluster.
   cluster: "Cluster",
-  board: "Board: the state of each server, step by step",
+  board: "Election table: the state of each server, step by step",
   /** A server's last write. It must fit on the rim of the server's circle. */
   log: "log {zxid}",
   logMeaning: "“log” is the zxid of a server's last write.",
@@ -43,7 +43,7 @@ export const en = {
   // Labels for the quiz on the HTML page.
   ask: "Quiz me",
   /** `{name}` is the server, `{own}` its current vote and `{vote}` the vote that it receives. */
-  askVote: "{name} votes {own} and receives {vote}. What is its vote now?",
+  askVote: "The vote of {name} is {own}, and it receives the vote {vote}. What is its vote now?",
   askLeader: "Who will be the leader?",
   right: "Right.",
   wrong: "Wrong.",

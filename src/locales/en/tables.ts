@@ -86,8 +86,8 @@ function writeText(write: unknown): string {
   const text = `${plural(count, "transaction is", "transactions are")} written`;
   if (!reach) return text;
   const them = count === 1 ? "it" : "them";
-  if (reach.length === 0) return `${text}; before the next step only the leader has ${them}`;
-  return `${text}; before the next step only ${servers(reach)} ${pluralForm(reach, "gets", "get")} ${them}`;
+  if (reach.length === 0) return `${text}, but only the leader has ${them} before the next step`;
+  return `${text}, but only ${servers(reach)} ${pluralForm(reach, "receives", "receive")} ${them} before the next step`;
 }
 
 const stateReasons: Record<StateReason, string> = {
@@ -163,7 +163,7 @@ export const en = {
     votes: (epochShown: boolean): string =>
       epochShown ? "Votes are (sid, zxid, eN), where N is the peerEpoch" : "Votes are (sid, zxid)",
     everyEpoch: (epoch: number) => `every epoch is ${epoch}`,
-    splitZxid: "a zxid a:b is write b of epoch a",
+    splitZxid: "a zxid is written as epoch:counter",
     shortZxid: "zxids are written without their epoch, as in most tutorials",
     changed: "a * marks changed votes",
   },
@@ -175,7 +175,7 @@ export const en = {
   /** The heading of the table for a server that joins an existing leader. */
   answers: "Answers and older votes",
   noChange: "no vote changes",
-  noChangeLate: "no server changes its vote; counting stops at a quorum",
+  noChangeLate: "no vote changes; a server stops counting once it has a quorum",
 
   wins: (sign: string) => `wins, ${sign}`,
   loses: (sign: string) => `loses, ${sign}`,
@@ -217,14 +217,14 @@ export const en = {
   become: (becoming: StateTransitions) =>
     `${becoming.map(({ state, sids, leader }) => are(sids, leader === undefined ? state : `${state} S${leader}`)).join("; ")}.`,
   joins: (sids: readonly number[], leader: number, reporters: readonly number[]) =>
-    `${servers(sids)} ${pluralForm(sids, "joins", "join")} leader S${leader}, as ${servers(reporters)} ${pluralForm(reporters, "reports", "report")}.`,
+    `${servers(sids)} ${pluralForm(sids, "joins", "join")} leader S${leader}, based on the ${pluralForm(reporters, "answer", "answers")} of ${servers(reporters)}.`,
   established: (epoch: number) => `Epoch ${epoch} begins: a quorum follows the leader.`,
   commit: (count: number, leader: number, zxid: string, on: readonly number[]) =>
     `Leader S${leader} commits ${plural(count, "transaction", "transactions")}, up to zxid ${zxid}, on ${servers(on)}.`,
   nothingCommitted: "There is no active leader, so nothing is written.",
   nothingHappens: "No server starts an election.",
   decideOn: (sids: readonly number[], leader: number, state: ServerState) =>
-    `${servers(sids)} ${pluralForm(sids, "decides", "decide")} on S${leader}, which is ${state === "DOWN" ? "down" : state}.`,
+    `${servers(sids)} ${pluralForm(sids, "decides", "decide")} on S${leader} as the leader, but S${leader} is ${state === "DOWN" ? "down" : state}.`,
   /**
    * Summarizes an election that has a winner. `voted` counts all votes for the leader. `support` counts only those that
    * the leader had received when it decided.
@@ -238,17 +238,17 @@ export const en = {
     ms: number,
   ) => {
     const where = election === undefined ? "" : ` in election epoch ${election}`;
-    return `S${leader} leads${where}: ${votedText(voted, support)}; ${plural(rounds, "round", "rounds")}, ${ms} ms.`;
+    return `S${leader} leads${where}: ${votedText(voted, support)}. It took ${plural(rounds, "round", "rounds")} and ${ms} ms.`;
   },
   follows: (sids: readonly number[], leader: number, reporters: readonly number[]) =>
-    `${servers(sids)} ${pluralForm(sids, "joins", "join")} leader S${leader}, which ${servers(reporters)} ${pluralForm(reporters, "reports", "report")} as the leader; there is no new election.`,
+    `${servers(sids)} ${pluralForm(sids, "joins", "join")} leader S${leader}, based on the ${pluralForm(reporters, "answer", "answers")} of ${servers(reporters)}. There is no new election.`,
   undecided: (sids: readonly number[] | undefined, vote: string, support: Support, ms: number) =>
-    `${sids ? `${servers(sids)} ${pluralForm(sids, "finds", "find")} no leader` : `No leader after ${ms} ms`}: ${formatSupport(support)} for ${vote}, ${formatNeededSupport(support)} needed.`,
+    `${sids ? `${servers(sids)} ${pluralForm(sids, "finds", "find")} no leader` : `No leader after ${ms} ms`}: the vote ${vote} has the support of ${formatSupport(support)}, but needs ${formatNeededSupport(support)}.`,
   pending: (vote: string, support: Support, ms: number, waitMs: number) =>
-    `No decision yet after ${ms} ms: ${vote} has a quorum (${formatSupport(support)}), but the ${waitMs} ms wait for a better vote is not over.`,
+    `No decision yet after ${ms} ms. The vote ${vote} has a quorum (${formatSupport(support)}), but the ${waitMs} ms wait for a better vote is not over.`,
   noLeader: (sids: readonly number[]) => `No leader: ${servers(sids)} ${pluralForm(sids, "is", "are")} LOOKING.`,
   turnedAway: (sid: number, accepted: number, leader: number, epoch: number) =>
-    `S${sid} has already accepted the newer epoch ${accepted}, so leader S${leader}, which serves in epoch ${epoch}, will keep rejecting it.`,
+    `S${sid} has already accepted epoch ${accepted}, but leader S${leader} is in the older epoch ${epoch}. S${leader} will therefore keep rejecting S${sid}.`,
   end: (leader: number | null, byState: ServersByState) =>
     `In the end ${leader === null ? "nobody leads" : `S${leader} leads`}: ${byState
       .map(({ state, sids }) => `${state} ${servers(sids)}`)

@@ -41,7 +41,7 @@ function vainText({ sids, leader, reason, isCutOff }: Parameters<BoardMessages["
   if (sids.includes(leader)) return `${who} 当选，但跟随它的服务器不够`;
   if (reason !== "leader-unreachable") return `${who} 跟随 S${leader}，又失去它，于是重新选举`;
   const why = isCutOff ? "但它收到的票不够，不能当 Leader" : "但它没有以 Leader 的身份应答";
-  return `${who} 数到足够的票投给 S${leader}，${why}，于是重新选举`;
+  return `${who} 统计到 S${leader} 的得票已足够，${why}，于是重新选举`;
 }
 
 function doubtText({ why, empty, isOddStart }: NonNullable<Parameters<BoardMessages["lost"]>[2]>): string {
@@ -245,7 +245,7 @@ export const zhCN: BoardMessages = {
       ? `${servers(sids)} 删除 zxid 为 ${text} 的事务。${doubtText(doubt)}`
       : `${servers(sids)} 删除 zxid 为 ${text} 的事务：其他服务器都没有这${count > 1 ? "些" : "个"}事务，也从未向客户端确认过。`,
   staysInTree: ({ text }, sids) =>
-    `${servers(sids)} 把 zxid 为 ${text} 的事务从日志中截掉，数据里却一直留着：最近的快照里有（ZOOKEEPER-1549）。从 ${servers(sids)} 读的客户端会一直看到。`,
+    `${servers(sids)} 把 zxid 为 ${text} 的事务从日志中截掉，但最近的快照里仍有这些数据，所以从 ${servers(sids)} 读取的客户端会一直看到（ZOOKEEPER-1549）。`,
   cannotStart: (sid, zxid) =>
     `S${sid} 无法启动：最后的写入是 ${zxid}，而它的 epoch（文件 currentEpoch）比这更旧。它会立即退出，不参加投票。`,
   comesBack: ({ text }, leader, sids) =>
@@ -258,7 +258,7 @@ export const zhCN: BoardMessages = {
     `zxid 为 ${text} 的事务没有丢失：此前 ${servers(sids)} 都已记录，当选的 S${leader} 就是其中之一。`,
   open: ({ text }, sids) => `zxid 为 ${text} 的事务尚未提交：只有 ${servers(sids)} 有，也没有向客户端确认。`,
   committedLost: ({ text }, wiped) =>
-    `zxid 为 ${text} 的事务丢失，尽管已向客户端确认过：${servers(wiped)} 有，但换上了空磁盘。`,
+    `zxid 为 ${text} 的事务丢失，尽管已向客户端确认过：${servers(wiped)} 原本有，但磁盘已被清空。`,
   kept: "过半服务器已有的写入，都没有丢失。",
   ends: (text) => `${text}。`,
   expected: (leader) => `预期的是${leader === null ? "没有 Leader" : ` S${leader}`}。`,

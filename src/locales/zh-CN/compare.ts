@@ -43,7 +43,7 @@ export const zhCN: CompareMessages = {
     write: "Leader 失效时尚未提交的写入，最后如何",
     writes: { none: "-：没有这样的写入", outside: "不涉及：协议只管选举，不管数据" },
   },
-  ofSteps: (steps) => `到第 ${steps.join("、")} 步：直到那一步的操作使之结束。`,
+  ofSteps: (steps) => `到第 ${steps.join("、")} 步：表示一直持续到场景的这一步。`,
   paperTimeout:
     "这里 Raft 的时间基于论文中的选举超时（150 到 300 ms）。etcd 默认等待 1000 到 2000 ms。要改用 etcd 的超时，请加上：",
   ofSeed: (seed) => `两张表取自随机种子为 ${seed} 的那次运行。`,

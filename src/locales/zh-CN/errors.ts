@@ -45,7 +45,7 @@ export const zhCN: ErrorMessages = {
     `是 ClickHouse Keeper 的配置：它只是对客户端兼容 ZooKeeper，各台用 Raft 选举；演示：${command}`,
   isDescription: "是场景描述，不是日志；zk-elect explain 说明它选出哪台服务器",
   brokenArchive: "是压缩文件，但已损坏或不完整；请重新复制",
-  isBoard: "是选举过程图；zk-elect simulate --json 的输出才能再次读取",
+  isBoard: "是打印出来的选举过程表，无法再次读取；请改用 zk-elect simulate --json 保存 trace",
   isMarkup: "是网页或 XML，不是场景描述；请只保存其中的文字",
   noDescription: (line) =>
     `应为场景描述（YAML、JSON、表格或 zoo.cfg），实际是 ${line}；文字题目请用选项写出，例如：${flagExample}`,
@@ -65,7 +65,7 @@ export const zhCN: ErrorMessages = {
   moreFiles: (count) => `还有 ${count} 个文件也是如此`,
   moreProblems: (count) => `还有 ${count} 个问题`,
   fullWidthSign: (found, plain) => `全角符号 "${found}"；应为 "${plain}"`,
-  noBlankBehindColon: (field) => `${field} 的冒号后缺少空格；应为 "${field}: "`,
+  noBlankBehindColon: (field) => `"${field}:" 后缺少空格；应为 "${field}: "`,
   noBlankBehindDash: '短横线后缺少空格；应为 "- "',
   equalsSign: (field) => `${field} 后面是 "="；应写成 YAML："${field}: "`,
   yamlTab: "用制表符缩进；应使用空格",
@@ -81,7 +81,7 @@ export const zhCN: ErrorMessages = {
   aliasInItself: "不是有效的 YAML：别名位于它自己的锚点之内",
   deepYaml: (max) => `嵌套超过 ${max} 层`,
   commentOrServer: (row) =>
-    `无法判断 ${row} 这一行是服务器还是注释；如果是服务器，请去掉 "#"；如果是注释，请在它后面加一个空格`,
+    `无法判断 ${row} 这一行是服务器还是注释；如果是服务器，请去掉 "#"；如果是注释，请在 "#" 后面加一个空格`,
   secondTable: "出现第二个表格；一个文件只能有一个",
   secondDocument: "出现第二个 YAML 文档；一个文件只能有一个场景描述",
   givenTwice: (field) => `字段 ${field} 出现了两次`,
@@ -103,7 +103,7 @@ export const zhCN: ErrorMessages = {
   largeHalf: (zxid, max) => `${zxid}：epoch 和 counter 各为 32 位（0 到 ${max}）`,
   inexactZxid: (zxid, hex) => `${zxid} 作为数字不精确，请写成字符串 "${hex}"`,
   latencyReversed: (min, max) => `应为 [min, max]，且 min 不大于 max，实际是 [${min}, ${max}]`,
-  linkNowhere: "没有指明链路的任何一端；应给出 from、to 或两者",
+  linkNowhere: '没有指明链路的任何一端；应给出字段 "from"、"to" 或两者',
   linkToItself: "链路两端是同一台服务器；应为两台不同的服务器",
   linkAsUsual: "没有说明链路的状况；应给出 latency、loss 或两者",
   slowHeartbeat: (heartbeat, least) => `心跳间隔是 ${heartbeat} ms，应小于最短的 electionTimeout，即 ${least} ms`,
@@ -176,7 +176,7 @@ export const zhCN: ErrorMessages = {
   failFirst: (sids, flags) => `服务器 ${list(sids)} 没有宕机；先让它宕机：${flags}`,
   pauseFirst: (sids, flags) => `服务器 ${list(sids)} 没有暂停；先让它暂停：${flags}`,
   restartDown: (sid, word = "restart") => `服务器 ${sid} 已宕机；请用 ${word}`,
-  momentOfMany: (sids) => `只能让一台服务器在上一步中途宕机，这里写了 ${sids.length} 台`,
+  momentOfMany: (sids) => `带 at 字段的 fail 步骤只能让一台服务器宕机，这里写了 ${sids.length} 台`,
   reachObserver: (sid, participants) =>
     `服务器 ${sid} 是观察者，收不到提案；提案只发给参与者 ${sidsText(participants)}`,
   leaderObserves: (sid) => `服务器 ${sid} 是观察者，不能当 Leader`,
@@ -267,7 +267,7 @@ export const zhCN: ErrorMessages = {
   // Errors of the `status` command.
   noAddress: "没有给出服务器地址；例如：zk-elect status zk1:2181,zk2:2181,zk3:2181",
   tooManyAddresses: (found, max) => `给出了 ${found} 个地址，最多只能有 ${max} 个`,
-  notWithWatch: (option) => `--watch 不能与 ${option} 同时使用；它只向标准输出写文本或 JSON`,
+  notWithWatch: (option) => `--watch 不能与 ${option} 同时使用；--watch 只向标准输出写文本或 JSON`,
   notPem: (label) => `其中没有 ${label}；应为 PEM 文件，而不是 JKS 或 PKCS #12`,
   keyWithoutCert: "--key 需要与 --cert 一起使用",
   unusableKey: (code) => `--cert 无法使用这个私钥（${code}）；私钥应与证书匹配，且没有密码`,
@@ -282,5 +282,5 @@ export const zhCN: ErrorMessages = {
   secondHeader: "出现第二个文件头，应只有一个 trace",
   afterResult: "result 是 trace 的最后一行，其后还有内容",
 
-  internalError: (text) => `内部错误：${text}（设置 ZK_ELECT_DEBUG=1 可查看位置）`,
+  internalError: (text) => `内部错误：${text}（设置 ZK_ELECT_DEBUG=1 可查看调用栈）`,
 };

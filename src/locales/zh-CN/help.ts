@@ -228,7 +228,7 @@ export const zhCN: HelpMessages = {
         slow: "最多允许 k 条慢连接，其余消息按固定顺序到达（五台及以上时默认为 2）",
         faults: "一次运行中最多允许的故障数，例如 loss=1,timeout=1,crash=1",
         property: "只检查这些性质：agreement、one-leader、best-vote",
-        states: "搜索到 n 个状态就停止，退出码为 4（默认：8000000 个，或 500 MB）",
+        states: "搜索到 n 个状态就停止，退出码为 4（默认：8000000 个；如果会超过 500 MB，则相应减少）",
         walks: "不穷举，改为随机运行 n 次",
         counterexample: "把违反该性质的最短运行输出为 trace",
         seed: "--walks 的种子；没有 --walks 时，用于这次选举之前的随机延迟和丢包",

@@ -10,13 +10,13 @@ const warnings: Record<
 > = {
   "half-line": (count) =>
     Number(count) > 1
-      ? `此日志中有 ${count} 行被截断；给出完整的行，才能看出更多`
+      ? `此日志中有 ${count} 行被截断，可能缺少部分信息`
       : "只有半行，没有读取；日志可能被截断，或仍在写入",
   "long-line": (count) => `有一行超过 64 KiB，只读了开头${repeatCount(count)}`,
   "not-utf8": (count) => `不是有效的 UTF-8，无法识别的字符以问号代替${repeatCount(count)}`,
   "clock-backwards": (ms) => `时钟在此处倒退了 ${ms} ms；保持原来的行序`,
   "no-server": (count) =>
-    `不知道这份日志是哪台服务器写的，其中 ${count} 行略去；请以服务器命名文件，例如 zookeeper-1.log`,
+    `不知道这份日志是哪台服务器写的，其中 ${count} 行略去；请在文件名中写上服务器 ID，例如 zookeeper-1.log`,
   "voted-server": (sid) => `当作 S${sid} 的日志：其中最先收到的是它的选票，而服务器最先收到自己的`,
   "assumed-server": (sid, name) =>
     name === undefined ? `仅凭日志行上方的文字，把这些行当作 S${sid} 的` : `仅凭名称（${name}）当作 S${sid}`,
@@ -64,7 +64,7 @@ export const zhCN: LogMessages = {
   joined: (sids, leader) => `${servers(sids)} 加入 Leader S${leader}`,
   severalLead: (leaders) => `${servers(leaders)} 同时为 Leader！`,
   handedOver: (leader) => `S${leader} 接任：成员变更`,
-  unknownLeader: (sids) => `${servers(sids)} 跟随了 Leader，日志没有说明是谁`,
+  unknownLeader: (sids) => `${servers(sids)} 跟随了未知的 Leader`,
   none: "没有 Leader",
   alike: (count) => `同样的还有 ${count} 次`,
   goesOn: "仍在进行",

@@ -173,9 +173,12 @@ describe("an archive is read like a directory", () => {
       tarOf({ "etc/zoo.cfg": config("old-host-"), "apt/history.log": "Start-Date: 2025-11-01\n" }),
     );
     const cwd = placed({ "zk1.log": looking(1), "conf/zoo.cfg": config("zk"), "backup-2025.tgz": backup });
-    const note = "skipped the configuration in this archive, assuming that the one outside it is newer";
+    const note =
+      "skipped the configuration in this archive, because the configuration outside the archive is probably newer";
     const { out, err } = await runIn(cwd, ["diagnose", "."]);
-    expect(err).toContain(`zk-elect: ./backup-2025.tgz: note: ${note}; pass the archive by name to read it\n`);
+    expect(err).toContain(
+      `zk-elect: ./backup-2025.tgz: note: ${note}; to read the skipped one, pass the archive as an argument\n`,
+    );
     expect(out).toContain("1 log of 1 server and 1 configuration");
     expect((await runIn(cwd, ["diagnose", ".", "backup-2025.tgz"])).out).toContain("server.1=old-host-1");
     for (const others of [

@@ -36,14 +36,14 @@ describe.each(Object.keys(protocols))("a trace of %s that is cut short", (name) 
       expect(leading.length).toBeLessThan(2);
       const [who = "there is no"] = leading.map((sid) => `S${sid} is the`);
       expect(told.split("\n")[0]).toMatch(
-        new RegExp(`^At the point where the trace is cut off, ${who} (leader|controller|master)\\.$`),
+        new RegExp(`^Where the incomplete trace ends, ${who} (leader|controller|master)\\.$`),
       );
       const { out: full } = await run(["explain", "cut.ndjson", "--full"], { files });
       expect(full.split("\n")[0]).toBe(told.split("\n")[0]);
       expect(full).toContain("until the trace ends\n");
       for (const text of [told, full]) {
-        expect(text).toContain(`The trace is cut after line ${length}`);
-        expect(text).not.toMatch(/to the end|Why not the others|Why nobody was elected/);
+        expect(text).toContain(`The trace is cut off after line ${length}`);
+        expect(text).not.toMatch(/to the end|until the run ends|Why not the others|Why nobody was elected/);
       }
       const { out: json } = await run(["explain", "cut.ndjson", "--json"], { files });
       expect(JSON.parse(json)).toMatchObject({ answer: { fact: { kind: "cut", leading } }, cutAfter: length });

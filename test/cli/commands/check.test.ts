@@ -68,7 +68,7 @@ describe("--counterexample", async () => {
     ["table", "S2 and S3 were LEADING at the same time"],
     ["explain", "S2 and S3 are now both LEADING"],
     ["explain --full", "S1 waits 202 ms in case"],
-    ["table -f svg", "zk-elect check chose the delays"],
+    ["table -f svg", "delays in this run were chosen by zk-elect check"],
   ])("prints a trace that %s reads", async (command, text) => {
     const { out, err } = await run(command.split(" "), { stdin });
     expect({ code, err }).toEqual({ code: 1, err: "" });
@@ -93,7 +93,7 @@ describe("--counterexample", async () => {
   test("does not claim the latencies of the scenario", async () => {
     const files = { "slow.yaml": "{ servers: 3, network: { slow: [{ from: 2, latency: 500 }] } }" };
     const { out } = await run("check slow.yaml --counterexample agreement -f table".split(" "), { files });
-    expect(out).toContain("chose the delays");
+    expect(out).toContain("delays in this run were chosen");
     expect(out).not.toContain("500 ms");
   });
 

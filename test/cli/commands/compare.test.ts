@@ -17,7 +17,7 @@ describe("zk-elect compare", () => {
     expect(named).toMatchObject({
       code: 0,
       err: notes,
-      out: expect.stringContaining("Leader S3 fails, and S5 with it"),
+      out: expect.stringContaining("Leader S3 fails together with S5"),
     });
     expect(await run(["compare"])).toEqual({ ...named, err: "" });
   });
@@ -38,7 +38,7 @@ describe("zk-elect compare", () => {
     const { out } = await run(["compare", "no-quorum", "-f", "csv", "--protocols", "zookeeper", "--runs", "3"]);
     expect(out.split("\r\n")).toEqual([
       "protocol,leader,leading,eligible,messages,watches,attempts,unit,withoutLeaderMs,twoLeadersMs,twoLeadersUntil,write,decides,runs,leaders,writes,medianWithoutLeaderMs,medianTwoLeadersMs,medianTwoLeadersUntil,medianMessages,medianAttempts,worstWithoutLeaderMs,worstTwoLeadersMs,worstTwoLeadersUntil,worstMessages,worstAttempts,withoutServiceMs,medianWithoutServiceMs,worstWithoutServiceMs,withoutServiceUntil,medianWithoutServiceUntil,worstWithoutServiceUntil",
-      'zookeeper,,,none,5,,2,round,,0,,none,"the server with the highest epoch, then zxid, then sid (3.4 to 3.9)",1,none:1,none:1,,0,,5,2,,0,,5,2,,,,,,',
+      'zookeeper,,,none,5,,2,round,,0,,none,"the server with the highest epoch, then zxid, then sid (ZooKeeper 3.4 to 3.9)",1,none:1,none:1,,0,,5,2,,0,,5,2,,,,,,',
       "",
     ]);
   });
@@ -167,7 +167,7 @@ describe("a protocol that cannot run the scenario", () => {
   const text = "servers: 3\nleader: 1\nkafka-controller: { partitions: [{ name: a, replicas: [1], isr: [] }] }\n";
   const files = { "noisr.yaml": text, "own.yaml": `protocol: kafka-controller\n${text}` };
   const why = (place: string) =>
-    `${place}: kafka-controller.partitions[0].isr: no in-sync replica; expected at least one of 1`;
+    `${place}: kafka-controller.partitions[0].isr: the partition has no in-sync replica; list at least one of these servers: 1`;
 
   test.each([
     ["noisr.yaml", "3:65"],
@@ -298,7 +298,7 @@ test("the built program runs compare, and writes an output file only when it is 
 test("a comparison with etcd says that it uses the paper's timeout, and names an option that gives etcd's", async () => {
   const argv = ["compare", "three-server-leader-fails", "--protocols", "zookeeper,etcd"];
   const { out } = await run(argv);
-  expect(out).toContain("the paper's election timeout of 150 to 300 ms");
+  expect(out).toContain("the election timeout of the Raft paper, 150 to 300 ms");
   const [, setting = ""] = /--set "(.*)"/.exec(out) ?? [];
   const slower = await run([...argv, "--set", setting]);
   expect(slower.out).toMatch(/raft +\S S1 +\S S1 +\S 1\d{3} ms/);

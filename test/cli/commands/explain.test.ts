@@ -132,7 +132,7 @@ describe("a truncated trace", async () => {
     const { code, out, err } = await run(["explain"], { stdin: `${lines.slice(0, 30).join("\n")}\n` });
     expect({ code, err }).toEqual({ code: 0, err: "" });
     expect(out).toMatch(/^No server leads where the trace is cut off/);
-    expect(out).toContain("The trace is cut after line 30");
+    expect(out).toContain("The trace is cut off after line 30");
     expect(out).not.toContain("Decision");
   });
 
@@ -140,7 +140,7 @@ describe("a truncated trace", async () => {
     const stdin = `${lines.slice(0, 52).join("\n")}\n${lines[52]?.slice(0, 20)}`;
     const { out } = await run(["explain", "--brief"], { stdin });
     expect(out).toMatch(
-      /^S2 is elected: S1, S2 and S4 vote for it, 3 of 5\. .*\. The trace is cut after line 52; .*\n$/,
+      /^S2 is elected: S1, S2 and S4 vote for it, 3 of 5\. .*\. The trace is cut off after line 52, .*\n$/,
     );
     expect((await json([], { stdin })).unknown).toContainEqual({ kind: "cut", line: 52 });
   });
@@ -150,7 +150,7 @@ describe("a truncated trace", async () => {
       const stdin = `${lines.slice(0, count).join("\n")}\n`;
       for (const options of [["--full"], ["--brief"]]) {
         const { out } = await run(["explain", ...options], { stdin });
-        expect(out).toContain(`The trace is cut after line ${count};`);
+        expect(out).toContain(`The trace is cut off after line ${count},`);
       }
     }
   });
@@ -163,13 +163,15 @@ describe("a truncated trace", async () => {
       code: 0,
       out: (await run(["explain", "-", "--why-not", "4"], { stdin: ndjson })).out,
     });
-    expect(err).toBe("zk-elect: the trace is cut after line 30; running the scenario from its header again\n");
+    expect(err).toBe(
+      "zk-elect: the trace is cut off after line 30, so the scenario in the trace's header is simulated again\n",
+    );
   });
 
   test("is still rejected if it is invalid in the middle or has no header", async () => {
     const wrong = [...lines.slice(0, 9), "{", ...lines.slice(9)].join("\n");
     expect(await problems(["explain"], { stdin: wrong })).toEqual([
-      "-:10: not JSON, or cut short; expected one JSON object per line",
+      "-:10: this line is not JSON, or is cut short; expected one JSON object per line",
     ]);
     expect(await problems(["explain"], { stdin: `${lines.slice(1).join("\n")}\n` })).toHaveLength(1);
     expect(await problems(["explain"], { stdin: "" })).toEqual([
@@ -254,7 +256,7 @@ describe("filtering an explanation", () => {
   test.each([
     [["--server", "9"], "--server: no server 9; servers are 1 to 5"],
     [["--server", "x"], '--server: expected server ids such as 1,4, found "x"'],
-    [["--round", "0"], '--round: expected a round number from 1, or a range such as 1-2, found "0"'],
+    [["--round", "0"], '--round: expected a round number (1 or higher), or a range such as 1-2, found "0"'],
     [["--round", "9"], "--round: no round 9; the last one is 3"],
     [["--format", "table"], '--format: unknown format "table"; known: text, markdown, json, document, html'],
   ])("rejects %s", async (options, problem) => {

@@ -15,8 +15,8 @@ afterAll(() => rmSync(home, { recursive: true }));
 
 test("a scenario that cannot be staged is refused before Java is looked for, with one line per problem", async () => {
   expect(await problems(["lab", "promised-too-early", "--loss", "0.1"])).toEqual([
-    expect.stringMatching(/^network: the lab cannot add latency, loss/),
-    'step 5: the lab cannot crash a server at an exact point of its synchronization; remove the field "at"',
+    expect.stringMatching(/^network: the lab cannot delay or drop messages/),
+    'step 5: the lab cannot crash a server at an exact moment while it synchronizes; remove the field "at"',
   ]);
 });
 
@@ -43,7 +43,7 @@ test("--zookeeper takes precedence over ZOOKEEPER_HOME, and a folder without the
 test("--keep refuses a folder that has files, and leaves them alone", async () => {
   const lib = join(home, "lib");
   expect(await problems(["lab", "--keep", lib], { env })).toEqual([
-    `--keep: ${lib} is not empty; name a new or empty folder`,
+    `--keep: ${lib} is not empty; choose a new or empty folder`,
   ]);
   expect(readdirSync(lib)).toEqual(["zookeeper-3.8.0.jar"]);
 });
@@ -62,6 +62,8 @@ test("a server that exits is reported with its error, and --keep has its log", a
   const kept = join(home, "kept");
   const { code, out, err } = await run(["lab", "--servers", "1", "--keep", kept, "--quiet"], { env });
   expect({ code, out }).toEqual({ code: 2, out: "" });
-  expect(err).toBe("zk-elect: S1 exited unexpectedly (Error: no main class); --keep DIR keeps its log\n");
+  expect(err).toBe(
+    "zk-elect: S1 exited unexpectedly (Error: no main class); to keep its log, run again with --keep DIR\n",
+  );
   expect(readdirSync(join(kept, "server-1")).sort()).toEqual(["data", "zoo.cfg", "zookeeper.log"]);
 });

@@ -101,7 +101,7 @@ describe("a trace", () => {
     const { out, err } = await trace("rejoin-established", "--format", "table", "--messages");
     expect(headings(out)).toEqual(["2026-11-22 09:53:45,068", "2026-11-22 09:53:51,331  at 6263 ms"]);
     expect(err).toBe(
-      `${members("rejoin-established")}zk-elect: note: showing 2 of 5 elections; --list lists them, --all shows all\n`,
+      `${members("rejoin-established")}zk-elect: note: showing 2 of 5 elections; use --list to list them, or --all to show them all\n`,
     );
     expect(
       headings((await trace("rejoin-established", "--election", "2", "-f", "table", "--messages")).out),
@@ -161,7 +161,7 @@ describe("trace --replay", () => {
   test("does not judge actions after a membership change", async () => {
     const { code, out, err } = await trace("3.8.0-reconfig-add-server", "--replay");
     expect(code).toBe(0);
-    expect(out).toContain("6 decisions, all as expected.\n1 place cannot be checked:");
+    expect(out).toContain("6 decisions, all as expected.\n1 place in the logs cannot be checked.");
     expect(err).toBe("");
     expect((await trace("3.8.0-reconfig-add-server", "--replay", "--lang", "zh-CN")).out).toContain(
       "另有 1 处无法判断",
@@ -175,7 +175,7 @@ describe("trace --replay", () => {
     const input = log.replace(/.* Notification: .*\n/g, "");
     const { code, out } = await run(["trace", "-", "--replay"], { stdin: input });
     expect(code).toBe(0);
-    expect(out).toContain("0 decisions, all as expected.\n1 place cannot be checked: the logs lack the votes");
+    expect(out).toContain("0 decisions, all as expected.\n1 place in the logs cannot be checked. Either the votes");
   });
 
   test("names the line that disagrees, and exits with 1", async () => {
@@ -194,8 +194,14 @@ describe("an error is reported in one line", () => {
   test.each([
     [["nothing.log"], "zk-elect: nothing.log: no such file or directory\n"],
     [["leader-crash/zoo-1.cfg"], "is not a ZooKeeper server log, or contains nothing about elections\n"],
-    [["leader-crash", "--election", "9"], "--election: election 9 is not in these logs; they have 4 (see --list)\n"],
-    [["leader-crash", "--since", "10:00"], "--since: no election in that period; the logs have 4 (see --list)\n"],
+    [
+      ["leader-crash", "--election", "9"],
+      "--election: election 9 is not in these logs; they have 4 elections (see --list)\n",
+    ],
+    [
+      ["leader-crash", "--since", "10:00"],
+      "--since: no election in that period; the logs have 4 elections (see --list)\n",
+    ],
     [
       ["leader-crash", "--since", "25:00"],
       '--since: expected a time such as 09:54, or 2026-11-22T09:54:13, found "25:00"\n',
@@ -204,7 +210,7 @@ describe("an error is reported in one line", () => {
       ["leader-crash", "--tz", "+99:00"],
       '--tz: expected a time zone such as Asia/Shanghai or +08:00, found "+99:00"\n',
     ],
-    [["leader-crash", "--election", "0"], '--election: expected the number of an election, from 1, found "0"\n'],
+    [["leader-crash", "--election", "0"], '--election: expected an election number (1 or higher), found "0"\n'],
     [["leader-crash", "--list", "--replay"], "--replay: cannot be used with --list\n"],
     [["leader-crash", "--list", "--format", "svg"], "--format: cannot be used with --list\n"],
     [["leader-crash", "--format", "document"], "--format document: can be used only with --list\n"],
@@ -367,7 +373,9 @@ test("a server whose better vote no other server adopts is inferred to have weig
     return run(["explain", ...Object.keys(world.files)], world);
   };
   const { out, err } = await explained([260, "FOLLOWING"]);
-  expect(err).toContain("no other server votes for S3, although that vote was better. This indicates weight 0");
+  expect(err).toContain(
+    "S3 had a better vote, but no other server adopted it. This suggests that zoo.cfg defines groups and gives S3 weight 0",
+  );
   expect(out).toMatch(/S2 leads: S1 and S2 voted for it\..*S3 +a server with weight 0 cannot lead/s);
   // Once another server votes for S3, weight 0 is no longer inferred.
   expect((await explained([250, note(1, 3)])).err).not.toContain("weight 0");
@@ -411,7 +419,7 @@ describe("logs that do not belong together", () => {
     const log = `[2024-05-06 03:12:00,100] WARN ${line} (org.apache.zookeeper.server.quorum.QuorumPeerMain)\n`;
     const files = { "zk1/zookeeper.log": log, "zk2/zookeeper.log": log };
     const said =
-      "S1 and S2 each run standalone (zk1/zookeeper.log:1): zoo.cfg has no server.N lines, so there is no ensemble and no election; add the same server.N lines on every server\n";
+      "S1 and S2 each run standalone (zk1/zookeeper.log:1). zoo.cfg has no server.N lines, so there is no ensemble and no election. Add the same server.N lines on every server\n";
     const { code, out, err } = await run(["trace", ...Object.keys(files)], { files });
     expect({ code, out, err }).toEqual({ code: 1, out: "", err: `zk-elect: ${said}` });
     expect(await run(["explain", ...Object.keys(files)], { files })).toMatchObject({ code: 1, out: said, err: "" });

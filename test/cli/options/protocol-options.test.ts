@@ -232,7 +232,7 @@ describe("--protocol and --set", () => {
     [["--set", "quiet"], '--set: expected an option and its value, such as timing.tickTime=500, found "quiet"'],
     [
       ["--set", "timing.tickTime=0"],
-      "--set timing.tickTime: expected milliseconds, an integer from 1 to 2147483647, found 0",
+      "--set timing.tickTime: expected a time in milliseconds (an integer from 1 to 2147483647), found 0",
     ],
     [
       ["--rounds", "1"],
@@ -275,7 +275,7 @@ describe("an invalid scenario is rejected", () => {
     ["protocol: fakeProtocol", "protocol: 5", "2:11: protocol: expected text, found 5"],
     ["quiet: 50", "quiet: [5]", "6:24: fakeProtocol.quiet: expected an integer from 1 to 10000, found a list"],
     ["{ lead: 2 }", "{ laed: 2 }", '10:14: steps[2].command: unknown command "laed"; did you mean lead?'],
-    ["{ lead: 2 }", "{ lead: x }", /^10:22: steps\[2\]\.command\.lead: expected a server id, .* found "x"$/],
+    ["{ lead: 2 }", "{ lead: x }", /^10:22: steps\[2\]\.command\.lead: expected a server id \(.* found "x"$/],
     ["{ lead: 2 }", "2", "10:14: steps[2].command: expected an object such as { close: … }, found 2"],
     ["{ lead: 2 }", "{}", "10:14: steps[2].command: expected an object such as { close: … }, found an object"],
     ["sid: 2, zxid", "sid: 2, role: observer, zxid", "5:21: servers[1].role: server 2 is an observer and cannot lead"],

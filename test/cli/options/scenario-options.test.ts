@@ -45,9 +45,9 @@ test("a repeated --fail is one failure after another", async () => {
 test.each(["simulate", "explain", "compare"])("%s rejects a repeated single-use flag", async (command) => {
   const twice = ["--leader", "3", "--leader", "4", "--start", "1", "--start", "2", "--loss", "0", "--loss", "0"];
   expect(await problems([command, "--servers", "5", ...twice])).toEqual([
-    '--leader: is given twice, "3" and "4"; expected it once',
-    '--start: is given twice, "1" and "2"; expected it once',
-    '--loss: is given twice, "0" and "0"; expected it once',
+    '--leader: is given twice, as "3" and as "4"; give it only once',
+    '--start: is given twice, as "1" and as "2"; give it only once',
+    '--loss: is given twice, as "0" and as "0"; give it only once',
   ]);
   expect(await problems([command, "--servers", "5", "--servers", "3", "--lang", "zh"])).toEqual([
     '--servers: 给了两次（"5" 和 "3"），只应给一次',
@@ -73,7 +73,7 @@ test("an unknown zxid is assumed to be the highest, with a note", async () => {
   const { err, leader, servers } = await traced(...crashed);
   expect([leader, servers[2].zxid]).toEqual([4, "0x3e7"]);
   expect(err).toBe(
-    "zk-elect: note: the last write (zxid) of S3 is not given; assuming 999, the highest of the others\n",
+    "zk-elect: note: the last write (zxid) of S3 is not given; assuming 999, the highest zxid among the other servers\n",
   );
   const files = { "c.yaml": 'servers: [{ sid: 1, zxid: "-" }, { sid: 2, zxid: 7 }, { sid: 3, zxid: "-" }]' };
   const said = await run(["explain", "c.yaml", "--lang", "zh"], { files });
@@ -83,7 +83,9 @@ test("an unknown zxid is assumed to be the highest, with a note", async () => {
 test("zxids written sid:zxid are read as epochs, and a note says how to give them", async () => {
   const { err, leader } = await traced("--servers", "3,4,5", "--zxid", "3:9,4:8,5:8");
   expect(leader).toBe(5);
-  expect(err).toBe("zk-elect: note: 3:9 is read as write 9 of epoch 3; if it means S3 with zxid 9, use --zxid 9,8,8\n");
+  expect(err).toBe(
+    "zk-elect: note: 3:9 is read as write 9 of epoch 3. If you meant that S3 has zxid 9, use --zxid 9,8,8\n",
+  );
   expect(await traced("--servers", "3,4,5", "--zxid", "9,8,8")).toMatchObject({ err: "", leader: 3 });
   expect((await traced("--servers", "2", "--zxid", "1:9,1:9")).err).toBe("");
 });

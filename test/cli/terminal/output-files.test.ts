@@ -153,5 +153,5 @@ test("a bad output extension lists the formats, and table on a scenario suggests
   const table = async (file: string) => (await run(["table", file], { files })).err;
   expect(await table("e.md")).toBe("zk-elect: e.md: is a scenario, not a trace; to run it: zk-elect simulate e.md\n");
   expect(await table("a.log")).toContain("a server log, not a trace; to see its elections: zk-elect trace a.log");
-  expect(await table("a.txt")).toContain("a.txt:1: not a trace; expected the header");
+  expect(await table("a.txt")).toContain("a.txt:1: not a trace; a trace begins with the header");
 });

@@ -13,5 +13,5 @@ test.skipIf(!hasScript)("a terminal without a size is as wide as a pipe, and has
   const { stdout, status } = script(`${process.execPath} ${program} simulate`);
   const lines = stripVTControlCharacters(stdout).split(/\r?\n/);
   expect(status).toBe(0);
-  expect(lines[0]).toBe("Leader S3 fails, and S5 with it: S2 becomes the leader.");
+  expect(lines[0]).toBe("Leader S3 fails together with S5: S2 becomes the leader.");
 });

@@ -10,7 +10,7 @@ async function problemsOf(command: "simulate" | "table", file: string, text: str
 }
 
 const notATrace =
-  '1: not a trace; expected the header {"type":"trace","version":1,…} first, as zk-elect simulate --json writes it';
+  '1: not a trace; a trace begins with the header {"type":"trace","version":1,…}, like the output of zk-elect simulate --json';
 const hexOrPair = 'expected a zxid (an integer, "0x…" or "epoch:counter")';
 const tooLarge = "does not fit in 64 bits (0x0 to 0xffffffffffffffff)";
 
@@ -27,7 +27,7 @@ describe("an invalid YAML scenario", () => {
     [
       "the same sid twice",
       "servers:\n  - { sid: 1 }\n  - { sid: 1 }\n",
-      ["3:12: servers[1].sid: sid 1 is taken by servers[0]"],
+      ["3:12: servers[1].sid: sid 1 is already used by servers[0]"],
     ],
     [
       "unknown sids",
@@ -38,9 +38,9 @@ describe("an invalid YAML scenario", () => {
       "history that cannot be",
       'servers:\n  - { sid: 1, epoch: 2, acceptedEpoch: 1 }\n  - { sid: 2, log: ["1:8", "1:7"] }\ncommitted: "1:9"\n',
       [
-        "2:40: servers[0].acceptedEpoch: the accepted epoch, 1, is less than the current epoch, 2; a server accepts an epoch before it serves in it",
+        "2:40: servers[0].acceptedEpoch: the accepted epoch (1) must not be less than the current epoch (2), because a server accepts an epoch before it uses that epoch",
         "3:28: servers[1].log[1]: 1:7 comes after 1:8; expected the log's zxids in ascending order, without duplicates",
-        "4:12: committed: 1:9 is committed, but no server has it",
+        "4:12: committed: zxid 1:9 is marked as committed, but no server has it",
       ],
     ],
     [
@@ -56,7 +56,7 @@ describe("an invalid YAML scenario", () => {
     [
       "a leader expected that is down",
       "servers: 3\nleader: 3\nsteps:\n  - fail: [3]\nexpect: { leader: 3 }\n",
-      ["5:19: expect.leader: server 3 is down after the last step and cannot lead"],
+      ["5:19: expect.leader: server 3 is down after the last step, so it cannot be the expected leader"],
     ],
     [
       "a step that is none",
@@ -119,9 +119,13 @@ describe("an invalid trace", async () => {
     [
       "cut inside a line",
       `${header}\n${second.slice(0, 9)}`,
-      "2: not JSON, or cut short; expected one JSON object per line",
+      "2: this line is not JSON, or is cut short; expected one JSON object per line",
     ],
-    ["cut inside the header", header.slice(0, 99), "1: not JSON, or cut short; expected one JSON object per line"],
+    [
+      "cut inside the header",
+      header.slice(0, 99),
+      "1: this line is not JSON, or is cut short; expected one JSON object per line",
+    ],
     ["of another program", '{"event":1}\n{"event":2}\n', notATrace],
     ["a table", "┌────────┐\n", notATrace],
     ["a list", "[1, 2]", notATrace],
@@ -133,7 +137,7 @@ describe("an invalid trace", async () => {
       `${header}\n{"type":"settled","t":"\\u001b[31m"}`,
       String.raw`2: t: expected number, found "\u001b[31m"`,
     ],
-    ["with a header in it", `${header}\n${header}`, "2: a second header; expected only one trace"],
+    ["with a header in it", `${header}\n${header}`, "2: found a second trace header; expected only one trace"],
     [
       "with more after its end",
       [...lines, second].join("\n"),
@@ -219,6 +223,6 @@ describe("an input file", () => {
 
 test("table on a terminal asks for a trace", async () => {
   expect(await problems(["table"])).toEqual([
-    "no trace; name a file, or pipe one in: zk-elect simulate --json | zk-elect table",
+    "no trace was given; pass a trace file, or use a pipe: zk-elect simulate --json | zk-elect table",
   ]);
 });

@@ -167,7 +167,7 @@ describe("the language of an error", () => {
   test("also applies to internal errors", async () => {
     expect(await run(["scenarios", "--lang", "zh-CN"], { stdoutError: new Error("boom") })).toMatchObject({
       code: 3,
-      err: "zk-elect: 内部错误：boom（设置 ZK_ELECT_DEBUG=1 可查看位置）\n",
+      err: "zk-elect: 内部错误：boom（设置 ZK_ELECT_DEBUG=1 可查看调用栈）\n",
     });
   });
 

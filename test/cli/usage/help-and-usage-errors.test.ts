@@ -93,20 +93,20 @@ describe("wrong usage", () => {
     ["frobnicate", 'unknown command "frobnicate"; zk-elect help lists the commands'],
     [
       "simulate --servers 3 --weights 1,1,2",
-      'unknown option "--weights"; weight is a field of a scenario file; for an example, run: zk-elect scenarios hierarchical-groups',
+      'unknown option "--weights"; set the field weight in a scenario file instead. For an example file, run: zk-elect scenarios hierarchical-groups',
     ],
-    ["quorum", 'unknown command "quorum"; for an answer, run: zk-elect rules quorum'],
+    ["quorum", 'unknown command "quorum"; to look it up, run: zk-elect rules quorum'],
     [
       "raft vs zookeeper",
-      'unknown command "raft vs zookeeper"; for an answer, run: zk-elect compare raft vs zookeeper',
+      'unknown command "raft vs zookeeper"; to look it up, run: zk-elect compare raft vs zookeeper',
     ],
     [
       "why an odd number --lang en",
-      "unknown command \"why an odd number\"; for an answer, run: zk-elect rules 'why an odd number'",
+      "unknown command \"why an odd number\"; to look it up, run: zk-elect rules 'why an odd number'",
     ],
     [
       "三台服务器依次启动，谁当选",
-      "unknown command \"三台服务器依次启动，谁当选\"; for an answer, run: zk-elect simulate '三台服务器依次启动，谁当选'",
+      "unknown command \"三台服务器依次启动，谁当选\"; to look it up, run: zk-elect simulate '三台服务器依次启动，谁当选'",
     ],
     ["simulate 测试集群的配置", 'no scenario or file "测试集群的配置"; zk-elect scenarios lists the built-in ones'],
     ["help simulat", 'unknown command "simulat"; did you mean simulate?'],
@@ -117,8 +117,8 @@ describe("wrong usage", () => {
     ["help simulate table", 'too many arguments for "help"; expected 1 argument but got 2'],
     ["--jsno", 'unknown option "--jsno"'],
     ["simulate --jsno", 'unknown option "--jsno"; did you mean --json?'],
-    ["table --zxid 8", 'unknown option "--zxid"; it belongs to simulate, explain, lab, compare, quiz'],
-    ["simulate --why-not 4", 'unknown option "--why-not"; it belongs to explain'],
+    ["table --zxid 8", 'unknown option "--zxid"; it works only with simulate, explain, lab, compare, quiz'],
+    ["simulate --why-not 4", 'unknown option "--why-not"; it works only with explain'],
     ["--json simulate", "put options after the command: zk-elect simulate --json"],
     ["--servers 5", "put options after the command: zk-elect simulate --servers 5"],
     ["simulate --json=yes", 'option "--json" takes no value, found "yes"'],
@@ -127,14 +127,14 @@ describe("wrong usage", () => {
     ["late-joiner", 'unknown command "late-joiner"; to use it as input, run: zk-elect simulate late-joiner'],
     [
       "simulate -o json",
-      "--output: json is a format, not a file; use --format json, or ./json for a file of that name",
+      "--output: json is a format, not a file; use --format json. If you do mean a file, write ./json",
     ],
     ["scenarios -o yaml", '--output: unknown format "yaml"; known: text, json, document, html'],
     ["scenarios nowhere", 'no built-in scenario "nowhere"; zk-elect scenarios lists them'],
     ["simulate Late_Joiner", 'no scenario or file "Late_Joiner"; did you mean late-joiner?'],
     [
       "simulate 三台服务器依次启动，网络中断，谁是Leader？",
-      '"三台服务器依次启动,网络中断,谁是Leader?" is not understood; reword it, or use flags. An example of flags, unrelated to your text: zk-elect simulate --servers 5 --zxid 8,8,8,7,7 --leader 3 --fail 3,5',
+      '"三台服务器依次启动,网络中断,谁是Leader?" is not understood; reword it, or use flags. This general example shows how to use flags: zk-elect simulate --servers 5 --zxid 8,8,8,7,7 --leader 3 --fail 3,5',
     ],
     ["explain --step 9", "--step: no step 9; the last one is 1"],
     [
@@ -154,16 +154,22 @@ describe("wrong usage", () => {
     ["simulate 9,8,8", 'no scenario or file "9,8,8"; did you mean --zxid 9,8,8?'],
     [
       "simulate --servers 3 --title Demo",
-      'unknown option "--title"; title is a field of a scenario file; for an example, run: zk-elect scenarios late-joiner',
+      'unknown option "--title"; set the field title in a scenario file instead. For an example file, run: zk-elect scenarios late-joiner',
     ],
     [
       "simulate late-joiner -f png",
       '--format: cannot write png images; use .svg, or use .html and click "Save as PNG" on the page',
     ],
-    ["simulate --servers 5 --fail 3 5", "join the values of an option without spaces: --fail 3,5"],
-    ["simulate late-joiner --zxid 8, 8, 0x7", "join the values of an option without spaces: --zxid 8,8,0x7"],
-    ["simulate --partition 1,2 4,5", "join the values of an option without spaces: --partition 1,2/4,5"],
-    ["compare --protocols raft, curator", "join the values of an option without spaces: --protocols raft,curator"],
+    ["simulate --servers 5 --fail 3 5", "write the values of an option without spaces between them: --fail 3,5"],
+    [
+      "simulate late-joiner --zxid 8, 8, 0x7",
+      "write the values of an option without spaces between them: --zxid 8,8,0x7",
+    ],
+    ["simulate --partition 1,2 4,5", "write the values of an option without spaces between them: --partition 1,2/4,5"],
+    [
+      "compare --protocols raft, curator",
+      "write the values of an option without spaces between them: --protocols raft,curator",
+    ],
     ["simulate --set leader=3", '--set: unknown field "leader"; did you mean --leader 3?'],
     ["simulate --set network.latency=5", '--set: unknown field "network.latency"; did you mean --latency 5?'],
     ["simulate --nodes 5", 'unknown option "--nodes"; did you mean --servers?'],
@@ -175,7 +181,7 @@ describe("wrong usage", () => {
     ],
     [
       "simulate -o=json",
-      "--output: json is a format, not a file; use --format json, or ./json for a file of that name",
+      "--output: json is a format, not a file; use --format json. If you do mean a file, write ./json",
     ],
     ["simulate --release 3.9.3", 'unknown option "--release"; did you mean --set release=3.9.3?'],
     [
@@ -198,9 +204,9 @@ describe("wrong usage", () => {
       '--format: unknown format "xml"; known: table, markdown, csv, ndjson, json, svg, mermaid, html',
     ],
     ["table -f markdwon", '--format: unknown format "markdwon"; did you mean markdown?'],
-    ["simulate --rounds x", '--rounds: expected a round number from 1, or a range such as 1-2, found "x"'],
-    ["simulate --rounds 0", '--rounds: expected a round number from 1, or a range such as 1-2, found "0"'],
-    ["simulate --rounds 3-2", '--rounds: expected a round number from 1, or a range such as 1-2, found "3-2"'],
+    ["simulate --rounds x", '--rounds: expected a round number (1 or higher), or a range such as 1-2, found "x"'],
+    ["simulate --rounds 0", '--rounds: expected a round number (1 or higher), or a range such as 1-2, found "0"'],
+    ["simulate --rounds 3-2", '--rounds: expected a round number (1 or higher), or a range such as 1-2, found "3-2"'],
     ["simulate --server x", '--server: expected server ids such as 1,4, found "x"'],
     ["simulate --server 1,,2", '--server: expected server ids such as 1,4, found "1,,2"'],
     ["simulate --server 9007199254740992", '--server: expected server ids such as 1,4, found "9007199254740992"'],
@@ -263,7 +269,7 @@ describe("a bug", () => {
   test("is reported in one line, with exit code 3", async () => {
     expect(await run(["scenarios"], { stdoutError: boom() })).toMatchObject({
       code: 3,
-      err: "zk-elect: internal error: boom \\u001b[31m (ZK_ELECT_DEBUG=1 shows where)\n",
+      err: "zk-elect: internal error: boom \\u001b[31m (set ZK_ELECT_DEBUG=1 to see the stack trace)\n",
     });
   });
 

@@ -82,5 +82,5 @@ test("a log that is followed by its own copy is read as one log", async () => {
   const files = changed("leader-crash", (lines) => [...lines, ...lines]);
   expect(await told(files)).toEqual({ code: 0, kinds: [], why: undefined });
   const { err } = await run(["trace", "--list", ...Object.keys(files)], { files });
-  expect(err).toContain("the log repeats itself from here");
+  expect(err).toContain("from here on, the log repeats earlier lines");
 });

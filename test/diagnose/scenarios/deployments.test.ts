@@ -46,7 +46,7 @@ describe("a compose file with variables in other files", () => {
     const with_ = (env: string) => told({ "x/compose.yml": text, "x/.env": env }, ["x/compose.yml"]);
     expect(await with_(`MEMBERS="${list}"\n`)).toBe("0");
     expect(await with_(`MEMBERS=${list.replace("server.3", "server.2")}\n`)).toBe("1 id-twice");
-    expect(await told({ "compose.yml": text })).toMatch(/^2 .* takes its servers from the variable MEMBERS/);
+    expect(await told({ "compose.yml": text })).toMatch(/^2 .* reads its server list from the variable MEMBERS/);
   });
 
   test("takes variables from env_file, also for services in a profile", async () => {

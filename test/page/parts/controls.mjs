@@ -18,7 +18,7 @@ export async function run(session) {
   await page.mouse.up();
   session.checkEqual(
     (await readScene(page)).heading,
-    "Leader S3 fails, and S5 with it: S2 becomes the leader",
+    "Leader S3 fails together with S5: S2 becomes the leader",
     "the heading after dragging to the end",
   );
 
@@ -36,7 +36,7 @@ export async function run(session) {
   await page.keyboard.press("ArrowRight");
   session.checkEqual(
     (await readScene(page)).caption,
-    "S1 votes (1, 8) and receives (4, 7). What is its vote now?",
+    "The vote of S1 is (1, 8), and it receives the vote (4, 7). What is its vote now?",
     "the first question",
   );
   await page.click(".choices button:has-text('(1, 8)')");

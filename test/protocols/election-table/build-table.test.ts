@@ -58,7 +58,7 @@ test("the board shows the leader, paused servers and two simultaneous leaders", 
     " S1 continues     LEADS    LEADS    follows",
     "   S1 steps down  follows  LEADS    follows",
     "",
-    "Two leaders at once, S1 and S2: for 40 ms.",
+    "S1 and S2 were leaders at the same time for 40 ms.",
     "No leader for 500 ms.",
   ]);
 });

@@ -26,10 +26,13 @@ test("a partition count is assigned to the brokers round-robin", () => {
 test.each([
   [{ name: "a", replicas: [1, 9] }, "replicas[1]: no server 9; servers are 1 to 3"],
   [{ name: "a", replicas: [1, 1] }, "replicas[1]: server 1 is in this list twice"],
-  [{ name: "a", replicas: [1, 2], isr: [] }, "isr: no in-sync replica; expected at least one of 1, 2"],
+  [
+    { name: "a", replicas: [1, 2], isr: [] },
+    "isr: the partition has no in-sync replica; list at least one of these servers: 1, 2",
+  ],
   [
     { name: "a", replicas: [1, 2], isr: [3] },
-    "isr[0]: server 3 has no replica of this partition; replicas are on 1, 2",
+    "isr[0]: server 3 has no replica of this partition; the servers with a replica are: 1, 2",
   ],
 ])("%o", (partition, message) => {
   const problem = () => kafkaControllerExtension.options({ partitions: [partition] }, cluster);
@@ -40,7 +43,7 @@ test.each([
 test("duplicate partition names and more replicas than servers are rejected", () => {
   const twice = { partitions: [1, 2].map(() => ({ name: "a", replicas: [1] })) };
   expect(() => kafkaControllerExtension.options(twice, cluster)).toThrow(
-    'kafka-controller.partitions[1].name: the name "a" is taken by partitions[0]',
+    'kafka-controller.partitions[1].name: the name "a" is already used by partitions[0]',
   );
   expect(() => kafkaControllerExtension.options({ partitions: 1, replicationFactor: 4 }, cluster)).toThrow(
     "kafka-controller.replicationFactor: a replication factor of 4 needs that many servers, but the cluster has 3",

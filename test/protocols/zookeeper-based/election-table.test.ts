@@ -103,7 +103,7 @@ test("the board shows two simultaneous leaders, and a session that outlives its 
   expect(out).toMatch(/S1 pauses +paused +watches +watches +S1's znode/);
   expect(out).toMatch(/S1's session ends +paused +woken +woken +no znode/);
   expect(out).toMatch(/S1 continues +LEADS +LEADS/);
-  expect(out).toContain("Two leaders at once, S1 and S2: for 41 ms.");
+  expect(out).toContain("S1 and S2 were leaders at the same time for 41 ms.");
 });
 
 test("the board shows a race waking all servers, and a latch waking only one", async () => {

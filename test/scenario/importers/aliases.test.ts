@@ -199,7 +199,7 @@ test("a single step needs no list, and start: '1,2' is rejected as ambiguous", a
 test("errors in shorthand forms point to the position that the user wrote", async () => {
   expect(await problemsOf('{"sid":1}\n{"sid":2,"zxid":9007199254740993}\n{"sid":"x"}\n', "f")).toEqual([
     'f:2:17: [1].zxid: 9007199254740993 loses precision as a number; write it as a string, "0x20000000000001"',
-    'f:3:8: [2].sid: expected a server id, an integer from 0 to 9007199254740991, found "x"',
+    'f:3:8: [2].sid: expected a server id (an integer from 0 to 9007199254740991), found "x"',
   ]);
   expect(await problemsOf("servers: { 1: 8, zk2: x }\n", "f")).toEqual([
     'f:1:23: servers.zk2: expected a zxid (an integer, "0x…" or "epoch:counter"), found "x"',
@@ -209,13 +209,15 @@ test("errors in shorthand forms point to the position that the user wrote", asyn
     'f:1:14: servers.1: expected a zxid (an integer, "0x…" or "epoch:counter"), found nothing',
   ]);
   expect(await problemsOf("servers: [{ myid: one }]\n", "f")).toEqual([
-    'f:1:19: servers[0].myid: expected a server id, an integer from 0 to 9007199254740991, found "one"',
+    'f:1:19: servers[0].myid: expected a server id (an integer from 0 to 9007199254740991), found "one"',
   ]);
   expect(await problemsOf("servers:\n  1: { zxid: x }\n  2: { zxidd: 8 }\n", "f")).toEqual([
     'f:2:14: servers.1.zxid: expected a zxid (an integer, "0x…" or "epoch:counter"), found "x"',
     'f:3:8: servers.2: unknown field "zxidd"; did you mean zxid?',
   ]);
-  expect(await problemsOf("- { sid: 1 }\n- { sid: 1 }\n", "f")).toEqual(["f:2:10: [1].sid: sid 1 is taken by [0]"]);
+  expect(await problemsOf("- { sid: 1 }\n- { sid: 1 }\n", "f")).toEqual([
+    "f:2:10: [1].sid: sid 1 is already used by [0]",
+  ]);
 });
 
 const sidFields = /^(?:sid|leader|start|fail|restart|wipe|pause|resume|partition|reach|from|to)$/;

@@ -101,7 +101,7 @@ test.each([
   [
     "more pods than are listed",
     json(set({ image: "zookeeper", command, env }, 5)),
-    "f:12: the replicas field is 5, but the server list names 3 of these pods; make the two numbers match",
+    "f:12: the replicas field asks for 5 pods, but the server list names only 3 of them; make the two numbers match",
   ],
 ])("containers are rejected with %s", async (_, text, problem) => {
   expect(await problemsOf(text, "f")).toEqual([problem]);
@@ -112,7 +112,7 @@ test.each([
     "may be elsewhere",
     compose({ ZOO_MY_ID: 1 }, { ZOO_MY_ID: 2 }),
     "S1, S2 and S3 start: S3 becomes the leader.",
-    "note: the file has no container for S3, so it is assumed to run elsewhere; if not, use --start 1+2",
+    "note: the file has no container for S3, so it is assumed to run elsewhere; if it is not running, use --start 1+2",
   ],
   [
     "is a pod that its set does not have",
@@ -195,10 +195,10 @@ test("the custom resources of the Strimzi and Pravega operators are read", async
 
 test("a deployment file without an ensemble gets a one-line error", async () => {
   expect(await problemsOf("services:\n  a:\n    image: zookeeper\n", "f")).toEqual([
-    "f: no server.N line; a standalone server holds no election",
+    "f: no server.N line was found, so this is a standalone server, which has no election",
   ]);
   expect(await problemsOf("apiVersion: v1\nkind: Service\nmetadata: { name: zookeeper }\n", "f")).toEqual([
-    'f:1:1: expected a scenario, an object with the field servers, found an object with "apiVersion", "kind", "metadata"',
+    'f:1:1: expected a scenario (an object with a servers field), found an object with "apiVersion", "kind", "metadata"',
   ]);
   expect(await problemsOf(json(set({ image: "zookeeper" }, 0)), "f")).toEqual([
     "f:12:1: servers: expected a number of servers from 1 to 2000, found 0",

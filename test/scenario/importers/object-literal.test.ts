@@ -29,10 +29,10 @@ test("Python's None is read as null", async () => {
 
 describe("one-line errors for other formats", () => {
   test("TOML and properties syntax is rejected with a hint to use YAML", async () => {
-    const problem = 'f.properties:1:9: "=" after servers; expected YAML syntax, "servers: "';
+    const problem = 'f.properties:1:9: found "=" after servers; expected YAML syntax, "servers: "';
     expect(await problemsOf("servers = 3\nleader = 2\n", "f.properties")).toEqual([problem]);
     expect(await problemsOf("leader = 3\n[[servers]]\nsid = 1\n", "f")).toEqual([
-      'f:1:8: "=" after leader; expected YAML syntax, "leader: "',
+      'f:1:8: found "=" after leader; expected YAML syntax, "leader: "',
     ]);
   });
 

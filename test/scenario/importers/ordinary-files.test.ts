@@ -16,7 +16,7 @@ test.each([
 
 test("a single row that starts with # and a new sid is refused as unclear", async () => {
   const problems = await problemsOf("sid,zxid\n1,8\n2,8\n#3,9\n", "a.csv");
-  expect(problems).toEqual([expect.stringMatching(/^a\.csv:4:1: the row "#3,9" can be a server or a comment/)]);
+  expect(problems).toEqual([expect.stringMatching(/^a\.csv:4:1: the row "#3,9" could be a server or a comment/)]);
 });
 
 test.each(["# 3,9", "#2,9"])("the row %s is a comment", async (row) => {

@@ -237,7 +237,7 @@ test("three-number votes without a heading get a note about the assumed order", 
 });
 
 test("an event that does not name its servers is refused", async () => {
-  const which = '"Two followers crash." does not say which servers; name them by their ids';
+  const which = '"Two followers crash." does not say which servers are meant; name them by their ids';
   expect(await problemsOf(`${list} leader. Two followers crash.`, "f")).toEqual([`f:1:41: ${which}`]);
 });
 

@@ -65,7 +65,7 @@ test("numbers in spreadsheet formats are parsed, unless digits are lost", async 
   );
   expect(await problemsOf("sid;zxid\n1;4.29E+09\nn/a;8\n;7\n", "f")).toEqual([
     'f:2:3: zxid: expected a zxid (an integer, "0x…" or "epoch:counter"), found "4.29E+09"',
-    'f:3:1: expected a server id, an integer from 0 to 9007199254740991, found "n/a"',
+    'f:3:1: expected a server id (an integer from 0 to 9007199254740991), found "n/a"',
     "f:4:1: missing; expected a server id",
   ]);
   expect(await problemsOf("sid;zxid\n", "f")).toEqual([
@@ -112,7 +112,7 @@ test("unknown and empty cells are not read as zero", async () => {
     "f:3:1: epoch: expected an integer from 0 to 4294967295, found nothing",
   ]);
   // The cells of one row were pasted on separate lines.
-  expect((await problemsOf("sid\tzxid\n1\t\n8\t\n", "f"))[0]).toMatch(/^f:2:1: zxid: "-" means the highest/);
+  expect((await problemsOf("sid\tzxid\n1\t\n8\t\n", "f"))[0]).toMatch(/^f:2:1: zxid: "-" stands for the highest/);
 });
 
 test("a server that is down crashes if there is a leader, and otherwise never starts", async () => {
@@ -132,7 +132,7 @@ test("a server that is down crashes if there is a leader, and otherwise never st
 
 test("a server name without a number gives exactly one error", async () => {
   expect(await problemsOf("node,zxid,alive\nalpha,8,yes\n2,8,yes\n3,8,no\n", "f")).toEqual([
-    'f:2:1: expected a server id, an integer from 0 to 9007199254740991, found "alpha"',
+    'f:2:1: expected a server id (an integer from 0 to 9007199254740991), found "alpha"',
   ]);
 });
 
@@ -142,8 +142,8 @@ test("errors point to the cell that causes them", async () => {
     'f:3:4: zxid: expected a zxid (an integer, "0x…" or "epoch:counter"), found "x"',
     'f:4:6: expected a row with a cell for each column, found "9"',
   ]);
-  expect(await problemsOf("sid,zxid\n1-3,8\n3,7\n", "f")).toEqual(["f:3:1: sid 3 is taken by line 2"]);
-  expect(await problemsOf("sid\tzxid\nzk-1\t8\nzk-1\t8\n", "f")).toEqual(["f:3:1: sid 1 is taken by line 2"]);
+  expect(await problemsOf("sid,zxid\n1-3,8\n3,7\n", "f")).toEqual(["f:3:1: sid 3 is already used by line 2"]);
+  expect(await problemsOf("sid\tzxid\nzk-1\t8\nzk-1\t8\n", "f")).toEqual(["f:3:1: sid 1 is already used by line 2"]);
   expect(await problemsOf("sid,zxid,role\n1,8,leader\n2,8,leader\n", "f")).toEqual([
     'f:3:5: role: expected participant or observer, found "leader"',
   ]);
@@ -151,7 +151,7 @@ test("errors point to the cell that causes them", async () => {
     'f:4:1: expected a row with a cell for each column, found "quorum: 1"',
   ]);
   expect(await problemsOf("|sid|zxid|\n|1|8|\n\nLater:\n|sid|zxid|\n|1|9|\n", "f")).toEqual([
-    "f:5:2: a second table; expected only one per file",
+    "f:5:2: found a second table; expected only one per file",
   ]);
   expect(await problemsOf(",S1,S2\nzxid,8,x\n", "f")).toEqual([
     'f:2:8: zxid: expected a zxid (an integer, "0x…" or "epoch:counter"), found "x"',

@@ -48,8 +48,8 @@ describe("zoo.cfg", () => {
 
   test("full-width punctuation is reported, because ZooKeeper would misread it", async () => {
     expect(await problemsOf("server.1＝a：2888：3888\nserver.2=b：2888:3888\n", "zoo.cfg")).toEqual([
-      'zoo.cfg:1:1: server.1＝a：2888：3888: a full-width "＝"; expected "="',
-      'zoo.cfg:2:1: server.2: a full-width "："; expected ":"',
+      'zoo.cfg:1:1: server.1＝a：2888：3888: found the full-width character "＝"; expected "="',
+      'zoo.cfg:2:1: server.2: found the full-width character "："; expected ":"',
     ]);
   });
 
@@ -69,8 +69,8 @@ weight.1=2
 syncLimit=0
 `;
     expect(await problemsOf(text, "zoo.cfg")).toEqual([
-      'zoo.cfg:1:1: tickTime: expected milliseconds, an integer from 1 to 2147483647, found "abc"',
-      "zoo.cfg:3:1: server.1: sid 1 is taken by line 2",
+      'zoo.cfg:1:1: tickTime: expected a time in milliseconds (an integer from 1 to 2147483647), found "abc"',
+      "zoo.cfg:3:1: server.1: sid 1 is already used by line 2",
       'zoo.cfg:4:1: server.x: expected a server id from 0 to 9007199254740991 after "server."',
       'zoo.cfg:5:1: server.2: expected host:port:port[:participant|observer][;[address:]clientPort], found "c:2888"',
       "zoo.cfg:6:1: group.1: no server 9; servers are 1, 2",
@@ -82,7 +82,7 @@ syncLimit=0
       "zoo.cfg:10:1: weight.7: no server 7; servers are 1, 2",
       'zoo.cfg:11:1: weight.1: expected an integer from 0 to 2147483647, found "x"',
       "zoo.cfg:12:1: weight.1: server 1 already has a weight",
-      "zoo.cfg:13:1: syncLimit: expected ticks, an integer from 1 to 1000000, found 0",
+      "zoo.cfg:13:1: syncLimit: expected a number of ticks (an integer from 1 to 1000000), found 0",
     ]);
   });
 
@@ -103,7 +103,7 @@ syncLimit=0
       "server.1=a:1:2:observer\n",
       "zoo.cfg:1:1: server.1: every server is an observer; expected at least one participant",
     ],
-    ["clientPort=2181\n", "zoo.cfg: no server.N line; a standalone server holds no election"],
+    ["clientPort=2181\n", "zoo.cfg: no server.N line was found, so this is a standalone server, which has no election"],
     [
       "tickTime=2000\ndynamicConfigFile=/conf/zoo.cfg.dynamic\n",
       'zoo.cfg:2:1: dynamicConfigFile: the servers are listed in another file, "/conf/zoo.cfg.dynamic"; pass that file instead',

@@ -10,8 +10,8 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
   "an accepted epoch below the current epoch": {
     text: 'servers:\n- { sid: 1, epoch: 2, acceptedEpoch: 1 }\n- { sid: 2, zxid: "3:1", acceptedEpoch: 2 }',
     problems: [
-      "2:38: servers[0].acceptedEpoch: the accepted epoch, 1, is less than the current epoch, 2; a server accepts an epoch before it serves in it",
-      "3:41: servers[1].acceptedEpoch: the accepted epoch, 2, is less than the current epoch, 3; a server accepts an epoch before it serves in it",
+      "2:38: servers[0].acceptedEpoch: the accepted epoch (1) must not be less than the current epoch (2), because a server accepts an epoch before it uses that epoch",
+      "3:41: servers[1].acceptedEpoch: the accepted epoch (2) must not be less than the current epoch (3), because a server accepts an epoch before it uses that epoch",
     ],
   },
   "logs out of order": {
@@ -62,16 +62,16 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
   "a snapshot that ends before the log begins": {
     text: 'servers: [{ sid: 1, log: ["1:7", "1:8"], snapshot: "1:5" }]',
     problems: [
-      "1:52: servers[0].snapshot: expected a snapshot up to 1:6 or later, since the log begins with 1:7; found 1:5",
+      "1:52: servers[0].snapshot: the snapshot ends at zxid 1:5, but the log begins at 1:7, which leaves a gap; the snapshot must reach at least 1:6",
     ],
   },
   "a committed proposal that no server has": {
     text: 'servers: [{ sid: 1, zxid: "1:8" }, { sid: 2, log: ["1:8", "2:1"] }]\ncommitted: "2:2"',
-    problems: ["2:12: committed: 2:2 is committed, but no server has it"],
+    problems: ["2:12: committed: zxid 2:2 is marked as committed, but no server has it"],
   },
   "a committed proposal that a later log does not have": {
     text: 'servers: [{ sid: 2, log: ["1:8", "2:1"] }]\ncommitted: "1:9"',
-    problems: ["2:12: committed: 1:9 is committed, but no server has it"],
+    problems: ["2:12: committed: zxid 1:9 is marked as committed, but no server has it"],
   },
   "a committed proposal that a minority has": {
     text: [
@@ -82,11 +82,13 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
       '- { sid: 4, zxid: "1:8", role: observer }',
       'committed: "1:8"',
     ].join("\n"),
-    problems: ["6:12: committed: 1:8 is committed, but only on 1 of 3 participants; a quorum is 2"],
+    problems: [
+      "6:12: committed: zxid 1:8 is marked as committed, but it is on only 1 of 3 participants; a commit needs 2",
+    ],
   },
   "a committed proposal that the initial leader lacks": {
     text: 'servers: [{ sid: 1, zxid: "1:8" }, { sid: 2, zxid: "1:8" }, { sid: 3, zxid: "1:7" }]\nleader: 3\ncommitted: "1:8"',
-    problems: ["3:12: committed: 1:8 is committed, but leader 3 does not have it"],
+    problems: ["3:12: committed: zxid 1:8 is marked as committed, but the leader, server 3, does not have it"],
   },
   "numbers out of range": {
     text: "servers: [{ sid: 1, acceptedEpoch: 4294967296, snapshot: -1 }]\ncommitted: 1.5\ncommitLogCount: -1",
@@ -94,7 +96,7 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
       "1:36: servers[0].acceptedEpoch: expected an integer from 0 to 4294967295, found 4294967296",
       '1:58: servers[0].snapshot: expected a zxid (an integer, "0x…" or "epoch:counter"), found -1',
       '2:12: committed: expected a zxid (an integer, "0x…" or "epoch:counter"), found 1.5',
-      "3:17: commitLogCount: expected a number of transactions, an integer from 0 to 2147483647, found -1",
+      "3:17: commitLogCount: expected a number of transactions (an integer from 0 to 2147483647), found -1",
     ],
   },
 };
@@ -180,7 +182,7 @@ describe("flags over a file with history", () => {
     const text = 'servers:\n- { sid: 1, zxid: "1:8" }\n- { sid: 2 }\ncommitted: "1:8"';
     const description = await readDescription(text, "c.yaml");
     expect(await failure(() => normalize(applyFlags(description, { servers: "2,3" })))).toEqual([
-      "c.yaml:4:12: committed: 1:8 is committed, but no server has it",
+      "c.yaml:4:12: committed: zxid 1:8 is marked as committed, but no server has it",
     ]);
   });
 });
@@ -210,7 +212,7 @@ describe("changes to servers with history", async () => {
 
   test("a change that removes the committed zxid from all servers is rejected", async () => {
     expect(await failure(() => changed("1.zxid=1:7 2.zxid=1:7"))).toEqual([
-      "--what-if: 1:8 is committed, but no server has it",
+      "--what-if: zxid 1:8 is marked as committed, but no server has it",
     ]);
   });
 });

@@ -10,11 +10,11 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
   },
   "a null document": {
     text: "---\n",
-    problems: ["1:4: expected a scenario, an object with the field servers, found nothing"],
+    problems: ["1:4: expected a scenario (an object with a servers field), found nothing"],
   },
   "a list": {
     text: "- 1",
-    problems: ["1:1: expected a scenario, an object with the field servers, found a list"],
+    problems: ["1:1: expected a scenario (an object with a servers field), found a list"],
   },
   "a sentence": {
     text: "some servers",
@@ -77,7 +77,7 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
       '2:19: servers[0].zxid: "0x1ffffffffffffffff" does not fit in 64 bits (0x0 to 0xffffffffffffffff)',
       '3:19: servers[1].zxid: expected a zxid (an integer, "0x…" or "epoch:counter"), found -1',
       '4:19: servers[2].zxid: expected a zxid (an integer, "0x…" or "epoch:counter"), found "8a"',
-      '5:19: servers[3].zxid: "5000000000:1": epoch and counter are 32 bits each (0 to 4294967295)',
+      '5:19: servers[3].zxid: "5000000000:1" is out of range; the epoch and the counter must each fit in 32 bits (0 to 4294967295)',
       "6:19: servers[4].zxid: 18446744073709551616 does not fit in 64 bits (0x0 to 0xffffffffffffffff)",
       '7:19: servers[5].zxid: expected a zxid (an integer, "0x…" or "epoch:counter"), found 1.5',
       '8:19: servers[6].zxid: expected a zxid (an integer, "0x…" or "epoch:counter"), found nothing',
@@ -96,8 +96,8 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
       "  group: a",
     ].join("\n"),
     problems: [
-      "2:8: servers[0].sid: expected a server id, an integer from 0 to 9007199254740991, found -1",
-      "3:8: servers[1].sid: expected a server id, an integer from 0 to 9007199254740991, found 9007199254740993",
+      "2:8: servers[0].sid: expected a server id (an integer from 0 to 9007199254740991), found -1",
+      "3:8: servers[1].sid: expected a server id (an integer from 0 to 9007199254740991), found 9007199254740993",
       "5:10: servers[2].epoch: expected an integer from 0 to 4294967295, found 4294967296",
       "6:18: servers[2].electionEpoch: expected an integer from 0 to 4294967295, found -1",
       '7:9: servers[2].role: expected participant, observer, leader, follower, up or down, found "master"',
@@ -107,7 +107,7 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
   },
   "one sid twice": {
     text: "servers:\n- { sid: 7 }\n- { sid: 2 }\n- { sid: 7 }",
-    problems: ["4:10: servers[2].sid: sid 7 is taken by servers[0]"],
+    problems: ["4:10: servers[2].sid: sid 7 is already used by servers[0]"],
   },
   "a weight without groups, an observer's group": {
     text: "servers:\n- { sid: 2, weight: 3 }\n- { sid: 3, role: observer, group: 1 }",
@@ -138,7 +138,7 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
   "an initial leader that a step starts": {
     text: "servers: 3\nleader: 2\nsteps:\n- start: [2]",
     problems: [
-      "2:9: leader: server 2 is the initial leader, so it is already up, but steps[0] starts it; remove steps[0] or the leader",
+      "2:9: leader: server 2 is the initial leader, so it is already up and steps[0] cannot start it; remove either steps[0] or the initial leader",
     ],
   },
   "bad network and timing": {
@@ -151,15 +151,15 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
       "2:36: network.loss: expected a probability from 0 to 1, found 2",
       "2:45: network.seed: expected an integer from 0 to 4294967295, found -1",
       '2:49: network: unknown field "speed"; did you mean seed?',
-      "3:21: timing.tickTime: expected milliseconds, an integer from 1 to 2147483647, found 0",
-      "3:35: timing.initLimit: expected ticks, an integer from 1 to 1000000, found 1000001",
-      '3:69: timing.maxNotificationInterval: expected milliseconds, an integer from 1 to 2147483647, found "x"',
+      "3:21: timing.tickTime: expected a time in milliseconds (an integer from 1 to 2147483647), found 0",
+      "3:35: timing.initLimit: expected a number of ticks (an integer from 1 to 1000000), found 1000001",
+      '3:69: timing.maxNotificationInterval: expected a time in milliseconds (an integer from 1 to 2147483647), found "x"',
     ],
   },
   "reversed ranges": {
     text: "servers: 3\nnetwork: { latency: [20, 1] }\ntiming: { maxNotificationInterval: 100 }",
     problems: [
-      "2:21: network.latency: expected [min, max] with min at most max, found [20, 1]",
+      "2:21: network.latency: expected [min, max] with min not larger than max, found [20, 1]",
       "3:36: timing.maxNotificationInterval: minNotificationInterval (200) is larger than maxNotificationInterval (100)",
     ],
   },
@@ -177,7 +177,7 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
       "6:8: steps: expected a list of steps such as [{ fail: [3] }], found 5",
       "7:9: timing: expected an object such as { tickTime: 2000 }, found 3",
       "8:10: network: expected an object such as { latency: 1, loss: 0, seed: 1 }, found an empty list",
-      '9:9: leader: expected a server id or null, an integer from 0 to 9007199254740991, found "x"',
+      '9:9: leader: expected a server id (an integer from 0 to 9007199254740991) or null, found "x"',
     ],
   },
   "parts missing": {
@@ -200,7 +200,7 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
   },
   "two documents": {
     text: "servers: 3\n---\nservers: 4\n",
-    problems: ["2:1: a second YAML document; expected only one scenario per file"],
+    problems: ["2:1: found a second YAML document; expected only one scenario per file"],
   },
   "broken YAML": {
     text: "servers:\n\t- sid: 1\n",
@@ -239,7 +239,7 @@ describe("problems in YAML", () => {
     const text = "servers:\n- { sid: 1, zxidd: 8 }\n- { sid: 1 }\nsteps: [{ fail: [9] }, { fail: 1.5 }]";
     expect(await problemsOf(text, "c.yaml")).toEqual([
       'c.yaml:2:13: servers[0]: unknown field "zxidd"; did you mean zxid?',
-      "c.yaml:3:10: servers[1].sid: sid 1 is taken by servers[0]",
+      "c.yaml:3:10: servers[1].sid: sid 1 is already used by servers[0]",
       "c.yaml:4:32: steps[1].fail: expected a list of server ids such as [3], found 1.5",
     ]);
   });

@@ -48,7 +48,7 @@ test("overlapping elections are described in chronological order, and an epoch o
   expect(text).not.toContain("then to (3, 0)");
   expect(text).not.toContain("then again");
   const gaveUp = text.indexOf("S1 cannot connect to leader S3");
-  expect(gaveUp).toBeGreaterThan(text.indexOf("S1 decides on S3, which is LOOKING"));
+  expect(gaveUp).toBeGreaterThan(text.indexOf("S1 decides on S3 as the leader, but S3 is LOOKING"));
   expect(text.indexOf("gets no quorum of followers")).toBeGreaterThan(gaveUp);
 });
 

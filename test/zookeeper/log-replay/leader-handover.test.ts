@@ -48,7 +48,7 @@ describe("a leadership handover without an election", () => {
       { kind: "elected", leader: 3 },
       { kind: "handed-over", leader: 2 },
     ]);
-    expect(await trace(files, "--list")).toContain("S2 takes over: the members changed");
+    expect(await trace(files, "--list")).toContain("S2 leads after a membership change");
   });
 });
 
@@ -64,6 +64,6 @@ describe("the leader is taken from the servers' own logs", () => {
 
   test("no leader is invented for a follower that logged no notifications", async () => {
     const log = line(1, "00,100", "New election. My id = 1, proposed zxid=0x0") + line(1, "00,500", "FOLLOWING");
-    expect(await trace({ "a.log": log }, "--list")).toContain("S1 follows a leader that no log names");
+    expect(await trace({ "a.log": log }, "--list")).toContain("S1 follows an unknown leader");
   });
 });

@@ -29,7 +29,7 @@ test("a livelock is reported after a few cycles, and the expectation decides the
   const inVain = await run(["simulate", "c.yaml"], { files: { "c.yaml": `${partial}expect: { leader: 4 }` } });
   expect(inVain.code).toBe(1);
   expect(inVain.out.replace(/\s+/g, " ")).toContain(
-    "This repeats forever, every 604 ms: S2 counts enough votes for S3, which receives too few votes to lead, and begins again.",
+    "This repeats forever, every 604 ms: S2 counts enough votes for S3, but S3 itself receives too few votes, so S2 starts a new election.",
   );
   const files = { "c.yaml": `${partial}expect: { leader: null }` };
   expect(await run(["simulate", "c.yaml"], { files })).toMatchObject({ code: 0 });

@@ -143,7 +143,7 @@ test.each([7, 8, 9])("%i servers that start one by one fit one board", async (co
 test("no leader is said to have served in epoch 0", async () => {
   const led = "simulate --servers 5 --leader 3 --zxid 8 --fail 3";
   const text = await shown(`${led} --write 2`);
-  expect(text).toContain("0:8 is write 8; the number before the colon rises with each new leader.");
+  expect(text).toContain("0:8 is write 8. The number before the colon rises with each new leader.");
   expect(text).not.toContain("epoch 0");
   expect(await shown(`${led} --write 2 --lang zh`)).not.toContain("epoch 0");
   expect(await shown(`${led} --phases`)).toContain("epoch 1: the first epoch, because none is given");
@@ -191,7 +191,7 @@ test("two LEADING servers are reported in every language, and a leader that does
 
 test("a lost write is not blamed on a crash that the scenario does not have", async () => {
   const text = await shown("simulate --servers 5 --zxid 8,8,8,7,7 --epoch 1,1,1,2,1 --leader 3 --fail 3,5");
-  expect(text.replace(/\s+/g, " ")).toMatch(/Write 8 is lost.* can cause this \(ZOOKEEPER-4643\)/);
+  expect(text.replace(/\s+/g, " ")).toMatch(/Write 8 is lost.* before it saves the data \(ZOOKEEPER-4643\)/);
   expect(text).not.toContain("crashed");
 });
 

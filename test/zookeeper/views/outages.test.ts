@@ -27,7 +27,7 @@ test("an outage caused by a pause is broken down, including the detection timeou
   expect(await told(await simulated("[{ pause: [5] }]", "--json"))).toEqual([
     "Clients could not write for 10,207 ms.",
     [
-      "Clients could not write for 10,207 ms: 10,000 ms until the failure was noticed (syncLimit 5 × tickTime 2000), 2 ms voting, 200 ms waiting for a better vote, 5 ms until S4 served.",
+      "Clients could not write for 10,207 ms: 10,000 ms until the failure was noticed (syncLimit 5 × tickTime 2000), 2 ms voting, 200 ms waiting for a better vote, 5 ms until S4 served clients.",
     ],
   ]);
 });
@@ -37,7 +37,7 @@ test("several outages are listed in the explanation and summarized on the board"
     "Clients could not write for 207 ms, 2 times.",
     [4, 3].map(
       (leader) =>
-        `Clients could not write for 207 ms: 2 ms voting, 200 ms waiting for a better vote, 5 ms until S${leader} served.`,
+        `Clients could not write for 207 ms: 2 ms voting, 200 ms waiting for a better vote, 5 ms until S${leader} served clients.`,
     ),
   ]);
 });
@@ -63,10 +63,10 @@ test("no duration is given for an outage whose end is not in the trace", async (
 test.each([
   [
     "leader-crash",
-    "for 546 ms: 10 ms until the failure was noticed, 113 ms voting, 204 ms waiting for a better vote, 219 ms until S5 served.",
+    "for 546 ms: 10 ms until the failure was noticed, 113 ms voting, 204 ms waiting for a better vote, 219 ms until S5 served clients.",
   ],
   // The outage is "at least" this long, because no log shows since when the followers had not heard from the leader.
-  ["partition", "for at least 364 ms: 18 ms voting, 202 ms waiting for a better vote, 144 ms until S4 served."],
+  ["partition", "for at least 364 ms: 18 ms voting, 202 ms waiting for a better vote, 144 ms until S4 served clients."],
   // No outage is reported, because the previous leader never began to serve.
   ["slow-snapshot", undefined],
 ])("the outage in the real logs %s is reported as far as they show it", async (name, text) => {

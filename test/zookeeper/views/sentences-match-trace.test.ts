@@ -53,7 +53,7 @@ test.each([
 
 test("all servers that lacked writes are named, in one sentence even if they lacked different writes", async () => {
   const flags = "--servers 5 --zxid 9,5,6,7,8";
-  const words = "S1 sent S2-S5 the writes that they were missing, up to 4 each.";
+  const words = "S1 sent S2-S5 the writes that they were missing (at most 4 per server).";
   expect(await said("simulate", flags)).toContain(words);
   expect(await said("explain", flags)).toContain(words);
   expect(await said("explain", `${flags} --lang zh-CN`)).toContain("S2-S5 最多缺少 4 个事务");

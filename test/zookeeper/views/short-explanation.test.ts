@@ -98,7 +98,7 @@ test("the explanation of a truncated trace says that it is truncated", async () 
   const lines = linesOf(await readScenario("servers: 5", "test"));
   const text = await explained(lines.slice(0, 40));
   expect(text).toMatch(/^No server leads where the trace is cut off\./);
-  expect(text).toContain("The trace is cut after line 40; this explanation covers only that part.");
+  expect(text).toContain("The trace is cut off after line 40, so this explanation stops there.");
   expect(text).not.toContain("Why");
 });
 
@@ -134,5 +134,5 @@ describe("the short explanation of a built-in scenario fits the screen", () => {
 test("the time that a leader waits for followers who gave up does not count as voting", async () => {
   const servers = [8, 9, 9, 7, 8].map((zxid, at) => ({ sid: at + 1, zxid }));
   const text = await told({ servers, leader: 2, network: { latency: [1, 600], seed: 17 }, steps: [{ fail: [2] }] });
-  expect(text).toMatch(/ms: 20,9\d\d [a-z ]+ leader that never served, \d+ ms voting/);
+  expect(text).toMatch(/ms: 20,9\d\d [a-z ]+ leader that never served clients, \d+ ms voting/);
 });

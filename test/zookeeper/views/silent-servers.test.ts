@@ -88,7 +88,7 @@ test("a server that votes seconds later gets its own row, and the delay does not
     /silent silent \(3, 2\) S3: 1 .*\(1, 2\) silent \(3, 2\) 1 each .*\*\(3, 2\) silent \(3, 2\) S3: 2/,
   );
   expect(told).toContain(
-    "4,000 ms until enough servers were back, 20 ms voting, 200 ms waiting for a better vote, 80 ms until S3 served",
+    "4,000 ms until enough servers were back, 20 ms voting, 200 ms waiting for a better vote, 80 ms until S3 served clients",
   );
 });
 

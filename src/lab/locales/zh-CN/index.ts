@@ -57,7 +57,7 @@ const leads = (leader: number | null) => (leader === null ? "没有 Leader" : `�
 export const texts: LabMessages = {
   problem: describeProblem,
   step: (number) => `第 ${number} 步`,
-  changedZxids: (zxids) => `提示：真实的 Leader 只在自己的 epoch 中写入，所以各台的 zxid 是 ${zxids}`,
+  changedZxids: (zxids) => `提示：真实的 Leader 只在自己的 epoch 中写入，所以 zxid 与场景不同。实际的 zxid 是 ${zxids}`,
   prelude: (servers, leader) => `启动 ${servers} 台服务器，让 S${leader} 担任 Leader`,
   waiting: (seconds) => `正在等待服务器：${seconds} 秒`,
   onlyPrelude: "这些步骤没有引发选举。日志中唯一的一次选举是为了产生初始 Leader。",
@@ -69,7 +69,7 @@ export const texts: LabMessages = {
   unfinished: (step) =>
     `${step === 0 ? "选举初始 Leader 时" : `第 ${step} 步之后`}，集群一直没有稳定下来，所以结果未知。可能是这台机器太忙。`,
   kept: (folder) => `配置、数据和日志保存在 ${folder}`,
-  staying: (connectString) => `服务器会一直运行，按 Ctrl-C 结束：${connectString}`,
+  staying: (connectString) => `服务器会一直运行，按 Ctrl-C 结束；连接地址：${connectString}`,
 };
 
 export { texts as traditional } from "./index.ts" with { script: "traditional" };

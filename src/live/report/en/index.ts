@@ -15,21 +15,21 @@ const errors: Record<ResponseError["kind"], (detail: string) => string> = {
   connect: (code) => `${connectErrors[code] ?? `cannot connect (${code})`}.`,
   silent: () => "connected, but no answer within the timeout. The process may be paused or overloaded.",
   closed: () => "the connection was closed without an answer.",
-  incomplete: () => "the answer did not end, and was cut off.",
-  "too-long": () => "the answer is longer than 1 MiB, and was cut off.",
+  incomplete: () => "only a part of the answer arrived.",
+  "too-long": () => "the answer is longer than the limit of 1 MiB.",
   tls: (code) => `the TLS handshake failed (${code}). Check the port, --ca, --cert and --key.`,
   malformed: (start) =>
     `the answer is not a ZooKeeper status${start ? `; it starts with "${start}"` : ""}. Check the port.`,
   http: (status) => `HTTP status ${status}.${status.startsWith("3") ? " Redirects are not followed." : ""}`,
-  refused: () => "srvr is not in 4lw.commands.whitelist.",
+  refused: () => "the srvr command is not in 4lw.commands.whitelist.",
 };
 
 const doubts: Record<Doubt, string> = {
   writes: "Writes may be in progress, so the servers may vote with newer zxids.",
   sids: "The sids are not known.",
-  members: "There may be more members than were given.",
-  "not-asked": "Some voters were not asked, and may be down or behind.",
-  "not-serving": "A voter that was not seen serving counts as down, but it may still vote.",
+  members: "The ensemble may have more members than you listed.",
+  "not-asked": "Some voters were not contacted. They may be down or have older data.",
+  "not-serving": "The prediction treats a voter as down unless it was seen serving, but that voter may still vote.",
   unsynced: "Not every follower is synchronized with the leader.",
 };
 
@@ -41,8 +41,8 @@ export const texts = {
   space: " ",
 
   leader: (name: string, epoch: number) => `${name} is the leader (epoch ${epoch}).`,
-  noLeader: "No server answers as the leader.",
-  severalLeaders: (names: Names) => `${list(names)} each answer as the leader.`,
+  noLeader: "No server reports that it is the leader.",
+  severalLeaders: (names: Names) => `${list(names)} each claim to be the leader.`,
   standalone: (name: string) => `${name} runs standalone, so there is no election.`,
   nothingRead: "No server reported its state.",
   serving: (serving: number, given: number): string => {
@@ -66,53 +66,54 @@ export const texts = {
     return `${assumes ? assumptions[assumes] + spare : spare.replace(/^no/, "No")} (${count} serving).`;
   },
   elected: (leader: string, next: string, by: "zxid" | "sid", isDoubtful: boolean) =>
-    `If ${leader} crashes now, ${next} ${isDoubtful ? "may" : "should"} be elected: ${by === "zxid" ? "it has the highest zxid" : "same zxid, highest sid"}.`,
+    `If ${leader} crashes now, ${next} ${isDoubtful ? "may" : "should"} be elected: ${by === "zxid" ? "it has the highest zxid" : "the zxids tie, and its sid is highest"}.`,
   tie: (leader: string, names: Names) =>
-    `If ${leader} crashes now, the highest sid decides between ${list(names)}, which have the same zxid.`,
+    `If ${leader} crashes now, ${list(names)} tie on zxid, so the one with the highest sid wins.`,
   noQuorum: (leader: string) => `If ${leader} crashes now, no quorum is left to elect a leader.`,
   noPrediction: "The next leader cannot be predicted.",
   uncertain: "This is uncertain.",
   doubts,
 
   severalLeadersHint:
-    "An old leader steps down within syncLimit ticks. If this lasts, the addresses belong to different ensembles, or to the same server.",
+    "An old leader steps down within syncLimit ticks. If you still see several leaders after that, the addresses belong to different ensembles, or they point to the same server.",
   notInEnsemble: (names: Names) =>
     `${list(names)}: standalone, so not part of an ensemble. Check the server.N lines in zoo.cfg.`,
   otherLeader: (names: Names) =>
-    `${list(names)}: following another leader or a later epoch. The leader has just changed, or these are different ensembles.`,
+    `${list(names)}: following another leader, or already in a later epoch. Either the leader has just changed, or the servers belong to different ensembles.`,
   membersDiffer: "The servers list different voters. Compare their configurations with zk-elect diagnose.",
   membersMismatch:
-    "The answers do not fit the member list. Check that the addresses and zoo.cfg belong to one ensemble.",
+    "The servers' answers do not match the member list. Check that the addresses and zoo.cfg belong to one ensemble.",
   duplicateSid: (addresses: Names) =>
-    `${list(addresses)} repeat a sid. Either a server was given twice, or two servers have the same myid.`,
+    `${list(addresses)} do not all have different sids. Either you listed a server twice, or two servers have the same myid.`,
   followersMissing: (synced: number, followers: number) =>
     `The leader counts only ${synced} of its ${plural(followers, "follower")} as synchronized.`,
   leaderNotSeen: (sid: number | null) =>
-    `The servers still report a leader${sid === null ? "" : `, S${sid}`}. It was not given, did not answer, or has just failed.`,
+    `The servers still report a leader${sid === null ? "" : `, S${sid}`}. Either you did not list the leader's address, or the leader did not answer or has just failed.`,
   notAsked: (count: number) =>
-    `${plural(count, "member was", "members were")} not asked. Only the given addresses are contacted.`,
+    `${plural(count, "member was", "members were")} not asked. zk-elect contacts only the addresses that you pass.`,
   noSids: (refused: boolean): string =>
     refused
       ? "To see the sids, add conf to 4lw.commands.whitelist, or give a zoo.cfg or the AdminServer URLs."
       : "Some servers did not report their sid. To see the sids, give a zoo.cfg.",
-  newEpoch: "Nothing was written in this epoch yet, so a lower zxid does not mean lag.",
+  newEpoch: "Nothing has been written in this epoch yet, so a server with a lower zxid is not lagging behind.",
   partitionDelay: (ms: number | null) =>
-    `A network partition shows here only after about ${ms === null ? "syncLimit ticks" : `${duration(ms)} (syncLimit)`}.`,
-  maybeTls: "A TLS port does not answer a plain request. If this is one, use --tls or https.",
+    `A network partition takes about ${ms === null ? "syncLimit ticks" : `${duration(ms)} (syncLimit)`} to show in this report.`,
+  maybeTls: "The port may require TLS. If so, use --tls or an https URL.",
 
   watching: (intervalMs: number) => `Checking every ${duration(intervalMs)}. Press Ctrl-C to stop.`,
-  /** Describes the time without a leader. Both bounds are in seconds. */
+  /** Describes the time without a leader. `min` and `max` are in seconds, and `max` is null if it is unknown. */
   gap: (min: number, max: number | null): string => {
     if (max === null) return min > 0 ? `No leader was seen for at least ${min} s.` : "";
-    return min > 0 ? `No leader was seen for ${min} to ${max} s.` : `The change took at most ${max} s.`;
+    return min > 0 ? `No leader was seen for ${min} to ${max} s.` : `The leader change took at most ${max} s.`;
   },
 
   yaml: {
-    numbered: "The sids are not known, so the servers are numbered in the given order. A tie may end differently.",
+    numbered:
+      "The sids are not known, so the servers are numbered in the given order. If zxids are equal, the real winner may differ.",
     assumedSid: "sid assumed",
     assumedZxid: "zxid assumed",
     impossible:
-      "cannot write a scenario: it needs one leader and the state of each member; run status without --format",
+      "cannot write a scenario unless there is exactly one leader and the state of each member is known; run status without --format",
   },
 };
 

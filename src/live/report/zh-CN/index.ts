@@ -14,8 +14,8 @@ const errors: Record<ResponseError["kind"], (detail: string) => string> = {
   connect: (code) => `${connectErrors[code] ?? `无法连接（${code}）`}。`,
   silent: () => "已连接，但超时前没有应答。进程可能已暂停或负载过高。",
   closed: () => "连接被关闭，没有应答。",
-  incomplete: () => "应答没有结束，已截断。",
-  "too-long": () => "应答超过 1 MiB，已截断。",
+  incomplete: () => "只收到一部分应答。",
+  "too-long": () => "应答超过 1 MiB 的上限。",
   tls: (code) => `TLS 握手失败（${code}）。请检查端口以及 --ca、--cert 和 --key。`,
   malformed: (start) => `应答不是 ZooKeeper 的状态${start ? `，开头是 "${start}"` : ""}。请检查端口。`,
   http: (status) => `HTTP 状态码 ${status}。${status.startsWith("3") ? "不会跟随重定向。" : ""}`,
@@ -66,7 +66,7 @@ export const texts: StatusMessages = {
   },
 
   severalLeadersHint:
-    "旧 Leader 会在 syncLimit 个 tick 内退位。如果一直如此，这些地址属于不同的集群，或指向同一台服务器。",
+    "旧 Leader 会在 syncLimit 个 tick 内退位。如果之后仍有多个 Leader，说明这些地址属于不同的集群，或指向同一台服务器。",
   notInEnsemble: (names) => `${list(names)}：以单机模式运行，不属于任何集群。请检查 zoo.cfg 中的 server.N。`,
   otherLeader: (names) =>
     `${list(names)}：跟随另一个 Leader，或 epoch 更大。可能刚换了 Leader，或者它们属于不同的集群。`,
@@ -85,7 +85,7 @@ export const texts: StatusMessages = {
   newEpoch: "这个 epoch 还没有写入，所以 zxid 较小不代表落后。",
   partitionDelay: (ms) =>
     `发生网络分区后，大约要过 ${ms === null ? "syncLimit 个 tick " : `${duration(ms)}（syncLimit）`}才能在这里看出来。`,
-  maybeTls: "TLS 端口不应答明文请求。如果这是 TLS 端口，请使用 --tls 或 https。",
+  maybeTls: "该端口可能要求 TLS。如果是这样，请使用 --tls 或 https。",
 
   watching: (intervalMs) => `查询间隔：${duration(intervalMs)}。按 Ctrl-C 停止。`,
   gap: (min, max) => {

@@ -44,9 +44,7 @@ test("the same votes hours or years apart show that the clocks differ", async ()
   const one = logOf(1, ...election(1, 0));
   const zone = await diagnosis(one, logOf(2, ...election(2, 8 * hour)));
   expect(zone).toMatchObject({ code: 0, kinds: [] });
-  expect(zone.err).toContain(
-    "the timestamps of S2 are 8 h later than those of S1: a different time zone, not a wrong clock",
-  );
+  expect(zone.err).toContain("the timestamps of S2 are 8 h later than those of S1, because the time zones differ");
   const half = await diagnosis(one, logOf(2, ...election(2, 5.5 * hour)));
   expect(half.err).toContain("5 h 30 min later");
   const wrong = await diagnosis(one, logOf(2, ...election(2, 8 * hour + 100)));
