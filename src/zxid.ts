@@ -45,7 +45,7 @@ export function pairZxid(zxid: bigint): string {
   return `${epochOf(zxid)}:${counterOf(zxid)}`;
 }
 
-/** Checks whether a zxid marks the start of an epoch instead of a transaction, as in a new leader's snapshot. */
+/** Checks whether a zxid only marks the start of an epoch, such as 2:0, and so is not a transaction. */
 export function isEpochStart(zxid: bigint): boolean {
   return zxid !== 0n && counterOf(zxid) === 0;
 }
@@ -56,8 +56,11 @@ export function shortZxid(zxid: bigint): string {
 }
 
 /**
- * Why a value is not a valid zxid: it has the wrong format, it exceeds 64 bits, its epoch or counter exceeds 32 bits,
- * or it is a number that may have been rounded.
+ * Why a value is not a valid zxid:
+ * - "notZxid": it has the wrong format.
+ * - "tooLarge": it exceeds 64 bits.
+ * - "largeHalf": its epoch or counter exceeds 32 bits.
+ * - "inexact": it is a number that JavaScript may have rounded.
  */
 export type ZxidParseError = "notZxid" | "tooLarge" | "largeHalf" | "inexact";
 

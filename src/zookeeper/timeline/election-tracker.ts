@@ -13,28 +13,25 @@ import { NetworkSplit } from "../../trace/trackers/network-split.ts";
 import { hasGuessedState, wasAlreadyRunning } from "./unknown-state-ranges.ts";
 import { type EventAtLine, VoteTracker } from "./vote-tracker.ts";
 
-/** A won election: each server's state when the leader decided, and the votes that came too late. */
+/** An election that has a winner, with each server's state and votes at the time of the decision. */
 export interface WonElection {
-  /** The ensemble, with the members that it had at the time. */
+  /** The ensemble, with the members that it had during this election. */
   readonly cluster: TraceCluster;
   readonly decide: EventAtLine<DecideEvent>;
   readonly standings: ReadonlyMap<number, VoteTracker>;
   readonly reach: NetworkReach;
-  /** Maps each sid to the first initial vote that the server cast after this election was decided. */
+  /** The first votes of servers that started voting only after this election was decided, by sid. */
   readonly later: ReadonlyMap<number, EventAtLine<VoteEvent>>;
-  /**
-   * The `decide` event in which this leader resumed leading. Set only if it stopped, and then learned that other
-   * servers still follow it.
-   */
+  /** The event in which this leader became LEADING again without a new election, because others still followed it. */
   readonly returned?: EventAtLine<DecideEvent>;
 }
 
 /** Which servers can reach each other, according to the scenario's steps. */
 export interface NetworkReach {
-  /** The groups of the current partition; null if there is none. */
+  /** The sids on each side of the current network partition. Null if there is no partition. */
   readonly groups: readonly (readonly number[])[] | null;
   readonly partitioned: number;
-  /** The network links that are cut. `linksCut` is the trace line of the last `cut` step, or 0 if there was none. */
+  /** The network links that are cut. `linksCut` is the trace line of the scenario step that last cut one, or 0. */
   readonly links: NetworkSplit;
   readonly linksCut: number;
   /** Maps each paused server's sid to the trace line of the scenario step that paused it. */
@@ -43,24 +40,21 @@ export interface NetworkReach {
 
 interface Election extends WonElection {
   readonly later: Map<number, EventAtLine<VoteEvent>>;
-  /** True if the leader itself has decided that it won the election. False if only its followers have. */
+  /** True once the winner itself has decided to lead. False while only its followers have chosen it. */
   readonly certain: boolean;
 }
 
 /**
- * Reads a trace and keeps each server's current state and each current leader's election. Its memory grows with the
- * number of servers, not with the length of the trace.
+ * Reads trace events and tracks each server's state, and the election that each leader won. Memory use does not grow
+ * with the length of the trace.
  */
 export class ElectionTracker {
   #header: Header;
   readonly #standings = new Map<number, VoteTracker>();
-  /** Maps each current leader's sid to the election that it won. `#former` is the same map for former leaders. */
+  /** The election that each current leader won, by sid. */
   readonly #elections = new Map<number, Election>();
   readonly #former = new Map<number, Election>();
-  /**
-   * Maps each sid to the first trace line at which that server's state is known. Real logs may not show the state from
-   * the start.
-   */
+  /** For each sid, the trace line from which that server's state is known. A real log may begin late. */
   readonly #knownFrom = new Map<number, number>();
   #reach: NetworkReach;
   #result: EventAtLine<ResultEvent> | undefined;
@@ -80,7 +74,7 @@ export class ElectionTracker {
       this.#knownFrom.set(sid, Number.POSITIVE_INFINITY);
   }
 
-  /** The trace header, updated with the current members. */
+  /** The trace header, with its server list updated after each reconfiguration. */
   get header(): Header {
     return this.#header;
   }
@@ -97,7 +91,7 @@ export class ElectionTracker {
     return this.#result;
   }
 
-  /** Whether any server has decided by a quorum of votes. */
+  /** True once any server has counted a quorum of votes and chosen a leader. */
   get hasElected(): boolean {
     return this.#hasElected;
   }
@@ -120,9 +114,7 @@ export class ElectionTracker {
     return this.#elections.get(leader);
   }
 
-  /**
-   * Checks whether a server's state is unknown just after this trace line. Valid only after all events have been added.
-   */
+  /** Checks whether the logs leave a server's state unknown after this trace line. Call it after adding all events. */
   isUnknownAt(sid: number, line: number): boolean {
     const known = this.#knownFrom.get(sid);
     return known !== undefined && (line < known || known === Number.POSITIVE_INFINITY);
@@ -162,8 +154,7 @@ export class ElectionTracker {
   }
 
   /**
-   * Records that a server chose a leader. An election is described by the leader's own decision if possible, and
-   * otherwise by a follower's decision.
+   * Records that a server chose a leader. For each election, the winner's own decision is preferred to a follower's.
    */
   #decided(decide: EventAtLine<DecideEvent>): void {
     const { sid, leader, via, electionEpoch } = decide.event;
@@ -171,7 +162,7 @@ export class ElectionTracker {
     if (via === "quorum") this.#hasElected = true;
     const known = this.#elections.get(leader);
     if (sid !== leader) {
-      // A follower may decide again after it lost contact with a leader that kept leading. That is not a new election.
+      // A follower that loses its connection may choose the same leader again. That is not a new election.
       const leads = known?.certain === true || this.#leadsSince(leader, electionEpoch);
       const isNew = !leads && known?.decide.event.electionEpoch !== electionEpoch;
       if (via === "quorum" && isNew) this.#won(decide, false);
@@ -179,20 +170,20 @@ export class ElectionTracker {
     }
     const former = this.#former.get(leader);
     if (via === "quorum") this.#won(decide, true);
-    // The leader learned from its followers that it won, before its own finalizeWait ended. Keep the follower's
-    // decision as the record of the election.
+    // The leader learned from its followers that it won, before its own finalizeWait ended. This election is already
+    // recorded, so only mark it as confirmed.
     else if (known?.decide.event.electionEpoch === electionEpoch)
       this.#elections.set(leader, { ...known, certain: true });
     else if (former) this.#elections.set(leader, { ...former, returned: decide });
     else this.#won(decide, true);
   }
 
-  /** Checks whether a server is already LEADING because of a different election. */
+  /** Checks whether a server is already LEADING, from an election other than `electionEpoch`. */
   #leadsSince(leader: number, electionEpoch: number): boolean {
     const { state, changed } = this.#standing(leader);
     if (state !== "LEADING" || this.header.source === "simulation") return state === "LEADING";
-    // In real logs, a follower's decision can appear after the leader is already LEADING. Compare electionEpochs to see
-    // whether both belong to one election.
+    // In real logs, a follower may log its decision after the winner is already LEADING. Equal electionEpochs show that
+    // it is still the same election.
     const server = this.header.cluster.servers.find(({ sid }) => sid === leader);
     return (changed?.event.electionEpoch ?? server?.electionEpoch) !== electionEpoch;
   }

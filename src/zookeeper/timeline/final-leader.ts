@@ -16,7 +16,7 @@ export function findFinalLeader(tracker: ElectionTracker): number | null {
 
 /** Returns the server that is LEADING. If there are several, it returns the one that decided last. */
 function findLeaderByStates(tracker: ElectionTracker): number | null {
-  // In real logs, ignore a server without `state` events. Its state from the trace header may be outdated.
+  // In real logs, trust only a state that a `state` event shows. The state in the trace header may be outdated.
   const isShown = ({ changed }: VoteTracker) => changed !== undefined || tracker.header.source === "simulation";
   const leading = [...tracker.standings.values()].filter((one) => one.state === "LEADING" && isShown(one));
   const decidedAt = ({ sid, changed }: VoteTracker) => tracker.electionOf(sid)?.decide.line ?? changed?.line ?? 0;
@@ -27,7 +27,7 @@ function findLeaderByStates(tracker: ElectionTracker): number | null {
   return silent.find((sid) => tracker.electionOf(sid) && isFollowedByQuorum(tracker, sid)) ?? null;
 }
 
-/** Returns whether a server and those that decided to follow it are a quorum. */
+/** Checks whether a server and its followers form a quorum. */
 export function isFollowedByQuorum({ header, standings }: ElectionTracker, leader: number): boolean {
   const followers = [...standings.values()].filter(
     ({ state, decision }) => state === "FOLLOWING" && decision?.event.leader === leader,
@@ -36,15 +36,15 @@ export function isFollowedByQuorum({ header, standings }: ElectionTracker, leade
 }
 
 /**
- * Checks whether `leader` could have a quorum at the end of real logs. Servers with an unknown state or an unknown
- * leader are counted as followers.
+ * Checks whether `leader` might have a quorum at the end of real logs. Servers whose leader is unknown are assumed to
+ * follow `leader`.
  *
- * @param leader the leader to check, or null to check whether any server could be leading
+ * @param leader a sid, or null to ask whether any server might have a quorum
  */
 export function mayHaveQuorum(tracker: ElectionTracker, leader: number | null): boolean {
   const { header, standings } = tracker;
   if (header.source !== "log") return false;
-  // A leader outside the known member list must be using another list, so it may have a quorum there.
+  // A leader that is missing from the member list must use a different configuration, in which it may have a quorum.
   if (leader !== null && !header.cluster.servers.some(({ sid, member }) => sid === leader && member !== false))
     return true;
   const isUnknown = (sid: number) => tracker.isUnknownAt(sid, Number.POSITIVE_INFINITY);
@@ -52,12 +52,12 @@ export function mayHaveQuorum(tracker: ElectionTracker, leader: number | null): 
     leader === null ? isUnknown(sid) || standings.get(sid)?.state === "LEADING" : sid === leader;
   const possible = [...standings.values()].filter(({ sid, state, changed, decision }) => {
     if (isUnknown(sid) || mayLead(sid)) return true;
-    // Logs show crashes only indirectly, so still count a follower that seems to have crashed, if the leader has
-    // started serving. A leader that really lost its quorum would have logged that.
+    // In real logs, a crash is only inferred, so the follower may still be running. Count it if its leader is serving.
+    // A leader that had lost its quorum would have logged that.
     const isGone = changed?.event.reason === "crash" && changed.event.from === "FOLLOWING";
     if (isGone) return leader !== null && standings.get(leader)?.hasServed === true;
     const chosen = changed ? decision?.event.leader : header.cluster.leader;
-    // After a reconfiguration, count every follower. Servers switch to the new leader without logging a decision.
+    // After a reconfiguration, count every follower, because it may have switched leaders without logging that.
     return state === "FOLLOWING" && (chosen == null || mayLead(chosen) || tracker.hasChangedMembers);
   });
   const support = supportOf(

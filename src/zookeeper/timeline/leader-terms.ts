@@ -7,7 +7,6 @@ export interface LeaderTerm {
   readonly sid: number;
   /** The event in which the server became LEADING. Undefined if it was LEADING before the trace's first event. */
   readonly began: Occurrence<StateEvent> | undefined;
-  /** The server's own decision to lead. Undefined if the trace does not show it. */
   readonly decision: Occurrence<DecideEvent> | undefined;
   /**
    * The event in which the leader started serving clients. Undefined if it never did, or if the trace does not show it.
@@ -19,7 +18,7 @@ export interface LeaderTerm {
 
 type OpenTerm = { -readonly [Field in keyof LeaderTerm]: LeaderTerm[Field] };
 
-/** Returns every period in which a server was LEADING, in the order in which they began. */
+/** Returns every period in which a server was LEADING, sorted by start time. */
 export function findLeaderTerms(view: ZooKeeperView): LeaderTerm[] {
   const terms: OpenTerm[] = [];
   const open = new Map<number, OpenTerm>();

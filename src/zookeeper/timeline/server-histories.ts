@@ -7,22 +7,20 @@ import type { ZooKeeperView } from "../../trace/view/typed-zookeeper-trace.ts";
 
 /** What a server is doing at one moment, as far as the trace shows. */
 export type ServerActivity =
-  /** The server is LOOKING, and currently holds this vote. */
   | { readonly kind: "vote"; readonly vote: Vote }
-  /**
-   * The server is LOOKING without a vote: it is an observer, it has not voted yet, or the trace does not show the vote.
-   */
+  /** The server is LOOKING, and has no known vote. For example, it is an observer or has not voted yet. */
   | { readonly kind: "looking" }
   /** The server is FOLLOWING or OBSERVING. `leader` is null if the trace does not show its leader. */
   | { readonly kind: "follows" | "observes"; readonly leader: number | null }
-  /**
-   * The server is LEADING. "leads": it has started serving clients. "elected": it has not yet, and may still give up.
-   */
+  /** The server is LEADING. The kind is "elected" until it starts serving clients, and "leads" afterwards. */
   | { readonly kind: "leads" | "elected" }
   /**
-   * The server is inactive. "off": not running since the trace began. "stopped": shut down. "down": crashed. "paused":
-   * frozen by a scenario step. "silent": in real logs, other servers hear nothing from it, because it is frozen or cut
-   * off.
+   * The server is inactive:
+   * - "off": it has not run since the trace began.
+   * - "stopped": it was shut down.
+   * - "down": it crashed.
+   * - "paused": a scenario step froze it.
+   * - "silent": real logs show that other servers hear nothing from it.
    */
   | { readonly kind: "off" | "stopped" | "down" | "paused" | "silent" };
 
@@ -30,10 +28,7 @@ interface Role {
   /** The sid of the leader that this server follows, or its own sid if it leads. Null if none is known. */
   readonly leader: number | null;
   readonly serves: boolean;
-  /**
-   * The index of the trace event in which the server last became LOOKING, or -1. Earlier votes belong to an old
-   * election.
-   */
+  /** The index of the trace event in which the server last became LOOKING, or -1. */
   readonly lookedAt: number;
 }
 
@@ -59,7 +54,7 @@ export class ServerHistories {
     events.forEach((event, index) => {
       if (event.type === "vote") this.#votes.get(event.sid)?.push(index);
       if (event.type !== "state" && event.type !== "decide" && event.type !== "phase") return;
-      // Use a default role for a server that has a log but is not listed in the configuration.
+      // The default is for a server that has a log but is missing from the configuration.
       const before = now.get(event.sid) ?? { leader: null, serves: false, lookedAt: -1 };
       const after = roleAfter(before, event, index);
       if (after === before) return;
@@ -94,7 +89,7 @@ export class ServerHistories {
     return this.#roles.of(sid, index)?.leader ?? null;
   }
 
-  /** Returns the last vote that a server cast before the event at `index`, since it last became LOOKING. */
+  /** Returns a server's last vote before the event at `index`. Votes from its earlier elections do not count. */
   voteAt(sid: number, index: number): Occurrence<VoteEvent> | undefined {
     const votes = this.#votes.get(sid) ?? [];
     let low = 0;
@@ -119,24 +114,20 @@ function roleAfter(
     case "state":
       if (event.to === "LOOKING") return { leader: null, serves: false, lookedAt: index };
       if (event.reason !== "heard") return role;
-      // The logs show the server in this state, but not how it got there. Assume that a LEADING server is already
-      // serving. Keep the known leader only if the server was just LOOKING.
+      // The logs do not show how the server reached this state. Assume that a LEADING server already serves clients.
+      // Forget which leader the server chose, unless it has only just left LOOKING.
       return { ...role, serves: event.to === "LEADING", leader: event.from === "LOOKING" ? role.leader : null };
     case "decide":
       return { ...role, leader: event.leader };
     case "phase":
-      // Take the leader from the Zab phase event: if the trace has no election, nothing else shows whom the server
-      // follows.
+      // A Zab phase event names the server's leader. In a trace without an election, no other event does.
       return { ...role, leader: event.detail.leader, serves: role.serves || event.phase === "broadcast" };
   }
 }
 
 const voters = new WeakMap<TraceCluster, ReadonlySet<number>>();
 
-/**
- * Returns the sids of the voting servers. Observers are left out: they adopt other servers' votes only to find the
- * leader.
- */
+/** Returns the sids of the voting servers, which excludes observers. */
 export function votersOf(cluster: TraceCluster): ReadonlySet<number> {
   const known = voters.get(cluster);
   if (known) return known;

@@ -1,10 +1,9 @@
 /**
- * The timeline of a ZooKeeper trace: what every server was doing, who was elected, who served, and what is unknown.
- * Views and explanations read it instead of interpreting the events themselves.
+ * Answers questions about a ZooKeeper trace, such as what a server was doing or who was elected. Output code should ask
+ * the timeline instead of interpreting the events itself. Results are computed on first use and cached.
  *
- * A moment is an index into `view.trace.events`. What holds "at" a moment holds just before that event, and
- * `timeline.end` is the end of the trace. An `Occurrence` is an event with its index and its line in the trace.
- * Each part is computed once, when it is first used.
+ * A `moment` is an index into `view.trace.events`, and means "just before that event". An `Occurrence` is an event with
+ * its index and its line in the trace.
  */
 
 import { sidsOf, sortUnique } from "../../trace/cluster/sids.ts";
@@ -30,15 +29,15 @@ export type ServerSituation = ServerActivity | { readonly kind: "unknown" };
 
 /** Two or more servers are LEADING at the same time, for 1 ms or longer. A paused server does not count. */
 export interface LeaderOverlap extends Span {
-  /** The sids of the servers that are LEADING at the same time, ascending. */
+  /** The sids of the simultaneous leaders, ascending. */
   readonly sids: readonly number[];
-  /** How many ms the servers were LEADING at the same time, up to the end of the trace if they still are. */
+  /** How long there were several leaders, in ms. If there still are, the time is counted to the end of the trace. */
   readonly ms: number;
-  /** The trace lines on which the simultaneous leaders became LEADING, and on which their overlap began and ended. */
+  /** The trace lines that prove that several servers were LEADING at once. */
   readonly events: readonly number[];
 }
 
-/** The outages in a trace: the periods in which no write could be committed, after a leader had served clients. */
+/** The outages in a trace. An outage is a period in which clients cannot write, although they could earlier. */
 export interface OutageSummary {
   /** The outages that are over, in order. */
   readonly outages: readonly Outage[];
@@ -52,8 +51,7 @@ export type Outcome =
       readonly kind: "leader";
       readonly leader: number;
       /**
-       * Whether a quorum follows the final leader. "unknown" means that the logs do not show it. "missing" means that
-       * the leader has too few followers to serve.
+       * Whether a quorum follows the final leader: yes ("shown"), no ("missing"), or the logs do not say ("unknown").
        */
       readonly quorum: "shown" | "unknown" | "missing";
     }
@@ -61,12 +59,12 @@ export type Outcome =
   | { readonly kind: "none" }
   /** The logs end in the middle of an election. */
   | { readonly kind: "open" }
-  /** The logs show no leader, but enough servers have an unknown state that there could be one. */
+  /** The logs show no leader, but there could be one among the servers whose state is unknown. */
   | { readonly kind: "unknown" };
 
 export class Timeline {
   readonly view: ZooKeeperView;
-  /** The event index that stands for the end of the trace, which is the number of events. */
+  /** The number of trace events. As an event index, it means "after the last event". */
   readonly end: number;
   #histories: ServerHistories | undefined;
   #unknown: readonly UnknownStretch[] | undefined;
@@ -96,25 +94,19 @@ export class Timeline {
   }
 
   /**
-   * Returns the leader that a server has chosen just before the event at index `moment`, even if the server is paused
-   * or unreachable. Undefined if the trace shows none.
+   * Returns whom a server has chosen as its leader, just before the event at index `moment`. A paused or unreachable
+   * server keeps its leader.
    */
   leaderOf(sid: number, moment: number): number | undefined {
     return this.#servers.leaderAt(sid, moment) ?? undefined;
   }
 
-  /**
-   * Returns the last vote that a server cast before the event at index `moment`, in its current or most recent
-   * election.
-   */
+  /** Returns a server's last vote before the event at index `moment`. Votes from its earlier elections do not count. */
   voteAt(sid: number, moment: number): Occurrence<VoteEvent> | undefined {
     return this.#servers.voteAt(sid, moment);
   }
 
-  /**
-   * Returns the sorted sids that are FOLLOWING `leader` just before the event at index `moment`. Observers are left
-   * out.
-   */
+  /** Returns the sorted sids of `leader`'s followers just before the event at index `moment`, without observers. */
   followersAt(leader: number, moment: number): number[] {
     return sidsOf(this.view.trace.header.cluster.servers).filter((sid) => {
       const now = this.serverAt(sid, moment);
@@ -123,8 +115,7 @@ export class Timeline {
   }
 
   /**
-   * Returns the sorted sids of all servers that voted for the leader in this `decide` event. This includes servers that
-   * cast the same vote but had not been counted yet.
+   * Returns the sorted sids of all servers that voted for the winner, even those whose vote had not been counted yet.
    */
   votersFor({ event, index }: Occurrence<DecideEvent>): number[] {
     const others = [...votersOf(this.view.clusterAt(index))].filter((sid) => {
@@ -135,7 +126,7 @@ export class Timeline {
     return sortUnique([...event.supporters, ...others]);
   }
 
-  /** Every time that a server was LEADING, in order: how it was elected, when it started to serve, and how it ended. */
+  /** Every period in which a server was LEADING, in order. */
   get terms(): readonly LeaderTerm[] {
     this.#terms ??= findLeaderTerms(this.view);
     return this.#terms;
@@ -157,9 +148,7 @@ export class Timeline {
     return this.#service;
   }
 
-  /**
-   * Which server leads at the end of the trace, if any. It is the same server that the explanation's `answer` names.
-   */
+  /** Which server leads at the end of the trace, if any. */
   get outcome(): Outcome {
     this.#outcome ??= this.#findOutcome();
     return this.#outcome;
@@ -176,8 +165,7 @@ export class Timeline {
       const moment = (began?.index ?? -1) + 1;
       const shown = leaderships.filter((one) => {
         const { kind } = this.serverAt(one.sid, moment);
-        // A leader that has gone silent may have crashed without a log line. Count it only if its log later shows that
-        // it stopped leading.
+        // A leader that nobody hears from may have crashed. Count it only if its log later shows it leaving LEADING.
         if (kind === "silent") return one.ended !== undefined;
         return kind === "leads" || kind === "elected";
       });
@@ -199,8 +187,8 @@ export class Timeline {
       if (silent) for (const { sid } of silent) tracker.silence(sid);
     });
     tracker.finish();
-    // Report an ongoing outage only if the trace's result line says that there is no leader. Otherwise the trace may be
-    // truncated, or a leader with a missing log may be serving.
+    // Report "still no service" only if the trace's final `result` event says that there is no leader. The events alone
+    // can mislead: the trace may be truncated, or the leader's log may be missing.
     return { outages: tracker.outages, isLost: tracker.isLost && result?.leader === null };
   }
 

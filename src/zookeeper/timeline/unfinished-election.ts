@@ -22,7 +22,7 @@ interface End {
 export function endsMidElection({ source, cluster }: Header, { t, lastVote, states }: End): boolean {
   if (source !== "log" || lastVote === undefined || t - lastVote > stuckMs) return false;
   if (![...states.values()].includes("LOOKING")) return false;
-  // Treat a server as down only if the logs show that. A server that appears in no log may be running.
+  // A server that appears in no log may be running, so do not count it as down.
   const isDown = ({ sid, state, inferred = [] }: TraceServer) =>
     (states.get(sid) ?? (inferred.includes("zxid") ? undefined : state)) === "DOWN";
   const others = cluster.servers.filter((server) => !isDown(server)).map(({ sid }) => sid);
@@ -30,7 +30,7 @@ export function endsMidElection({ source, cluster }: Header, { t, lastVote, stat
   return guessed !== undefined || have >= need;
 }
 
-/** Checks whether a trace from logs ends without a leader while an election is still in progress. */
+/** Checks whether real logs end in the middle of an election, with no leader yet. */
 export function isElectionUnfinished(view: ZooKeeperView): boolean {
   const { header, result, events } = view.trace;
   if (header.source !== "log" || !result || view.leadersAt(events.length).length > 0) return false;

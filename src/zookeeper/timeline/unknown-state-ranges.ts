@@ -1,14 +1,14 @@
 import type { ServerState, StateEvent, TraceServer } from "../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../trace/view/typed-zookeeper-trace.ts";
 
-/**
- * A range of trace events during which one server's state is unknown. This happens only in traces made from real logs.
- */
+/** A period in which real logs do not show one server's state. */
 export interface UnknownStretch {
   readonly sid: number;
   /**
-   * Why the server's state is unknown. "no-events": the server has no state events. "before-log": the server was
-   * already running when its log begins. "gap": a state change is missing from the trace.
+   * Why the server's state is unknown:
+   * - "no-events": no log shows any state of it.
+   * - "before-log": it was already running when its log begins.
+   * - "gap": one of its state changes is missing.
    */
   readonly reason: "no-events" | "before-log" | "gap";
   /** The first event index at which the server's state is unknown. `to` is the last one, inclusive. */
@@ -19,8 +19,8 @@ export interface UnknownStretch {
 }
 
 /**
- * Finds the ranges of a trace in which a server's state is unknown. The trace format has no "unknown" state, so such a
- * server appears as DOWN. The sign is a first `state` event that leaves DOWN without a start.
+ * Finds the periods in which real logs do not show a server's state. The trace cannot mark them, because its format has
+ * no "unknown" state.
  */
 export function findUnknownStretches(view: ZooKeeperView): UnknownStretch[] {
   const { header, events } = view.trace;
@@ -37,15 +37,13 @@ export function findUnknownStretches(view: ZooKeeperView): UnknownStretch[] {
       if (before === undefined && wasAlreadyRunning(event)) {
         stretches.push({ ...end, reason: "before-log", from: 0 });
       } else if (before !== undefined && before !== event.from) {
-        // Index i means "just before event i". The state just after the server's last event (index + 1) is still known,
-        // so the unknown range starts at index + 2.
+        // Add 2, because index + 1 means "just after the server's last event", when its state is still known.
         const from = (lastSeen.get(sid) ?? 0) + 2;
         if (from <= index) stretches.push({ ...end, reason: "gap", from });
       }
       states.set(sid, event.to);
     }
-    // Ignore message and timeout events, so that the result is the same whether or not the caller has filtered them
-    // out.
+    // Skip these event types, because some callers filter them out, and the result must not depend on that.
     if (event.type !== "send" && event.type !== "receive" && event.type !== "timeout") lastSeen.set(sid, index);
   });
   for (const server of header.cluster.servers) {
@@ -56,7 +54,7 @@ export function findUnknownStretches(view: ZooKeeperView): UnknownStretch[] {
   return stretches;
 }
 
-/** Returns whether a server's first `state` event in a log shows that it started at some earlier, unknown time. */
+/** Checks whether a server was already running when its log begins. Pass the server's first `state` event. */
 export function wasAlreadyRunning({ from, reason }: StateEvent): boolean {
   return from === "DOWN" && reason !== "start" && reason !== "restart";
 }

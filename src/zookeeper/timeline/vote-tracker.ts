@@ -8,7 +8,6 @@ import type {
   VoteEvent,
 } from "../../trace/format/events.ts";
 
-/** An event and its line in the trace. */
 export interface EventAtLine<Event> {
   readonly event: Event;
   readonly line: number;
@@ -25,27 +24,18 @@ export class VoteTracker {
   state: ServerState;
   /** The server's last state change; undefined if it is still in its initial state. */
   changed: EventAtLine<StateEvent> | undefined;
-  /**
-   * The server's initial vote in its current election. `vote` and `tally` are its latest vote and tally in that
-   * election.
-   */
+  /** The server's first vote in its current election. */
   initial: EventAtLine<VoteEvent> | undefined;
   vote: EventAtLine<VoteEvent> | undefined;
   tally: EventAtLine<TallyEvent> | undefined;
   decision: EventAtLine<DecideEvent> | undefined;
-  /**
-   * True if the server has started serving clients in its current state. Also assumed if the logs do not show how the
-   * server reached that state.
-   */
+  /** True if the server has served clients since its last state change. Assumed true if that change was not logged. */
   hasServed = false;
-  /** The server's initial vote and last vote in its previous election. */
+  /** The server's first and last vote in its previous election. */
   before:
     | { readonly initial: EventAtLine<VoteEvent> | undefined; readonly vote: EventAtLine<VoteEvent> | undefined }
     | undefined;
-  /**
-   * Maps each recipient's sid to the trace line of the first vote that the network lost on the way there, in the
-   * current election.
-   */
+  /** For each recipient's sid, the trace line of the first vote sent to it in this election that the network lost. */
   lost: ReadonlyMap<number, number> = new Map();
 
   constructor(sid: number, state: ServerState) {
@@ -53,7 +43,6 @@ export class VoteTracker {
     this.state = state;
   }
 
-  /** The server's initial vote in its current election; null if it has none. */
   get own(): Vote | null {
     return ownVote(this.initial);
   }
@@ -86,7 +75,7 @@ export class VoteTracker {
     }
   }
 
-  /** Returns a copy of this server's tracked state and votes, which later events do not change. */
+  /** Returns a copy that later events do not change. */
   copy(): VoteTracker {
     return Object.assign(new VoteTracker(this.sid, this.state), this);
   }

@@ -14,17 +14,14 @@ import type { PropertyName } from "../check/result-types.ts";
 import { checkMessagesOf } from "../locales/messages.ts";
 import { renderElectionBoard } from "./election-table/index.ts";
 
-/** Details of the checked scenario that the text report needs in addition to the check's result. */
+/** What the report of `zk-elect check` needs to know about the scenario. */
 export interface ScenarioTraits {
   readonly hasSeveralSteps: boolean;
-  /** True if the scenario sets a latency or a loss rate, which the check does not use. */
+  /** True if the scenario sets a network latency or a loss rate. `zk-elect check` ignores both. */
   readonly hasOwnNetwork: boolean;
 }
 
-/**
- * Renders the text output of `zk-elect check`: the possible winners, the search limits, a verdict per property, and a
- * table per counterexample.
- */
+/** Renders the output of `zk-elect check`: who can win, which properties hold, and a run for each violated property. */
 export function renderCheckReport(result: CheckResult, scenario: ScenarioTraits, style: Style): Block[] {
   const { complete, violations, walks } = result;
   const { language } = style.messages;
@@ -55,7 +52,7 @@ export function renderCheckReport(result: CheckResult, scenario: ScenarioTraits,
   ];
 }
 
-/** Describes how many states or random runs the check explored, and the limits that applied. */
+/** Describes how far `zk-elect check` searched: the number of states or random runs, and the search limits. */
 export function describeCoverage(result: CheckResult, { messages: { language } }: Style): string {
   const { states = 0, walks, seed = 0, depth, complete, bounds } = result;
   const words = checkMessagesOf(language);
@@ -66,7 +63,7 @@ export function describeCoverage(result: CheckResult, { messages: { language } }
   ]);
 }
 
-/** Renders a run that violates a property, as a short explanation and an election table that ends at the violation. */
+/** Renders a run that violates a checked property. Its election table ends at the violation. */
 function renderViolation(violation: Counterexample, isShortest: boolean, style: Style): Block[] {
   const { property, steps, actions, trace } = violation;
   const { language } = style.messages;
@@ -82,7 +79,7 @@ function renderViolation(violation: Counterexample, isShortest: boolean, style: 
   const isOneStep = step > 1 && view.steps.length === step;
   const options = { words: board, signs: symbolsFor(style.ascii), title: undefined, full: true };
   const blocks = renderElectionBoard(view, { ...options, step: isOneStep ? step : undefined });
-  // Omit the first row if it only shows every server as LOOKING. This helps two tables to fit on one screen.
+  // To save space, omit the table's first row if it only shows every server as LOOKING.
   const isShown = (row: BoardRow, at: number) => at > 0 || row.cells.some(({ text }) => text !== "LOOKING");
   return [
     { kind: "subheading", text: words.run(property, steps, isShortest), note },
@@ -92,10 +89,7 @@ function renderViolation(violation: Counterexample, isShortest: boolean, style: 
   ];
 }
 
-/**
- * Finds a server that decided too early: another server chose a better leader, but no vote for that leader had reached
- * this server.
- */
+/** Finds a server that decided too early: it had not yet heard of a better candidate, which another server chose. */
 function findEarlyDecision({ decisions }: Counterexample, events: readonly TraceEvent[]) {
   const decided = decisions.flatMap(({ sid }) =>
     events.flatMap((event) => (event.type === "decide" && event.sid === sid ? [event] : [])).slice(-1),

@@ -6,8 +6,8 @@ import type { Trials } from "./rerun-with-changes.ts";
 import type { ExplainedRun, StartOrder } from "./result-types.ts";
 
 /**
- * A set of scenario changes in which one change was reduced. `change` is the original, and `instead` is its
- * replacement, or null if it was removed.
+ * A list of scenario changes in which one was made smaller. `change` was replaced by `instead`, or removed if that is
+ * null.
  */
 interface Smaller {
   readonly change: Change;
@@ -15,22 +15,20 @@ interface Smaller {
   readonly changes: readonly Change[];
 }
 
-/** A reduced set of scenario changes that is no longer enough to make the server win, with the run that shows this. */
+/** Scenario changes that turned out too small to make the server win. `run` is the simulation that shows this. */
 interface Failed extends Smaller {
   readonly run: ExplainedRun;
 }
 
-/**
- * A minimal set of scenario changes that make a server win. `attempts` holds the runs in which smaller changes failed.
- */
+/** The smallest scenario changes that make a server win. `attempts` shows that it loses with anything less. */
 interface Minimal {
   readonly changes: readonly Change[];
   readonly attempts: readonly Failed[];
 }
 
 /**
- * Shrinks a set of scenario changes that make a server win, until no change can be reduced or removed. Returns
- * undefined if a run needed to confirm the result is invalid or exceeds the run limit.
+ * Takes scenario changes that make a server win, and shrinks them as far as it still wins. Returns undefined if the
+ * result cannot be confirmed by simulation, for example because `maxRuns` is reached.
  */
 export function minimizeChanges(trials: Trials, changes: readonly Change[]): Minimal | undefined {
   let kept = withoutNeedless(trials, changes);
@@ -55,7 +53,7 @@ function proveMinimal(trials: Trials, changes: readonly Change[], smaller: reado
   return attempts.length === smaller.length ? { changes, attempts } : undefined;
 }
 
-/** Removes one change. Removing a role change also removes the group change that depends on it. */
+/** Removes the scenario change `left`. If it changes a server's role, that server's group change is removed too. */
 function without(changes: readonly Change[], left: Change): Change[] {
   return changes.filter(
     (change) => change !== left && !(left.field === "role" && change.field === "group" && change.sid === left.sid),
@@ -63,8 +61,8 @@ function without(changes: readonly Change[], left: Change): Change[] {
 }
 
 /**
- * Returns the set of scenario changes with `change` reduced by one step, such as a zxid lowered by 1. Returns undefined
- * for a group change, which cannot be reduced.
+ * Returns `changes` with `change` made slightly smaller, such as a zxid lowered by 1. Returns undefined for a change of
+ * quorum group, which cannot be made smaller.
  */
 function nextSmaller(trials: Trials, changes: readonly Change[], change: Change): Smaller | undefined {
   if (change.field === "group") return undefined;
@@ -77,17 +75,16 @@ function replaceChange(changes: readonly Change[], change: Change, instead: Chan
   return changes.map((other) => (other === change ? instead : other));
 }
 
-/**
- * Reduces a scenario change by one step, such as a zxid lowered by 1. Returns null if nothing of the change would
- * remain.
- */
+/** Makes a scenario change slightly smaller, such as a zxid lowered by 1. Returns null if that undoes the change. */
 function smallerThan({ cluster, sid }: Trials, change: Change): Change | null {
   if (change.field === "start") return laterStart(change.order, startOrder(cluster), sid);
   const range = rangeOf(cluster, change);
   return range && range.value - range.was > 1n ? withValue(change, range.value - 1n) : null;
 }
 
-/** Returns the start order with the server one step later, or null if that would be its original position. */
+/**
+ * Moves server `sid` one step later in the start order. Returns null if that is its place in the original order, `was`.
+ */
 function laterStart(order: StartOrder, was: StartOrder, sid: number): Change | null {
   const place = (sids: StartOrder) => sids.findIndex((step) => step.includes(sid));
   const next = place(order) + 1;
@@ -95,9 +92,9 @@ function laterStart(order: StartOrder, was: StartOrder, sid: number): Change | n
 }
 
 /**
- * Uses binary search to lower one changed zxid or epoch as far as the server still wins. Returns the updated changes.
+ * Lowers one changed zxid or epoch to the lowest value with which the server still wins, by binary search.
  *
- * @param smaller a reduced set of changes with which the server is known to win
+ * @param smaller names the change to lower, and a value that is known to win
  */
 function findLowestValue(trials: Trials, changes: readonly Change[], smaller: Smaller): readonly Change[] {
   const { change } = smaller;

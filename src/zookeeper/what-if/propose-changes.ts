@@ -6,13 +6,13 @@ import { maxEpoch, maxZxid } from "../../zxid.ts";
 import type { Explanation, Loss } from "../explanation-types/explanation.ts";
 import { startOrder } from "./describe-change.ts";
 
-/** Alternative sets of scenario changes that might help a server win the election, smallest first. */
+/** Alternative ways to help a server win the election, smallest first. Each is a list of scenario changes. */
 export type Fixes = readonly (readonly Change[])[];
 
 /** The highest usable zxid. FastLeaderElection ignores a zxid of all ones (`lastLoggedZxid == -1`). */
 const highestZxid = maxZxid - 1n;
 
-/** Returns the candidate changes that address the reason why a server lost. */
+/** Proposes scenario changes that remove the reason why a server lost, such as a higher zxid. */
 export function proposeFixes(loss: Loss, cluster: Cluster, explanation: Explanation): Fixes {
   const { sid, criterion, own, winner } = loss;
   switch (criterion) {
@@ -49,10 +49,7 @@ function participant(sid: number, { servers }: Cluster, winner: Vote | null): Ch
   return group === undefined ? [role] : [role, { field: "group", sid, value: group }];
 }
 
-/**
- * Proposes removing the server's crash from the scenario. Without the crash, the server might have stayed leader or had
- * newer data.
- */
+/** Proposes that the server does not crash. It might then have stayed leader, or have had newer data. */
 function proposeNoCrash(sid: number, { steps }: Cluster): Fixes {
   const fails = steps.some(({ action }) => action.kind === "fail" && action.sids.includes(sid));
   return fails ? [[{ field: "up", sid }]] : [];
@@ -66,14 +63,13 @@ function epoch(sid: number, value: number): Fixes {
   return value > maxEpoch ? [] : [[{ field: "epoch", sid, value }]];
 }
 
-/** Proposes a zxid one higher than the winner's, or else an epoch one higher. */
+/** Proposes two ways to beat the winner: its zxid plus 1, or its epoch plus 1. */
 function proposeHigherVote(sid: number, winner: Vote): Fixes {
   return [...zxid(sid, winner.zxid + 1n), ...epoch(sid, winner.peerEpoch + 1)];
 }
 
 /**
- * Proposes starting the server earlier. There is one proposal for each earlier `start` step that began before the
- * election was decided, latest first.
+ * Proposes moving the server to an earlier `start` step, before the election is decided. The smallest move is first.
  */
 function proposeEarlierStart({ sid, decided = 0 }: Loss, cluster: Cluster, { parts }: Explanation): Fixes {
   const order = startOrder(cluster);
@@ -99,7 +95,7 @@ export function moveInStartOrder(order: readonly (readonly number[])[], sid: num
     .filter((sids) => sids.length > 0);
 }
 
-/** Proposes bringing up one more voter to reach a quorum. Voters with a worse vote than this server's come first. */
+/** Proposes starting one more voter, to reach a quorum. Voters that would lose to server `sid` are proposed first. */
 function proposeAnotherVoter(sid: number, { servers }: Cluster, { answer }: Explanation, own: Vote | null): Fixes {
   const up = answer.kind === "none" ? answer.up : [];
   const able = servers.filter((server) => {

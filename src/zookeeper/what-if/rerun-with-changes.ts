@@ -18,13 +18,12 @@ export interface Runner {
   run(cluster: Cluster): ExplainedRun;
 }
 
-/** A scenario that has been run, and how to run it again. */
+/** A scenario, the result of its original run (`before`), and the functions to run it again. */
 export interface RerunnableScenario extends Runner {
   readonly cluster: Cluster;
   readonly before: ExplainedRun;
 }
 
-/** A changed cluster and the result of running it. */
 interface Trial {
   readonly cluster: Cluster;
   readonly run: ExplainedRun;
@@ -58,7 +57,6 @@ export class Trials {
     return this.#known.get(key);
   }
 
-  /** Whether the server wins with these changes. */
   wins(changes: readonly Change[]): boolean {
     const trial = this.of(changes);
     return trial !== undefined && finalLeaderOf(trial.run.explanation) === this.sid;

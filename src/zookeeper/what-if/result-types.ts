@@ -32,13 +32,13 @@ export type ChangeFact = {
 export type StartOrder = readonly (readonly number[])[];
 
 /**
- * A trial run for `--why-not`, with one of the proposed changes reduced or removed. The server loses this run, which
- * proves that the full change is needed.
+ * A run in which `--why-not` made one of its proposed changes smaller, or left it out. The server loses this run, so
+ * the full change is needed.
  */
 export interface Attempt {
-  /** The proposed change to the scenario that this trial run reduced or removed. */
+  /** The proposed change that this run made smaller or left out. */
   readonly change: ChangeFact;
-  /** The smaller change that this trial run used instead, or null if it left the change out. */
+  /** The value of `change` after it was made smaller, or null if this run left it out. */
   readonly instead: ChangeFact | null;
   /** All changes of this run, in `--what-if` syntax. Empty for the unchanged scenario. */
   readonly text: string;
@@ -52,13 +52,13 @@ export type NoChange =
   | "log"
   /** No leader was elected, so there was no election to win. */
   | "no-election"
-  /** The server was cut off from the other servers, so no better vote would have made it win. */
+  /** The server was cut off from the other servers, so even a better vote would not make it win. */
   | "cut-off"
   /** The server would have the best vote, but cannot gather a quorum. */
   | "no-quorum"
   /** The server cannot be given a better vote, because the winner's epoch and zxid are already at their maximum. */
   | "limit"
-  /** The search for a change that makes the server win ended without finding one. */
+  /** The search gave up before it found a change that makes the server win. */
   | "not-found";
 
 /** The smallest change that makes the server win, or the reason why none was found. */
@@ -70,7 +70,7 @@ export type SmallestChange =
       /** The result of running the scenario with the changes that make the server win. */
       readonly after: ExplainedRun;
       /**
-       * For each proposed change, a trial run which shows that a slightly smaller change would not make the server win.
+       * Runs with slightly smaller changes. The server loses each of them, which shows that the changes are minimal.
        */
       readonly attempts: readonly Attempt[];
     }
@@ -81,8 +81,7 @@ export type SmallestChange =
       readonly changes: readonly ChangeFact[];
       readonly text: string;
       /**
-       * The result of the run with the changes that were tried, including why the server still loses. Absent if no such
-       * run was made.
+       * The result of the run with `changes`, including why the server still loses. Absent if there was no such run.
        */
       readonly after?: Pick<Explanation, "servers" | "answer"> & { readonly loss: Loss };
     };

@@ -8,14 +8,14 @@ import { type RerunnableScenario, Trials } from "./rerun-with-changes.ts";
 import type { NoChange, SmallestChange } from "./result-types.ts";
 
 /**
- * The maximum number of successive changes that `--why-not` tries. A few are usually enough, but a large ensemble may
- * need many servers to be started.
+ * `--why-not` combines at most this many fixes to make a server win. A large ensemble may need one for each server that
+ * must be started.
  */
 const maxFixes = 30;
 
 /**
- * Finds the smallest change that makes a server win. It fixes one reason for the loss at a time, then removes whatever
- * proves unnecessary. Every result is confirmed by a simulation.
+ * Finds the smallest scenario change that makes a server win. It fixes one reason for losing at a time and simulates
+ * again. At the end, it removes any fix that is not needed.
  *
  * @param sid a server that is not the leader
  */
@@ -39,15 +39,17 @@ export function findSmallestChange(again: RerunnableScenario, sid: number): Smal
   return notFound(trials, changes, "not-found");
 }
 
-/** Merges two lists of scenario changes. If both set the same field of the same server, the one in `others` wins. */
+/** Merges two lists of scenario changes. If both set the same field of a server, `others` takes precedence. */
 export function mergeChanges(changes: readonly Change[], others: readonly Change[]): Change[] {
   const replaced = new Set(others.map(targetOf));
   return [...changes.filter((change) => !replaced.has(targetOf(change))), ...others];
 }
 
 /**
- * Returns a function that checks whether scenario changes bring a server closer to winning. That is the case if it now
- * loses for another reason or to another vote, or if more servers are running.
+ * Returns a function that checks whether scenario changes help a server that still loses. They help if:
+ * - it now loses for another reason,
+ * - it now loses to another vote, or
+ * - it lacked a quorum, and more servers are now running.
  */
 function makesProgress(trials: Trials, before: Loss) {
   return (changes: readonly Change[]): boolean => {
@@ -94,9 +96,9 @@ function notFound(trials: Trials, changes: readonly Change[], reason: NoChange, 
 }
 
 /**
- * Returns the reason why `--why-not` found no change that makes the server win.
+ * Returns why `--why-not` found no change that makes the server win.
  *
- * @param tried true if there were candidate changes for the server's remaining reason for losing
+ * @param tried true if the search had changes left to try, but none of them helped
  */
 function reasonOf({ criterion, winner }: Loss, tried: boolean): NoChange {
   if (criterion === "cut-off" || criterion === "no-election") return criterion;

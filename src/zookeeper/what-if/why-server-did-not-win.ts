@@ -6,7 +6,7 @@ import { findSmallestChange } from "./smallest-change.ts";
 /**
  * Explains why a server is not the leader, and finds the smallest change that would make it win.
  *
- * @param what the scenario, or only the explanation if the input (such as real logs) cannot be run again
+ * @param what the scenario; for input that cannot be run again, such as real logs, only its explanation
  * @param sid a configured server
  */
 export function runWhyNot(what: RerunnableScenario | Explanation, sid: number): WhyNot {
@@ -22,10 +22,7 @@ export function runWhyNot(what: RerunnableScenario | Explanation, sid: number): 
   return { sid, before, loss, isBack, gaveUp: gaveUp(before, loss), smallest };
 }
 
-/**
- * Returns the explanation entry in which the losing server last switched its vote to the winner, or null if it never
- * did.
- */
+/** Returns the last event in which the losing server switched its vote to the winner, or null if it never did. */
 function gaveUp({ parts }: Explanation, { sid, winner }: Loss): VoteChangedFact | ElectionJoinedFact | null {
   const changes = parts.flatMap(({ facts }) =>
     facts.filter((fact) => fact.kind === "vote-changed" || fact.kind === "election-joined"),

@@ -11,31 +11,24 @@ import {
 
 /** One server's copy of the transaction history, on disk and in memory. Immutable. */
 export interface History {
-  /**
-   * The content of the acceptedEpoch file: the last epoch that the server accepted as a learner or proposed as a
-   * leader.
-   */
+  /** The acceptedEpoch file: the last epoch that the server accepted as a learner or proposed as a leader. */
   readonly acceptedEpoch: number;
   readonly currentEpoch: number;
   /** The transactions that the server has logged or received in a snapshot from its leader. */
   readonly log: TransactionLog;
   /**
-   * Transactions that remain in the data tree but are not in the log. A TRUNC truncates only the log and then reloads
-   * the last snapshot, which may still contain them (ZOOKEEPER-1549). A server that receives a snapshot from such a
-   * server gets them too.
+   * Transactions that are in the data tree but not in the log (ZOOKEEPER-1549). A TRUNC removes them from the log, but
+   * then reloads a snapshot that still has them. Snapshots can spread them to other servers.
    */
   readonly treeOnly: TransactionLog;
   /** On disk: the zxid of the last snapshot. At startup, the server replays only the transactions after it. */
   readonly snapshot: bigint;
-  /**
-   * The first zxid of each transaction log file on disk, in order. The list is cleared when the server receives a
-   * snapshot. After a restart, the next transaction begins a new file.
-   */
+  /** The first zxid in each transaction log file, in order. Receiving a snapshot empties the list. */
   readonly files: readonly bigint[];
   readonly beginsFile: boolean;
   /**
-   * The zxid that the server votes with, normally that of its last transaction. It can also be a new epoch with counter
-   * 0. A new leader has such a zxid in memory, and its snapshots pass it on to learners.
+   * The zxid that the server votes with: normally its last transaction. A new leader instead has its epoch with counter
+   * 0, such as 2:0. So does a learner that has just received that leader's snapshot.
    */
   readonly zxid: bigint;
   /** In memory: the last zxid applied to the data tree (DataTree.lastProcessedZxid). */
@@ -63,7 +56,7 @@ export function commit(history: History, zxid: bigint, commitLogCount: number): 
   if (zxid <= history.processed) return history;
   const applied = logAfter(logUpTo(history.log, zxid), history.processed);
   const committedLog = trimCommittedLog(appendToLog(history.committedLog, applied), commitLogCount);
-  // List the fields instead of using an object spread: it is faster in V8, and this runs once per write and server.
+  // Listing the fields is faster in V8 than an object spread, and this runs for every write on every server.
   const { acceptedEpoch, currentEpoch, log, treeOnly, snapshot, files, beginsFile, zxid: last } = history;
   return {
     acceptedEpoch,
@@ -79,7 +72,6 @@ export function commit(history: History, zxid: bigint, commitLogCount: number): 
   };
 }
 
-/** Appends transactions to the server's log. */
 export function logTransactions(history: History, log: TransactionLog): History {
   const [run] = log;
   if (!run) return history;
@@ -99,7 +91,6 @@ export function logTransactions(history: History, log: TransactionLog): History 
   };
 }
 
-/** The contents of a snapshot and its last zxid. */
 export interface Snapshot extends Pick<History, "log" | "treeOnly"> {
   readonly zxid: bigint;
 }
@@ -111,9 +102,9 @@ export function restoreSnapshot(history: History, { log, treeOnly, zxid }: Snaps
 }
 
 /**
- * Handles a TRUNC: removes the logged transactions after `zxid` and reloads the last snapshot (ZKDatabase.truncateLog).
- * If the snapshot contains removed transactions, they stay in the data tree. The tree's last zxid is still set to
- * `zxid` (Learner.syncWithLeader).
+ * Handles a TRUNC: removes the transactions after `zxid` from the log, and reloads the last snapshot
+ * (ZKDatabase.truncateLog). That snapshot can bring removed transactions back into the data tree. The server still
+ * reports `zxid` as its last (Learner.syncWithLeader).
  */
 export function truncateHistory(history: History, zxid: bigint, commitLogCount: number): History {
   const { log, treeOnly, snapshot } = history;
@@ -126,8 +117,8 @@ export function truncateHistory(history: History, zxid: bigint, commitLogCount: 
 }
 
 /**
- * Keeps the newest commitLogCount + 1 transactions. There is one extra because ZooKeeper checks the size before it adds
- * the next one (addCommittedProposal).
+ * Keeps the newest commitLogCount + 1 transactions. ZooKeeper keeps one extra because it checks the size before adding
+ * (addCommittedProposal).
  */
 function trimCommittedLog(log: TransactionLog, commitLogCount: number): TransactionLog {
   return takeNewest(log, commitLogCount + 1);

@@ -2,12 +2,11 @@ import type { QuorumVerifier } from "../election/quorum.ts";
 import type { History } from "./history.ts";
 import type { Packet, StepResult } from "./packets.ts";
 
-/** The leader's state for one connected learner (LearnerHandler). */
+/** What the leader knows about one connected learner (LearnerHandler). */
 export interface LearnerView {
   readonly votes: boolean;
   /**
-   * How far the learner's handshake with the leader has got. "acked": it has sent ACKEPOCH. "ready": it has
-   * acknowledged NEWLEADER.
+   * The learner's progress in its handshake. It is "acked" after ACKEPOCH, and "ready" after it acknowledges NEWLEADER.
    */
   readonly stage: "connected" | "acked" | "syncing" | "ready";
   /** The last zxid that the learner reported. */
@@ -25,13 +24,15 @@ export interface LeaderState {
   readonly commitLogCount: number;
   readonly history: History;
   /**
-   * The leader's handshake stage. It waits for a quorum of FOLLOWERINFO packets in `epoch`, of ACKEPOCH in `ackepoch`,
-   * and of NEWLEADER acknowledgements in `newleader`. In `broadcast`, it is serving.
+   * What the leader is waiting for:
+   * - "epoch": a quorum of FOLLOWERINFO packets.
+   * - "ackepoch": a quorum of ACKEPOCH packets.
+   * - "newleader": a quorum of NEWLEADER acknowledgements.
+   * - "broadcast": nothing; it is serving clients.
    */
   readonly stage: "epoch" | "ackepoch" | "newleader" | "broadcast";
   /** The new epoch, which the leader chooses once a quorum has connected. */
   readonly epoch: number;
-  /** The currently connected learners, by sid. */
   readonly learners: ReadonlyMap<number, LearnerView>;
   /** The acceptedEpoch of the leader and of each server that has connected, by sid (connectingFollowers). */
   readonly heard: ReadonlyMap<number, number>;

@@ -46,8 +46,8 @@ export function initialLeader(
   const learners = new Map<number, LearnerView>();
   for (const [follower, view] of followers) {
     const has = view.zxid < zxid ? view.zxid : zxid;
-    // Send no proposals to a follower that is ahead of the leader. They would overwrite the follower's own transactions
-    // before it is synchronized.
+    // Send no proposals to a follower that is ahead of the leader. They would overwrite the follower's own
+    // transactions.
     const sent = view.zxid > zxid ? maxZxid : has;
     learners.set(follower, { votes: view.votes, stage: "ready", zxid: view.zxid, sent, acked: has });
   }
@@ -67,7 +67,7 @@ export function initialLeader(
   };
   const known = committed ?? lastQuorumAckedZxid(state);
   const processed = known < zxid ? known : zxid;
-  // Transactions without a quorum are logged but not applied.
+  // Apply only the transactions that a quorum has. The rest are only in the log.
   const memory = { processed, committedLog: logUpTo(history.committedLog, processed) };
   return { ...state, history: { ...history, ...memory }, committed: processed };
 }
@@ -107,7 +107,7 @@ function receive(state: LeaderState, from: number, packet: Packet): Result {
   }
 }
 
-/** Runs `next` on the leader state that `first` produced. Returns the final state and the effects of both. */
+/** Chains two leader transitions: runs `next` on the state in `first`, and combines the effects of both. */
 function then(first: Result, next: (state: LeaderState) => Result): Result {
   const { state, effects } = next(first.state);
   return { state, effects: [...first.effects, ...effects] };
@@ -116,7 +116,8 @@ function then(first: Result, next: (state: LeaderState) => Result): Result {
 function handleFollowerInfo(before: LeaderState, from: number, acceptedEpoch: number, votes: boolean): Result {
   const state = withLearnerView(before, from, { votes, stage: "connected", zxid: 0n, sent: 0n, acked: 0n });
   if (state.stage !== "epoch") return { state, effects: [leaderInfo(from, state.epoch)] };
-  // An observer does not count towards the quorum, but its epoch is considered (Leader.getEpochToPropose).
+  // An observer does not count towards the quorum, but its acceptedEpoch affects the new epoch
+  // (Leader.getEpochToPropose).
   return chooseEpoch({ ...state, heard: new Map(state.heard).set(from, acceptedEpoch) });
 }
 
@@ -124,7 +125,7 @@ function leaderInfo(to: number, epoch: number): ZabEffect {
   return { kind: "send", to, packet: { kind: "LEADERINFO", epoch } };
 }
 
-/** Once a quorum has connected, proposes their highest acceptedEpoch plus one (Leader.getEpochToPropose). */
+/** Once a quorum has connected, proposes a new epoch: the highest acceptedEpoch plus 1 (Leader.getEpochToPropose). */
 function chooseEpoch(state: LeaderState): Result {
   const { sid, verifier, history, heard } = state;
   if (!verifier.containsQuorum(heard.keys())) return { state, effects: [] };
@@ -199,8 +200,7 @@ function synchronize(state: LeaderState, to: number): Result {
   const sync: Packet =
     mode === "SNAP" ? { kind: mode, zxid, ...snapshot, why } : { kind: mode, zxid, log: proposals, why };
   const effects: ZabEffect[] = [send(sync)];
-  // Also send a follower the proposals that are not committed yet (Leader.startForwarding). An observer receives them
-  // only after they are committed.
+  // A follower also gets the uncommitted proposals (Leader.startForwarding). An observer gets only committed ones.
   const open = view.votes && state.stage === "broadcast" ? logAfter(history.log, max(last, committed)) : emptyLog;
   if (open.length > 0) effects.push(send({ kind: "PROPOSAL", log: open }));
   effects.push(send({ kind: "NEWLEADER", epoch }));
@@ -223,7 +223,7 @@ function upToDate(to: number): ZabEffect {
 }
 
 /**
- * Starts serving once a quorum has acknowledged NEWLEADER, which commits the leader's history (Leader.startZkServer).
+ * Once a quorum has acknowledged NEWLEADER, commits the leader's whole log and starts serving (Leader.startZkServer).
  */
 function serve(state: LeaderState): Result {
   const { verifier, newLeader, epoch, history, learners } = state;

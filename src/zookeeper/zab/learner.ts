@@ -24,15 +24,12 @@ import {
 /** The state of a follower or an observer after the election. Immutable. */
 export interface LearnerState {
   readonly leader: number;
-  /** True if the learner is a follower, and false if it is an observer, which cannot vote. */
+  /** True for a follower, false for an observer. */
   readonly votes: boolean;
   readonly commitLogCount: number;
   readonly order: SyncOrder;
   readonly history: History;
-  /**
-   * The learner's Zab phase. "newleader" is the end of synchronization: it has acknowledged NEWLEADER and awaits
-   * UPTODATE.
-   */
+  /** The learner's Zab phase. In "newleader", it has acknowledged NEWLEADER and is waiting for UPTODATE. */
   readonly stage: "discovery" | "synchronization" | "newleader" | "broadcast";
   /** The leader's epoch, or 0 until LEADERINFO arrives. */
   readonly epoch: number;
@@ -45,14 +42,9 @@ export interface LearnerState {
    */
   readonly queued: TransactionLog;
   readonly queuedCommit: bigint;
-  /**
-   * The last zxid that the learner received with the leader's DIFF, TRUNC or SNAP packet, not counting later proposals.
-   */
+  /** The last zxid that came with the leader's DIFF, TRUNC or SNAP packet. */
   readonly synced: bigint;
-  /**
-   * The zxid of the last proposal that the learner has logged but not yet acknowledged, or 0. The learner acknowledges
-   * it when it starts serving.
-   */
+  /** A zxid that the learner has logged, and must acknowledge when it starts serving. 0 if there is none. */
   readonly owed: bigint;
 }
 
@@ -65,8 +57,8 @@ export interface SyncOrder {
    */
   readonly epochFirst: boolean;
   /**
-   * True if the learner also logs uncommitted proposals at NEWLEADER, as releases up to 3.8.6 and 3.9.2 do. Later
-   * releases log them when they start serving (ZOOKEEPER-4394).
+   * True if the learner logs uncommitted proposals as soon as NEWLEADER arrives, as in releases up to 3.8.6 and 3.9.2.
+   * Later releases wait until the learner starts serving (ZOOKEEPER-4394).
    */
   readonly logsOpen: boolean;
 }
@@ -81,7 +73,7 @@ export function startFollowing(
   commitLogCount: number,
   order: SyncOrder,
 ): LearnerState {
-  // The fields are listed because adding fields after an object spread is very slow in V8.
+  // List every field: adding fields after an object spread is very slow in V8.
   return {
     leader,
     votes,
@@ -110,7 +102,9 @@ export function registrationPacket({ history, votes }: LearnerState): Packet {
   return { kind: "FOLLOWERINFO", acceptedEpoch: history.acceptedEpoch, votes };
 }
 
-/** Returns the history after a learner leaves its leader. An unwritten snapshot is lost (Learner.shutdown). */
+/**
+ * Returns a learner's data after it leaves its leader. A snapshot that is not on disk yet is lost (Learner.shutdown).
+ */
 export function historyAfterShutdown({ history, snapshot, commitLogCount }: LearnerState): History {
   return snapshot ? loadDatabase(history, commitLogCount) : history;
 }
@@ -170,8 +164,8 @@ function acceptEpoch(state: LearnerState, epoch: number): Result {
 }
 
 /**
- * Handles the first packet of Learner.syncWithLeader. TRUNC takes effect at once; DIFF and SNAP are written to disk
- * when NEWLEADER arrives.
+ * Handles DIFF, TRUNC or SNAP (Learner.syncWithLeader). A TRUNC cuts the log at once. Received data is written to disk
+ * only when NEWLEADER arrives.
  */
 function beginSync(before: LearnerState, packet: Extract<Packet, { kind: "DIFF" | "TRUNC" | "SNAP" }>): Result {
   const { history, commitLogCount, epoch } = before;
@@ -199,8 +193,8 @@ function beginSync(before: LearnerState, packet: Extract<Packet, { kind: "DIFF" 
 }
 
 /**
- * Returns the effect of a SNAP on a learner's transactions. `discarded` are lost. `inTree` end up in the data tree but
- * not in the log.
+ * Returns which transactions a learner loses through a SNAP (`discarded`), and which it gets only in its data tree, not
+ * in its log (`inTree`).
  */
 function snapshotChanges(before: History, { log, treeOnly }: Snapshot) {
   const had = mergeLogs(before.log, before.treeOnly);
@@ -208,8 +202,8 @@ function snapshotChanges(before: History, { log, treeOnly }: Snapshot) {
 }
 
 /**
- * Returns the effect of a TRUNC on a learner's transactions. `discarded` are lost. `inTree` leave the log but stay in
- * the data tree.
+ * Returns which transactions a learner loses through a TRUNC (`discarded`), and which stay only in its data tree
+ * (`inTree`).
  */
 function truncationChanges(before: History, left: History) {
   const inTree = left === before ? emptyLog : logAfter(left.treeOnly, left.zxid);
@@ -220,12 +214,15 @@ function queue(state: LearnerState, more: TransactionLog): LearnerState {
   return { ...state, queued: appendToLog(state.queued, more) };
 }
 
-/** Handles NEWLEADER: writes the received data and the epoch, and acknowledges. The order depends on the release. */
+/**
+ * Handles NEWLEADER: writes the received data and the epoch, and sends ACK. The order depends on the ZooKeeper release.
+ */
 function handleNewLeader(state: LearnerState, epoch: number): Result {
   const { history: before, queued, queuedCommit, synced, order, votes } = state;
   const ready = logUpTo(queued, queuedCommit);
   const open = order.logsOpen && votes ? logAfter(queued, lastZxidOf(ready)) : emptyLog;
-  // A DIFF's transactions go to the log. After TRUNC or SNAP, the learner saves everything in a snapshot.
+  // Compute the data on disk for the case that the learner writes its epoch first. A DIFF's transactions are not logged
+  // yet at that point. After TRUNC or SNAP, they are already saved in a snapshot.
   const base = historyAfterSync(state, state.mode === "DIFF" && order.epochFirst ? emptyLog : ready);
   const complete = logTransactions(historyAfterSync(state, ready), open);
   const history = { ...complete, currentEpoch: epoch };
@@ -250,7 +247,7 @@ function handleNewLeader(state: LearnerState, epoch: number): Result {
   return { state: { ...state, stage: "newleader", history, snapshot: null, queued: left, owed }, effects };
 }
 
-/** Returns the learner's history after writing any pending snapshot and the committed transactions in `ready`. */
+/** Returns the learner's data after it has saved the leader's snapshot, if any, and the transactions in `ready`. */
 function historyAfterSync(
   { history: before, snapshot, mode, commitLogCount }: LearnerState,
   ready: TransactionLog,
@@ -260,8 +257,7 @@ function historyAfterSync(
   if (mode === "DIFF") return written;
   return {
     ...written,
-    // Record the highest snapshot zxid. After a TRUNC, an older snapshot can have a higher zxid than the one just
-    // written.
+    // After a TRUNC, an older snapshot can have a higher zxid than the new one. Keep the higher zxid.
     snapshot: mode === "TRUNC" ? max(before.snapshot, written.zxid) : written.zxid,
     // Transactions that come with a snapshot are applied without being added to committedLog.
     ...(mode === "SNAP" && { committedLog: emptyLog }),

@@ -2,20 +2,19 @@ import type { History, Snapshot } from "./history.ts";
 import type { TransactionLog } from "./transaction-log.ts";
 
 /**
- * Why the leader chose a synchronization mode. DIFF: `same`, `behind` or `new-epoch`. TRUNC: `ahead` or `diverged`.
- * SNAP: `other-epoch`, `too-far` or `unknown`.
+ * Why the leader chose a synchronization mode:
+ * - DIFF: `same`, `behind` or `new-epoch`.
+ * - TRUNC: `ahead` or `diverged`.
+ * - SNAP: `other-epoch`, `too-far` or `unknown`.
  */
 export type SyncReason = "same" | "behind" | "new-epoch" | "ahead" | "diverged" | "other-epoch" | "too-far" | "unknown";
 
 /** A packet between a leader and a learner. The names are those in Leader.java. */
 export type Packet =
-  /** The packet with which a learner registers with the leader. With `votes` false, it represents OBSERVERINFO. */
+  /** A learner's first packet to its leader. If `votes` is false, this stands for OBSERVERINFO. */
   | { readonly kind: "FOLLOWERINFO"; readonly acceptedEpoch: number; readonly votes: boolean }
   | { readonly kind: "LEADERINFO"; readonly epoch: number }
-  /**
-   * The learner's reply to the leader's new epoch. `currentEpoch` is null if it had already accepted that epoch
-   * earlier.
-   */
+  /** A learner accepts the leader's new epoch. `currentEpoch` is null if the learner had accepted that epoch before. */
   | { readonly kind: "ACKEPOCH"; readonly currentEpoch: number | null; readonly zxid: bigint }
   /**
    * The leader brings a learner up to date with the committed transactions in `log`. On TRUNC, the learner first drops
@@ -31,20 +30,14 @@ export type Packet =
   /** Commits all proposals up to `zxid`. */
   | { readonly kind: "COMMIT"; readonly zxid: bigint }
   | { readonly kind: "NEWLEADER"; readonly epoch: number }
-  /**
-   * A follower confirms that it has logged all proposals up to `zxid`. If the zxid's counter is 0, it acknowledges
-   * NEWLEADER.
-   */
+  /** A follower has logged all proposals up to `zxid`. A zxid with counter 0 acknowledges NEWLEADER instead. */
   | { readonly kind: "ACK"; readonly zxid: bigint }
   | { readonly kind: "UPTODATE" };
 
-/**
- * A step that a server completes between the election and serving: writing acceptedEpoch, writing the received
- * transactions, writing currentEpoch, or acknowledging NEWLEADER.
- */
+/** A step that a server completes after the election, before it starts serving. "acknowledged" refers to NEWLEADER. */
 export type SyncMilestone = "epoch-accepted" | "transactions-written" | "epoch-written" | "acknowledged";
 
-/** An action that the caller must perform after a leader or learner step, or an event to report. */
+/** Something that a leader or learner asks the simulator to do, such as sending a packet or reporting an event. */
 export type ZabEffect =
   | { readonly kind: "send"; readonly to: number; readonly packet: Packet }
   /** The leader closes the connection of a learner that is ahead of it. */
@@ -52,8 +45,7 @@ export type ZabEffect =
   /** The server must start a new election. */
   | { readonly kind: "leave"; readonly reason: "leader-behind" | "zxid-rollover" }
   /**
-   * The server writes an epoch file. For a leader that chooses a new epoch, `heard` lists each connected server's
-   * acceptedEpoch.
+   * The server writes an epoch file. If it is a leader choosing a new epoch, `heard` has each server's acceptedEpoch.
    */
   | {
       readonly kind: "epoch";
@@ -62,10 +54,7 @@ export type ZabEffect =
       readonly was: number;
       readonly heard?: readonly { readonly sid: number; readonly epoch: number }[];
     }
-  /**
-   * The server reached a point during synchronization at which a scenario may crash it. `history` is its data at that
-   * point.
-   */
+  /** The server has reached a point where a scenario can crash it. `history` is the data that it has at that point. */
   | { readonly kind: "reached"; readonly moment: SyncMilestone; readonly history: History }
   /** A quorum has accepted the leader's epoch, so the leader starts synchronizing. */
   | { readonly kind: "synchronizes"; readonly epoch: number }
@@ -86,10 +75,7 @@ export type ZabEffect =
   | { readonly kind: "serves"; readonly epoch: number }
   | { readonly kind: "proposed"; readonly count: number; readonly zxid: bigint }
   | { readonly kind: "logged"; readonly count: number; readonly zxid: bigint }
-  /**
-   * The leader committed `count` transactions, up to `zxid`. `servers` lists the voters that had acknowledged them by
-   * then.
-   */
+  /** The leader committed `count` transactions, up to `zxid`. `servers` are the voters that had acknowledged them. */
   | { readonly kind: "committed"; readonly count: number; readonly zxid: bigint; readonly servers: readonly number[] };
 
 export interface StepResult<S> {

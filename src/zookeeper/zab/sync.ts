@@ -15,14 +15,11 @@ import {
 export interface SyncPlan {
   readonly mode: "DIFF" | "TRUNC" | "SNAP";
   readonly why: SyncReason;
-  /**
-   * The zxid that the leader's DIFF, TRUNC or SNAP packet carries: the end of the DIFF or snapshot, or the last zxid
-   * that a TRUNC keeps.
-   */
+  /** The zxid in the leader's packet. For DIFF and SNAP, the last zxid sent. For TRUNC, the last zxid to keep. */
   readonly zxid: bigint;
   /** The committed transactions that the leader sends after its DIFF or TRUNC packet. */
   readonly proposals: TransactionLog;
-  /** The learner's last zxid once it has applied everything that the leader sends to synchronize it. */
+  /** The learner's last zxid after synchronization. */
   readonly last: bigint;
 }
 
@@ -30,17 +27,17 @@ export interface SyncPlan {
  * Chooses DIFF, TRUNC or SNAP for a learner whose last zxid is `zxid` (LearnerHandler.syncFollower and
  * queueCommittedProposals).
  *
- * The leader reads transactions from memory or from its newest log file, but never from older files. ZooKeeper limits
- * such reads to a third of the snapshot size (snapshotSizeFactor), and one 64 MiB log file usually exceeds that.
+ * The simulated leader reads only from memory and from its newest log file. A real leader reads at most a third of its
+ * snapshot size from log files (snapshotSizeFactor). One 64 MiB file is usually more than that.
  *
- * @param leader the leader's history; only applied transactions are considered
+ * @param leader the leader's data; only applied transactions count
  */
 export function planSync(zxid: bigint, leader: History): SyncPlan {
   const { processed, committedLog } = leader;
   const least = committedLog[0]?.first ?? processed;
   const most = committedLog.length > 0 ? lastZxidOf(committedLog) : processed;
-  // A zxid with counter 0 marks the start of an epoch, not a transaction, so it is in no log. A learner with that zxid
-  // has logged nothing since its last snapshot.
+  // A zxid with counter 0 marks the start of an epoch, and is in no log. A learner with such a zxid has logged nothing
+  // since its last snapshot, so it never gets a TRUNC.
   const isBegin = counterOf(zxid) === 0;
 
   if (zxid === processed) return { mode: "DIFF", why: "same", zxid, proposals: emptyLog, last: zxid };
@@ -53,8 +50,8 @@ export function planSync(zxid: bigint, leader: History): SyncPlan {
 }
 
 /**
- * Returns the transactions in the leader's newest log file, up to zxid `least`. Returns none if the file does not reach
- * back to `zxid`, the learner's last zxid.
+ * Reads the leader's newest log file up to zxid `least`. Returns nothing if the file does not go back as far as the
+ * learner's last `zxid`.
  */
 function readNewestLogFile(zxid: bigint, least: bigint, { files, log }: History): TransactionLog {
   const newest = files.at(-1);
@@ -67,8 +64,10 @@ function snapshot(why: SyncReason, zxid: bigint): SyncPlan {
 }
 
 /**
- * Plans the synchronization of a learner whose last zxid is `zxid`. If the leader's log has that zxid, the plan is a
- * DIFF. Otherwise it is a TRUNC, or a SNAP if the leader's next transaction is from another epoch.
+ * Plans how to synchronize a learner from the leader's `log`, given the learner's last `zxid`:
+ * - DIFF if `log` contains that zxid, or its counter is 0.
+ * - Otherwise SNAP if the next transaction in `log` is from another epoch.
+ * - Otherwise TRUNC.
  */
 function proposalsFrom(log: TransactionLog, zxid: bigint, most: bigint, processed: bigint): SyncPlan {
   const proposals = logAfter(log, zxid);

@@ -9,7 +9,7 @@ export type TransactionLog = readonly ZxidRun[];
 
 export const emptyLog: TransactionLog = [];
 
-/** Appends `more` to the log, replacing any existing transactions from its first zxid onwards. */
+/** Appends `more` to `log`. If they overlap, `log` is first cut off where `more` begins. */
 export function appendToLog(log: TransactionLog, more: TransactionLog): TransactionLog {
   const [first, ...rest] = more;
   if (!first) return log;
@@ -19,7 +19,7 @@ export function appendToLog(log: TransactionLog, more: TransactionLog): Transact
   return [...kept.slice(0, -1), { first: last.first, last: first.last }, ...rest];
 }
 
-/** Returns all transactions that are in either of two transaction logs, in zxid order. */
+/** Returns the union of two transaction logs, in zxid order. */
 export function mergeLogs(log: TransactionLog, other: TransactionLog): TransactionLog {
   if (other.length === 0) return log;
   const runs = [...log, ...subtractLog(other, log)].sort((a, b) => (a.first < b.first ? -1 : 1));
@@ -32,7 +32,6 @@ export function logUpTo(log: TransactionLog, zxid: bigint): TransactionLog {
   return log.filter((run) => run.first <= zxid).map((run) => (run.last <= zxid ? run : { ...run, last: zxid }));
 }
 
-/** Returns the transactions after `zxid`. */
 export function logAfter(log: TransactionLog, zxid: bigint): TransactionLog {
   if (lastZxidOf(log) <= zxid) return emptyLog;
   return log.filter((run) => run.last > zxid).map((run) => (run.first > zxid ? run : { ...run, first: zxid + 1n }));
@@ -49,7 +48,6 @@ export function transactionCountOf(log: TransactionLog): number {
   return Number(count);
 }
 
-/** Returns the newest `count` transactions. */
 export function takeNewest(log: TransactionLog, count: number): TransactionLog {
   let left = BigInt(count);
   const kept: ZxidRun[] = [];

@@ -35,7 +35,7 @@ function byTime(a: Placed, b: Placed): number {
   return a.question.before - b.question.before || a.at - b.at;
 }
 
-/** Counts how often each question kind, and each misconception behind a wrong choice, has appeared in the quiz. */
+/** How often the quiz has used each kind of question, and each misconception. */
 export type QuestionCounts = Map<string, number>;
 
 /**
@@ -54,7 +54,7 @@ export function selectQuestions(
   while (chosen.length < most && left.size > 0) {
     const next = [...left].reduce((best, one) => (scoreQuestion(one, asked) > scoreQuestion(best, asked) ? one : best));
     left.delete(next);
-    // Skip a question that has the same kind and the same wrong rules as one that is already selected.
+    // Skip a question if a selected question of the same kind already tests the same misconceptions.
     if (chosen.some((other) => signatureOf(other) === signatureOf(next))) continue;
     for (const key of keysOf(next)) asked.set(key, (asked.get(key) ?? 0) + 1);
     chosen.push(next);
@@ -70,7 +70,7 @@ function keysOf(question: Question): string[] {
   return [question.kind, ...question.choices.flatMap(({ mistake }) => mistake ?? []), signatureOf(question)];
 }
 
-/** The priority of each kind of question. Kinds with higher weights are selected first. */
+/** Kinds of question with a higher weight are selected first. */
 const weights: Record<Question["kind"], number> = {
   ...{ vote: 6, leader: 5, "last-write": 4, decision: 4, needed: 3, data: 3, epoch: 2, clock: 2 },
 };

@@ -16,7 +16,7 @@ import {
 } from "./question.ts";
 import { pickBestVote, winsBySid, winsByZxid, winsByZxidThenSid } from "./vote-rules.ts";
 
-/** A server that could win, with its most recent initial vote for itself. */
+/** A server that could win an election. `vote` is its latest vote for itself. */
 interface Candidate {
   readonly sid: number;
   readonly vote: Vote;
@@ -24,7 +24,7 @@ interface Candidate {
   readonly isLooking: boolean;
 }
 
-/** Builds the questions about who leads at the end of each step, and how many votes a leader needs. */
+/** Builds two kinds of quiz question: who leads after each scenario step, and how many votes a leader needs. */
 export function leaderQuestions(view: ZooKeeperView): (LeaderQuestion | NeededQuestion)[] {
   const own = new Map<number, Omit<Candidate, "sid" | "isLooking">>();
   const reached = new Map<number, Vote>();
@@ -53,8 +53,8 @@ export function leaderQuestions(view: ZooKeeperView): (LeaderQuestion | NeededQu
 }
 
 /**
- * Returns the index of an election's first event that depends on another server, such as a received vote. A quiz can
- * show the earlier events without revealing the answer.
+ * Returns the index of the event at which servers begin to react to each other's votes. The quiz hides the events from
+ * there on, because they reveal the answer.
  */
 function findFirstExchange({ events, from }: ZooKeeperSegment): number | undefined {
   const isOwn = (event: TraceEvent) => {
@@ -120,9 +120,7 @@ function buildLeaderQuestion(
     : [];
 }
 
-/**
- * Builds the quiz question "how many votes does a leader need?". The question is asked only if some voters are down.
- */
+/** Builds the quiz question "How many votes does a leader need?", but only if some voters are down. */
 function buildNeededQuestion(view: ZooKeeperView, segment: ZooKeeperSegment, before: number): NeededQuestion[] {
   const { cluster } = view.trace.header;
   const { unit, need, of } = supportOf(cluster, []);
@@ -144,10 +142,7 @@ function buildNeededQuestion(view: ZooKeeperView, segment: ZooKeeperSegment, bef
 
 const moments: readonly DecisionTiming[] = ["at-once", "after-wait", "all-voted"];
 
-/**
- * Builds quiz questions about when a server decides after it reaches a quorum. Skips cases in which a better vote
- * interrupted the wait.
- */
+/** Builds quiz questions that ask: a server has a quorum of votes, so when does it become leader? */
 export function decisionQuestions(view: ZooKeeperView): DecisionQuestion[] {
   const { cluster } = view.trace.header;
   return view.ofType("decide").flatMap(({ event: decision, index, line }) => {

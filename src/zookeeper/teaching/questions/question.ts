@@ -1,12 +1,12 @@
 /**
- * Quiz questions as language-independent data. The right choice comes from the trace. Each wrong choice comes from
- * applying a mistaken rule to the same events, and names that mistake.
+ * Quiz questions as data, before translation. The right choice comes from the trace. Each wrong choice is what a
+ * misconception, such as "the highest sid always wins", would predict.
  */
 
 import type { Support } from "../../../trace/cluster/quorum.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 
-/** Maps each misconception that the quiz uses for a wrong choice to a built-in scenario that disproves it. */
+/** For each misconception in the quiz, a built-in scenario that disproves it. */
 export const refutingScenarios = {
   "largest-sid": "five-server-zxid-wins",
   "zxid-alone": "three-server-same-zxid",
@@ -35,7 +35,7 @@ export const refutingScenarios = {
 
 export type Mistake = keyof typeof refutingScenarios;
 
-/** One choice of a question. `mistake` is the wrong rule that leads to it, and is absent for the right choice. */
+/** One choice of a quiz question. A wrong choice has a `mistake`: the misconception that leads to it. */
 export interface Choice<Value> {
   readonly value: Value;
   readonly mistake?: Mistake;
@@ -43,15 +43,12 @@ export interface Choice<Value> {
 
 interface Asked<Value> {
   readonly choices: readonly Choice<Value>[];
-  /**
-   * The index of the first trace event that would reveal the answer. Only earlier events are shown with the question.
-   */
+  /** The index of the first trace event that the quiz hides, because it would reveal the answer. */
   readonly before: number;
   /** The lines of the trace that prove the answer. */
   readonly lines: readonly number[];
 }
 
-/** A vote received from another server. */
 export interface IncomingVote {
   readonly from: number;
   readonly vote: Vote;
@@ -62,11 +59,10 @@ export interface IncomingVote {
 export interface VoteQuestion extends Asked<Vote> {
   readonly kind: "vote";
   readonly sid: number;
-  /** The server's initial vote for itself. `holds` is its vote before it receives the votes in `heard`. */
+  /** The server's first vote, for itself. `holds` is its vote when the question begins. */
   readonly initial: Vote;
   readonly holds: Vote;
   readonly electionEpoch: number;
-  /** Whether the server's current vote already has a quorum. */
   readonly hasQuorum: boolean;
   readonly heard: readonly IncomingVote[];
 }
@@ -79,8 +75,8 @@ export interface LeaderQuestion extends Asked<number | null> {
   /** The initial votes of the LOOKING servers. */
   readonly votes: readonly Vote[];
   /**
-   * The servers whose votes were better than the new leader's but did not arrive in time. Undefined if the new leader
-   * is not yet LOOKING at the time of the question.
+   * The servers that had a better vote than the winner, but whose vote arrived too late. Undefined if the winner is not
+   * LOOKING when the question is asked.
    */
   readonly unheard: readonly number[] | undefined;
 }
@@ -100,7 +96,6 @@ export interface DecisionQuestion extends Asked<DecisionTiming> {
   readonly sid: number;
   readonly leader: number;
   readonly support: Support;
-  /** The number of voting servers. */
   readonly voters: number;
   readonly waitMs: number;
 }
@@ -113,20 +108,24 @@ export interface EpochQuestion extends Asked<number> {
   readonly accepted: number;
 }
 
-/** Asks for a server's election epoch after it has changed its vote or joined a newer election. */
+/** A quiz question: what is a server's election epoch (logicalclock) after it has received some votes? */
 export interface ClockQuestion extends Asked<number> {
   readonly kind: "clock";
   readonly sid: number;
   /** The server's election epoch before it became LOOKING. */
   readonly was: number;
   readonly changes: number;
-  /** The newer election epoch that the server received, and its sender. Undefined if the server received none. */
+  /** Set if the server received a higher election epoch. `sid` is the sender. */
   readonly newer: { readonly sid: number; readonly electionEpoch: number } | undefined;
 }
 
 /**
- * What happens to a learner's data during synchronization. The learner `gets` the missing writes, `copies` a snapshot,
- * `drops` the writes that the leader lacks, `keeps` its data unchanged, or `gives` its writes to the leader.
+ * What a learner does when it synchronizes with its leader, as a quiz choice:
+ * - "gets": it receives the missing writes.
+ * - "copies": it copies a snapshot.
+ * - "drops": it deletes the writes that the leader lacks.
+ * - "keeps": it leaves its data unchanged.
+ * - "gives": it sends its writes to the leader.
  */
 export type LearnerDataOutcome = "gets" | "copies" | "drops" | "keeps" | "gives";
 
@@ -157,10 +156,10 @@ export type Question =
   | LastWriteQuestion;
 
 /**
- * Builds up to four distinct choices for a quiz question: the right value, and values that misconceptions lead to. The
- * choices are sorted by `order`. Returns undefined if there is no wrong value.
+ * Builds a quiz question's choices: the right answer and up to three wrong ones, sorted by `order`. Returns undefined
+ * if no wrong answer differs from the right one.
  *
- * @param wrong pairs of a misconception and its value; the value is undefined if the misconception does not apply
+ * @param wrong each misconception with the answer that it predicts, if any
  */
 export function buildChoices<Value>(
   right: Value,

@@ -4,10 +4,10 @@ import type { ZooKeeperView } from "../../../trace/view/typed-zookeeper-trace.ts
 import { buildChoices, type IncomingVote, type VoteQuestion } from "./question.ts";
 import { mistakenVotes } from "./vote-rules.ts";
 
-/** The maximum number of received votes in one question. */
+/** One quiz question lists at most this many received votes. */
 const maxReceivedVotes = 3;
 
-/** Tracks one server's vote and collects the votes that it receives, in order to build a question from them. */
+/** Collects the votes that one server receives, to build the quiz question "What does it vote for now?". */
 class Listener {
   readonly sid: number;
   readonly #initial: Vote;
@@ -16,9 +16,7 @@ class Listener {
   #hasQuorum = false;
   #since: { readonly holds: Vote; readonly clock: number; readonly hasQuorum: boolean } | undefined;
   #heard: (IncomingVote & { readonly index: number })[] = [];
-  /**
-   * The event index of the first vote change, by any server, since the current quiz question began collecting votes.
-   */
+  /** The event index of the first vote change since `begin()` was called. The quiz hides that event and later ones. */
   #changedAt: number | undefined;
 
   constructor(sid: number, vote: Vote, clock: number) {
@@ -50,10 +48,7 @@ class Listener {
     this.#hasQuorum = false;
   }
 
-  /**
-   * Adds a received vote to the current question. Returns false if the question has ended, is full, or already has a
-   * vote from that sender.
-   */
+  /** Adds a received vote to the quiz question that is being built. Returns false if the question cannot take it. */
   hears({ from, vote, electionEpoch }: ReceiveEvent, index: number): boolean {
     if (!this.#since || this.#heard.length === maxReceivedVotes || this.#heard.some((one) => one.from === from))
       return false;
@@ -61,7 +56,7 @@ class Listener {
     return true;
   }
 
-  /** Stops collecting and returns the question about the received votes, if there is one to ask. */
+  /** Finishes the quiz question that is being built, and returns it. Undefined if there is nothing to ask. */
   end(lineOf: (index: number) => number): VoteQuestion | undefined {
     const [since, heard] = [this.#since, this.#heard];
     this.#since = undefined;
@@ -81,7 +76,6 @@ class Listener {
   }
 }
 
-/** Builds the questions about what each server votes for after receiving a few votes. */
 export function voteQuestions(view: ZooKeeperView): VoteQuestion[] {
   const { events, header } = view.trace;
   const voters = new Set(header.cluster.servers.flatMap(({ sid, role }) => (role === "participant" ? [sid] : [])));
@@ -114,8 +108,7 @@ export function voteQuestions(view: ZooKeeperView): VoteQuestion[] {
       }
     } else if (event.type === "tally") listener?.counts(event.quorum);
     else if (event.type === "receive" && event.from !== sid && isCompared(event)) {
-      // Check that the sender is still LOOKING. A delayed vote from a server that has decided would mislead, so it is
-      // left out and the quiz question ends.
+      // Use a vote in the quiz only if its sender is still LOOKING. An outdated vote would confuse the user.
       const isNow = event.state === "LOOKING" && view.servers.of(event.from, index)?.state === "LOOKING";
       if (!isNow || !listener?.hears(event, index)) end(sid);
     }
@@ -124,7 +117,7 @@ export function voteQuestions(view: ZooKeeperView): VoteQuestion[] {
   return questions;
 }
 
-/** Checks whether lookForLeader compares this notification as a vote, rather than ignoring it as invalid. */
+/** Checks whether ZooKeeper's lookForLeader treats this notification as a valid vote. */
 function isCompared({ by }: ReceiveEvent): boolean {
   return by !== "observer" && by !== "member" && by !== "zxid-unknown";
 }

@@ -13,8 +13,8 @@ export const winsByZxid: Wins = (a, b) => a.zxid > b.zxid;
 export const winsByZxidThenSid: Wins = (a, b) => a.zxid > b.zxid || (a.zxid === b.zxid && winsBySid(a, b));
 
 /**
- * Pairs each misconception with the vote that it would predict. The vote is undefined if the misconception does not
- * apply.
+ * Returns the vote that this server would cast under each misconception, such as "the highest sid wins". The vote is
+ * undefined if the misconception does not apply.
  */
 export function mistakenVotes(voter: Voter): [Mistake, Vote | undefined][] {
   const { holds, heard, electionEpoch, hasQuorum } = voter;
@@ -32,14 +32,14 @@ export function mistakenVotes(voter: Voter): [Mistake, Vote | undefined][] {
   ];
 }
 
-/** Returns the best vote according to `wins`. On a tie, the earlier vote is kept. */
+/** Returns the best of these votes, as compared by the function `wins`. On a tie, the earlier vote is kept. */
 export function pickBestVote(wins: Wins, first: Vote, others: readonly Vote[]): Vote {
   return others.reduce((held, vote) => (wins(vote, held) ? vote : held), first);
 }
 
 /**
- * Returns the vote predicted by one misconception: that a server keeps its current vote when it joins a newer election.
- * In fact, the server goes back to its initial vote.
+ * Computes a wrong quiz answer, by assuming that a server keeps its vote when it joins a newer election. A real server
+ * goes back to its initial vote.
  */
 function heldVote({ holds, electionEpoch, heard }: Voter): Vote {
   let [vote, clock] = [holds, electionEpoch];

@@ -14,8 +14,8 @@ import {
 const outcomeOrder: readonly LearnerDataOutcome[] = ["gets", "copies", "drops", "keeps", "gives"];
 
 /**
- * The quiz choices for each reason to synchronize a learner: first the right outcome, then pairs of a misconception and
- * its wrong outcome.
+ * The quiz answers to "What happens to this learner's data?", by sync reason. Each value has the form `[right answer,
+ * [[misconception, wrong answer], …]]`.
  */
 const outcomesByReason: Partial<
   Record<SyncReason, readonly [LearnerDataOutcome, readonly (readonly [Mistake, LearnerDataOutcome])[]]>
@@ -57,7 +57,7 @@ export function dataQuestions(view: ZooKeeperView): DataQuestion[] {
     const { leader, why, from } = detail;
     const [right, wrong] = (phase === "synchronization" && why && outcomesByReason[why]) || [];
     const leaderZxid = writes.of(leader, index)?.zxid;
-    // Truncated writes can remain in the data tree (ZOOKEEPER-1549). The quiz does not ask about that case.
+    // Skip the confusing case in which truncated writes stay in the learner's data tree (ZOOKEEPER-1549).
     if (right === "drops" && !detail.discarded?.length) return [];
     if (!right || !wrong || from === undefined || leaderZxid === undefined || from === leaderZxid) return [];
     const order = (a: LearnerDataOutcome, b: LearnerDataOutcome) => outcomeOrder.indexOf(a) - outcomeOrder.indexOf(b);
@@ -67,10 +67,7 @@ export function dataQuestions(view: ZooKeeperView): DataQuestion[] {
   });
 }
 
-/**
- * Returns the last committed zxid before the event at `index`. If no commit precedes it, the zxid comes from the trace
- * header.
- */
+/** Returns the last zxid that was committed before the trace event at `index`. */
 function committedAt(view: ZooKeeperView, index: number): bigint {
   const commit = view.ofType("commit", { from: 0, to: index }).at(-1)?.event;
   if (commit) return commit.zxid;
@@ -80,10 +77,7 @@ function committedAt(view: ZooKeeperView, index: number): bigint {
   return cluster.committed ?? had[majorityOf(voters.length) - 1] ?? 0n;
 }
 
-/**
- * Builds quiz questions about which writes survive a leader failure. They apply only if the servers have different last
- * writes.
- */
+/** Builds quiz questions that ask which writes survive when the leader crashes. */
 export function lastWriteQuestions(view: ZooKeeperView): LastWriteQuestion[] {
   const writes = trackLastWrites(view);
   return view.segments.flatMap((segment) => {

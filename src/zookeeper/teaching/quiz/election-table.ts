@@ -12,13 +12,10 @@ import { createHeaderJoiner, selectStep } from "../../views/election-table/index
 import { buildBoard } from "../../views/election-table/render-rows.ts";
 import type { Question } from "../questions/question.ts";
 
-/** The maximum number of rows in a quiz question's election table. A longer table shows only the last scenario step. */
+/** If a quiz question's election table has more rows than this, only its last scenario step is shown. */
 const maxRows = 8;
 
-/**
- * Chooses how votes and zxids are written, for example with or without epochs. All questions about one election use the
- * same format.
- */
+/** Chooses one format for votes and zxids (with or without epochs) for all quiz questions about an election. */
 export function chooseQuizNotation(view: ZooKeeperView, questions: readonly Question[]): BoardNotation {
   const { split, withEpoch } = chooseBoardNotation(
     view,
@@ -61,10 +58,7 @@ export function renderBoardBefore(view: ZooKeeperView, index: number, context: B
   return legend === "" ? [board] : [{ kind: "line", text: legend }, board];
 }
 
-/**
- * Returns the first vote in the election table. A quiz uses it as the legend's example, because it does not reveal the
- * winner.
- */
+/** Picks the example vote for a quiz table's legend. It takes the first vote, which does not reveal the winner. */
 function firstVoteIn(frames: readonly Frame[]): Vote | undefined {
   for (const { holdings } of frames) {
     for (const holding of holdings.values()) if (holding.kind === "vote") return holding.vote;

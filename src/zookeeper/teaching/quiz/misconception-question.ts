@@ -4,8 +4,8 @@ import { allMyths, type MythId } from "../content/myths.ts";
 import type { RenderedQuestion } from "./question-text.ts";
 
 /**
- * Splits a text after its first sentence. The quiz shortens the right choice this way, so that length does not reveal
- * the answer.
+ * Splits a text after its first sentence. The quiz shortens the right choice to one sentence, so that it does not stand
+ * out as the longest.
  */
 const firstSentence = /^(.+?(?:\.(?= )|。))\s*(.+)$/;
 

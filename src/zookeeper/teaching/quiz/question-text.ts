@@ -13,15 +13,13 @@ import { type BoardNotation, formatBoardVote, formatBoardZxid } from "../../view
 import { type Mistake, type Question, refutingScenarios, type VoteQuestion } from "../questions/question.ts";
 import { chooseQuizNotation, renderBoardBefore } from "./election-table.ts";
 
-/** One choice of a quiz question, in the user's language. */
 export interface RenderedChoice {
   /** The letter to type for this choice: a, b, c or d. */
   readonly key: string;
   readonly text: string;
-  /** The id of the mistake that leads to this choice. Absent for the right choice. */
+  /** The id of the misconception behind this wrong choice. Absent for the right choice. */
   readonly mistake?: string;
   readonly command?: string;
-  /** Why this choice is wrong, and which mistake leads to it. */
   readonly why?: string;
 }
 
@@ -30,7 +28,7 @@ export interface RenderedQuestion {
   readonly board: readonly Block[];
   readonly text: string;
   readonly choices: readonly RenderedChoice[];
-  /** The key of the right choice. */
+  /** The letter of the right choice. */
   readonly answer: string;
   readonly because?: string;
   /** The lines of the trace that prove the answer. */
@@ -44,7 +42,7 @@ interface Words {
 }
 
 const keys = ["a", "b", "c", "d"];
-/** The maximum number of servers for which a quiz's election table is wide enough to show each vote's epoch. */
+/** With more servers than this, votes that include their epoch do not fit in a quiz's election table. */
 const maxServersWithEpochs = 4;
 
 export function renderQuestionTexts(
@@ -75,7 +73,7 @@ export function renderQuestionTexts(
   });
 }
 
-/** Rotates the choices, because in sorted order the right one would often be in the middle. */
+/** Rotates a quiz question's sorted choices. Otherwise the right answer would often be in the middle. */
 function rotateChoices<Q extends Question>(question: Q): Q {
   const { choices, before } = question;
   const first = before % choices.length;
@@ -86,7 +84,7 @@ interface Texts {
   readonly text: string;
   readonly choices: readonly string[];
   readonly because: string;
-  /** For each choice, why the right vote beats it; undefined if there is no simple reason. */
+  /** For each choice that is a losing vote, a simple reason why it loses, such as a lower zxid. */
   readonly against?: readonly (string | undefined)[];
 }
 
@@ -99,8 +97,7 @@ function textsOf(question: Question, view: ZooKeeperView, notation: BoardNotatio
       return voteTexts(question, notation, words);
     case "leader": {
       const { leads, votes, choices } = question;
-      // With many servers, votes with epochs are too wide for the election table, so the question lists the votes
-      // instead.
+      // If the votes are too wide for the election table, list them in the question's text.
       const isWide = notation.withEpoch && view.trace.header.cluster.servers.length > maxServersWithEpochs;
       const rendered = isWide ? votes.map((vote) => formatBoardVote(vote, notation)) : [];
       return {
@@ -189,7 +186,7 @@ function distinct(votes: readonly Vote[]): Vote[] {
   return votes.filter((vote, at) => votes.findIndex((other) => sameVote(other, vote)) === at);
 }
 
-/** Formats the comparison that decides between two votes, such as `zxid 8 > 7`. */
+/** Formats why one vote beats another, such as `zxid 8 > 7`. */
 function formatComparison(better: Vote, worse: Vote, notation: BoardNotation): string {
   const field = firstDifference(better, worse);
   if (field === "peerEpoch") return `epoch ${better.peerEpoch} > ${worse.peerEpoch}`;

@@ -1,4 +1,4 @@
-/** Renders quiz questions and answers: one at a time, as a sheet with an answer key, or as marked answers. */
+/** Renders a quiz: a single question, a sheet of questions with an answer key, or feedback on the user's answers. */
 import type { BoardMessages } from "../../../locales/en/board.ts";
 import type { Block } from "../../../render/output-block-types.ts";
 import type { QuizMessages } from "../../locales/en/quiz.ts";
@@ -9,7 +9,6 @@ interface Words {
   readonly board: BoardMessages;
 }
 
-/** Renders one quiz question with its election table and its choices. */
 export function renderQuestion({ board, text, choices }: RenderedQuestion, progress: string): Block[] {
   return [
     { kind: "heading", text: progress },
@@ -24,10 +23,7 @@ function rightChoiceText({ choices, answer }: RenderedQuestion): string {
   return (choices.find(({ key }) => key === answer)?.text ?? "").replace(/[.。]$/, "");
 }
 
-/**
- * Returns the explanation for the user's quiz answer. A wrong choice gets its own explanation if it has one. Otherwise
- * the right answer is explained.
- */
+/** Returns the explanation for the user's quiz answer. Falls back to the explanation of the right answer. */
 function explainChoice({ because }: RenderedQuestion, chosen: RenderedChoice | undefined, { board }: Words): string[] {
   if (chosen?.why !== undefined) return [chosen.why];
   return because === undefined ? [] : [board.ends(because)];
@@ -54,7 +50,7 @@ export function renderFeedback(question: RenderedQuestion, key: string | undefin
 /**
  * Renders all quiz questions, followed by the answer key.
  *
- * @param open an optional last question that asks how server `sid` could become leader; `smallest` is its answer
+ * @param open an extra question without choices: "How could server `sid` become leader?" Its answer is `smallest`.
  */
 export function renderQuizSheet(
   questions: readonly RenderedQuestion[],
@@ -105,7 +101,7 @@ export function renderMarkedAnswers(
   ];
 }
 
-/** Returns a string that is equal for two election tables that look the same. Trace line numbers are ignored. */
+/** Converts an election table to a string, to check whether two tables look the same. */
 function appearanceOf(board: readonly Block[]): string {
   return JSON.stringify(board, (key, value) => (key === "line" ? undefined : value));
 }

@@ -5,14 +5,14 @@ import type { Frame } from "../election-table/build-rows.ts";
 import { type CellState, isSameCellState } from "../election-table/cell-state.ts";
 import type { SceneContext } from "./scene.ts";
 
-/** The largest ensemble for which each server's counted votes are shown. With more servers, they are unreadable. */
+/** With more servers than this, the animation does not list the votes that each server has counted. */
 const maxServers = 9;
 
 /**
- * Returns each server's recvset at one row of the election table: its own vote, and the latest vote from each other
- * server. If the row shows vote changes, only votes from earlier rounds are included.
+ * Returns the votes that each server has counted (its recvset) at one row of the election table. For a row with vote
+ * changes, only votes received in earlier rounds count.
  *
- * @param now each server's state in the animation scene; a server that is still behind the row gets only its own vote
+ * @param now each server's state in the scene. If the scene still shows a server's old vote, only that vote is listed.
  */
 export function findCountedVotes(
   frame: Frame,

@@ -32,8 +32,8 @@ interface Options {
 }
 
 /**
- * Builds the animation scenes for all rows of the election table. Moving and rejected votes are shown only if the trace
- * has `send` and `receive` events.
+ * Builds the animation scenes for all rows of the election table. To show votes moving between servers, the trace must
+ * include `send` and `receive` events.
  */
 export function planScenes(
   view: ZooKeeperView,
@@ -62,10 +62,7 @@ export function planScenes(
   });
 }
 
-/**
- * Returns a scene's position in the scenario: the step number, and the ms since that step began. The last scene of a
- * step is placed at the end of the step.
- */
+/** Returns when an animation scene happens: the number of its scenario step, and the ms since that step began. */
 function momentOf({ t }: PlannedScene, { segment }: Chapter, isLast: boolean): Moment {
   const { number: steps, start, end, settled } = segment;
   return isLast && settled ? { steps } : { steps, ms: Math.max(0, (isLast ? end : t) - start) };
@@ -103,7 +100,7 @@ export function buildElectionAnimation(view: ZooKeeperView, { words, messages, s
   };
 }
 
-/** Returns a scene that shows a closing note with the final state of the cluster. */
+/** Builds a scene for the end of the animation, which shows the servers' final states with this caption. */
 function buildClosingScene(caption: string, last: Scene | undefined, rowCount: number): Scene {
   const { cells = [], follows, network, writes, presence, moment } = last ?? {};
   const simulated = writes && presence && moment && { writes, presence, moment };
@@ -112,8 +109,8 @@ function buildClosingScene(caption: string, last: Scene | undefined, rowCount: n
 }
 
 /**
- * Returns the animation's legend, which explains the quorum and how votes are written. Unlike the legend of the
- * election table, it has no example vote, because that would reveal the winner.
+ * Returns the animation's legend: what a quorum is, and how to read a vote. It has no example vote, which could reveal
+ * the winner.
  */
 function describeRule(
   view: ZooKeeperView,
@@ -134,7 +131,7 @@ function describeRule(
 /** Returns the opening scene of the animation. Its caption says which servers lack the leader's data. */
 function buildInitialScene(frame: Frame, row: number, context: SceneContext): PlannedScene {
   const scene = buildLabelScene(frame, row, context);
-  // Do not compare the servers' data for real logs. Logs show a server's zxid only when the server votes.
+  // Real logs show a server's zxid only when it votes, so they cannot show who lacks data at the start.
   if (context.view.trace.header.source === "log") return scene;
   const moment = { steps: 0 };
   const [leader, rival] = [...frame.holdings].flatMap(([sid, { kind }]) => (kind === "leads" ? [sid] : []));
@@ -144,10 +141,7 @@ function buildInitialScene(frame: Frame, row: number, context: SceneContext): Pl
   return { ...rest, moment, statement: { kind: "initial", leader, ...compared, events: [1] } };
 }
 
-/**
- * Compares each server's last write with the leader's, and lists the servers that are behind or ahead. A zxid with
- * counter 0 is not a write, so it never counts as newer.
- */
+/** Lists the servers that are behind or ahead of the leader's last write. A zxid with counter 0 is not a write. */
 function comparedWith(leader: number, writes: Writes) {
   const own = writes.get(leader)?.zxid ?? 0n;
   const having = (fits: (zxid: bigint) => boolean) =>

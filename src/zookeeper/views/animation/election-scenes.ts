@@ -23,7 +23,7 @@ import { FlightFinder } from "./votes-in-flight.ts";
  * Returns the animation scenes for one row of the election table.
  *
  * @param above the previous row
- * @param row the index of this row
+ * @param row the index of `frame` in the table
  */
 export function buildElectionScenes(
   frame: Frame,
@@ -39,8 +39,8 @@ export function buildElectionScenes(
 }
 
 /**
- * Returns the animation scene that introduces a row of the election table. If an election starts in that row, two more
- * scenes show the first votes being cast and sent.
+ * Builds one animation scene for a row of the election table. If the row starts an election, two more scenes follow:
+ * the servers vote for themselves, and then send their votes.
  */
 function buildOpeningScenes(
   frame: Frame,
@@ -51,7 +51,7 @@ function buildOpeningScenes(
   const { view } = context;
   const { holdings, moment, cause, counts } = frame;
   const voters = [...holdings].flatMap(([sid, { kind }]) => (kind === "vote" ? [sid] : []));
-  // Collect only the initial votes cast in this table row. Some servers may have voted in an earlier row.
+  // Collect the servers' votes for themselves, except those that an earlier table row has already shown.
   const casts = voters.flatMap((sid) => {
     const cast = timelineOf(view).voteAt(sid, moment);
     return cast?.event.was === null && cast.event.vote.leader === sid && cast.index >= (above?.moment ?? 0)
@@ -70,7 +70,8 @@ function buildOpeningScenes(
   for (const { event, line } of casts) before.set(event.sid, { kind: "looking", line: line - 1 });
   const support = supportOf(view.clusterAt(moment), voters);
   const looking = { kind: "looking", sids: voters, support, events: [view.lineBefore(moment)] } as const;
-  // Say how many servers are LOOKING only for a simulation with a simple majority. Real logs may not show every server.
+  // The caption says how many servers are LOOKING. Omit that for real logs, which may not show every server, and for
+  // quorums that are not a simple majority.
   const isCounted = support.unit === "votes" && view.trace.header.source === "simulation";
   const own = buildScene(frame, row + 1, context);
   const votes = { sids: sidsOf(casts.map(({ event }) => event)), events: sortUnique(casts.map(({ line }) => line)) };
@@ -87,7 +88,7 @@ function buildOpeningScenes(
   ];
 }
 
-/** Returns one scene for each group of servers that change to the same vote for the same reason. */
+/** Builds the animation scenes for vote changes. Servers that adopt the same vote for the same reason share a scene. */
 function buildTakenScenes(frame: Frame, above: Frame, row: number, context: SceneContext): PlannedScene[] {
   const holdings = new Map(above.holdings);
   const keyOf = (change: VoteChange) =>
@@ -113,14 +114,14 @@ function buildTakenScenes(frame: Frame, above: Frame, row: number, context: Scen
   });
 }
 
-/** Returns the vote change with the best previous vote, which is the closest comparison with the new vote. */
+/** Picks the vote change to show as an example: the one whose old vote lost most narrowly. */
 function closestOf(changes: readonly [VoteChange, ...VoteChange[]]): VoteChange {
   return changes.reduce((best, change) => (isBetterVote(change.was, best.was) ? change : best));
 }
 
 /**
- * Returns an animation scene in which the vote for the highest sid is rejected, because its zxid or epoch is lower.
- * Many readers expect the highest sid to win.
+ * Builds an animation scene in which the highest sid loses because of its zxid or epoch. Many users expect the highest
+ * sid to win.
  */
 function buildRefusedScene(frame: Frame, above: Frame, row: number, context: SceneContext): PlannedScene[] {
   const { view, rows } = context;
@@ -184,7 +185,7 @@ function buildElectedScenes(
     ({ sid, began }) => sid === leader && began && began.index < moment,
   )?.decision;
   const wait = decision && findWait(decision, timeline);
-  // The next two scenes show servers still voting, so their time must be at least 1 ms before the first decision.
+  // Find the latest time at which all servers are still voting: 1 ms before the first decision.
   const lastMs = Math.max(held.t, (view.trace.events[above.moment]?.t ?? 0) - 1);
   const [column = 0] = columnsOf(frame, [leader]);
   const majority: PlannedScene = {
@@ -206,7 +207,9 @@ function buildElectedScenes(
   return [majority, waiting, { ...leading, tallies }];
 }
 
-/** Compares two votes field by field, in the order of totalOrderPredicate. The received vote's value comes first. */
+/**
+ * Compares a received vote with a server's own vote by epoch, zxid and then sid, like ZooKeeper's totalOrderPredicate.
+ */
 function compareFields(
   { was, vote }: Pick<VoteChange, "was" | "vote">,
   { rows, messages }: SceneContext,

@@ -1,4 +1,4 @@
-/** For each kind of scene, the matching code in FastLeaderElection.lookForLeader (3.8.0). */
+/** For each kind of animation scene, the Java code that it illustrates (FastLeaderElection.lookForLeader, 3.8.0). */
 export const sceneSourceCode = {
   looking: "logicalclock.incrementAndGet(), updateProposal(getInitId(), …)",
   sent: "sendNotifications()",

@@ -11,7 +11,6 @@ import type { Frame } from "../election-table/build-rows.ts";
 import { buildCell, countLeaders, formatRowLabel, type RowContext } from "../election-table/render-rows.ts";
 import { countVotes, type VoteCount } from "../election-table/vote-counts.ts";
 
-/** The data shared by all scenes of an election's animation. */
 export interface SceneContext {
   readonly view: ZooKeeperView;
   readonly rows: RowContext;
@@ -22,7 +21,7 @@ export interface SceneContext {
   readonly networkAt: NetworkLookup;
 }
 
-/** A scene whose caption is not rendered yet. */
+/** An animation scene whose caption is still data, not text. */
 export interface PlannedScene extends Omit<Scene, "caption"> {
   /** The label of the scene's row in the election table. If set, the caption starts with this label. */
   readonly label?: string;
@@ -71,8 +70,7 @@ export function buildScene(
     ...scene,
     writes: [...holdings].map(([sid, { kind }]) => {
       const zxid = lastWrites.of(sid, moment)?.zxid ?? 0n;
-      // Hide the server's last write if its vote has a different zxid. That happens if the vote's zxid only marks the
-      // start of an epoch.
+      // Hide a server's last write if its vote shows a different zxid, such as 2:0 (the start of an epoch).
       const isReplaced = kind === "vote" && ownVotes.of(sid, moment)?.zxid !== zxid;
       return isReplaced ? "" : formatBoardZxid(zxid, rows.notation);
     }),
@@ -88,8 +86,8 @@ export function trackOwnVotes(view: ZooKeeperView) {
 }
 
 /**
- * Builds the vote counters of an animation scene. It shows up to two candidates that have several votes, or else only
- * the first candidate. Shows nothing if the quorum size is a guess.
+ * Builds an animation scene's vote counters ("3 of 5") for the top one or two candidates. Returns none if the quorum
+ * size is only a guess.
  */
 export function buildTallies(counts: readonly VoteCount[], words: BoardMessages): Tally[] {
   const shared = counts.filter(({ sids }) => sids.length > 1);
@@ -104,9 +102,7 @@ export function buildTallies(counts: readonly VoteCount[], words: BoardMessages)
 
 const visibleEvents: ReadonlySet<string> = new Set(["step", "state", "vote", "phase", "propose", "logged"]);
 
-/**
- * Returns the time of the last event before index `moment` that is visible in the animation, such as a vote or a crash.
- */
+/** Returns the time in ms of the last visible event, such as a vote or a crash, before the event at index `moment`. */
 function findLastChangeTime({ trace }: ZooKeeperView, moment: number): number {
   for (let index = moment - 1; index >= 0; index--) {
     const event = trace.events[index];

@@ -1,7 +1,4 @@
-/**
- * Finds the notifications that the animation draws moving between servers ("flights"), from `send` and `receive`
- * events.
- */
+/** Finds the votes that the animation draws moving from one server to another. Each is called a `Flight`. */
 import { type Fate, type Flight, maxLinkedServers } from "../../../render/animation/animation.ts";
 import { isLinked } from "../../../render/election-table/network-faults.ts";
 import type { NetworkState } from "../../../render/election-table/table-types.ts";
@@ -16,7 +13,6 @@ import type { Frame, VoteChange } from "../election-table/build-rows.ts";
 import { isUnresponsive } from "../election-table/cell-state.ts";
 import type { SceneContext } from "./scene.ts";
 
-/** A notification between two servers, which are given by sid. */
 interface Notification {
   readonly from: number;
   readonly to: number;
@@ -24,7 +20,7 @@ interface Notification {
   readonly fate: Fate;
 }
 
-/** Finds the notifications to animate between servers ("flights") for one row of the election table. */
+/** Finds the votes that the animation draws moving between servers, for one row of the election table. */
 export class FlightFinder {
   readonly #frame: Frame;
   readonly #context: SceneContext;
@@ -52,7 +48,7 @@ export class FlightFinder {
         ...voters
           .filter((to) => !this.#isLinked(network, from, to))
           .map((to): Notification => ({ from, to, vote, fate: "lost" })),
-        // Logs rarely show what was sent, but a vote that was received must have been sent.
+        // Real logs rarely show that a vote was sent, so also use the receiver's `receive` event.
         ...this.#receives({ from: index, to: view.trace.header.source === "log" ? (election?.to ?? moment) : index })
           .filter((event) => event.from === from && sameVote(event.vote, vote))
           .map((event) => received(event, "sent")),
@@ -64,8 +60,8 @@ export class FlightFinder {
   }
 
   /**
-   * Returns the notifications to animate for vote changes. Each change shows the adopted vote arriving. It also shows
-   * the old vote going the other way, if that vote was rejected.
+   * Returns the votes to animate when servers change their votes. The better vote travels to the server, and the
+   * server's rejected old vote travels the other way.
    */
   changedVotes(changes: readonly VoteChange[]): Flight[] {
     const { view } = this.#context;
@@ -88,8 +84,7 @@ export class FlightFinder {
   }
 
   /**
-   * Returns the notifications to animate while a quorum is counted: copies of the winning vote, sent to servers that
-   * already agree.
+   * Returns the votes to animate while a quorum forms: the winning `vote`, arriving at servers that already hold it.
    */
   countedVotes(vote: Vote): Flight[] {
     const { moment, election } = this.#frame;
@@ -100,7 +95,7 @@ export class FlightFinder {
     );
   }
 
-  /** Returns the replies from which joining servers learn of an existing leader. */
+  /** Returns the replies to animate when the servers in `joiners` learn that a leader already exists. */
   replies(joiners: readonly number[]): Flight[] {
     const { moment, election } = this.#frame;
     return this.#draw(() =>
@@ -113,7 +108,7 @@ export class FlightFinder {
     );
   }
 
-  /** Returns the votes that were lost in flight when this scenario step crashed a server or cut a link. */
+  /** Returns the votes that were still travelling when a scenario step crashed a server or cut a link. */
   droppedVotes(network: NetworkState | undefined): Flight[] {
     const { view } = this.#context;
     const { cause, moment } = this.#frame;
@@ -149,8 +144,7 @@ export class FlightFinder {
   }
 
   /**
-   * Converts notifications to animated messages, keeping only the last one on each link. Returns none for a large
-   * cluster.
+   * Converts notifications to animated messages, at most one per sender and receiver. Returns none for a large cluster.
    */
   #draw(find: () => readonly Notification[]): Flight[] {
     if (this.#sids.length > maxLinkedServers) return [];
@@ -159,8 +153,7 @@ export class FlightFinder {
     for (const { vote, fate, ...ends } of find()) {
       const [from, to] = [this.#sids.indexOf(ends.from), this.#sids.indexOf(ends.to)];
       if (from < 0 || to < 0 || from === to || vote.leader === null) continue;
-      // Label a reply with only the leader's name. The reply's zxid is from an earlier election and would confuse the
-      // reader.
+      // A reply names an existing leader. Omit the reply's zxid, which is from an old election and would be confusing.
       const text = fate === "reply" ? words.server(vote.leader) : formatBoardVote(vote, notation);
       flights.set(`${from} ${to}`, { from, to, fate, text, short: String(vote.leader) });
     }

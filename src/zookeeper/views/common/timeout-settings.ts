@@ -5,22 +5,22 @@ import type { Outage } from "../../../trace/trackers/outages.ts";
 import type { ZooKeeperView } from "../../../trace/view/typed-zookeeper-trace.ts";
 
 /**
- * Returns the timeout settings that determined when followers noticed a silent leader. Returns undefined if the outage
- * had another cause, or for real logs, whose settings may differ.
+ * Returns the timeout settings that explain how long followers took to notice a silent leader. Undefined for other
+ * outages, and for real logs, whose settings may differ.
  */
 export function findDetectionTimeout({ reason }: Outage, view: ZooKeeperView): SyncTimeout | undefined {
   return reason === "leader-silent" && view.trace.header.source === "simulation" ? timingOf(view) : undefined;
 }
 
-/** A wait before a decision counts as unusually long if it exceeds finalizeWait multiplied by this factor. */
+/** A wait for better votes counts as restarted if it is longer than finalizeWait times this factor. */
 const waitTolerance = 1.1;
 
-/** Returns whether a wait for a better vote took clearly longer than finalizeWait, because messages restarted it. */
+/** Checks whether a wait for better votes clearly exceeded finalizeWait, which means that a message restarted it. */
 export function isRestartedWait(ms: number, view: ZooKeeperView): boolean {
   return ms > timingOf(view).finalizeWait * waitTolerance;
 }
 
-/** Returns the timing in a trace's header, completed with the defaults. */
+/** Returns a trace's timing settings, such as finalizeWait, with defaults for those that its header lacks. */
 export function timingOf({ trace }: ZooKeeperView): Timing {
   return { ...defaultTiming, ...(trace.header.cluster["timing"] as Partial<Timing> | undefined) };
 }

@@ -5,7 +5,7 @@ import { counterOf, epochOf, pairZxid } from "../../../zxid.ts";
 import type { Section } from "../../rounds/round-log-types.ts";
 import { rangeOf, toValidRanges } from "../../rounds/zxid-set.ts";
 
-/** How votes and zxids are written. Each view uses the shortest form that is unambiguous for what it shows. */
+/** How votes and zxids are written: with or without their epochs. */
 interface Notation {
   /** True if zxids are written as epoch:counter, such as `1:8`, instead of as one number. */
   readonly split: boolean;
@@ -15,10 +15,7 @@ interface Notation {
   readonly withEpoch: boolean;
 }
 
-/**
- * How votes and zxids are written in the default election table. A zxid's epoch is shown only if the counters alone
- * would suggest the wrong order.
- */
+/** How the election table writes votes and zxids. It shortens zxid `1:8` to `8`, unless that would be misleading. */
 export type BoardNotation = Notation;
 
 /** Formats a zxid as `8`, or as `1:8` for counter 8 of epoch 1. */
@@ -40,14 +37,13 @@ export function formatRoundVote(vote: Vote, notation: RoundNotation, noVote: str
   return vote.leader === null ? noVote : formatVote(vote, formatRoundZxid(vote.zxid, notation), notation);
 }
 
-/** Formats a vote as `(sid, zxid)`, the form used in most articles about ZooKeeper, adding the epoch if needed. */
+/** Formats a vote as `(sid, zxid)`, as most articles about ZooKeeper do. With the epoch, an example is `(2, 8, e1)`. */
 function formatVote({ leader, peerEpoch }: Vote, zxid: string, { withEpoch }: Notation): string {
   return `(${leader}, ${zxid}${withEpoch ? `, e${peerEpoch}` : ""})`;
 }
 
 /**
- * Chooses whether the election table and its notes write zxids and votes with their epochs. It also considers writes
- * that only the notes mention.
+ * Chooses whether the election table, and the notes below it, write zxids and votes with their epochs.
  *
  * @param rows the votes in each row of the table
  */
@@ -58,10 +54,7 @@ export function chooseBoardNotation(view: ZooKeeperView, rows: readonly (readonl
   };
 }
 
-/**
- * Returns each server's initial zxid, and the first and last zxid of every range that is later written, sent or
- * discarded.
- */
+/** Returns the zxids that the output may mention: each server's initial zxid, and both ends of each range of writes. */
 function writesIn(view: ZooKeeperView): bigint[] {
   const written = [...view.ofType("propose"), ...view.ofType("logged")].map(({ event }) => {
     const { zxid, count } = event;
@@ -75,8 +68,8 @@ function writesIn(view: ZooKeeperView): bigint[] {
 }
 
 /**
- * Checks whether these zxids must be shown with their epochs. That is the case if the counters alone would mislead: 2:1
- * is newer than 1:8, but 1 is less than 8.
+ * Checks whether these zxids would be misleading without their epochs. Example: 2:1 is newer than 1:8, but 1 is less
+ * than 8.
  */
 export function needsEpochs(zxids: readonly bigint[]): boolean {
   const sorted = [...new Set(zxids)].sort((a, b) => (a < b ? -1 : 1));
@@ -86,22 +79,19 @@ export function needsEpochs(zxids: readonly bigint[]): boolean {
   });
 }
 
-/**
- * How votes and zxids are written in one election's round-by-round tables. Zxids show their epoch if any zxid has one.
- */
+/** How the round-by-round tables write votes and zxids. If any zxid has an epoch, all are written as epoch:counter. */
 export interface RoundNotation extends Notation {
   /** The epoch that all votes share; undefined if they differ. */
   readonly epoch: number | undefined;
   /**
-   * True if the votes have a peerEpoch, but their zxids are plain counters with epoch 0. Many articles write votes this
-   * way.
+   * True if votes have an epoch but their zxids do not, such as peerEpoch 1 with zxid 8. This is common in articles.
    */
   readonly short: boolean;
 }
 
 export function chooseSectionNotation(section: Section): RoundNotation {
-  // Collect the votes that determine whether epochs must be printed. Skip votes that are never compared: those from
-  // older elections, or from servers that have already chosen a leader.
+  // Collect the votes that servers compared, to decide whether epochs must be printed. Servers do not compare votes
+  // from an older election, or from a sender that already has a leader.
   const votes = section.rounds.flatMap((round) =>
     round.rows.flatMap((row) => [
       row.held,
@@ -109,14 +99,11 @@ export function chooseSectionNotation(section: Section): RoundNotation {
       ...row.heard.map(({ event }) => (event.state === "LOOKING" && event.outcome !== "replied" ? event.vote : null)),
     ]),
   );
-  // Without voting rounds, use the current votes of the LOOKING servers, because the text mentions those votes.
+  // If there are no voting rounds, the text still mentions the votes of the LOOKING servers, so use those.
   return chooseVoteNotation(section.rounds.length > 0 ? votes : section.proposals.map(({ vote }) => vote));
 }
 
-/**
- * Chooses how these votes are written: with or without peerEpoch, and with zxids as epoch:counter or as plain numbers.
- * `null` and the empty votes of observers are ignored.
- */
+/** Chooses whether these votes and their zxids are written with epochs. Ignores null and observers' empty votes. */
 export function chooseVoteNotation(votes: readonly (Vote | null)[]): RoundNotation {
   const known = votes.filter((vote): vote is Vote => vote !== null && vote.leader !== null);
   const epochs = new Set(known.map((vote) => vote.peerEpoch));

@@ -1,4 +1,6 @@
-/** The translated messages and the zxid format needed to label the arrows in a picture of an election. */
+/**
+ * Builds the arrows for a picture of the election table. They show who adopted whose vote, and who elected the leader.
+ */
 import type { BoardMessages } from "../../../locales/en/board.ts";
 import type { AdoptedVote, ElectedBy } from "../../../render/election-table/table-types.ts";
 import type { Vote } from "../../../trace/format/events.ts";
@@ -23,10 +25,7 @@ export function buildArrows(frame: Frame, before: Frame | undefined, { words, no
   return { ...(taken.length > 0 && { taken }), ...(elected && { elected }) };
 }
 
-/**
- * Builds the arrows that show vote changes in a picture: one from the new candidate to each server that adopted its
- * vote.
- */
+/** Builds one arrow for each vote change, from the candidate to the server that now votes for it. */
 function buildVoteChangeArrows(
   changes: readonly VoteChange[],
   columns: ReadonlyMap<number, number>,
@@ -53,7 +52,7 @@ function fieldOf(vote: Vote, rule: Rule): bigint {
   return BigInt((rule === "sid" ? vote.leader : vote.peerEpoch) ?? -1);
 }
 
-/** Formats the comparison that decided between two votes, such as "zxid 8 > 7". The field names are not translated. */
+/** Formats why one vote beats another, such as "zxid 8 > 7". The field names are not translated. */
 function comparison(rule: Rule, better: Vote, worse: Vote, notation: BoardNotation): string {
   if (rule === "zxid")
     return `zxid ${formatBoardZxid(better.zxid, notation)} > ${formatBoardZxid(worse.zxid, notation)}`;

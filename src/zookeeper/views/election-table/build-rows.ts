@@ -1,6 +1,6 @@
 /**
- * The rows of the election table (the board) as data. A row is a `Frame`: a snapshot of all servers at one moment. The
- * rows of one scenario step form a `Chapter`.
+ * Builds the rows of the election table. A row (`Frame`) shows all servers at one moment. The rows of one scenario step
+ * form a `Chapter`.
  */
 
 import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
@@ -13,7 +13,7 @@ import { findMoves, type Move, maxGapMs } from "./group-events-into-rows.ts";
 import { dropRepeatedElections, findRepetition, type Repetition } from "./repeated-elections.ts";
 import { countVotes, type VoteCount } from "./vote-counts.ts";
 
-/** The time label of a table row whose events are not the immediate effect of a scenario step. */
+/** The time in the label of an election table's row. */
 interface Time {
   /** The time between the previous table row and this one, in ms. */
   readonly afterMs: number;
@@ -21,13 +21,9 @@ interface Time {
   readonly at?: string;
 }
 
-/**
- * The summary that a table row shows when later rows are collapsed into it: the joining servers and the elected leader.
- */
+/** A long election table collapses several rows into one. That row then reports who joined and who won. */
 interface Folded {
-  /** The servers that join an existing leader. */
   readonly joins: readonly number[];
-  /** The server that is elected. */
   readonly wins?: number;
 }
 
@@ -42,22 +38,21 @@ export type FrameCause =
   /** A placeholder row for the scenario steps `from` to `to` (1-based), which a long table leaves out. */
   | { readonly kind: "left-out"; readonly from: number; readonly to: number }
   /**
-   * A row in which servers become LOOKING. `ahead` lists servers that left their leader because their own epoch or data
-   * is newer. `givingUp` lists servers that timed out before they could serve clients.
+   * A table row in which servers become LOOKING.
+   * - `ahead`: servers that left their leader because they have a newer epoch or newer data.
+   * - `givingUp`: servers that timed out before they could serve clients.
    */
   | ({ readonly kind: "looking"; readonly ahead: readonly number[]; readonly givingUp: readonly number[] } & Time &
       Folded)
-  /** A row in which these servers cast their first votes late, after other servers have already changed theirs. */
+  /** A table row for servers that start voting late, when the election is already under way. */
   | { readonly kind: "first-votes"; readonly sids: readonly number[] }
-  /**
-   * A table row for one voting round. If servers switched to a newer election, `anewIn` is that election's
-   * electionEpoch.
-   */
+  /** A table row for one voting round. `anewIn` is the new electionEpoch, if servers moved to a newer election. */
   | { readonly kind: "round"; readonly round: number; readonly anewIn: number | undefined }
   | { readonly kind: "elected"; readonly leader: number }
   /**
-   * A row in which servers choose a leader; `leader` is undefined if they choose different ones. `isJoin` is true if
-   * the leader already existed.
+   * A table row in which servers choose a leader.
+   * - `leader`: undefined if they choose different leaders.
+   * - `isJoin`: true if that server was already leading.
    */
   | {
       readonly kind: "joined";
@@ -68,11 +63,12 @@ export type FrameCause =
   /** A row in which servers change their state without an election. `down` lists those that stop. */
   | ({ readonly kind: "states"; readonly down: readonly number[] } & Time)
   /**
-   * The closing row if the last election has no winner. `isOpen` is true if the logs end before they show its result.
-   * `hasLeader` is true if the leader of an earlier election still leads.
+   * The last table row, if the last election has no winner.
+   * - `isOpen`: true if the logs end too early to show the result.
+   * - `hasLeader`: true if an earlier leader still leads.
    */
   | { readonly kind: "nobody"; readonly isOpen: boolean; readonly hasLeader: boolean }
-  /** A row for a reconfiguration, which is the trace event at `index`. `sids` are the members from then on. */
+  /** A table row for a reconfiguration. `sids` are the new members, and `index` is the index of the trace event. */
   | {
       readonly kind: "members";
       readonly sids: readonly number[];
@@ -87,17 +83,14 @@ export interface Frame {
   /** The index of a trace event. This table row shows every server's state just before that event. */
   readonly moment: number;
   readonly holdings: ReadonlyMap<number, CellState>;
-  /** The number of votes for each candidate in this table row. Empty if the row is not a voting round. */
+  /** The number of votes for each candidate. Empty if this table row shows no voting round. */
   readonly counts: readonly VoteCount[];
-  /** The votes in this table row that differ from the same server's vote in the row above. */
+  /** The votes that have changed since the table row above. */
   readonly changes: readonly VoteChange[];
-  /**
-   * True if this table row also shows round 1 of an election. `splitFirstRound` can move that round to a row of its
-   * own.
-   */
+  /** True if this table row also shows the servers' first votes (round 1), which have no row of their own. */
   readonly isFirstRound?: true;
   readonly election?: Election;
-  /** The `round` field of the `vote` events in this table row. The round number in the row's label can be different. */
+  /** The round number that the trace gives to this table row's votes. The row's label may show a different number. */
   readonly depth?: number;
   /** Each server's last zxid, by sid. If set, the table shows them in an extra row below this one. */
   readonly lastWrites?: ReadonlyMap<number, bigint>;
@@ -111,12 +104,12 @@ export interface VoteChange {
   readonly line: number;
 }
 
-/** The table rows of one scenario step. In a trace from logs, which has no steps, the rows of one election. */
+/** The election table's rows for one scenario step or, in real logs, for one election. */
 export interface Chapter {
   readonly segment: ZooKeeperSegment;
   readonly frames: readonly Frame[];
   readonly elections: readonly Election[];
-  /** The cycle of events that repeats forever, if this scenario step never ends. */
+  /** Set if this scenario step never ends, because the same events repeat forever. */
   readonly repetition?: Repetition;
 }
 
@@ -129,14 +122,11 @@ export function buildChapters(view: ZooKeeperView): Chapter[] {
   return new FrameBuilder(timelineOf(view)).chapters();
 }
 
-/** Returns the votes of all LOOKING servers in one row of the election table. */
 export function votesIn({ holdings }: Frame): Vote[] {
   return [...holdings.values()].flatMap((holding) => (holding.kind === "vote" ? [holding.vote] : []));
 }
 
-/**
- * Splits a table row that also shows round 1 of an election into two rows: the servers' states, and then their votes.
- */
+/** Splits a table row that includes round 1 into two rows: first the servers' states, then their votes. */
 export function splitFirstRound(frame: Frame): Frame[] {
   const { isFirstRound, ...row } = frame;
   if (!isFirstRound) return [frame];
@@ -194,13 +184,13 @@ class FrameBuilder {
     return [{ segment: { ...segment, step: undefined, settled: undefined }, frames, elections: [] }];
   }
 
-  /** Returns the table row for the state before the first event, or no row if no server is known to be running then. */
+  /** Returns the table row for the servers' initial states, unless no server is known to be running yet. */
   #initialFrames(): Frame[] {
     const frame = this.#snapshot({ kind: "first" }, 0);
     return [...frame.holdings.values()].some(({ kind }) => kind !== "off" && kind !== "unknown") ? [frame] : [];
   }
 
-  /** Returns a closing table row if the trace's last election has no result, and otherwise no row. */
+  /** Returns a final table row that says that nobody won, if `election` has no result. */
   #noWinnerFrames(election: Election | undefined): Frame[] {
     const { outcome, end } = this.#timeline;
     if (!election || election.decisions.length + election.found.size + election.heard.size > 0) return [];
@@ -222,8 +212,8 @@ class FrameBuilder {
     const isAtOnce = next !== undefined && next.first.t - start <= maxReactionMs;
     if (stepCause && !(isAtOnce && (next.kind === "begin" || isJoin(next)))) {
       const frame = this.#snapshot(stepCause, next?.from ?? to);
-      // If the next event is a vote change, show the servers' current votes as round 1. This happens after a partition
-      // heals, for example.
+      // The servers may still hold votes from before this step, as when a partition heals. Show those votes as round 1
+      // if a vote change comes next.
       frames.push(next?.kind === "change" ? this.#asFirstRound({ ...frame, ...electionOf(next) }) : frame);
       stepCause = undefined;
     }
@@ -248,8 +238,7 @@ class FrameBuilder {
       } else if (kind === "change") {
         const frame = snapshot({ kind: "round", round: round + 1, anewIn: move.newEpoch });
         const changes = this.#changesBetween(above ?? this.#snapshot({ kind: "first" }, move.from), frame);
-        // Add no row if no vote differs from the row above, which happens when a server changes its vote and changes it
-        // back.
+        // A server may change its vote and change it back. Add no table row for that.
         if (changes.length === 0) return;
         round++;
         frames.push({ ...this.#withCounts(frame), changes, ...(first.type === "vote" && { depth: first.round }) });
@@ -259,8 +248,8 @@ class FrameBuilder {
         const sids = sortUnique([...first.voters, ...(first.observers ?? [])]);
         frames.push(this.#snapshot({ kind: "members", sids, at: first.at, index: move.from }, move.to));
       } else {
-        // Stopped servers need no row of their own if an election follows at once. The election's first row shows them
-        // as down.
+        // If an election starts right after servers stop, add no row for the stop. The election's row shows them as
+        // down.
         const reaction = rest[at + 1];
         if (reaction?.kind === "begin" && reaction.first.t - move.lastMs <= maxGapMs) return;
         frames.push(this.#snapshot({ kind: "states", down: sortUnique(move.sids), ...time }, move.to));
@@ -299,7 +288,7 @@ function electionOf({ election }: Move): Pick<Frame, "election"> {
   return election ? { election } : {};
 }
 
-/** Checks whether every server that decides in this table row only joins an existing leader. */
+/** Checks whether a table row only shows servers joining an existing leader. */
 function isJoin({ decisions }: Move): boolean {
   return decisions.length > 0 && decisions.every(({ sid, leader, via }) => via === "joined" && sid !== leader);
 }
@@ -313,8 +302,7 @@ function lookingCause({ states }: Move, time: Time): FrameCause {
 function decisionCause(move: Move, time: Time): FrameCause {
   const { states, decisions, election } = move;
   const leading = states.find(({ to }) => to === "LEADING");
-  // Check whether the leader's own log shows its election. If that log is missing, the next line uses the followers'
-  // decisions.
+  // Check whether the leader's own log shows that it was elected. If not, its followers' logs may show that.
   const isElected = leading?.reason === "elected" || leading?.reason === "joined";
   if (leading && (isElected || (election && findElectedLeader(election) === leading.sid)))
     return { kind: "elected", leader: leading.sid };
@@ -328,7 +316,7 @@ function decisionCause(move: Move, time: Time): FrameCause {
   };
 }
 
-/** Groups the table rows of real logs by election. Each group can then be collapsed like a scenario step. */
+/** Splits the table rows of real logs into one group per election, so that old elections can be collapsed. */
 function splitByElection({ segment, elections, frames }: Chapter): Chapter[] {
   return elections.map((election, at) => {
     const { to, start } = election;

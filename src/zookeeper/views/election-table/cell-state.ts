@@ -3,18 +3,15 @@ import type { ServerSituation } from "../../timeline/timeline.ts";
 
 /** What one cell of the election table shows: a server's state or vote at one moment. */
 export type CellState = ServerSituation & {
-  /** The trace line after which the server was in the state that this table cell shows. */
+  /** This table cell shows the server's state just after this trace line. */
   readonly line?: number;
 };
 
-/**
- * Returns true if a server cannot take part in an election, because it is not running, is paused, or cannot be heard.
- */
+/** Checks whether a server is down, paused or silent, and so cannot take part in an election. */
 export function isUnresponsive({ kind }: CellState): boolean {
   return kind === "off" || kind === "stopped" || kind === "down" || kind === "paused" || kind === "silent";
 }
 
-/** Returns whether two table cells show the same server state, with the same vote or leader. */
 export function isSameCellState(a: CellState | undefined, b: CellState): boolean {
   if (a?.kind !== b.kind) return false;
   if (a.kind === "vote" && b.kind === "vote") return sameVote(a.vote, b.vote);

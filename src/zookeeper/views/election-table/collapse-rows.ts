@@ -19,8 +19,8 @@ export function collapseChapters(chapters: readonly Chapter[], most: number): re
 }
 
 /**
- * Returns the rows of all scenario steps as one list. If `maxRows` allows, round 1 of each election gets its own row.
- * With less room, only the last election gets such a row.
+ * Returns all rows of the election table, giving each election's round 1 a row of its own. If that would exceed
+ * `maxRows`, at most the last election gets such a row.
  */
 export function splitFirstRounds(chapters: readonly Chapter[], maxRows: number): Frame[] {
   const frames = chapters.flatMap((chapter) => chapter.frames);
@@ -39,7 +39,7 @@ function rowsIn(chapters: readonly Chapter[]): number {
 }
 
 function collapseToOneRow(chapter: Chapter): Chapter {
-  // Keep the row of a reconfiguration when collapsing a step, because it decides whose votes count in all later rows.
+  // Never collapse a reconfiguration's row. It shows which servers can vote in all later rows.
   const changes = chapter.frames.filter(({ cause }) => cause.kind === "members");
   const frames = chapter.frames.filter((frame) => !changes.includes(frame));
   const [first, end] = [frames[0], frames.at(-1)];
@@ -59,14 +59,14 @@ function collapseToOneRow(chapter: Chapter): Chapter {
 }
 
 /**
- * Omits scenario steps until the table has at most `most` rows. It always keeps the first step, the last step, and the
- * step with the last election, at index `last`.
+ * Omits scenario steps until the table has at most `most` rows. The first and the last step always stay.
+ *
+ * @param last the index of the step with the last election, which also stays
  */
 function omitStepsToFit(chapters: readonly Chapter[], last: number, most: number): readonly Chapter[] {
   const end = chapters.length - 1;
   const kept = new Set([0, Math.max(last, 0), end]);
-  // Add more scenario steps while they fit, in this order: the second step, the third step, then backwards from the
-  // last.
+  // Show more scenario steps while they fit: the second, the third, and then the others from the end backwards.
   const next = [1, 2, ...Array.from({ length: end }, (_, back) => end - back)];
   for (const at of next) {
     const more = new Set([...kept, at]);
@@ -76,10 +76,7 @@ function omitStepsToFit(chapters: readonly Chapter[], last: number, most: number
   return only(kept, chapters);
 }
 
-/**
- * Returns the scenario steps whose indexes are in `kept`. Each run of two or more omitted steps becomes one placeholder
- * row.
- */
+/** Keeps the scenario steps whose indexes are in `kept`. A gap of two or more steps becomes one placeholder row. */
 function only(kept: ReadonlySet<number>, chapters: readonly Chapter[]): Chapter[] {
   const found: Chapter[] = [];
   let before = -1;

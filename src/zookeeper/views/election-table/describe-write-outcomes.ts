@@ -27,7 +27,6 @@ export function describeWrites(view: ZooKeeperView, context: Context): string[] 
   ];
 }
 
-/** Describes each server that could not start. */
 function describeFailedStarts(view: ZooKeeperView, { words, notation }: Context): string[] {
   const unable = new Map<number, string>();
   for (const { event } of view.ofType("state")) {
@@ -68,15 +67,15 @@ function describeWriteOutcomes(view: ZooKeeperView, context: Context): string[] 
   }
 }
 
-/** Returns the reason why clients may have been told that lost writes succeeded, if there is one. */
+/** Checks whether a client may have received "success" for writes that were then lost. If so, returns the reason. */
 function findWhyMaybeConfirmed({ mayBeConfirmed: why, had = [], sids }: Fate, { trace }: ZooKeeperView) {
   const empty = trace.header.cluster.servers.filter(({ role, zxid }) => role === "participant" && zxid === 0n);
   return why && { why, empty: sidsOf(empty), isOddStart: had.length === sids.length };
 }
 
 /**
- * Describes writes that a TRUNC removed from a server's log but not from its data tree (ZOOKEEPER-1549). Such writes
- * remain until a snapshot replaces the tree. They spread to other servers if this server sends them a snapshot.
+ * Describes writes that a TRUNC removed from a server's log but left in its data tree (ZOOKEEPER-1549). The server can
+ * then pass them to other servers in a snapshot.
  */
 function inTreeTexts(view: ZooKeeperView, context: Context): string[] {
   const last = new Map<number, { readonly sid: number; readonly sender: number | undefined; ranges: ZxidRange[] }>();
@@ -95,7 +94,7 @@ function inTreeTexts(view: ZooKeeperView, context: Context): string[] {
   });
 }
 
-/** Explains why some votes have a zxid that is not a write. Such a zxid came from a leader's snapshot. */
+/** Explains why servers vote with a zxid such as 2:0, which is not a write: it came with a leader's snapshot. */
 function snapshotTexts({ facts }: TransactionTracker, { words, notation }: Context): string[] {
   const votes = facts.flatMap(({ fact }) => (fact.kind === "snapshot-vote" ? [fact] : []));
   const last = votes.filter(({ zxid }) => zxid === votes.at(-1)?.zxid);
@@ -107,8 +106,8 @@ function snapshotTexts({ facts }: TransactionTracker, { words, notation }: Conte
 }
 
 /**
- * Adds a note if the winner's zxid only marks the start of an epoch. The note says which server would have won if there
- * had been a write in that epoch.
+ * Returns a hint such as "If a client had written anything in epoch 2, S5 would win". It applies only if the winner's
+ * zxid is the start of an epoch, such as 2:0.
  */
 function anyWriteTexts(view: ZooKeeperView, { words }: Context): string[] {
   const won = findLastWonElection(timelineOf(view));
@@ -123,14 +122,14 @@ function anyWriteTexts(view: ZooKeeperView, { words }: Context): string[] {
 }
 
 /**
- * Checks whether to add a note that committed writes survived. The note is shown only if the scenario wrote data and
- * there is nothing else to report about writes.
+ * Checks whether to print that all committed writes survived. That is printed only if there is no other news about the
+ * scenario's writes.
  */
 function shouldMentionSurvivingWrites(fates: readonly Fate[], { steps }: ZooKeeperView): boolean {
   return fates.length === 1 && steps.some(({ step }) => step?.action["write"] !== undefined);
 }
 
-/** Describes the missing writes that the last leader sent to its followers. */
+/** Describes the writes that the last leader sent to bring its followers up to date. */
 function describeCatchUps(view: ZooKeeperView, { words, notation }: Context): string[] {
   const crashes = view.ofType("state").flatMap(({ event: state }) => {
     return state.zxid === undefined ? [] : [state];
@@ -157,10 +156,7 @@ function describeCatchUps(view: ZooKeeperView, { words, notation }: Context): st
   });
 }
 
-/**
- * The maximum number of sentences about the writes that a leader sent to followers. Above this, a single summary is
- * shown.
- */
+/** The output has at most this many sentences about followers that catch up. More are replaced by one summary. */
 const maxCatchUpSentences = 2;
 
 function countOf(ranges: readonly ZxidRange[]): number {

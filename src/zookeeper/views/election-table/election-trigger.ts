@@ -6,7 +6,7 @@ import type { Election } from "./find-elections.ts";
 export type Trigger =
   /** The election began because all its servers had just started or restarted. */
   | { readonly kind: "start" | "restart"; readonly sids: readonly number[] }
-  /** The election began because the leader exited, crashed or was stopped, fell silent, or gave up. */
+  /** The election began because the leader stopped running, fell silent, or gave up leading. */
   | { readonly kind: "exits" | "down" | "silent" | "gives-up"; readonly leader: number }
   /**
    * The election began because the leader lost its quorum. `silent` lists the followers that it no longer hears from.

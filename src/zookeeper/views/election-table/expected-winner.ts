@@ -1,4 +1,4 @@
-/** A server that a reader would expect to have won the election, and the reason why it did not. */
+/** Finds a server that the user might expect to win the election, and the reason why it lost. */
 
 import type { BetterBy, PassedOverReason } from "../../../locales/en/board.ts";
 import { linkLatency } from "../../../trace/cluster/network-link-settings.ts";
@@ -14,8 +14,7 @@ export interface PassedOver {
   readonly sid: number;
   readonly leader: number;
   /**
-   * The vote field in which this server beat the winner. Undefined if its vote was worse, which is possible for a
-   * former leader.
+   * The field in which the loser's vote was better than the winner's, such as "zxid". Undefined if it was not better.
    */
   readonly by: BetterBy | undefined;
   readonly why: PassedOverReason;
@@ -25,7 +24,7 @@ export interface PassedOver {
 
 type Cast = Occurrence<VoteEvent>;
 
-/** Returns the decision with which the final leader won its election, if the trace has it. */
+/** Returns the `decide` event in which the trace's final leader won its election, if there is one. */
 export function findLastWonElection({ outcome, terms }: Timeline): Occurrence<DecideEvent> | undefined {
   if (outcome.kind !== "leader") return undefined;
   const decision = terms.findLast(({ sid }) => sid === outcome.leader)?.decision;
@@ -33,8 +32,8 @@ export function findLastWonElection({ outcome, terms }: Timeline): Occurrence<De
 }
 
 /**
- * Finds a server that a reader might have expected to win the last election. It is either a server with a better vote
- * than the winner's, or a former leader that has come back.
+ * Finds a surprising loser of the last election: a server with a better vote than the winner, or a former leader that
+ * has come back.
  */
 export function findPassedOverServer(timeline: Timeline): PassedOver | undefined {
   const won = findLastWonElection(timeline);
@@ -60,8 +59,8 @@ export function findPassedOverServer(timeline: Timeline): PassedOver | undefined
 }
 
 /**
- * Returns a server's initial vote, for comparison with an election's winner. If the server did not take part, its next
- * initial vote is used. Returns undefined if it synchronized with a leader before that vote.
+ * Returns a server's vote for itself, to compare it with the winner's. For a server that missed the election, its next
+ * such vote is used. Returns undefined if the server got data from a leader in between.
  */
 function findOwnVote(votes: readonly Cast[], won: Occurrence<DecideEvent>, timeline: Timeline): Cast | undefined {
   const sid = votes[0]?.event.sid;
@@ -74,10 +73,10 @@ function findOwnVote(votes: readonly Cast[], won: Occurrence<DecideEvent>, timel
 }
 
 /**
- * Explains why a server lost although it had a better vote or was the former leader. Returns undefined if neither
- * applies, or if the reason is unknown.
+ * Returns why a server lost despite having a better vote or being the former leader. Undefined if the loss is not
+ * surprising, or if its reason is unknown.
  *
- * @param began the leader's initial vote in the election that it won
+ * @param began the winner's vote for itself
  */
 function findReason(
   { sid, weight }: TraceServer,
@@ -90,8 +89,8 @@ function findReason(
   const { leader, vote } = won.event;
   const { kind } = timeline.serverAt(sid, won.index);
   const isBack = kind === "down" || kind === "stopped";
-  // Always explain a former leader that was down during the election: readers expect it to take over again, whatever
-  // its vote.
+  // Users expect a former leader to take over again when it comes back. So explain its loss, even if its vote was
+  // worse.
   if (isBack && terms.some((term) => term.sid === sid && (term.began?.index ?? -1) < won.index)) return { kind: "led" };
   if (!isBetterVote(own.event.vote, vote)) return undefined;
   if (weight === 0) return { kind: "weightless" };
@@ -106,7 +105,6 @@ function findReason(
   if (latency) return { kind: "slow", latency };
   const isEarly = began && own.event.t < began.event.t && timeline.serverAt(leader, own.index).kind === "follows";
   if (isEarly) return { kind: "early" };
-  // Give no reason for real logs: a real leader may have ignored the vote for another reason, such as a different
-  // server list.
+  // For real logs, do not guess why the leader ignored the vote. It may have had a different server list, for example.
   return view.trace.header.source === "log" ? undefined : { kind: "uncounted" };
 }

@@ -3,41 +3,29 @@ import type { DecideEvent, StateEvent, VoteEvent } from "../../../trace/format/e
 import type { Occurrence } from "../../../trace/view/event-position.ts";
 import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/view/typed-zookeeper-trace.ts";
 
-/**
- * One election in a trace: a period in which servers are LOOKING together. It lasts until the next election or scenario
- * step.
- */
+/** One election in a trace: a period in which servers are LOOKING together. */
 export interface Election {
-  /**
-   * The index of the election's first trace event. `to` is the index at which the next election or scenario step
-   * begins.
-   */
+  /** The index of the election's first trace event. `to` is where the next election or scenario step begins. */
   readonly from: number;
   to: number;
   /** The time of the election's first event, in ms. */
   readonly start: number;
-  /**
-   * The servers that became LOOKING during this election, by sid. Those in `stillLooking` were LOOKING before it began.
-   */
+  /** The servers that became LOOKING in this election, by sid. `stillLooking` has those that already were. */
   readonly looking: Map<number, Occurrence<StateEvent>>;
   readonly stillLooking: ReadonlySet<number>;
   readonly votes: Occurrence<VoteEvent>[];
   readonly decisions: DecideEvent[];
   /** The servers that left LOOKING during this election, including those whose decision is not in the logs. */
   readonly found: Set<number>;
-  /** The servers whose own logs are missing, but that other servers' logs show becoming leader in this election. */
+  /** The servers that became LEADING in this election, as inferred from other servers' logs. */
   readonly heard: Set<number>;
-  /** Maps each sid to the time at which that server last counted a quorum for its vote, in ms. */
+  /** For each sid, the time in ms at which that server last had a quorum for its vote. */
   readonly quorumAt: Map<number, number>;
-  /**
-   * The trace event index just after the election's last decision, or the election's first index if it has no decision.
-   */
+  /** The index of the trace event after the election's last decision. Equal to `from` if no server has decided. */
   decided: number;
 }
 
-/**
- * Splits the events of one scenario step into elections. A server that becomes LOOKING a second time begins a new one.
- */
+/** Splits one scenario step into elections. A new election begins when a server becomes LOOKING for a second time. */
 export function findElections(segment: ZooKeeperSegment, view: ZooKeeperView): Election[] {
   const elections: Election[] = [];
   const lookingAtFirst = [...view.servers.at(segment.from)].flatMap(([sid, { state, presence }]) =>
@@ -94,7 +82,6 @@ function undecided({ looking, stillLooking, decisions, found }: Election): Set<n
   return left;
 }
 
-/** Returns whether every server of the election has decided. */
 function isOver(election: Election): boolean {
   return election.decisions.length > 0 && undecided(election).size === 0;
 }

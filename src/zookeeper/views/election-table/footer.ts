@@ -1,4 +1,4 @@
-/** The translated messages and the zxid format needed for the text below the election table. */
+/** Renders the text below the election table. */
 
 import type { BoardMessages } from "../../../locales/en/board.ts";
 import type { Block } from "../../../render/output-block-types.ts";
@@ -49,16 +49,13 @@ function formatVoteComparison(
   }
 }
 
-/**
- * The result is repeated below an election table with more rows than this, because the headline may have scrolled away.
- */
+/** Below an election table with more rows than this, repeat who leads. The headline may have scrolled away. */
 const maxRowsWithoutRepeat = 13;
 
 /**
- * Renders the notes below the election table: surprising results, what happened to writes, and how long clients could
- * not write.
+ * Renders the notes below the election table: surprising results, what happened to writes, and outages.
  *
- * @param before the trace before the shown step, if only one step is shown; used to omit notes about earlier steps
+ * @param before if only one scenario step is shown, the trace before it; notes about that earlier part are omitted
  */
 export function renderFooter(
   view: ZooKeeperView,
@@ -87,10 +84,7 @@ export function renderFooter(
   return texts.flatMap((text): Block[] => (known.has(text) ? [] : [{ kind: "line", text }]));
 }
 
-/**
- * Returns the sentences below a slide that explain the result. They state the vote comparison rule or, if the best vote
- * lost, the reason for that.
- */
+/** Returns the sentences that explain a slide's result: how votes are compared, or why the best vote lost. */
 export function describeSlideResult(view: ZooKeeperView, chapters: readonly Chapter[], words: BoardMessages): string[] {
   const exceptions = findElectionStatements(view, chapters)
     .filter((one) => one.kind === "passed-over" || (one.kind === "late-votes" && !one.isPast))
@@ -104,14 +98,12 @@ export function describeOverlaps(view: ZooKeeperView, chapters: readonly Chapter
   return statements.map((statement) => describeStatement(statement, words));
 }
 
-/** Returns the hint for a scenario that has a leader and no steps, or undefined for any other trace. */
+/** Returns the hint "This scenario has no election", if the scenario has a leader and no steps. */
 export function describeIdleCluster(view: ZooKeeperView, words: BoardMessages): string | undefined {
   return findIdleCluster(view).map((statement) => describeStatement(statement, words))[0];
 }
 
-/**
- * Renders the text of one note below the election table. `isOneStep` is true if the table shows only one scenario step.
- */
+/** Renders one note below the election table. `isOneStep` is true if the table shows only one scenario step. */
 function describeStatement(statement: FooterStatement, words: BoardMessages, isOneStep = false): string {
   switch (statement.kind) {
     case "idle":

@@ -1,6 +1,6 @@
 /**
- * A group of consecutive trace events of the same kind, such as several vote changes. Each group becomes one row of the
- * election table. Groups never overlap, so each row shows a state that really existed.
+ * Groups consecutive trace events of one kind, such as vote changes, into rows of the election table. Groups never
+ * overlap in time, so each row shows a state that really existed.
  */
 import { sameVote } from "../../../trace/cluster/vote-order.ts";
 import type { DecideEvent, StateEvent, TraceEvent, Vote, VoteEvent } from "../../../trace/format/events.ts";
@@ -11,13 +11,17 @@ import type { Election } from "./find-elections.ts";
 
 export interface Move {
   /**
-   * What happens in this run of events. "begin": servers become LOOKING and cast their first votes. "change": they
-   * change their votes. "decide": they take a role. "down": they stop. "members": a reconfiguration.
+   * What the servers do in this table row:
+   * - "begin": they become LOOKING and cast their first votes.
+   * - "change": they change their votes.
+   * - "decide": they become leader, follower or observer.
+   * - "down": they stop.
+   * - "members": they are reconfigured.
    */
   readonly kind: "begin" | "change" | "decide" | "down" | "members";
   /** The trace index of the first event that this table row covers. */
   readonly from: number;
-  /** The trace index at which the next table row's events begin, or the end of the scenario step. */
+  /** The index of the first trace event after this table row. */
   to: number;
   readonly first: TraceEvent;
   /** The time of the last event that this table row covers, in ms. */
@@ -26,7 +30,7 @@ export interface Move {
   readonly sids: Set<number>;
   readonly states: StateEvent[];
   readonly decisions: DecideEvent[];
-  /** The electionEpoch of a newer election, if servers switched to one in this table row or just before it. */
+  /** The new electionEpoch, if servers moved to a newer election in this table row or just before it. */
   newEpoch?: number;
 }
 
@@ -96,8 +100,7 @@ class EventGrouper {
     if (sameVote(was, vote)) return;
     const last = this.moves.at(-1);
     const isNextRound = last?.first.type === "vote" && round > last.first.round;
-    // Start a new row if the server is replacing a vote that helped to elect a leader. That vote must stay visible in
-    // the table.
+    // The table must show each vote that helped to elect a leader. If this change would overwrite one, start a new row.
     const hidesDecisive = this.#decisive.get(was.leader)?.has(sid) === true && last?.sids.has(sid) === true;
     const move = this.#extend("change", event, index, isNextRound || hidesDecisive);
     move.sids.add(sid);
@@ -111,8 +114,8 @@ class EventGrouper {
     this.#votes.delete(sid);
     if (to === "LOOKING") this.#newEpoch = undefined;
     const kind = to === "LOOKING" ? "begin" : to === "DOWN" ? "down" : "decide";
-    // Some state changes get no table row: those caused by a reconfiguration, and a follower's first appearance in a
-    // log.
+    // Add no table row for a state change that a reconfiguration caused, or for a follower that is simply new in the
+    // logs.
     const isSideEffect = last?.kind === "members" || (last?.kind !== "down" && from === "DOWN" && to !== "LEADING");
     if (last && kind === "decide" && isSideEffect) return;
     const move = this.#extend(kind, event, index, to === "LEADING" && this.#hasNewLeader());
@@ -125,8 +128,7 @@ class EventGrouper {
   }
 
   /**
-   * Returns the table row for an event. The last row is reused if it has the same kind and is recent. Otherwise a new
-   * row is started.
+   * Returns the table row that an event belongs to: the last row if it is recent and of the same kind, or a new row.
    */
   #extend(kind: Move["kind"], event: TraceEvent, index: number, mustBeNew = false): Move {
     while ((this.#elections[this.#electionAt + 1]?.from ?? this.#end) <= index) this.#electionAt++;

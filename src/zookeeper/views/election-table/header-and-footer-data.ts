@@ -1,6 +1,6 @@
 /**
- * Computes the facts for the text above and below the election table, each with the trace lines that prove it.
- * `header.ts` and `footer.ts` turn them into sentences. Facts about writes are in `describe-write-outcomes.ts`.
+ * Decides what the text above and below the election table says. `header.ts` and `footer.ts` turn this data into
+ * sentences. Notes about writes are in `describe-write-outcomes.ts`.
  */
 import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
 import type { Outage } from "../../../trace/trackers/outages.ts";
@@ -13,11 +13,11 @@ import { findElectedLeader, isJoinOnly } from "./find-elections.ts";
 import type { Repetition } from "./repeated-elections.ts";
 
 interface Proof {
-  /** The trace lines that prove this sentence of the output. Line 1 is the header. */
+  /** The trace lines that prove this sentence of the output. Line 1 is the trace's header. */
   readonly events: readonly number[];
 }
 
-/** The result that the headline of the election table reports: which server leads at the end, or that none does. */
+/** What the election table's headline says: which server leads at the end, or that none does. */
 export type OutcomeStatement = Proof &
   (
     | {
@@ -38,8 +38,11 @@ export type OutcomeStatement = Proof &
     /** Several servers are LEADING at the end. */
     | { readonly kind: "several-leaders"; readonly sids: readonly number[] }
     /**
-     * There is no working leader, or none is known. "none": no server leads. "deserted": a server is LEADING without a
-     * quorum. "open": the logs end during an election. "unknown": the logs do not show who leads.
+     * No working leader is known:
+     * - "none": no server leads.
+     * - "deserted": a server is LEADING without a quorum.
+     * - "open": the logs end during an election.
+     * - "unknown": the logs do not show who leads.
      */
     | { readonly kind: "none" | "deserted" | "open" | "unknown" }
   );
@@ -56,13 +59,12 @@ export type FooterStatement = Proof &
         readonly kind: "late-votes";
         readonly sids: readonly number[];
         readonly leader: number;
-        /** True if the leader that the late servers joined is no longer leading at the end of the trace. */
+        /** True if `leader` no longer leads at the end of the trace. */
         readonly isPast: boolean;
       }
     | ({ readonly kind: "passed-over" } & PassedOver)
     /**
-     * The servers in `sids` switched to a newer election, whose electionEpoch is `epoch`. `there` is the sid of a
-     * server that was already in that election.
+     * The servers in `sids` moved to a newer election, with electionEpoch `epoch`. Server `there` was already in it.
      */
     | {
         readonly kind: "newer-election";
@@ -72,7 +74,7 @@ export type FooterStatement = Proof &
       }
     | ({ readonly kind: "repeats" } & Repetition)
     | { readonly kind: "outages"; readonly outages: readonly Outage[] }
-    /** No server can commit writes at the end, although one could before. */
+    /** Clients could write earlier, but cannot at the end of the trace. */
     | { readonly kind: "no-service" }
   );
 
@@ -90,7 +92,7 @@ export function findOutcomeStatement(view: ZooKeeperView, chapters: readonly Cha
   const term = terms.findLast(({ sid }) => sid === leader);
   const statement = { kind: "leader", leader, events: sortUnique([term?.began?.line ?? 1, lastLine]) } as const;
   if (outcome.quorum === "missing") {
-    // Check whether the leader has gone silent. It may then have crashed, so do not claim that it is still LEADING.
+    // A leader that nobody hears from may have crashed, so the headline must not say that it is LEADING.
     const isSilent = timeline.serverAt(leader, end).kind === "silent";
     return isSilent ? { kind: "deserted", events: statement.events } : { ...statement, how: "without-majority" };
   }
@@ -107,7 +109,7 @@ export function findOutcomeStatement(view: ZooKeeperView, chapters: readonly Cha
   return { ...statement, how: terms.length === 1 && isFollowedBySteps ? "becomes-and-stays" : "becomes" };
 }
 
-/** Collects the notes about elections that are shown below the table, such as simultaneous leaders or late votes. */
+/** Collects the notes below the election table about unusual events, such as two leaders at once or late votes. */
 export function findElectionStatements(view: ZooKeeperView, chapters: readonly Chapter[]): FooterStatement[] {
   const timeline = timelineOf(view);
   return [
@@ -120,9 +122,9 @@ export function findElectionStatements(view: ZooKeeperView, chapters: readonly C
 }
 
 /**
- * Returns a note about the periods in which clients could not write, or no note if there were none.
+ * Returns a note about the periods in which clients could not write, if there were any.
  *
- * @param before the trace up to the shown scenario step, if only one step is shown
+ * @param before if only one scenario step is shown, the trace before it
  */
 export function findServiceStatements(view: ZooKeeperView, before?: ZooKeeperView): FooterStatement[] {
   const { service, terms, end } = timelineOf(view);
@@ -133,9 +135,7 @@ export function findServiceStatements(view: ZooKeeperView, before?: ZooKeeperVie
   return outages.length === 0 ? [] : [{ kind: "outages", outages, events }];
 }
 
-/**
- * Returns one note for each set of servers that were LEADING at the same time, from the trace event at index `from` on.
- */
+/** Returns one note for each set of servers that were LEADING at once. Ignores periods that end before event `from`. */
 export function findOverlaps({ overlaps }: Timeline, from: number): FooterStatement[] {
   const shown = overlaps.filter(({ ended }) => !ended || ended.index >= from);
   return groupBy(shown, ({ sids }) => String(sids)).map((same) => ({
@@ -147,28 +147,26 @@ export function findOverlaps({ overlaps }: Timeline, from: number): FooterStatem
   }));
 }
 
-/**
- * Returns the notes about votes that had no effect: votes of servers that started late, and a better vote that lost.
- */
+/** Returns the notes about servers that started too late to win, and about a better vote that lost. */
 function findUnsuccessfulVotes(timeline: Timeline, chapters: readonly Chapter[]): FooterStatement[] {
   const found = findPassedOverServer(timeline);
   const passedOver: FooterStatement[] = found ? [{ kind: "passed-over", ...found }] : [];
   const late = findLateVotes(timeline, chapters);
   if (!late) return passedOver;
-  // Show both notes only if they are about different servers or leaders. Otherwise they would repeat each other.
+  // If both notes are about the same server and leader, show only one. They would repeat each other.
   if (!found || !late.sids.includes(found.sid) || found.leader !== late.leader) return [late, ...passedOver];
   return found.why.kind === "late" && found.by === "sid" && late.sids.length > 1 ? [late] : passedOver;
 }
 
 /**
- * Finds the servers that started an election while a leader was already serving, and then joined that leader. Only the
- * most recently joined leader is reported.
+ * Finds the servers that voted for themselves although a leader was already serving, and then joined it. If that
+ * happened under several leaders, only the last leader counts.
  */
 function findLateVotes(
   timeline: Timeline,
   chapters: readonly Chapter[],
 ): Extract<FooterStatement, { kind: "late-votes" }> | undefined {
-  // Consider only joins that have their own table row, because a collapsed row does not show the late server's vote.
+  // Ignore joins in collapsed table rows, because the user cannot see the joining server's vote there.
   const frames = chapters.flatMap((chapter) => chapter.frames).filter(({ cause }) => cause.kind === "joined");
   const elections = [...new Set(frames.flatMap(({ election }) => election ?? []))].filter(isJoinOnly);
   const joins = elections.flatMap(({ votes, decisions, decided }) =>
@@ -192,8 +190,8 @@ function findLateVotes(
 }
 
 /**
- * Returns a note for each election in which servers switched to another server's higher electionEpoch. Readers may
- * wrongly think that the higher electionEpoch wins.
+ * Returns a note for each election in which servers adopted a higher electionEpoch from another server. Without the
+ * note, users may think that the higher electionEpoch wins.
  */
 function findNewerElections(chapters: readonly Chapter[]): FooterStatement[] {
   const elections = chapters.flatMap((chapter) => chapter.elections).filter((election) => !isJoinOnly(election));
@@ -213,7 +211,7 @@ function findNewerElections(chapters: readonly Chapter[]): FooterStatement[] {
   });
 }
 
-/** Detects a simulation that has a leader and no steps. */
+/** Returns the note "This scenario has no election" for a simulation that has a leader and no steps. */
 export function findIdleCluster({ trace: { header, events } }: ZooKeeperView): FooterStatement[] {
   const { leader } = header.cluster;
   return header.source !== "log" && events.length === 0 && leader != null

@@ -1,4 +1,4 @@
-/** The translated messages and the zxid format needed for the text above the election table. */
+/** Renders the headline and the legend above the election table. */
 
 import type { BoardMessages } from "../../../locales/en/board.ts";
 import { groupSupportOf, supportOf } from "../../../trace/cluster/quorum.ts";
@@ -19,7 +19,7 @@ interface Context {
   readonly notation: BoardNotation;
 }
 
-/** Describes who leads at the end of the shown scenario steps, as a clause without a capital letter or a full stop. */
+/** Describes who leads at the end, such as "S2 becomes the leader". The text has no full stop. */
 export function describeOutcome(view: ZooKeeperView, chapters: readonly Chapter[], words: BoardMessages): string {
   const outcome = findOutcomeStatement(view, chapters);
   if (outcome.kind === "leader") return words.leaderOutcome[outcome.how](outcome.leader);
@@ -27,14 +27,14 @@ export function describeOutcome(view: ZooKeeperView, chapters: readonly Chapter[
 }
 
 /**
- * Returns a headline subject for a trace without a title. It is the cause of the election, or the scenario's only step.
+ * Returns the first half of the headline if the trace has no title: the election's cause, or the only scenario step.
  */
 export function describeSubject(
   view: ZooKeeperView,
   chapters: readonly Chapter[],
   words: BoardMessages,
 ): string | undefined {
-  // For logs, describe the cause of the only successful election, or of the last election if there is no leader.
+  // The headline names the cause of one election: the only one that was won or, if nobody leads, the last one.
   const elections = chapters.flatMap((chapter) => chapter.elections).filter((one) => !isJoinOnly(one));
   const [won, ...others] = elections.filter((one) => findElectedLeader(one) !== undefined);
   const { outcome } = timelineOf(view);
@@ -46,14 +46,13 @@ export function describeSubject(
   return steps.length === 1 && steps[0] ? describeStep(view, steps[0], words) : undefined;
 }
 
-/** Describes the cause of an election, as a clause. */
 function describeTrigger(trigger: Trigger, words: BoardMessages): string {
   if ("sids" in trigger) return words.startsUp(trigger.sids, trigger.kind === "restart");
   const { kind, leader } = trigger;
   return kind === "deserted" ? words.leaderDeserted(leader) : words.leaderLeaves(leader, kind);
 }
 
-/** Describes a scenario step as a clause for the headline. If the step crashes the leader, the clause says so. */
+/** Describes a scenario step for the headline, and points out if the step crashes the leader. */
 function describeStep(view: ZooKeeperView, { segment }: Chapter, words: BoardMessages): string | undefined {
   if (!segment.step) return undefined;
   const { action } = segment.step;
@@ -89,17 +88,14 @@ export function renderLegend(view: ZooKeeperView, frames: readonly Frame[], { wo
     needed,
     ...memberSentences(view, words),
     ...describeExampleVote(example, { words, notation }),
-    // A zxid of 0 is a poor example of the epoch:counter format. Add a second example with the highest zxid.
+    // Zxid 0 is a poor example of the epoch:counter format, so explain the format with the highest zxid.
     ...(example?.zxid === 0n && notation.split && highest > 0n
       ? [words.split(highest >> 32n, highest & 0xffff_ffffn)]
       : []),
   ]);
 }
 
-/**
- * Returns the legend for two special table cells: a leader that is not serving yet, and an unknown state. Returns "" if
- * the table has neither.
- */
+/** Explains the table cells for a leader that is not serving yet and for an unknown state, if the table has any. */
 export function describeSpecialCells(view: ZooKeeperView, frames: readonly Frame[], words: BoardMessages): string {
   const kinds = new Set(frames.flatMap(({ holdings }) => [...holdings.values()].map(({ kind }) => kind)));
   return words.sentences([
@@ -116,7 +112,7 @@ function highestZxid(frames: readonly Frame[]): bigint {
 }
 
 /**
- * Returns legend sentences that list the voters after the last reconfiguration, and any running servers that are not
+ * Returns the legend's sentences about membership: who votes after a reconfiguration, and which running servers are not
  * members.
  */
 function memberSentences(view: ZooKeeperView, words: BoardMessages): string[] {
@@ -139,8 +135,7 @@ export function describeExampleVote(vote: Vote | undefined, { words, notation }:
   const [epoch, counter] = [zxid >> 32n, zxid & 0xffff_ffffn];
   const isSplit = notation.split && zxid !== 0n;
   const written = formatBoardZxid(zxid, notation);
-  // The table may show a zxid as a plain decimal counter, such as 12 for 0x10000000c. If that would be hard to
-  // recognize in a log, also give the hexadecimal form.
+  // The table shows zxid 0x10000000c as 12, which is hard to find in a log. In such a case, add the hexadecimal form.
   const isFamiliar = isSplit || epoch === 0n || counter < 10n;
   return [
     words.vote(
@@ -153,7 +148,7 @@ export function describeExampleVote(vote: Vote | undefined, { words, notation }:
   ];
 }
 
-/** Picks the example vote for the legend: the one that wins the last election in the table, or else the best vote. */
+/** Picks the example vote for the table's legend: the last election's winning vote, or else the best vote. */
 function exampleIn(frames: readonly Frame[]): Vote | undefined {
   const end = frames.findLastIndex(({ cause }) => cause.kind === "elected");
   const votesIn = (some: readonly Frame[]) => {
@@ -166,8 +161,7 @@ function exampleIn(frames: readonly Frame[]): Vote | undefined {
   const won = cause?.kind === "elected" && votesIn(frames.slice(0, end)).find(({ leader }) => leader === cause.leader);
   if (won) return won;
   const votes = votesIn(frames);
-  // Prefer a vote that several servers hold. A server's vote for itself may appear in the table only as the word
-  // "itself".
+  // Prefer a vote that several servers hold. The table may print a server's vote for itself as just "itself".
   const taken = votes.filter((vote) => votes.filter(({ leader }) => leader === vote.leader).length > 1);
   return (taken.length > 0 ? taken : votes).reduce<Vote | undefined>(
     (best, vote) => (!best || isBetterVote(vote, best) ? vote : best),

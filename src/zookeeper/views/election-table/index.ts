@@ -18,23 +18,19 @@ import { buildBoard } from "./render-rows.ts";
 export interface BoardOptions {
   readonly words: BoardMessages;
   readonly signs: Symbols;
-  /** The scenario's title. */
   readonly title: string | undefined;
   /** If true, the table shows every scenario step with all its rounds, instead of being shortened to fit a screen. */
   readonly full?: boolean;
   /** If set, the table shows only this scenario step. The first step is 1. */
   readonly step?: number | undefined;
-  /**
-   * True if the table is drawn as a picture for a slide, which has fewer rows and no rows for the servers' last zxids.
-   */
+  /** True if the table is drawn as a picture for a presentation slide, which has room for fewer rows. */
   readonly isSlide?: boolean;
 }
 
 /**
- * Renders the default output of a simulation or log. It has the result, the election table ("board") with one column
- * per server, and notes on vote changes and writes.
+ * Renders the default output for a simulation or logs: a headline, the election table, and the notes below it.
  *
- * @param whole the view of the whole trace, which may lack `send` and `receive` events
+ * @param whole the whole trace; `send` and `receive` events are not needed
  */
 export function renderElectionBoard(whole: ZooKeeperView, options: BoardOptions): Block[] {
   const { words, signs, title, full = false, step, isSlide = false } = options;
@@ -48,12 +44,12 @@ export function renderElectionBoard(whole: ZooKeeperView, options: BoardOptions)
   const frames = splitFirstRounds(chapters, maxRows);
   const notation = isSlide ? chooseSlideNotation(whole, view) : chooseBoardNotation(view, frames.map(votesIn));
   const context = { words, signs, notation };
-  // Use the scenario's title in the headline, unless only one of its several steps is shown.
+  // The scenario's title describes all its steps, so do not use it if only one of several steps is shown.
   const subject =
     (whole.steps.length > 1 && step !== undefined ? undefined : title) ?? describeSubject(view, all, words);
   const outcome = describeOutcome(view, all, words);
   const [needed, special] = [renderLegend(view, frames, context), describeSpecialCells(view, frames, words)];
-  // Collect the legend's paragraphs. A slide has no footer, so simultaneous leaders are mentioned here.
+  // A slide has no notes below the table, so its legend also explains the result.
   const paragraphs = isSlide
     ? [words.sentences([needed, special]).trim(), ...describeSlideResult(view, all, words)]
     : [needed, words.rule, special];
@@ -69,8 +65,7 @@ export function renderElectionBoard(whole: ZooKeeperView, options: BoardOptions)
 }
 
 /**
- * Chooses how votes and zxids are written on a slide or diagram, for example with or without epochs. The choice
- * considers the whole election table, even if the slide omits rows.
+ * Chooses whether a slide or diagram writes votes and zxids with epochs. Votes in omitted rows count too.
  *
  * @param shown the trace up to the last scenario step that is shown
  */
@@ -95,7 +90,7 @@ export function createHeaderJoiner(words: BoardMessages) {
   return (heads: readonly string[]) => words.columns(heads.map((head) => Number(head.replace(/\D+/g, ""))));
 }
 
-/** Drops the scenario steps that only write data, to save rows on a slide. The later votes still show their effect. */
+/** Drops the scenario steps that only write data, to save rows on a slide. The zxids in later votes show the writes. */
 function withoutWrites(chapters: readonly Chapter[]): Chapter[] {
   const isWrite = ({ segment, elections }: Chapter) =>
     segment.step?.action["write"] !== undefined && elections.length === 0;
@@ -103,10 +98,9 @@ function withoutWrites(chapters: readonly Chapter[]): Chapter[] {
   return rest.length < 2 ? [...chapters] : rest;
 }
 
-/** Adds a table row with each server's last zxid to every scenario step that changes zxids but shows no votes. */
+/** Adds a table row with each server's last zxid wherever a scenario step changes zxids without an election. */
 function withLastWrites(chapters: readonly Chapter[], view: ZooKeeperView): Chapter[] {
-  // Add no zxid rows for real logs. A log shows a server's zxid only during an election, so the known value may be
-  // outdated.
+  // Real logs show a server's zxid only during elections, so a row of zxids could be outdated.
   if (view.trace.header.source === "log") return [...chapters];
   const writes = trackLastWrites(view);
   const at = (index: number) =>

@@ -16,7 +16,7 @@ export interface RowContext {
   readonly days?: boolean;
 }
 
-/** Builds the election table, with one column per server, from snapshots of the servers' states and votes. */
+/** Builds the election table, with one column per server. */
 export function buildBoard(frames: readonly Frame[], general: RowContext): Board {
   const { words } = general;
   const days = new Set(frames.flatMap(({ cause }) => ("at" in cause ? (dayOf(cause.at) ?? []) : [])));
@@ -39,10 +39,7 @@ function lineOf({ holdings }: Frame): number {
   return first?.line ?? 1;
 }
 
-/**
- * Builds the legends that explain abbreviated cells in a narrow table. The examples use the table's last candidate and
- * leader.
- */
+/** Builds the legends for a narrow table's abbreviated cells, such as `"S2" means a vote for S2`. */
 function legendsOf(frames: readonly Frame[], { words, signs }: RowContext): Pick<Board, "legends"> {
   const cells = frames.flatMap(({ holdings }) => [...holdings.values()]);
   const candidate = cells.findLast((cell) => cell.kind === "vote")?.vote.leader;
@@ -169,7 +166,6 @@ export interface CellContext extends RowContext {
   readonly same: boolean;
 }
 
-/** Builds the cell for a server's state or vote. */
 export function buildCell(sid: number, holding: CellState, context: CellContext): BoardCell {
   const { kind, line } = holding;
   return { ...wordedCell(sid, holding, context), shape: shapes[kind], ...(line !== undefined && { line }) };
@@ -221,10 +217,7 @@ function wordedCell(sid: number, holding: CellState, context: CellContext): Boar
   }
 }
 
-/**
- * Counts the distinct leaders in a table row, including leaders that only followers name. With several leaders, each
- * follower's cell names its leader.
- */
+/** Counts the leaders in a table row: the servers that are LEADING, and those that a follower has chosen. */
 export function countLeaders(holdings: ReadonlyMap<number, CellState>): number {
   const leaders = new Set<number>();
   for (const [sid, holding] of holdings) {
@@ -234,7 +227,7 @@ export function countLeaders(holdings: ReadonlyMap<number, CellState>): number {
   return leaders.size;
 }
 
-/** Returns a table row with only a label, for a network partition or for omitted steps. Undefined for any other row. */
+/** Builds a table row with a label but no cells, for a network partition or omitted steps. Undefined for other rows. */
 function sidesRow({ cause, counts }: Frame, { words }: RowContext): BoardRow | undefined {
   if (cause.kind === "left-out") return { label: formatRowLabel(cause, words), cells: [] };
   if (cause.kind !== "step" || !Array.isArray(cause.action["partition"]) || counts.length > 0) return undefined;
@@ -251,8 +244,8 @@ function writesRow(lastWrites: ReadonlyMap<number, bigint>, { words, notation }:
 }
 
 /**
- * Returns extra table rows with the epochs and zxids of the first votes. They appear only if the table is too narrow to
- * show whole votes.
+ * Builds extra table rows with the epoch and zxid of each server's first vote. They are shown only if the table is too
+ * narrow for whole votes.
  */
 function votedWrites({ cause, holdings, counts }: Frame, { words, notation }: RowContext): BoardRow[] {
   if (counts.length === 0 || (cause.kind === "round" && cause.round > 1)) return [];

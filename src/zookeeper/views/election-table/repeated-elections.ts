@@ -1,30 +1,27 @@
-/** Finds the events that keep repeating in a scenario step that never becomes stable. */
+/** Finds the elections that repeat forever in a scenario step. */
 
 import type { StateReason } from "../../../trace/format/events.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/view/typed-zookeeper-trace.ts";
 import type { Election } from "./find-elections.ts";
 
-/** A group of servers that keep choosing a leader and then abandoning it, in an election that repeats forever. */
+/** Servers that choose a leader and then give up on it, again and again. */
 export interface AbandonedChoice {
   readonly sids: readonly number[];
-  /** The leader that the servers chose and then gave up on. Undefined if the trace does not show it. */
+  /** The leader that the servers keep choosing. Undefined if the trace does not show it. */
   readonly leader: number | undefined;
   readonly reason: StateReason;
-  /** True if the chosen leader can reach too few servers for a quorum. */
+  /** True if the chosen leader cannot reach a quorum of servers. */
   readonly isCutOff: boolean;
 }
 
 export interface Repetition {
-  /** The length of one cycle of the endlessly repeating events, in ms. */
+  /** The time between two repetitions, in ms. */
   readonly ms: number;
   readonly choices: readonly AbandonedChoice[];
 }
 
-/**
- * Describes the cycle of events in a scenario step that repeats forever. Returns undefined for a normal step, which
- * ends.
- */
+/** Finds what repeats in a scenario step that never ends. Returns undefined if the step ends. */
 export function findRepetition(segment: ZooKeeperSegment, view: ZooKeeperView): Repetition | undefined {
   const settled = segment.settled?.event;
   if (settled?.repeats === undefined) return undefined;
@@ -42,7 +39,7 @@ export function findRepetition(segment: ZooKeeperSegment, view: ZooKeeperView): 
   return { ms, choices: alike.map((same) => ({ ...same[0], sids: [...new Set(same.flatMap(({ sids }) => sids))] })) };
 }
 
-/** Drops the elections that repeat an earlier one, and a last election that has only just begun. */
+/** Keeps only the first of several identical elections. Also drops the last election if no server has decided in it. */
 export function dropRepeatedElections(elections: readonly Election[]): Election[] {
   const known = new Set<string>();
   return elections.filter(({ looking, decisions }, at) => {

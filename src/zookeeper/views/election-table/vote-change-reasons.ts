@@ -5,10 +5,7 @@ import { groupBy } from "../../../trace/view/group-by.ts";
 import { isEpochStart } from "../../../zxid.ts";
 import type { Chapter, VoteChange } from "./build-rows.ts";
 
-/**
- * What the zxids in a set of votes represent: real writes, no data at all (zxid 0), or the start of an epoch (counter
- * 0).
- */
+/** What the zxids in some votes mean: real "writes", "nothing" (zxid 0), or the start of an "epoch" (such as 2:0). */
 export type ZxidKind = "writes" | "nothing" | "epoch";
 
 function classifyZxids(zxids: readonly bigint[]): ZxidKind {
@@ -16,36 +13,28 @@ function classifyZxids(zxids: readonly bigint[]): ZxidKind {
   return zxids.some(isEpochStart) ? "epoch" : "writes";
 }
 
-/**
- * One note below the election table: a group of servers that changed their votes because of the same comparison rule.
- */
+/** One note below the election table, about servers that changed their votes for the same reason. */
 export interface VoteChangeReason {
   readonly rule: "peerEpoch" | "zxid" | "sid" | "restart";
   readonly sids: readonly number[];
-  /**
-   * The candidate that the servers switched to. Undefined if there are several, or if this note summarizes many
-   * changes.
-   */
+  /** The candidate that the servers now vote for. Undefined if the note is a summary, or covers several candidates. */
   readonly to: number | undefined;
   /**
-   * The new and the old vote, for showing a comparison such as "8 > 7". Undefined if the numbers differ between the
+   * The new and the old vote, to print a comparison such as "8 > 7". Undefined if no single comparison fits all
    * servers.
    */
   readonly votes: readonly [Vote, Vote] | undefined;
   readonly held: ZxidKind;
-  /** True if one comparison rule caused all vote changes, and the table shows several elections. */
+  /** True if every vote change in several elections had this reason. The note then says "Votes always changed to …". */
   readonly always?: true;
   /** The trace lines of the new votes. */
   readonly events: readonly number[];
 }
 
-/** Maximum number of notes that explain vote changes. If there would be more, one note per comparison rule is shown. */
+/** At most this many notes explain vote changes. More are merged into one note per deciding field, such as zxid. */
 const most = 4;
 
-/**
- * Builds the notes that explain why servers changed their votes. If one rule explains the changes in several elections,
- * there is only one note.
- */
+/** Builds the notes below the election table that explain why servers changed their votes. */
 export function findVoteChangeReasons(chapters: readonly Chapter[]): VoteChangeReason[] {
   const frames = chapters.flatMap((chapter) => chapter.frames).filter(({ changes }) => changes.length > 0);
   const changes = frames.flatMap((frame) => frame.changes);
@@ -58,8 +47,8 @@ export function findVoteChangeReasons(chapters: readonly Chapter[]): VoteChangeR
 }
 
 /**
- * Groups vote changes that have the same rule, candidate and compared values. A group is split if that is needed to
- * keep each server's changes in time order.
+ * Groups the vote changes that one note can describe, such as all changes to S2 because of "zxid 8 > 7". Each server's
+ * changes stay in time order, even if that needs an extra group.
  */
 function groupInOrder(changes: readonly VoteChange[]): [VoteChange, ...VoteChange[]][] {
   const groups: [VoteChange, ...VoteChange[]][] = [];
@@ -78,15 +67,15 @@ function groupInOrder(changes: readonly VoteChange[]): [VoteChange, ...VoteChang
 }
 
 /**
- * Returns the field in which a server's new vote beats its old vote. Returns "restart" if the new vote is not better,
- * which happens when a newer election begins.
+ * Returns the field in which a server's new vote beats its old one. Returns "restart" if the new vote is no better,
+ * because the server moved to a newer election.
  */
 export function decidingRuleOf({ was, vote }: VoteChange): VoteChangeReason["rule"] {
   const field = firstDifference(vote, was);
   return field !== "equal" && isBetterVote(vote, was) ? field : "restart";
 }
 
-/** Returns the two epochs or zxids that decided a vote change, as a string for grouping. Empty if the sid decided. */
+/** Returns a key for grouping vote changes: the two epochs or zxids that were compared, or "" if neither decided. */
 function numberOf(change: VoteChange): string {
   const { was, vote } = change;
   const rule = decidingRuleOf(change);

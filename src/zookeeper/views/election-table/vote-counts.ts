@@ -9,10 +9,7 @@ import type { CellState } from "./cell-state.ts";
 export interface VoteCount extends Support {
   readonly vote: Vote;
   readonly sids: readonly number[];
-  /**
-   * True if the servers with this vote form a quorum that can communicate. Always false if the quorum size is only a
-   * guess.
-   */
+  /** True if these servers form a quorum and can reach each other. False if the quorum size is only a guess. */
   readonly isEnough: boolean;
 }
 

@@ -19,7 +19,7 @@ export function renderVoteDiagram(view: ZooKeeperView, options: BoardOptions): s
   return blocksToMermaid(renderElectionBoard(view, options), messages, { words, full });
 }
 
-/** Labels a notification with its vote. A reply from a server that has decided also shows that server's state. */
+/** Converts a notification to a diagram arrow. Its label is the vote, plus the sender's state if it has a leader. */
 function toDiagramMessage(event: SendEvent | ReceiveEvent, line: number, notation: BoardNotation): DiagramMessage {
   const { sid, vote, state } = event;
   const [from, to] = event.type === "send" ? [sid, event.to] : [event.from, sid];

@@ -8,10 +8,7 @@ import type { CrashedFact, Fact, LookingFact, Part } from "../../explanation-typ
 import { spanOf } from "../rounds/decisions.ts";
 import { type ExplainContext, factsOfKind, formatVote } from "./render-context.ts";
 
-/**
- * Describes how a scenario step or election starts: the step, the crashes, which servers became LOOKING and why, and
- * the size of a quorum.
- */
+/** Describes how a scenario step or election begins, such as who crashed, who became LOOKING, and the quorum size. */
 export function describePartStart(
   part: Part,
   facts: readonly Fact[],
@@ -36,14 +33,14 @@ export function describePartStart(
     const isFirst = !before.some(({ facts: others }) => others.some(({ kind }) => kind === "looking"));
     const paused = voters.filter(({ sid }) => !part.down.includes(sid) && isPaused(sid, [...before, part])).length;
     const count = (isFirst ? words.needed : words.up)(explanation.quorum, running - paused, paused);
-    // `count` can be empty for a hierarchical quorum, where the number of running servers does not show whether a
-    // quorum is possible.
+    // `count`, the sentence about how many servers are up, can be "" for a hierarchical quorum. There, the number alone
+    // does not show whether a quorum is possible.
     texts.push(...(count === "" ? [] : [count]), ...epochTexts(part, before, context));
   }
   return texts;
 }
 
-/** Checks whether a scenario step paused the server, and no later step has resumed, crashed or restarted it. */
+/** Checks whether a server is still paused after these scenario steps. */
 function isPaused(sid: number, parts: readonly Part[]): boolean {
   const names = (value: unknown) => extractNumbers(value).includes(sid);
   const last = parts.findLast(({ step }) => {
@@ -53,16 +50,15 @@ function isPaused(sid: number, parts: readonly Part[]): boolean {
   return names(last?.step?.action["pause"]);
 }
 
-/** Describes which servers became LOOKING, and why. */
 function lookingTexts(
   part: Part,
   looking: readonly LookingFact[],
   before: readonly Part[],
   { words, messages, signs, explanation }: ExplainContext,
 ): string[] {
-  // The synonyms of "election epoch", such as logicalclock, are printed only for the first election.
+  // Only the first election mentions the other names for "election epoch", such as logicalclock.
   let also = before.some(({ facts }) => factsOfKind(facts, "looking").length > 0) ? "" : signs.electionEpoch;
-  // Group servers by the time they became LOOKING only in a simulation. Log lines rarely have equal timestamps.
+  // Servers share a sentence if they became LOOKING at the same time. For real logs, ignore the time: it always varies.
   const time = (t: number) => (part.at === undefined ? t : "");
   const same = ({ t, reason, lost, electionEpoch, detail }: LookingFact) =>
     `${time(t)} ${reason} ${lost} ${electionEpoch} ${detail}`;
@@ -70,7 +66,7 @@ function lookingTexts(
     const [{ reason, lost, electionEpoch, detail = "" }] = group;
     const epoch = messages.election(electionEpoch, also);
     also = "";
-    // Omit the reason for LOOKING if the heading already says that the scenario step starts these servers.
+    // If the heading already says that these servers start, do not repeat that as their reason for LOOKING.
     const said = part.step && explanation.parts.length > 1 && (reason === "start" || reason === "restart");
     if (said) return words.goesLooking(sidsOf(group), epoch);
     const after = spanOf(group.map(({ t }) => t - part.start));
@@ -78,10 +74,7 @@ function lookingTexts(
   });
 }
 
-/**
- * Describes servers that cannot follow their leader because their acceptedEpoch is higher than the leader's epoch.
- * `describePhases` covers servers that are refused for having newer data.
- */
+/** Describes servers that cannot follow their leader, because they have already accepted a higher epoch. */
 function describeRejectedFollowers(
   part: Part,
   looking: readonly LookingFact[],
@@ -104,10 +97,7 @@ function describeRejectedFollowers(
   });
 }
 
-/**
- * Returns a sentence that describes the scenario step. Returns nothing if a heading or another sentence already
- * describes the step.
- */
+/** Describes the scenario step in one sentence, unless a heading or another sentence already does. */
 function stepTexts({ step, facts }: Part, { explanation, messages, words }: ExplainContext): string[] {
   if (!step || explanation.parts.length > 1) return [];
   const shown = facts.some(({ kind }) => kind === "crashed") || step.action["start"] !== undefined;
@@ -120,17 +110,14 @@ export function firstDecisionTime({ facts }: Part): number | undefined {
   return times.length === 0 ? undefined : minOf(times);
 }
 
-/**
- * Returns the crashes that real logs show after an election's first decision. These servers still took part in the
- * election.
- */
+/** For real logs, returns the crashes after an election's first decision. Those servers still took part in it. */
 export function findCrashesAfterDecision(part: Part): CrashedFact[] {
   const decided = firstDecisionTime(part);
   if (part.at === undefined || decided === undefined) return [];
   return factsOfKind(part.facts, "crashed").filter(({ t }) => t > decided);
 }
 
-/** Describes the servers that crashed, the leader first, and those that could not start. */
+/** Describes which servers crashed and which could not start. */
 function crashes(part: Part, facts: readonly Fact[], { words }: ExplainContext): string[] {
   const later = findCrashesAfterDecision(part);
   const crashed = factsOfKind(facts, "crashed").filter((fact) => !later.includes(fact));
@@ -155,10 +142,7 @@ function stillLooking(facts: readonly Fact[], context: ExplainContext): string[]
   });
 }
 
-/**
- * Returns a sentence that points out the new peerEpoch in the initial votes. Applies only if the previous leader
- * established that epoch.
- */
+/** If the first votes all carry the epoch that the previous leader started, returns a sentence that points this out. */
 function epochTexts(part: Part, before: readonly Part[], { words }: ExplainContext): string[] {
   const epochOf = (facts: readonly Fact[]) => {
     const epochs = new Set(

@@ -10,7 +10,7 @@ import { factsOfKind, findUncomparedField, formatComparedNumbers, formatComparis
 /**
  * Describes in one or two sentences which server leads and why, or why none does.
  *
- * @param parts the sections of the explanation, used to list all votes that are tied for the most support
+ * @param parts the explanation's sections; needed only to list tied votes if there is no leader
  */
 export function describeAnswer(
   answer: Answer,
@@ -36,10 +36,7 @@ export function describeAnswer(
   }
 }
 
-/**
- * Returns all servers that ended up voting for the winner. The winner's own tally may have fewer, because it stops
- * counting at a quorum.
- */
+/** Returns all servers that voted for the winner, including those that it did not count once it had a quorum. */
 export function findWinnerSupporters({ support, supporters, field }: Extract<Answer, { kind: "elected" }>): {
   voters: number[];
   voted: Support;
@@ -83,12 +80,11 @@ export function describeLoss(
   const { answer, servers } = explanation;
   const notation = chooseVoteNotation([own, winner]);
   const isRule = criterion === "peerEpoch" || criterion === "zxid" || criterion === "sid";
-  // In a large ensemble, servers that lost because of a lower sid share one line. Show only the winner's sid in the
-  // comparison.
+  // In a large ensemble, all servers that lost by sid share one line. So print "< 9" instead of "3 < 9".
   const many = servers.length > condenseThreshold && criterion === "sid";
   const numbers = comparison && (many ? `< ${comparison.sid[1]}` : formatComparedNumbers(comparison, { notation }));
   const sign = (isRule ? numbers : formatComparison(comparison, { notation, messages })) ?? "";
-  // findUncomparedField examines the second vote, so swap the votes to put the loser's second.
+  // `findUncomparedField` expects the loser's vote in second place.
   const ahead = comparison && isRule ? findUncomparedField(swapVotes(comparison)) : undefined;
   const best = answer.kind === "none" ? answer.best?.support : undefined;
   const since = criterion === "down" ? findStatusSince(loss.sid, explanation) : undefined;
@@ -96,8 +92,10 @@ export function describeLoss(
 }
 
 /**
- * Returns what became of a server that was down during the election: "restarted", "unstarted" if it never ran, or else
- * undefined.
+ * Returns what became of a server that was down during the election:
+ * - "restarted" if it is running again.
+ * - "unstarted" if it has never run.
+ * - undefined otherwise.
  */
 function findStatusSince(
   sid: number,
@@ -111,7 +109,6 @@ function findStatusSince(
   return last && source === "simulation" && !parts.some(hasRun) ? "unstarted" : undefined;
 }
 
-/** Checks whether the first vote of a comparison wins. */
 function isAhead(comparison: Comparison): boolean {
   const { rule } = comparison;
   if (rule !== "peerEpoch" && rule !== "zxid" && rule !== "sid") return false;

@@ -16,10 +16,7 @@ import type { ExplanationSelection } from "./render-context.ts";
 import { renderPart } from "./render-section.ts";
 import { describeTransactionFates } from "./transactions.ts";
 
-/**
- * Renders the full explanation: who leads and why, each scenario step or election in turn, and why the other servers
- * lost.
- */
+/** Renders the full explanation: who leads and why, what happened step by step, and why the other servers lost. */
 export function renderFullExplanation(
   explanation: Explanation,
   selection: ExplanationSelection,
@@ -42,7 +39,7 @@ export function renderFullExplanation(
   ];
 }
 
-/** Removes repeated `--source` notes, so that each list of Java methods is shown only the first time it applies. */
+/** With `--source`, sentences get a note that lists Java methods. This keeps only the first copy of each note. */
 function dropRepeatedNotes(blocks: readonly Block[]): Block[] {
   const seen = new Set<string>();
   return blocks.map((block) => {
@@ -98,7 +95,7 @@ function fateBlocks(explanation: Explanation, words: ExplainMessages): Block[] {
   return text === "" ? [] : [{ kind: "line", text }];
 }
 
-/** Returns a line about the scenario's expectation, but only if it was not met. */
+/** Returns a warning line if the result is not what the scenario expects. */
 function expectedBlocks({ expect, answer }: Explanation, messages: TableMessages): Block[] {
   if (!expect || expect.met) return [];
   const found = answer.kind === "none" ? null : answer.leader;
@@ -144,7 +141,7 @@ function unknownBlocks(unknown: readonly Unknown[], words: ExplainMessages): Blo
   return [{ kind: "subheading", text: words.headings.unknown }, ...entries];
 }
 
-/** Describes one thing that the trace does not show. */
+/** Describes a gap in the trace, such as a missing end. */
 export function describeUnknown(what: Unknown, { unknown }: ExplainMessages): string {
   switch (what.kind) {
     case "cut":

@@ -3,18 +3,12 @@ import { epochOf } from "../../../zxid.ts";
 import type { ZxidListText } from "../../locales/en/explain-phases.ts";
 import { formatRoundZxid } from "../common/vote-and-zxid-notation.ts";
 
-/**
- * Formats a zxid as epoch:counter, such as `1:8`, if `split` is true or the zxid has an epoch. Otherwise as a plain
- * number.
- */
+/** Formats a zxid as `1:8` (epoch:counter). A zxid in epoch 0 is a plain number, unless `split` is true. */
 export function formatZxidInContext(zxid: bigint, { split }: { readonly split: boolean }): string {
   return formatRoundZxid(zxid, { split: split || epochOf(zxid) > 0 });
 }
 
-/**
- * Formats zxid ranges for a sentence, as a count with the first and last zxid. Returns undefined if there are no
- * ranges.
- */
+/** Summarizes zxid ranges as a count, a first zxid and a last zxid. Returns undefined if there are no ranges. */
 export function describeZxidRanges(
   ranges: readonly ZxidRange[],
   notation: { readonly split: boolean },
@@ -28,7 +22,6 @@ export function describeZxidRanges(
   return { count, zxids: zxids.map((zxid) => formatRoundZxid(zxid, { split })) };
 }
 
-/** Formats one zxid range for a sentence, as a count with the first and last zxid. */
 export function describeZxidRange(range: ZxidRange, notation: { readonly split: boolean }): ZxidListText {
   return describeZxidRanges([range], notation) ?? { count: 0, zxids: [] };
 }

@@ -1,9 +1,6 @@
 import type { Fact, Part } from "../../explanation-types/explanation.ts";
 
-/**
- * Groups consecutive elections that have the same course. In real logs, a server can find and abandon a leader for
- * hours. Simulated elections are never grouped.
- */
+/** Groups consecutive identical elections in real logs. A server may join and leave the same leader for hours. */
 export function groupRepeatedParts(parts: readonly Part[]): (readonly [Part, ...Part[]])[] {
   const runs: { readonly key: string; readonly parts: [Part, ...Part[]] }[] = [];
   for (const part of parts) {
@@ -15,10 +12,7 @@ export function groupRepeatedParts(parts: readonly Part[]): (readonly [Part, ...
   return runs.map((run) => run.parts);
 }
 
-/**
- * Returns a key for detecting repeated elections in real logs. The key ignores times, counters and the order of events.
- * Returns "" for a simulation.
- */
+/** Returns a key for finding identical elections in real logs, ignoring times and event order. "" for a simulation. */
 function keyOf({ step, at, facts, down }: Part): string {
   if (step || at === undefined) return "";
   return JSON.stringify([down, facts.map(withoutTimes).sort()]);
@@ -27,8 +21,7 @@ function keyOf({ step, at, facts, down }: Part): string {
 const timed: readonly string[] = ["t", "events", "ms", "waits", "waited", "electionEpoch", "round"];
 
 function withoutTimes(fact: Fact): string {
-  // For a notification that reports an existing leader, leave the `joined` flag out of the key. That flag depends only
-  // on the order of arrival.
+  // Leave `fact.joined` out of the key, because it depends only on the order in which replies arrive.
   if (fact.kind === "reported") return `${fact.sid} hears ${fact.from}: ${fact.state} ${fact.leader}`;
   return JSON.stringify(fact, (key, value) => {
     if (timed.includes(key)) return undefined;

@@ -4,10 +4,9 @@ import { javaReferencesOf } from "../../explain/java-references.ts";
 import type { Fact } from "../../explanation-types/explanation.ts";
 
 /**
- * Lists the ZooKeeper Java methods that a sentence of the explanation describes, grouped by class. An example is
- * "FastLeaderElection: lookForLeader, totalOrderPredicate".
+ * Lists the ZooKeeper methods behind a sentence of the explanation, such as "FastLeaderElection: lookForLeader".
  *
- * @param kinds selects the entries of `facts` that the sentence describes
+ * @param kinds the kinds of event in `facts` that the sentence describes
  */
 export function formatJavaReferences(
   kinds: readonly Fact["kind"][],

@@ -55,9 +55,7 @@ function describeRefusal(
   return { text: say(sid, from, texts), kinds: ["refused"] };
 }
 
-/**
- * Describes how learners are synchronized, grouping identical cases. Learners that are already up to date are left out.
- */
+/** Describes how learners catch up with their leader. Learners with the same mode and data share a paragraph. */
 function describeSynchronization(facts: readonly SynchronizedFact[], context: ExplainContext): ExplanationEntry[] {
   const same = ({ leader, mode, why, from, zxid, discarded, inTree, received, written }: SynchronizedFact) =>
     [leader, mode, why, from, zxid, discarded, inTree, received, written].join(" ");
@@ -74,8 +72,8 @@ function describeLearnerSync(
   const { words, notation } = context;
   const [{ leader, mode, why, from, zxid, discarded, inTree = [], received, written }] = group;
   const sids = sidsOf(group);
-  // Collect the writes that the learner had and the leader lacks. `inTree` counts only for a TRUNC. For a SNAP,
-  // `inTree` lists writes that came from the leader.
+  // Collect the writes that the learner had but the leader lacks. After a TRUNC, some may remain in its data tree
+  // (`inTree`). After a SNAP, `inTree` came from the leader instead.
   const had = [...discarded, ...(mode === "TRUNC" ? inTree : [])];
   const brought: SyncDescription = {
     ...{ sids, leader },
@@ -92,7 +90,7 @@ function describeLearnerSync(
   if (texts[0] === "") return "";
   const isStart = mode === "SNAP" && zxid !== undefined && zxid !== 0n && counterOf(zxid) === 0;
   if (isStart) texts.push(words.zab.snapshotZxid(sids, formatZxidInContext(zxid, notation), epochOf(zxid)));
-  // Only a simulation shows that the data is not on disk yet. `why` is undefined for real logs, so they are skipped.
+  // Say that the data is not on disk yet. Only a simulation knows this, and only a simulation sets `why`.
   if (!written && why !== undefined) texts.push(words.zab.notWritten(sids));
   return words.paragraph(texts);
 }
@@ -108,8 +106,8 @@ function modeText(
 }
 
 /**
- * Describes a leader that is delayed by missing NEWLEADER acknowledgements. It either still lacks a quorum of them, or
- * reached the quorum in a later scenario step.
+ * Describes a leader that has to wait for a quorum to acknowledge NEWLEADER. It is either still waiting, or got the
+ * quorum only in a later scenario step.
  */
 function describeAcknowledgements(
   part: Part,

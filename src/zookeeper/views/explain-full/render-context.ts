@@ -6,13 +6,11 @@ import type { Comparison, Explanation, Fact } from "../../explanation-types/expl
 import type { ComparedVote, ExplainMessages } from "../../locales/en/explain-full.ts";
 import { formatRoundVote, formatRoundZxid, type RoundNotation } from "../common/vote-and-zxid-notation.ts";
 
-/** Selects what the full explanation shows. */
 export interface ExplanationSelection extends FactFilter {
   /** Whether to name the Java class and method behind each sentence. */
   readonly source: boolean;
 }
 
-/** The data and translated messages needed to write the sentences about one scenario step or election. */
 export interface ExplainContext {
   readonly explanation: Explanation;
   readonly selection: ExplanationSelection;
@@ -26,7 +24,7 @@ export function formatVote(vote: Vote, { notation, messages }: Pick<ExplainConte
   return formatRoundVote(vote, notation, messages.noVote);
 }
 
-/** Formats the deciding field of a comparison, such as "zxid 8 > 7". The received vote comes first. */
+/** Formats the comparison that decided between two votes, such as "zxid 8 > 7". The received vote is on the left. */
 export function formatComparison(
   comparison: Comparison | undefined,
   context: Pick<ExplainContext, "notation" | "messages">,
@@ -37,7 +35,7 @@ export function formatComparison(
   return `${context.messages.rule[rule]} ${formatComparedNumbers(comparison, context)}`;
 }
 
-/** Formats the two deciding numbers of a comparison, such as "8 > 7". */
+/** Formats the two numbers that decided between two votes, such as "8 > 7". */
 export function formatComparedNumbers(comparison: Comparison, { notation }: Pick<ExplainContext, "notation">): string {
   const { rule } = comparison;
   if (rule !== "peerEpoch" && rule !== "zxid" && rule !== "sid") return "";
@@ -52,15 +50,15 @@ export function toComparedVote(vote: Vote, comparison: Comparison | undefined, c
 }
 
 /**
- * Returns a field in which the second vote was higher but still lost, because a field with higher priority decided. For
- * example, a higher sid loses to a higher zxid.
+ * Returns the field in which the losing vote, the second one, was higher. Example: (5, 7) loses to (2, 8) because of
+ * its zxid, but has the higher "sid".
  */
 export function findUncomparedField({ rule, zxid, sid }: Comparison): "zxid" | "sid" | undefined {
   if (rule === "peerEpoch" && zxid[1] > zxid[0]) return "zxid";
   return (rule === "peerEpoch" || rule === "zxid") && sid[1] > sid[0] ? "sid" : undefined;
 }
 
-/** Returns the entries of an explanation that have this `kind`, such as "vote-changed", with their type narrowed. */
+/** Filters an explanation's events by `kind`, such as "vote-changed", and narrows their type. */
 export function factsOfKind<Kind extends Fact["kind"]>(
   facts: readonly Fact[],
   kind: Kind,

@@ -17,16 +17,16 @@ import type { ComparedVote } from "../../locales/en/explain-full.ts";
 import { formatJavaReferences } from "./java-references.ts";
 import { type ExplainContext, factsOfKind, findUncomparedField, formatVote, toComparedVote } from "./render-context.ts";
 
-/** Checks whether no leader was elected in this section of the explanation, and servers only joined an existing one. */
+/** Checks whether servers only joined an existing leader in this scenario step or election. */
 export function isJoinOnlyRound({ facts }: Part): boolean {
   return factsOfKind(facts, "joined").length > 0 && factsOfKind(facts, "decided").length === 0;
 }
 
 /**
- * Renders what each server did in a voting round. Servers that did the same thing share a sentence.
+ * Renders one heading, and below it what each server did in these voting rounds.
  *
- * @param rounds the round numbers; there are several if a joining server's rounds are shown under one heading
- * @param facts the explanation's entries that belong to these rounds
+ * @param rounds usually one round number; several if servers only join an existing leader
+ * @param facts the events of these rounds
  */
 export function renderRounds(
   rounds: readonly number[],
@@ -48,8 +48,8 @@ export function renderRounds(
 }
 
 /**
- * Builds the heading of a voting round. A round in which servers only count votes, or only get replies about an
- * existing leader, has a descriptive heading instead of a number.
+ * Builds the heading of a voting round: normally its number. If servers only count votes or only learn of an existing
+ * leader, the heading says that instead.
  */
 function heading(round: number, facts: readonly Fact[], part: Part, { messages, words }: ExplainContext): Block {
   const isOwn = facts.every((fact) => fact.kind === "initial-vote" && isForItself(fact));
@@ -69,8 +69,8 @@ function heading(round: number, facts: readonly Fact[], part: Part, { messages, 
 }
 
 /**
- * Checks whether a server's initial vote is for itself, or is an observer's empty vote. In incomplete logs, the first
- * known vote can be for another server.
+ * Checks whether a first vote is for the server itself, or is empty (an observer's). Incomplete logs can show a first
+ * vote for another server.
  */
 function isForItself({ sid, vote }: InitialVoteFact): boolean {
   return vote.leader === null || vote.leader === sid;
@@ -78,7 +78,7 @@ function isForItself({ sid, vote }: InitialVoteFact): boolean {
 
 const castKinds: readonly Fact["kind"][] = ["initial-vote", "vote-changed", "election-joined"];
 
-/** The kinds of explanation entry that describe a vote received from another server. */
+/** The kinds of event in which a server receives another server's vote. */
 const voteKinds: readonly Fact["kind"][] = ["vote-changed", "vote-lost", "election-joined", "agreed", "older-election"];
 
 interface Entry {
@@ -100,16 +100,13 @@ function ownVotes(facts: readonly Fact[], context: ExplainContext): Entry[] {
   ];
 }
 
-/**
- * Describes what each server did in a voting round, except for initial votes. Servers that did the same thing share one
- * sentence.
- */
+/** Describes how each server reacted to the votes of a round. Servers that did the same thing share a sentence. */
 function rows(facts: readonly Fact[], context: ExplainContext): Entry[] {
   const told = facts.filter(({ kind }) => kind !== "initial-vote");
   const bySid = groupBy(told, (fact) => ("sid" in fact ? String(fact.sid) : ""));
   const sentences = bySid.map((own) => {
     const sid = sidsOf(own.flatMap((fact) => ("sid" in fact ? [fact] : [])))[0] ?? 0;
-    // Render with the placeholder sid -1, so that sentences that differ only in the server get the same key.
+    // Write the sentence with a dummy sid, -1. Servers that did the same thing then get the same key.
     return { sid, own, key: rowText([-1], own, context) };
   });
   return groupBy(
@@ -121,17 +118,14 @@ function rows(facts: readonly Fact[], context: ExplainContext): Entry[] {
   });
 }
 
-/**
- * Checks whether a sentence can be reused for a group of servers. The placeholder sid -1 must appear in it exactly
- * once.
- */
+/** Checks whether several servers can share a sentence. It must mention its server (dummy sid -1) exactly once. */
 function isShared(key: string): boolean {
   return key.split("-1").length === 2;
 }
 
 /** Describes what these servers did in a round, in order. Returns "" if there is nothing to report. */
 function rowText(sids: readonly number[], facts: readonly Fact[], context: ExplainContext): string {
-  // Split the server's actions wherever it switched to a newer election, so that they are described in the right order.
+  // Split the server's actions into one group per election, so that the text keeps them in order.
   const moves = facts.flatMap((fact, at) => (fact.kind === "election-joined" ? [at] : []));
   const bounds = [0, ...moves, facts.length];
   const stretches = bounds.slice(1).map((end, at) => facts.slice(bounds[at], end));
@@ -149,7 +143,7 @@ function stretchTexts(sids: readonly number[], facts: readonly Fact[], context: 
       words.waitBroken(sids, formatVote(vote, context), formatVote(better, context), waited),
     ),
   ];
-  // Mention matching votes and quorums only with `--server` or `--round`. Otherwise the decision already shows them.
+  // Agreeing votes and reached quorums are details, shown only with `--server` or `--round`.
   if (selection.server === undefined && selection.round === undefined) return texts;
   const agreed = groupBy(factsOfKind(facts, "agreed"), ({ vote }) => formatVote(vote, context)).map((group) =>
     words.agrees(sids, sendersOf(group), formatVote(group[0].vote, context)),
@@ -175,7 +169,7 @@ function joinedElections(sids: readonly number[], facts: readonly Fact[], contex
   });
 }
 
-/** Describes the votes that servers changed to or kept, and the received votes that lost. */
+/** Describes whether servers changed or kept their votes, and which received votes they rejected. */
 function changes(sids: readonly number[], facts: readonly Fact[], context: ExplainContext): string[] {
   const { words } = context;
   const changed = factsOfKind(facts, "vote-changed");
@@ -187,7 +181,7 @@ function changes(sids: readonly number[], facts: readonly Fact[], context: Expla
     formatLostVote(fact, held, context),
   );
   if (changed.length > 0) {
-    // Skip a change that leaves the vote as it was, which happens when a server restarts the election.
+    // Skip a "change" to the same vote, which happens when a server restarts the election.
     const others = changed.filter(
       ({ vote, was }, at) => !sameVote(vote, at === 0 ? was : (changed[at - 1]?.vote ?? null)),
     );
@@ -202,10 +196,7 @@ function changes(sids: readonly number[], facts: readonly Fact[], context: Expla
   return first.against ? [words.keeps(sids, formatVote(first.against, context), lost)] : [words.alsoLost(lost)];
 }
 
-/**
- * Formats a received vote that lost a comparison. The vote that beat it is named too, if the server later replaced that
- * vote.
- */
+/** Formats a vote that a server rejected. Also names the vote that beat it, unless that is the server's final vote. */
 function formatLostVote(
   { vote, against, comparison }: VoteLostFact,
   held: Vote | undefined,
@@ -217,15 +208,15 @@ function formatLostVote(
 }
 
 /**
- * Returns a field in which the server's own vote was higher than the vote that it adopted, such as a higher sid that
- * lost to a higher zxid.
+ * Returns the field in which a server's own vote was higher than the vote that it adopted. Example: "sid", if S5 gives
+ * up (5, 7) for (2, 8).
  */
 function findIgnoredAdvantage(changed: readonly VoteChangedFact[]): "zxid" | "sid" | undefined {
   const [first] = changed;
   return first?.comparison && first.was?.leader === first.sid ? findUncomparedField(first.comparison) : undefined;
 }
 
-/** Removes duplicates among the votes that lost by the same rule. */
+/** Removes duplicates: the same vote, rejected for the same reason. */
 function distinct(lost: readonly VoteLostFact[]): VoteLostFact[] {
   const key = ({ vote, comparison }: VoteLostFact) =>
     `${vote.leader} ${vote.zxid} ${vote.peerEpoch} ${comparison?.rule}`;
@@ -247,8 +238,8 @@ function ignored(sids: readonly number[], facts: readonly Fact[], { words }: Exp
 function reports(sids: readonly number[], facts: readonly Fact[], { words, explanation }: ExplainContext): string[] {
   const reported = factsOfKind(facts, "reported");
   if (reported.length === 0) return [];
-  // For a large ensemble, only the last report of an existing leader is stored. Omit this incomplete list if the server
-  // joined.
+  // For a large ensemble, only the last "I already have a leader" reply is stored. If the server then joined that
+  // leader, omit the incomplete list of replies.
   const isCondensed = explanation.unknown.some(({ kind }) => kind === "condensed");
   if (isCondensed && reported.some(({ joined }) => joined)) return [];
   const states = groupBy(reported, ({ state, leader }) => `${state} ${leader}`).map((group) => {

@@ -52,8 +52,8 @@ export function renderPart(part: Part, before: readonly Part[], shared: Omit<Exp
 }
 
 /**
- * Groups the voting rounds by heading. Each round normally has its own heading. If servers only join an existing
- * leader, all rounds after the initial votes share one.
+ * Groups voting rounds under headings, normally one round per heading. If servers only join an existing leader, all
+ * rounds after the first votes share a heading.
  */
 function groupRounds(rounds: readonly number[], part: Part): number[][] {
   if (!isJoinOnlyRound(part)) return rounds.map((round) => [round]);
@@ -79,19 +79,13 @@ function entries(items: readonly ExplanationEntry[], part: Part, { selection, ex
     });
 }
 
-/**
- * Returns the previous election's legend, which explains how votes are written. The caller uses it to avoid printing
- * the same legend again.
- */
+/** Returns the previous election's legend ("Votes are (sid, zxid)…"), so that it is not printed twice. */
 function legendOf(before: readonly Part[], messages: ExplainContext["messages"]): string | undefined {
   const last = before.findLast(({ facts }) => votesOf(facts).length > 0);
   return last && describeNotation(chooseVoteNotation(votesOf(last.facts)), messages);
 }
 
-/**
- * Returns the votes that determine whether one section of the explanation must print epochs. Omits votes from older
- * elections, and from servers that have already chosen a leader.
- */
+/** Returns the votes that servers compared, to decide whether epochs must be printed. */
 function votesOf(facts: readonly Fact[]) {
   return facts.flatMap((fact) => {
     if (fact.kind === "older-election" || !("vote" in fact)) return [];
@@ -101,10 +95,7 @@ function votesOf(facts: readonly Fact[]) {
   });
 }
 
-/**
- * Renders the result of a scenario step or election: timeouts, decisions, joins, the Zab phases, and servers that
- * remain without a leader.
- */
+/** Renders how a scenario step or election ends, such as who decided what, and how learners were synchronized. */
 function outcomeEntries(part: Part, facts: readonly Fact[], before: readonly Part[], context: ExplainContext): Block[] {
   const { words } = context;
   const decided = factsOfKind(facts, "decided");
@@ -134,7 +125,9 @@ function waits(facts: readonly Fact[], { words }: ExplainContext): ExplanationEn
   });
 }
 
-/** Describes the tallies, the wait, the resulting roles and the new epoch, in one entry per election. */
+/**
+ * Describes the end of each election in one paragraph: the votes counted, the wait, the new roles and the new epoch.
+ */
 function decisionTexts(decided: readonly DecidedFact[], part: Part, context: ExplainContext): ExplanationEntry[] {
   const { words } = context;
   const elections = groupBy(decided, ({ electionEpoch }) => String(electionEpoch));
@@ -149,7 +142,7 @@ function decisionSentences(decided: readonly DecidedFact[], part: Part, context:
   const { words, messages, explanation } = context;
   const waited = groupBy(
     decided.filter((fact) => fact.waited !== undefined),
-    // Group servers by how long they waited only in a simulation. Waits in real logs always differ slightly.
+    // Servers share a sentence if they waited equally long. For real logs, ignore the duration: it always varies.
     (fact) => (part.at === undefined ? String(fact.waited) : ""),
   );
   const there = decided.filter(({ leaderState }) => leaderState === "LEADING");
@@ -173,9 +166,7 @@ function decisionSentences(decided: readonly DecidedFact[], part: Part, context:
   ];
 }
 
-/**
- * Checks whether an established epoch results from these decisions, and not from a later election of the same leader.
- */
+/** Checks whether a leader's new epoch came from the election in `decided`, and not from another one that it won. */
 function resultsFromDecisions({ sid, events }: EstablishedFact, decided: readonly DecidedFact[], part: Part): boolean {
   const last = events.at(-1) ?? 0;
   const before = factsOfKind(part.facts, "decided").filter(
@@ -184,13 +175,10 @@ function resultsFromDecisions({ sid, events }: EstablishedFact, decided: readonl
   return before.length === 0 || before.at(-1)?.electionEpoch === decided[0]?.electionEpoch;
 }
 
-/**
- * The maximum number of distinct supporter lists that are printed for one vote. Above this, a single summary is
- * printed.
- */
+/** The output lists at most this many different quorums that servers counted for one vote. More are summarized. */
 const maxListedSupporterSets = 4;
 
-/** Describes which servers reached a quorum for which vote. Servers that saw the same supporters share a sentence. */
+/** Describes who counted a quorum for which vote. Servers that counted the same supporters share a sentence. */
 function countedTexts(decided: readonly DecidedFact[], context: ExplainContext): string[] {
   const { words, explanation } = context;
   const observers = explanation.servers.filter(({ role }) => role === "observer").map(({ sid }) => sid);
@@ -200,7 +188,7 @@ function countedTexts(decided: readonly DecidedFact[], context: ExplainContext):
     const vote = formatVote(facts[0].vote, context);
     const voters = sidsOf(facts).filter((sid) => !observers.includes(sid));
     const voted = supportOf({ servers: explanation.servers }, voters);
-    // A server stops counting once it has a quorum. Check whether the vote had more supporters than any server counted.
+    // Servers stop counting at a quorum. Check whether the winner had more votes than any one server counted.
     const isMore = voted.unit === "votes" && facts.every(({ support }) => support.have < voted.have);
     if (isMore && groups.length <= maxListedSupporterSets && voters.length === facts.length) {
       const counts = groups.map((group) => ({ sids: sidsOf(group), supporters: group[0].supporters }));
@@ -236,7 +224,7 @@ function joins(joined: readonly JoinedFact[], context: ExplainContext): Explanat
   });
 }
 
-/** Describes the servers that, according to the logs, crashed after the first decision. */
+/** Describes the crashes that real logs show after a server has chosen a leader. */
 function crashesAfter(part: Part, facts: readonly Fact[], { words }: ExplainContext): ExplanationEntry[] {
   const gone = findCrashesAfterDecision(part).filter((fact) => facts.includes(fact));
   if (gone.length === 0) return [];

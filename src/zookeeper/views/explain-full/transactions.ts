@@ -45,7 +45,7 @@ function electors({ sid, sids, voters, both }: Extract<Fact, { kind: "kept" | "l
   return { leader: sid, sids, voters, both };
 }
 
-/** Describes the servers that vote with the zxid of a snapshot, which is not a transaction. */
+/** Describes the servers that vote with a zxid such as 2:0, which came with a snapshot and is not a transaction. */
 export function describeSnapshotVotes(facts: readonly Fact[], { words, notation }: ExplainContext): ExplanationEntry[] {
   return groupBy(factsOfKind(facts, "snapshot-vote"), ({ leader, zxid }) => `${leader} ${zxid}`).map(
     (group): ExplanationEntry => {
@@ -56,10 +56,7 @@ export function describeSnapshotVotes(facts: readonly Fact[], { words, notation 
   );
 }
 
-/**
- * Describes the final outcome of the transactions, for display below the answer. It also notes if the winner's zxid
- * came from a snapshot.
- */
+/** Summarizes which transactions survived and which were lost, for the top of the explanation. */
 export function describeTransactionFates(
   { answer, parts, servers, transactions }: Explanation,
   { zab, paragraph }: ExplainMessages,
@@ -76,7 +73,7 @@ export function describeTransactionFates(
   if (answer.kind !== "elected") return paragraph(texts);
   const facts = parts.flatMap((part) => factsOfKind(part.facts, "snapshot-vote"));
   const { vote, field } = answer;
-  // Mention the snapshot only if the winner's zxid was higher than another candidate's, and so affected the result.
+  // Mention where the winner's zxid came from only if that zxid beat another candidate's.
   if (field.highestZxid.length === field.highestEpoch.length) return paragraph(texts);
   const ofSnapshot = facts.filter(({ sid, zxid }) => zxid === vote.zxid && field.highestZxid.includes(sid));
   if (ofSnapshot.length > 0)

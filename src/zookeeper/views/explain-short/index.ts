@@ -29,8 +29,7 @@ export interface ShortExplanationOptions {
 }
 
 /**
- * The number of items kept when the "What happened" list is too long: the first items, major items from the middle, and
- * the last items.
+ * How many items a shortened "What happened" list keeps: from the start, important ones in between, and from the end.
  */
 const keptItems = { first: 8, major: 12, last: 20 };
 
@@ -108,7 +107,7 @@ function shortenList(items: readonly StepItem[], { words, view }: SentenceContex
   return [...items.slice(0, first), note, ...kept, ...items.slice(-last)];
 }
 
-/** Returns sentences that name the servers whose state is unknown at first, because the logs show them only later. */
+/** Describes the servers whose state is unknown at first, because the logs show them only later. */
 function renderUnknownStretches({ unknownStretches, view }: Timeline, words: ShortExplanationMessages): string[] {
   const first = view.trace.events[0];
   const late = unknownStretches.flatMap(({ sid, reason, to }) => {

@@ -1,4 +1,4 @@
-/** One item of the short explanation's "What happened" list, labelled with its scenario step or its time. */
+/** Renders the "What happened" list of the short explanation. */
 
 import type { StepAction } from "../../../trace/format/events.ts";
 import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
@@ -11,22 +11,19 @@ import { formatFieldComparison, type SentenceContext } from "./render-context.ts
 export interface StepItem {
   readonly label: string;
   readonly text: string;
-  /** True if this list item reports a scenario step or a leader, and so is kept when a long list is shortened. */
+  /** True for an important item, such as a scenario step or a new leader. A shortened list prefers such items. */
   readonly isMajor: boolean;
 }
 
 type Statement<Kind> = Extract<StepStatement, { kind: Kind }>;
 
-/** First votes are listed for at most this many servers. */
+/** If more servers than this start voting, their first votes are not listed one by one. */
 const maxListedVotes = 5;
 
 /** If the first election takes at least this many ms, the explanation says how long clients had no service. */
 const slowStartMs = 1000;
 
-/**
- * In real logs, an event gets a relative label such as "+20 ms" if the last full timestamp is at most this many ms
- * earlier.
- */
+/** For this many ms after a printed log timestamp, events get a relative label such as "+20 ms". */
 const maxRelativeMs = 5000;
 
 const majorKinds: ReadonlySet<string> = new Set(["step", "elected", "two-leaders", "takes-over", "serves"]);
@@ -48,10 +45,7 @@ export function renderStepItems(statements: readonly StepStatement[], context: S
   return items.map(({ sentences, ...item }) => ({ ...item, text: context.words.sentences(sentences) }));
 }
 
-/**
- * Returns whether a sentence is appended to the previous item of the "What happened" list, instead of starting a new
- * item.
- */
+/** Checks whether a sentence continues the previous item of the "What happened" list, instead of starting a new one. */
 function continues(statement: StepStatement, before: StepStatement): boolean {
   if (statement.step !== before.step) return false;
   switch (statement.kind) {
@@ -71,10 +65,7 @@ function continues(statement: StepStatement, before: StepStatement): boolean {
   }
 }
 
-/**
- * Checks whether the previous list item is the scenario step that started these servers. Their change to LOOKING then
- * needs no separate sentence.
- */
+/** Checks whether the previous sentence says that these servers start. "They become LOOKING" is then redundant. */
 function isStartedByStep({ sids, from, t }: Statement<"looking">, before: StepStatement | undefined): boolean {
   if (before?.kind !== "step" || from !== "DOWN" || t !== before.t) return false;
   const started = parseSidList(before.action["start"] ?? before.action["restart"]);
@@ -82,9 +73,8 @@ function isStartedByStep({ sids, from, t }: Statement<"looking">, before: StepSt
 }
 
 /**
- * Returns a function that labels each item of the "What happened" list, called in list order. A scenario step gets its
- * number. In real logs, an event after a long gap gets the time of day. Other items get a relative time such as "+20
- * ms".
+ * Returns a function that gives each "What happened" item its label: a step number, a time of day, or an offset such as
+ * "+20 ms". Call it in list order.
  */
 function createLabeller({ words, view: { steps } }: SentenceContext): (statement: StepStatement) => string {
   let logStart: number | undefined;
@@ -103,7 +93,7 @@ function createLabeller({ words, view: { steps } }: SentenceContext): (statement
 
 class StepRenderer {
   readonly #context: SentenceContext;
-  /** The election rules that the text has already explained, so that each is explained only once. */
+  /** The election rules that have been explained so far. Each is explained only once. */
   readonly #explained = new Set<string>();
 
   constructor(context: SentenceContext) {

@@ -4,7 +4,6 @@ import type { ZooKeeperView } from "../../../trace/view/typed-zookeeper-trace.ts
 import type { ShortExplanationMessages } from "../../locales/en/explain-short.ts";
 import { type BoardNotation, formatBoardZxid } from "../common/vote-and-zxid-notation.ts";
 
-/** The translated messages, zxid format and trace needed to write the sentences of the short explanation. */
 export interface SentenceContext {
   readonly words: ShortExplanationMessages;
   readonly board: BoardMessages;
@@ -13,8 +12,8 @@ export interface SentenceContext {
 }
 
 /**
- * Formats a comparison of one vote field, such as `7 < 8`. Each side can be several votes. Returns undefined if the
- * votes on one side have different values.
+ * Compares one field of two groups of votes, as a text such as `7 < 8`. Returns undefined if the votes within a group
+ * differ in that field.
  */
 export function formatFieldComparison(
   field: "peerEpoch" | "zxid" | "sid",

@@ -26,8 +26,8 @@ const columns = [
 type Record = Partial<globalThis.Record<string, string | number | boolean | null | undefined>>;
 
 /**
- * Converts a trace's voting rounds to CSV (RFC 4180), with one line per vote cast, vote received, vote count and
- * decision. If the selection includes phases, each discovery, synchronization and broadcast event also gets a line.
+ * Converts a trace's voting rounds to CSV (RFC 4180), with one line per event. With `--phases`, the discovery,
+ * synchronization and broadcast events are included.
  */
 export function roundLogToCsv(story: RoundLog, selection: RoundSelection): string {
   const { rounds, servers, phases } = selection;
@@ -53,7 +53,7 @@ export function roundLogToCsv(story: RoundLog, selection: RoundSelection): strin
 /**
  * Returns the CSV records for what one server did in one round.
  *
- * @param told the `tally` events already written, so that an unchanged tally is not written again
+ * @param told the vote counts (`tally` events) that are already in the CSV, so that none is repeated
  */
 function rowRecords(round: number, { sid, cast, heard, tally }: Row, told: Set<TallyEvent>): Record[] {
   const records: Record[] = heard.map(({ event }) => {

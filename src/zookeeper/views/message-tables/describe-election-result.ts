@@ -44,10 +44,7 @@ function waitTexts({ waits }: Section, messages: TableMessages): string[] {
   return [messages.triedAgain(sidsOf(waits), least, most)];
 }
 
-/**
- * Describes which servers became LEADING, FOLLOWING or OBSERVING after an election. Also reports servers that chose a
- * leader which never took over.
- */
+/** Describes each server's new role after an election, and any server whose chosen leader never took over. */
 function electedTexts(
   elected: readonly DecideEvent[],
   section: Section,
@@ -90,8 +87,8 @@ function writtenTexts({ step, batches, written, commits }: Section, context: Sec
   const texts = [
     ...commits.map((commit) => {
       const zxid = formatRoundZxid(commit.zxid, batchNotation(batches));
-      // List every server that has logged the write by the end of the step. The commit event lists only the earlier
-      // acknowledgements.
+      // List every server that logged the write during this scenario step. The `commit` event lacks those that
+      // acknowledged it after the commit.
       const on = batches.findLast(({ committed }) => committed === commit)?.servers ?? commit.servers;
       return messages.commit(commit.count, commit.sid, zxid, votersAmong(cluster, on));
     }),
@@ -108,7 +105,7 @@ function writtenTexts({ step, batches, written, commits }: Section, context: Sec
   return texts;
 }
 
-/** Describes the leader, its number of votes, and the time since the first server became LOOKING. */
+/** Describes who won, with how many votes, and how long the election took. */
 function leadsText(decision: DecideEvent, section: Section, { cluster, messages }: SectionContext): string {
   const { leader, supporters, electionEpoch, t } = decision;
   const election = electionEpochsOf(section).length > 1 ? electionEpoch : undefined;
@@ -123,10 +120,7 @@ function leadsText(decision: DecideEvent, section: Section, { cluster, messages 
   return epoch === undefined ? leads : messages.sentences([leads, messages.established(epoch)]);
 }
 
-/**
- * Returns the servers that voted for an elected leader: the supporters that the leader counted, and the servers that
- * decided to follow it.
- */
+/** Returns the servers that voted for an elected leader, including followers whose votes it did not count. */
 function votersFor({ leader, electionEpoch, supporters }: DecideEvent, { decisions }: Section): number[] {
   const same = decisions.filter(
     (other) => other.via === "quorum" && other.leader === leader && other.electionEpoch === electionEpoch,
@@ -138,7 +132,7 @@ function lookingSince(section: Section): number {
   return section.looking[0]?.t ?? section.start;
 }
 
-/** Describes why servers are still LOOKING, with the support that each of their votes reached. */
+/** Describes why servers are still LOOKING, and how many supporters each of their votes has. */
 function undecidedTexts(section: Section, header: Header, context: SectionContext): string[] {
   const { messages } = context;
   const away = section.proposals.filter(({ sid }) => findRejectingLeader(sid, section) !== undefined);

@@ -94,7 +94,7 @@ export function renderMessageTables(
   if (sections.length > 1) {
     const last = sections.at(-1);
     const states = groupByState(last?.states ?? new Map());
-    // For real logs, fall back to a LEADING server as the final leader. The logs may not show that a quorum follows it.
+    // Real logs may not show the leader's quorum, so accept any server that is LEADING at the end.
     const leads = header.source === "log" ? states.find(({ state }) => state === "LEADING")?.sids : undefined;
     blocks.push({ kind: "heading", text: messages.end(result.leader ?? leads?.at(-1) ?? null, states) });
   }
@@ -133,11 +133,11 @@ function hasMarks({ rounds }: Section): boolean {
 }
 
 /**
- * Builds the status line above an election's vote tables, such as "Election epoch 2 · LOOKING: S1, S2 and S4 (leader
+ * Builds the status line above an election's vote tables. Example: "Election epoch 2 · LOOKING: S1, S2 and S4 (leader
  * lost) · down: S3 and S5 · quorum: 3 of 5".
  *
  * @param unstarted the servers that have not run yet
- * @param isNamed whether the synonyms of "election epoch" have already been printed
+ * @param isNamed true if the other names for "election epoch", such as logicalclock, were already printed
  */
 function lookingText(
   section: Section,
@@ -153,10 +153,11 @@ function lookingText(
     also = "";
     return text;
   };
-  // A single election epoch is printed first. If there are several, each is printed after its group of servers.
+  // If all servers have the same election epoch, it starts the line. Otherwise each group of servers shows its own.
   const own = (epoch: number) => (epochs.length > 1 ? [named(epoch)] : []);
   const parts = epochs.length > 1 ? [] : epochs.map(named);
-  // Group servers by the time they became LOOKING only in a simulation. Log lines rarely have equal timestamps.
+  // Servers are listed together if they became LOOKING at the same time. For real logs, ignore the time: it always
+  // varies.
   const time = (t: number) => (section.at === undefined ? t : "");
   const said = ({ reason, detail = "" }: StateEvent) => (reason === "left" ? sanitize(detail) : "");
   const groups = groupBy(
@@ -191,14 +192,14 @@ function isSelected(round: number, { rounds }: RoundSelection): boolean {
   return !rounds || (round >= rounds.from && round <= rounds.to);
 }
 
-/** Checks whether no leader was elected in this scenario step or election, and servers only joined an existing one. */
+/** Checks whether servers only joined an existing leader in this scenario step or election. */
 function joinsOnly({ decisions }: Section): boolean {
   return decisions.length > 0 && decisions.every(({ via }) => via === "joined");
 }
 
 /**
- * Merges the rounds after the initial votes into one table. Used if servers only join an existing leader, because the
- * replies that they receive belong to no voting round.
+ * Merges all rounds after the first votes into one. This is for servers that join an existing leader: they only collect
+ * replies, so rounds mean nothing.
  */
 function mergeReplyRounds([first, ...rest]: readonly Round[]): Round[] {
   if (!first) return [];
@@ -213,8 +214,8 @@ function hasReceivedVotes({ heard, heardCount }: Row): boolean {
 }
 
 /**
- * Returns a function that detects stale votes. A vote is stale if its sender has already found a leader. Such votes
- * arrive late because a connection keeps its last unsent message.
+ * Returns a function that checks whether a received vote is stale: its sender has already found a leader. This happens
+ * because a connection keeps its last unsent message and delivers it later.
  *
  * @param before each server's state before this scenario step or election
  */
@@ -241,8 +242,7 @@ function roundBlocks(round: Round, section: Section, selection: RoundSelection, 
   const answers = joinsOnly(section) && !first;
   const isLast = round.round === section.rounds.at(-1)?.round;
   const text = answers ? messages.answers : round.casts || !isLast ? messages.round(round.round) : messages.counting;
-  // Check that every server votes for itself. If a server's log is missing, its first known vote can be for another
-  // server.
+  // Check that every server votes for itself. If its log is missing, its first known vote can be for another server.
   const own = first && round.rows.every(({ sid, holds }) => holds?.leader == null || holds.leader === sid);
   const isOld = shown.rows.some(({ heard }) => heard.some(({ event }) => context.isOld(event)));
   const note = answers

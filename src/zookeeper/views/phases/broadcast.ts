@@ -12,9 +12,7 @@ import { formatZxidRange, mergeRanges } from "./format-zxids.ts";
 import { buildMemberTable, textCell } from "./per-server-table.ts";
 import type { ZabContext } from "./render-context.ts";
 
-/**
- * Renders the table of when each server started serving. It is shown only for logs; simulations use a sentence instead.
- */
+/** For real logs, renders a table of when each server started serving. A simulation gets a sentence instead. */
 export function renderServingTable({ leader, members }: LeaderAttempt, context: ZabContext): Block[] {
   const { zab, notation, servers, simulated } = context;
   const serving = members.filter(({ broadcast }) => broadcast);
@@ -37,10 +35,7 @@ export function renderServingTable({ leader, members }: LeaderAttempt, context: 
   ];
 }
 
-/**
- * Renders the table of a scenario step's writes: which servers have logged them by its end, and whether they are
- * committed.
- */
+/** Renders a table of one scenario step's writes: who has logged them, and whether they are committed. */
 export function renderWritesTable(section: Section, context: ZabContext): Block[] {
   const written = mergeSimilarBatches(
     section.batches.filter((batch) => isWrittenIn(section, batch)),
@@ -98,10 +93,7 @@ function loggedCell(batch: Batch, { cluster, messages, zab, signs }: ZabContext)
   }
 }
 
-/**
- * Checks whether these transactions were written during this scenario step, meaning proposed, logged, or committed by a
- * quorum. Other changes, such as being discarded, do not count.
- */
+/** Checks whether these transactions were proposed, logged or committed during this scenario step. */
 function isWrittenIn({ written, commits }: Section, { range: [first, last], proposed, committed }: Batch): boolean {
   if (committed?.type === "commit" && commits.includes(committed)) return true;
   return written.some((event) => {
@@ -115,7 +107,9 @@ function leaderOf({ proposed, committed }: Batch): number | undefined {
   return proposed?.sid ?? committed?.sid;
 }
 
-/** Merges adjacent zxid ranges that have the same leader, outcome and voters, so that they share a table row. */
+/**
+ * Merges consecutive transactions into one table row if they have the same leader, outcome and acknowledging voters.
+ */
 function mergeSimilarBatches(batches: readonly Batch[], { cluster }: ZabContext): Batch[] {
   const keyOf = (batch: Batch) => `${leaderOf(batch)} ${batchOutcomeOf(batch)} ${votersAmong(cluster, batch.servers)}`;
   const found: Batch[] = [];

@@ -12,7 +12,7 @@ import { hexZxid } from "../../../zxid.ts";
 import type { Section } from "../../rounds/round-log-types.ts";
 import { toValidRanges } from "../../rounds/zxid-set.ts";
 
-/** The CSV columns that Zab events need in addition to the election columns. */
+/** The extra CSV columns for discovery, synchronization and broadcast events. */
 export const zabColumns = ["epoch", "was", "mode", "why", "had", "drops", "gets", "count"] as const;
 
 type Record = Readonly<globalThis.Record<string, string | number | undefined>>;

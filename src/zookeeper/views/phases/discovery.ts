@@ -28,8 +28,7 @@ function captionOf({ leader, members }: LeaderAttempt, context: ZabContext): str
     return zab.newEpoch(
       epoch,
       heard.map(({ sid }) => sid),
-      // Do not print a previous epoch of 0 if the scenario starts with a leader. No leader serves in epoch 0, so the 0
-      // is only a default value.
+      // If the scenario starts with a leader, epoch 0 is only a default value: no leader serves in it. Do not print it.
       highest === 0 && cluster.leader != null ? undefined : highest,
     );
   }
@@ -41,7 +40,7 @@ function captionOf({ leader, members }: LeaderAttempt, context: ZabContext): str
   if (!simulated) return zab.under(leader, told[0]);
   if (own) return zab.noEpoch(leader);
   if (told[0] === undefined && section.states.get(leader) !== "LEADING") return zab.notReached(leader);
-  // Check whether the leader starts serving only now, although it was elected in an earlier scenario step.
+  // The leader was elected in an earlier scenario step. Check whether it starts serving only in this one.
   const begins = section.serving.some(({ sid }) => sid === leader);
   return begins ? zab.under(leader, told[0]) : zab.inOffice(leader, told[0]);
 }
@@ -77,10 +76,7 @@ function columnsOf(attempt: LeaderAttempt, context: ZabContext): Column[] {
   ];
 }
 
-/**
- * Builds the table column with the ms since the election began, for each server. It is filled only for traces from
- * logs.
- */
+/** Builds a table column with each server's time since the election began, in ms. It is empty for a simulation. */
 export function elapsedTimeColumn(timeOf: (member: AttemptMember) => number | undefined, context: ZabContext): Column {
   const { zab, simulated, section } = context;
   return {
@@ -93,8 +89,8 @@ export function elapsedTimeColumn(timeOf: (member: AttemptMember) => number | un
 }
 
 /**
- * Builds the cell that shows a server's part in discovery. The server was either counted when the leader chose the new
- * epoch, connected later, or was rejected.
+ * Builds the table cell that says whether the leader counted this server when choosing the new epoch. If not, the
+ * server connected later or was refused.
  */
 function countedCell(
   { sid, accepted, refused }: AttemptMember,

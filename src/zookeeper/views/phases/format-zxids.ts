@@ -6,7 +6,6 @@ import type { SectionContext } from "../rounds/round-tables.ts";
 /** Maximum number of zxid ranges listed in one sentence or table cell. */
 const maxRanges = 3;
 
-/** Counts the transactions in these zxid ranges. */
 export function countTransactions(ranges: readonly ZxidRange[]): number {
   return ranges.reduce((sum, [first, last]) => sum + Number(last - first) + 1, 0);
 }

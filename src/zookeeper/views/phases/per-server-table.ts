@@ -10,14 +10,11 @@ export interface Column {
   readonly cell: (member: AttemptMember) => Cell;
   /** Whether the column's text may wrap. */
   readonly flexible?: true;
-  /**
-   * Lets a narrow terminal merge this column into another one. `into` is the other column's heading, and `head` is the
-   * merged column's heading.
-   */
+  /** On a narrow terminal, merge this column with the column headed `into`, under the new heading `head`. */
   readonly joins?: { readonly into: string; readonly head: string };
 }
 
-/** The maximum length of a row label, in characters. If a label is longer, the label column wraps. */
+/** Row labels wrap if one of them has more characters than this. */
 const maxLabelLength = 12;
 
 /**

@@ -8,16 +8,12 @@ import type { SectionContext } from "../rounds/round-tables.ts";
 /** The data needed to render the discovery, synchronization and broadcast tables of one scenario step or election. */
 export interface ZabContext extends SectionContext {
   readonly section: Section;
-  /**
-   * True for a simulation, in which every server's state is known. False for real logs, which show only part of the
-   * state.
-   */
+  /** True for a simulation. False for real logs, which show only part of each server's state. */
   readonly simulated: boolean;
   /** If set, only the rows of these servers are shown. */
   readonly servers: readonly number[] | undefined;
 }
 
-/** Creates the context for rendering an election's Zab phase tables, based on the context of its vote tables. */
 export function createZabContext(
   section: Section,
   { source }: Header,
@@ -29,10 +25,7 @@ export function createZabContext(
   return { ...context, notation: { ...context.notation, split }, section, simulated, servers };
 }
 
-/**
- * Returns all zxids that an election's Zab phase tables show. Zxids from the broadcast phase are shown only for real
- * logs.
- */
+/** Returns all zxids that appear in an election's discovery, synchronization and broadcast tables. */
 function zxidsOf({ phases, refusals, batches }: Section, simulated: boolean): bigint[] {
   const shown = phases.filter(({ phase }) => !simulated || phase !== "broadcast");
   return [
@@ -45,10 +38,7 @@ function zxidsOf({ phases, refusals, batches }: Section, simulated: boolean): bi
   ];
 }
 
-/**
- * Chooses how the zxids of these transactions are written: as epoch:counter if any has an epoch, or else as plain
- * numbers.
- */
+/** Chooses the zxid format for these transactions: epoch:counter if any has an epoch, or else plain numbers. */
 export function batchNotation(batches: readonly Batch[]): RoundNotation {
   return {
     withEpoch: false,
@@ -58,7 +48,6 @@ export function batchNotation(batches: readonly Batch[]): RoundNotation {
   };
 }
 
-/** Checks whether a zxid has a non-zero epoch in its upper 32 bits. */
 function hasEpoch(zxid: bigint): boolean {
   return epochOf(zxid) > 0;
 }

@@ -7,8 +7,8 @@ import { countTransactions } from "./format-zxids.ts";
 import type { ZabContext } from "./render-context.ts";
 
 /**
- * Describes a learner's sync mode and its reason, such as "DIFF, lacks 2 transactions". The text may wrap at `breakAt`,
- * after the mode. It is empty if the event has neither a mode nor a reason.
+ * Describes how and why a learner is synchronized, such as "DIFF, lacks 2 transactions". The text may wrap at the
+ * offset `breakAt`.
  */
 export function describeSyncReason({ detail }: PhaseEvent, context: ZabContext): { text: string; breakAt?: number } {
   const { zab } = context;
@@ -41,8 +41,8 @@ function whyText(detail: PhaseEvent["detail"], zab: PhaseMessages, { notation }:
     case "other-epoch":
       return zab.otherEpoch(more);
     case "too-far":
-      // A learner that lacks no transactions is not really "too far behind". It got a snapshot because the leader has
-      // no recent transactions in memory.
+      // If the learner lacks nothing, do not call it "too far behind". It got a snapshot only because the leader has no
+      // recent transactions in memory.
       return lacks || zxid === undefined ? zab.tooFar : zab.keepsNone(formatRoundZxid(zxid, notation));
     case "unknown":
       return zab.unknown;

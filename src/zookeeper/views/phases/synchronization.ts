@@ -72,10 +72,7 @@ function columnsOf({ leader }: LeaderAttempt, context: ZabContext): Column[] {
   ];
 }
 
-/**
- * Builds the cell of discarded zxids. For TRUNC, it includes zxids that are removed from the log but stay in the data
- * tree.
- */
+/** Builds the table cell with the zxids that a learner drops, even if a TRUNC leaves them in its data tree. */
 function dropsCell({ synchronization }: AttemptMember, context: ZabContext): Cell {
   const { mode, discarded, inTree } = synchronization?.detail ?? {};
   const kept = mode === "TRUNC" ? formatRangeLines(toValidRanges(inTree), context).map(context.zab.logOnly) : [];
@@ -92,10 +89,7 @@ function rangesCell(lines: readonly string[]): Cell {
   return lines.length === 0 ? textCell("") : lines.map((text) => ({ text }));
 }
 
-/**
- * Describes which servers wrote the new currentEpoch and which serve in it. For logs, the broadcast table shows this
- * instead.
- */
+/** For a simulation, describes which servers wrote the new currentEpoch and which started serving. */
 function endTexts({ leader, members }: LeaderAttempt, { cluster, zab, simulated }: ZabContext): string[] {
   if (!simulated) return [];
   const acknowledged = members.filter((member) => member.acknowledged);

@@ -9,8 +9,8 @@ import { countTransactions, formatZxidRanges, mergeRanges } from "./format-zxids
 import type { ZabContext } from "./render-context.ts";
 
 /**
- * Describes what happens to pending writes when a new leader starts serving. Writes in the leader's log are committed,
- * and the other writes are lost.
+ * Describes what happens to uncommitted writes when a new leader starts serving. The leader commits those in its log,
+ * and the rest are lost.
  */
 export function describeSettledWrites({ batches, serving }: Section, context: ZabContext): string[] {
   const { zab } = context;
@@ -40,16 +40,16 @@ export function describeSettledWrites({ batches, serving }: Section, context: Za
   ];
 
   /**
-   * Checks whether these transactions are known to have been uncommitted. Writes from before the start of real logs may
-   * have been committed long ago.
+   * Checks whether these writes are known to have been uncommitted. A write that is older than the logs may have been
+   * committed long ago.
    */
   function wasOpen({ proposed }: Batch): boolean {
     return context.simulated || proposed !== undefined;
   }
 
   /**
-   * Checks whether the commit status of these transactions is known. For writes that predate the trace, it is known
-   * only if the header has a leader or a committed zxid.
+   * Checks whether the commit status of these writes is known. For writes older than the trace, that requires a leader
+   * or a committed zxid in the trace header.
    */
   function isKnown({ proposed }: Batch): boolean {
     const { leader, committed } = context.cluster;

@@ -38,20 +38,17 @@ export function observersOf({ cluster }: Header): ReadonlySet<number> {
   return new Set(cluster.servers.flatMap(({ sid, role }) => (role === "observer" ? [sid] : [])));
 }
 
-/** Returns the minimum and the maximum of the numbers. */
 export function spanOf(numbers: readonly number[]): Span {
   return [minOf(numbers), maxOf(numbers)];
 }
 
-/**
- * Returns the electionEpochs of the servers that were LOOKING during a scenario step or election, in ascending order.
- */
+/** Returns the sorted electionEpochs of the LOOKING servers in one scenario step or election. */
 export function electionEpochsOf({ looking, stillLooking }: Section): number[] {
   const still = stillLooking.filter(({ sid }) => !looking.some((event) => event.sid === sid));
   return sortUnique([...looking, ...still].map(({ electionEpoch }) => electionEpoch));
 }
 
-/** Returns the sids that count towards a quorum. Observers log writes too, but do not acknowledge them. */
+/** Removes the observers from `sids`. Observers log writes too, but do not count towards a quorum. */
 export function votersAmong({ servers }: TraceCluster, sids: readonly number[]): number[] {
   const observers = new Set(servers.filter(({ role }) => role === "observer").map(({ sid }) => sid));
   return sids.filter((sid) => !observers.has(sid));

@@ -12,7 +12,6 @@ export interface ReceivedVoteText {
   readonly breakAt?: number;
 }
 
-/** The context needed to describe a received vote. */
 export interface ReceivedVoteContext {
   readonly notation: RoundNotation;
   readonly messages: TableMessages;
@@ -21,9 +20,9 @@ export interface ReceivedVoteContext {
 }
 
 /**
- * Describes a received vote: its sender, its content, and the comparison by which it won or lost.
+ * Describes a received vote: who sent it, and why it won or lost.
  *
- * @param tally the receiver's tally at the end of the round
+ * @param tally the receiver's vote count at the end of the round
  */
 export function describeReceivedVote(
   heard: ReceivedVote,
@@ -45,25 +44,19 @@ export function describeReceivedVote(
   return { text: `${sent} ${isOld(event) ? messages.old(text) : text}`, tone, breakAt: sent.length };
 }
 
-/**
- * Checks whether a received vote agreed with the receiver's vote but was not counted. A server stops counting once it
- * has a quorum.
- */
+/** Checks whether a server ignored an agreeing vote because it already had a quorum. */
 export function isUncounted({ by, from }: ReceiveEvent, tally: TallyEvent | undefined): boolean {
   return by === "equal" && tally?.quorum === true && !tally.supporters.includes(from);
 }
 
-/**
- * Describes a notification from a server that already has a leader. Its epoch is shown only if it differs from the
- * epoch of the election's votes.
- */
+/** Describes a notification from a server that already has a leader. Omits the epoch if all votes have that epoch. */
 function reportText({ event }: ReceivedVote, notation: RoundNotation, messages: TableMessages): ReceivedVoteText {
   const { leader, peerEpoch } = event.vote;
   const otherEpoch = peerEpoch === notation.epoch ? undefined : peerEpoch;
   const reported = (epoch?: number) => `S${event.from} ${messages.reports(event.state, leader, epoch)}`;
   const text = reported(otherEpoch);
   const tone = event.outcome === "joined" ? "won" : event.outcome === "ignored" ? "lost" : "agreed";
-  // Let the text wrap before the epoch. The + 1 skips a one-character separator, which differs between languages.
+  // Let the text wrap before the epoch. The + 1 skips the separator, which is one character in every language.
   return otherEpoch === undefined ? { text, tone } : { text, tone, breakAt: reported().length + 1 };
 }
 
@@ -100,7 +93,7 @@ function describeOutcome(
   }
 }
 
-/** Formats the deciding comparison of two votes, such as "wins, zxid 8 > 7". */
+/** Formats why a vote won or lost, such as "wins, zxid 8 > 7". */
 function describeComparison(
   rule: "peerEpoch" | "zxid" | "sid",
   won: boolean,

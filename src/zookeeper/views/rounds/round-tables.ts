@@ -9,7 +9,6 @@ import type { ReceivedVote, Round, Row } from "../../rounds/round-log-types.ts";
 import { formatRoundVote, type RoundNotation } from "../common/vote-and-zxid-notation.ts";
 import { describeReceivedVote, type ReceivedVoteContext } from "./received-votes.ts";
 
-/** The data and translated messages needed to render the tables of one scenario step or election. */
 export interface SectionContext {
   readonly cluster: TraceCluster;
   readonly notation: RoundNotation;
@@ -19,7 +18,6 @@ export interface SectionContext {
   readonly signs: Symbols;
 }
 
-/** The context needed to render the table of one round. */
 export type RoundContext = SectionContext & ReceivedVoteContext;
 
 /** Builds the table for the first round, in which each server votes for itself and has received nothing yet. */
@@ -36,10 +34,7 @@ export function buildInitialVotesTable(round: Round, context: SectionContext): T
   };
 }
 
-/**
- * Builds the table for a later round: each server's previous vote, the votes that it received, its new vote and its
- * tally.
- */
+/** Builds the table for a round after the first: each server's old vote, received votes, new vote and vote count. */
 export function buildVotesTable(round: Round, context: RoundContext): Table {
   const { columns } = context.messages;
   return {
@@ -99,7 +94,7 @@ function voteOrNothing(vote: Vote | null, { notation, messages }: SectionContext
   return vote ? formatRoundVote(vote, notation, messages.noVote) : "";
 }
 
-/** Checks whether the server votes for a different leader than before the round. */
+/** Checks whether the server switched to another candidate in this round. */
 export function hasChangedVote(row: Row): boolean {
   return row.cast !== undefined && row.held !== null && row.cast.vote.leader !== row.held.leader;
 }
@@ -109,7 +104,7 @@ function holdsCell(row: Row, context: SectionContext): Cell {
   return hasChangedVote(row) ? [{ text: `*${text}`, tone: "changed" }] : line(text && ` ${text}`);
 }
 
-/** Checks whether a server received replies about an existing leader, and has no supporters for its own vote. */
+/** Checks whether a server has counted no votes, but has received replies that name an existing leader. */
 function isAnswered({ tally, heard }: Row): boolean {
   return tally?.supporters.length === 0 && heard.some(({ event }) => event.state !== "LOOKING");
 }
@@ -118,7 +113,7 @@ function tallyCell(tally: TallyEvent | undefined, context: SectionContext): Cell
   return amountCell(tally, tally ? serverCell(tally.supporters) : "", context);
 }
 
-/** Builds a tally cell such as `3 of 5 ✔ quorum: S1,S2,S4`, with a shorter form for narrow tables. */
+/** Builds a table cell with a vote count, such as `3 of 5 ✔ quorum: S1,S2,S4`. */
 function amountCell(tally: TallyEvent | undefined, who: string, { cluster, messages, signs }: SectionContext): Cell {
   if (!tally) return line("");
   const amount = messages.amount(supportOf(cluster, tally.supporters));

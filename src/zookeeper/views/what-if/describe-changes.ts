@@ -4,15 +4,15 @@ import type { ChangeFact, StartOrder } from "../../what-if/result-types.ts";
 import { formatRoundZxid } from "../common/vote-and-zxid-notation.ts";
 
 /**
- * Formats the old and new value of a `--what-if` change. The changed server is named only if it is not `sid`, the
- * subject of the sentence.
+ * Formats the old and new value of a `--what-if` change.
+ *
+ * @param sid the server that the sentence is about; its name is not repeated
  */
 export function describeChange(change: ChangeFact, sid: number | undefined): ChangeText {
   const other = change.field === "start" || change.sid === sid ? undefined : change.sid;
   return { field: change.field, other, value: formatChangedValue(change), was: wasText(change) };
 }
 
-/** Formats the new value that a `--what-if` change sets, such as a zxid or a start order. */
 export function formatChangedValue(change: ChangeFact): string {
   switch (change.field) {
     case "start":

@@ -15,7 +15,7 @@ import { formatComparison } from "../explain-full/render-context.ts";
 import { describeTransactionFates } from "../explain-full/transactions.ts";
 import type { WhyNotMessages } from "./why-server-did-not-win.ts";
 
-/** Renders the outcomes of the original and the changed run side by side, and the point where they first differ. */
+/** Renders `--what-if`: the original and the changed run side by side, and the point where they first differ. */
 export function renderWhatIf(whatIf: WhatIf, words: WhyNotMessages): Block[] {
   const { before, after, text, parting } = whatIf;
   const { outcome, columns } = words.whatIf;
@@ -37,10 +37,7 @@ export function renderWhatIf(whatIf: WhatIf, words: WhyNotMessages): Block[] {
   ];
 }
 
-/**
- * If a `--what-if` change leaves the leader the same, describes what else differs, such as the votes, rounds or
- * duration.
- */
+/** If both `--what-if` runs have the same leader, describes what does differ, such as the votes or the duration. */
 function sameLeaderTexts(before: ExplainedRun, after: ExplainedRun, words: WhyNotMessages): string[] {
   if (finalLeaderOf(before.explanation) !== finalLeaderOf(after.explanation)) return [];
   const { differences } = words.whatIf;
@@ -72,7 +69,7 @@ interface StateChange {
   readonly was: ServerState;
 }
 
-/** Returns the servers whose final state differs between the two runs, grouped by the pair of states. */
+/** Finds the servers that end in a different state after a `--what-if` change, grouped by old and new state. */
 function stateChanges({ result: before }: ExplainedRun, { result: after }: ExplainedRun): StateChange[] {
   const were = new Map(before.servers.map(({ sid, state }) => [sid, state]));
   const changed = after.servers.flatMap(({ sid, state: is }) => {
@@ -95,7 +92,7 @@ function rowOf(name: string, here: string, there: string): Cell[] {
   return [[{ text: name }], [{ text: here }], [{ text: there, ...(here !== there && { tone: "changed" as const }) }]];
 }
 
-/** Returns the table cells for one run, keyed by row label. */
+/** Returns one run's column of the `--what-if` table, as a map from row label to cell text. */
 function columnOf({ explanation, result }: ExplainedRun, words: WhyNotMessages): Map<string, string> {
   const { rows } = words.whatIf;
   const { answer } = explanation;
@@ -125,7 +122,7 @@ function byText({ answer }: Explanation, { tables, whatIf }: WhyNotMessages): st
   }
 }
 
-/** Formats the leader's votes or, if there is no leader, the votes of the candidate with the most support. */
+/** Formats how many votes the leader got, and from whom. Without a leader, uses the candidate with the most votes. */
 function votesText(answer: Explanation["answer"], { tables }: WhyNotMessages): string {
   if (answer.kind === "elected") {
     const { voters, voted } = findWinnerSupporters(answer);
@@ -146,7 +143,7 @@ function msText({ answer, parts }: Explanation): string {
   return part ? String(answer.t - Math.min(...began, answer.t)) : none;
 }
 
-/** Returns one row per server, or one row per state for a large ensemble. */
+/** Returns the table rows with the servers' final states: one per server or, for a large ensemble, one per state. */
 function stateRows({ servers }: ExplainedRun["result"], { tables, whatIf }: WhyNotMessages): [string, string][] {
   if (servers.length <= condenseThreshold) return servers.map(({ sid, state }) => [whatIf.rows.server(sid), state]);
   const states = groupByState(new Map(servers.map(({ sid, state }) => [sid, state])));
@@ -181,10 +178,7 @@ function placeOf(
   return { step, afterMs: part && !part.step ? part.start : undefined, round: round ?? undefined };
 }
 
-/**
- * Describes a server's action at the point where two runs first differ. `other` is the server's action in the other
- * run.
- */
+/** Describes what a server does where two runs first differ. `other` is what it does in the other run. */
 function actionText(
   deed: ServerAction,
   other: ServerAction,

@@ -9,7 +9,6 @@ import { chooseVoteNotation, formatRoundVote } from "../common/vote-and-zxid-not
 import { describeAnswer, describeLoss } from "../explain-full/describe-result.ts";
 import { describeChange, formatChangedValue } from "./describe-changes.ts";
 
-/** The message catalogues that the `--why-not` and `--what-if` views need. */
 export interface WhyNotMessages {
   readonly tables: TableMessages;
   readonly explain: ExplainMessages;
