@@ -166,7 +166,9 @@ test("the explanation of a node that needs no other node uses the singular", asy
     "--protocol elasticsearch --servers 2 --leader 1 --partition 1/2 --set elasticsearch.minimumMasterNodes=1";
   for (const command of ["simulate", "explain"]) {
     const { out } = await program([command, ...flags.split(" ")]);
-    expect(out.replace(/\s+/g, " ")).toContain("S2 sees no other master-eligible node, and one is enough.");
-    expect(out).not.toMatch(/1 must see|\b1 votes/);
+    expect(out.replace(/\s+/g, " ")).toContain(
+      "S2 sees no other master-eligible node, and chooses itself: one node is enough.",
+    );
+    expect(out).not.toMatch(/1 must see|\b1 of the \d+ master-eligible nodes must see|\b1 votes/);
   }
 });

@@ -49,7 +49,7 @@ test("two leaders of one partition have separate records, and a commit by one do
     clusterOf([9, 9, 9], [at({ kind: "partition", groups: [[1], [2, 3]] }), at({ kind: "write", count: 2 })], 1),
   );
   expect(said(trace)[1]?.join(" ")).toContain(
-    "4 records are appended to 1 partition, which has two leaders, each with its own records. All in-sync replicas have fetched 2 of the records",
+    "4 records are appended to 1 partition. This partition has two leaders, and each leader appends its own records. Only 2 of the records are committed.",
   );
 });
 
@@ -87,8 +87,10 @@ test("a broker can restart after a controlled shutdown", () => {
 test("a stale controller is reported, with how long it stays stale", () => {
   const steps = [at({ kind: "partition", groups: [[1], [2, 3]] }), at({ kind: "heal" })];
   const [first, second] = said(traceOf(clusterOf([9, 9, 9], steps)));
-  expect(first).toContain("S1 does not know this: it still considers itself the controller of epoch 1, until step 2.");
-  expect(second?.join()).not.toContain("does not know this");
+  expect(first).toContain(
+    "S1 does not know that it has been replaced. It still considers itself the controller (epoch 1) until step 2.",
+  );
+  expect(second?.join()).not.toContain("does not know that it has been replaced");
 });
 
 test("a paused controller counts as stale from when it resumes until it learns of its successor", () => {
@@ -96,7 +98,7 @@ test("a paused controller counts as stale from when it resumes until it learns o
   const [first, second] = said(traceOf(clusterOf([9, 9, 9], steps)));
   expect(first?.join()).toMatch(/There was no controller for \d+ ms\./);
   expect(first?.join()).not.toContain("still considers itself the controller");
-  expect(second?.join()).toMatch(/S1 .* still considers itself the controller of epoch 1, for \d+ ms\./);
+  expect(second?.join()).toMatch(/S1 .* still considers itself the controller \(epoch 1\) for \d+ ms\./);
 });
 
 test("the time without a controller matches the figure in a comparison", () => {
@@ -112,12 +114,12 @@ test("each batch of RPCs is reported when it is sent, with whether it was still 
   const steps = [at({ kind: "command", name: "reassign", argument: { a: [3] } })];
   const told = said(traceOf(clusterOf([9, 9, 9], steps), { partitions }))[0]?.filter((text) => text?.includes("RPC"));
   expect(told).toEqual([
-    "Controller S1 sends RPCs with controller epoch 1: LeaderAndIsr to S1, S2, S3 and UpdateMetadata to S1, S2, S3.",
-    "Controller S1 sends RPCs with controller epoch 1: LeaderAndIsr to S3, UpdateMetadata to S1, S2, S3 and StopReplica to S1, S2.",
+    "Controller S1 sends RPCs with controller epoch 1. LeaderAndIsr goes to S1, S2, S3. UpdateMetadata goes to S1, S2, S3.",
+    "Controller S1 sends RPCs with controller epoch 1. LeaderAndIsr goes to S3. UpdateMetadata goes to S1, S2, S3. StopReplica goes to S1, S2.",
   ]);
   const cut = [at({ kind: "command", name: "reassign", argument: { a: [3] } }, 4), at({ kind: "fail", sids: [1] })];
   expect(said(traceOf(clusterOf([9, 9, 9], cut), { partitions }))[0]?.join()).toContain(
-    "They are still in transit when the step ends.",
+    "The RPCs are still in transit when the step ends.",
   );
 });
 
@@ -137,7 +139,9 @@ test("a record that its leader commits in a later step is not reported as lost",
     at({ kind: "write", count: 1 }, 100),
     at({ kind: "resume", sids: [1] }),
   ];
-  expect(said(traceOf(clusterOf([9, 9, 9], steps, 3)))[1]?.join(" ")).toContain("A later step commits it.");
+  expect(said(traceOf(clusterOf([9, 9, 9], steps, 3)))[1]?.join(" ")).toContain(
+    "A later step commits the uncommitted record.",
+  );
 });
 
 test("a write that no partition leader accepts is reported", () => {

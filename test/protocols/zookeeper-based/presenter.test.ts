@@ -73,7 +73,9 @@ test("no shares are reported if all creates failed", async () => {
   const spread = parts[1]?.find(({ kind }) => kind === "spread") as never;
   expect(spread).toEqual({ kind: "spread", won: [], tried: 4, refused: 4 });
   const say = (language: "en" | "zh-CN") => znodeRace.presenter.words(language)["spread"]?.(spread);
-  expect(say("en")).toBe("Over all partitions, 4 create requests were sent, and all failed.");
+  expect(say("en")).toBe(
+    "Across all partitions, the servers sent 4 requests to create a leader znode, and all failed.",
+  );
   expect(say("zh-CN")).toBe("所有分区合计：尝试创建 4 次，全部失败。");
 });
 
@@ -88,8 +90,8 @@ test("a table mentions deleted znodes only if the session had some", async () =>
   const blocks = JSON.stringify(
     znodeRace.presenter.section(section as never, trace as never, "en", { arrow: "→" } as never),
   );
-  expect(blocks).toContain("session of S1 expires, its znode is deleted");
-  expect(blocks).toContain('session of S3 expires"');
+  expect(blocks).toContain("S1's session expires, its znode is deleted");
+  expect(blocks).toContain(`S3's session expires"`);
 });
 
 test("Curator's queue changes are reported in chronological order", async () => {

@@ -25,7 +25,7 @@ export interface CuratorFullMessages {
   };
 }
 
-const others = (n: number) => (n === 1 ? "1 other was" : `${n} others were`);
+const others = (n: number) => (n === 1 ? "The other server was" : `The other ${n} servers were`);
 
 /** The English messages of Curator's full explanation and tables. */
 export const en: CuratorFullMessages = {
@@ -33,62 +33,62 @@ export const en: CuratorFullMessages = {
     ...sessions,
     leads: ({ leader, znode, inTurns }) =>
       inTurns
-        ? `It is the turn of S${leader}: its znode ${znode} is the lowest in the queue. After its turn it ${inTurns === "again" ? "queues again at the end" : "does not queue again"}.`
-        : `S${leader} leads: its znode ${znode} is the lowest in the queue. There is no vote, and neither sid nor zxid counts: the first server to arrive leads.`,
+        ? `It is S${leader}'s turn to lead: its znode ${znode} has the lowest number in the queue. After its turn, S${leader} ${inTurns === "again" ? "goes to the back of the queue" : "does not rejoin the queue"}.`
+        : `S${leader} leads: its znode ${znode} has the lowest number in the queue. The first server to join the queue leads. There is no vote, and the sid and zxid do not matter.`,
     nobody: ({ down, empty }) => {
       if (down) return "There is no leader: every server is down.";
       return empty
         ? "There is no leader: the queue is empty."
-        : "There is no leader: the owner of the lowest znode is unavailable, or does not consider itself the leader.";
+        : "There is no leader: the first server in the queue is unavailable, or does not consider itself the leader.";
     },
     line: ({ sids }) =>
-      `The queue at the start: ${serversInOrder(sids)}. ${pluralForm(sids, "It watches no other server.", "The first server leads, and each of the others watches only the one before it.")}`,
+      `The queue at the start: ${serversInOrder(sids)}. ${pluralForm(sids, "It watches no other server.", "The first server leads, and every other server watches only the server just before it.")}`,
     woken({ gone: departed, woken, asleep }) {
       if (woken.length === 0)
-        return `The znode of S${departed} was deleted, and no watch fired: no server was queued behind it.`;
-      const rest = asleep === 0 ? "" : `; ${others(asleep)} not woken`;
-      return `The znode of S${departed} was deleted: ${woken.length === 1 ? "1 watch" : `${woken.length} watches`} fired, and woke ${servers(woken)}, next in line${rest}.`;
+        return `S${departed}'s znode was deleted. No watch fired, because no server was behind S${departed} in the queue.`;
+      const rest = asleep === 0 ? "" : ` ${others(asleep)} not woken.`;
+      return `S${departed}'s znode was deleted. ${woken.length === 1 ? "1 watch" : `${woken.length} watches`} fired and woke ${servers(woken)}, the next in the queue.${rest}`;
     },
     first: ({ sid, since, znode }) =>
-      `S${sid} read the queue, found that its own znode ${znode} is the lowest, and took over ${since} ms into this step.`,
+      `S${sid} read the queue and found that its own znode ${znode} has the lowest number. S${sid} became the leader after ${since} ms.`,
     behind: ({ sid, behind }) =>
       `S${sid} read the queue and set its watch on S${behind}, the server before it in the queue.`,
     stopped: ({ sid, since, silence }) =>
-      `S${sid} stopped leading by itself, ${since} ms into this step: it had heard nothing from ZooKeeper for ${silence} ms, two thirds of the session timeout (SUSPENDED).`,
+      `S${sid} gave up its leadership ${since} ms into this step, when its connection became SUSPENDED. S${sid} had heard nothing from ZooKeeper for ${silence} ms, which is two thirds of the session timeout.`,
     "led-on": ({ sid, ms }) =>
-      `S${sid} remained the leader for ${ms} ms after its pause: its own threads resume before Curator reports that the connection is SUSPENDED. The simulation assumes ${ms} ms; the real delay depends on the machine (Curator's Tech Note 10).`,
+      `After its pause, S${sid} acted as the leader for another ${ms} ms. The application's threads resume before Curator reports that the connection is SUSPENDED. The simulation assumes a delay of ${ms} ms. The real delay depends on the machine (Curator's Tech Note 10).`,
     closed: ({ sid, led }) =>
       led
-        ? `S${sid} closed its latch: its znode was deleted at once, which ended its leadership. It is no longer a candidate (OBSERVING).`
+        ? `S${sid} closed its latch. Its znode was deleted at once, which ended its leadership. S${sid} is no longer a candidate (OBSERVING).`
         : `S${sid} withdrew from the election and left the queue, so it is no longer a candidate (OBSERVING).`,
     turns({ order, ms, holds: lastLeader, inTurns }) {
       const last =
         lastLeader === null
           ? ""
           : ` In the simulation, S${lastLeader}'s last turn continues until the next event in the scenario.`;
-      return `The servers lead in turn, for ${ms} ms each: ${serversInOrder(order)}. Each server hands over to the next and ${inTurns === "again" ? "queues again at the end" : "does not queue again"}.${last}`;
+      return `The servers take turns as leader, in the order ${serversInOrder(order)}. Each turn lasts ${ms} ms. After its turn, a server ${inTurns === "again" ? "goes to the back of the queue" : "does not rejoin the queue"}.${last}`;
     },
     keeps: () =>
-      "Since Curator 5.4 (CURATOR-644) a latch that reconnects in the same session keeps its znode and its place in the queue. Earlier versions created a new znode at the end of the queue. The simulation follows Curator 5.9.",
+      "Since Curator 5.4 (CURATOR-644), a LeaderLatch that reconnects in the same session keeps its znode and its place in the queue. Earlier versions created a new znode at the end of the queue. The simulation follows Curator 5.9.",
     policy: () =>
-      "A latch stops leading when its connection is SUSPENDED, although its session may still be alive. With SessionConnectionStateErrorPolicy it leads until its session expires (LOST). When ZooKeeper's own ensemble elects a new leader, every connection breaks for a moment, and every latch is suspended.",
+      "A LeaderLatch stops leading when its connection is SUSPENDED, although its session may still be alive. With SessionConnectionStateErrorPolicy, the latch keeps leading until its session expires (LOST). When ZooKeeper's own ensemble elects a new leader, every connection breaks for a moment, so every latch is suspended.",
     listener: () =>
-      "A selector stops leading by itself only if its listener throws CancelLeadershipException, as one that extends LeaderSelectorListenerAdapter does. Even then, takeLeadership is only interrupted. Code that implements LeaderSelectorListener directly, or swallows the interrupt, keeps leading alongside the next leader.",
+      "After a connection problem, a LeaderSelector gives up its leadership only if its listener throws CancelLeadershipException. A listener that extends LeaderSelectorListenerAdapter does this. Even then, Curator only interrupts the takeLeadership method. If your code implements LeaderSelectorListener directly or ignores the interrupt, it keeps leading at the same time as the next leader.",
     timeout: ({ ms }) =>
-      `The session timeout is ${ms} ms here. Curator asks for 60000 by default, and a ZooKeeper server grants 2 to 20 of its ticks: 4000 to 40000 with tickTime 2000. A shorter timeout detects a crash sooner, but mistakes more pauses for crashes.`,
+      `The session timeout in this scenario is ${ms} ms. Curator asks for 60000 ms by default, but a ZooKeeper server grants only 2 to 20 ticks. With tickTime=2000, that is 4000 to 40000 ms. With a shorter timeout, a crash is detected sooner, but a pause is more often mistaken for a crash.`,
     names: ({ znode }) =>
-      `Real names are longer: _c_<uuid>-${znode}. Only the number at the end determines the order. Sorting by name, as ls may do, gives a different order.`,
+      `Real znode names are longer: _c_<uuid>-${znode}. Only the number at the end determines the order of the queue. If ls sorts the znodes by name, it shows a different order.`,
     container: () =>
-      "Curator 5 needs ZooKeeper 3.5 or later. The parent of the znodes is a container znode there, which ZooKeeper deletes once it is empty.",
+      "Curator 5 needs ZooKeeper 3.5 or later. In these versions, the parent of the queue's znodes is a container znode. ZooKeeper deletes a container znode once it is empty.",
     rounds: ({ inTurns }) =>
       inTurns === "again"
-        ? "With autoRequeue (on by default here, but off in Curator), a LeaderSelector creates a new znode at the end of the queue for every turn. The simulation stops rotating once every server has had a turn in a step; a real selector never stops."
-        : "Without autoRequeue each server has one turn, and is then no longer a candidate (OBSERVING). autoRequeue is on by default here, but off in Curator.",
+        ? "With autoRequeue, a LeaderSelector creates a new znode at the end of the queue for every turn. This option is on by default in the simulation, but off by default in Curator. In each step, the simulation stops once every server has had a turn. Real servers keep taking turns."
+        : "Without autoRequeue, each server has one turn and is then no longer a candidate (OBSERVING). This option is on by default in the simulation, but off by default in Curator.",
   },
   above: (inTurns) => [
-    `Each server joins a queue by creating a znode in ZooKeeper. The first in line leads${inTurns ? " for one turn, then queues again at the end" : ""}; each of the others watches only the one before it.`,
+    `Each server joins a queue by creating a znode in ZooKeeper. The first server in the queue leads${inTurns ? " for one turn. With autoRequeue, it then goes to the back of the queue" : ""}. Every other server watches only the server just before it.`,
   ],
-  decides: "the first in line",
+  decides: "the first server in the queue",
   table: {
     head: ["place", "server", "znode", "watches", "after: what happens"],
     happens(happening) {
@@ -114,7 +114,7 @@ export const en: CuratorFullMessages = {
       }
     },
     after: (ms, what) => (what === "" ? `${ms} ms` : `${ms} ms: ${what}`),
-    watches: (fired, held) => `Watches fired: ${fired}. Watches held: ${held}.`,
+    watches: (fired, held) => `Watches fired: ${fired}. Watches held by ZooKeeper: ${held}.`,
     turnsHead: ["server", "turn begins after", "ends after"],
     turnEnds: (how) => ({ ends: "", interrupted: "interrupted", crash: "crashes" })[how],
   },

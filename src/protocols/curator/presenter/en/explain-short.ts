@@ -27,39 +27,39 @@ export const en: CuratorShortMessages = {
     step: ({ action }) => sessions.step(action, closes(action.command)),
     leads: ({ leader, inTurns }) =>
       inTurns
-        ? `S${leader} leads: it is its turn. The first server in the queue leads, and ${inTurns === "again" ? "queues again at the end" : "leaves the queue"} after its turn.`
-        : `S${leader} leads: it is first in line. The first server to arrive leads. There is no vote, and neither sid nor zxid counts.`,
+        ? `S${leader} leads: it is first in the queue. After its turn as leader, each server ${inTurns === "again" ? "goes to the back of the queue" : "leaves the queue"}.`
+        : `S${leader} leads: it is first in the queue. Servers queue in the order in which they arrive. There is no vote, and the sid and zxid do not matter.`,
     line: ({ sids }, isNew) =>
       isNew("line")
-        ? `The queue was ${serversInOrder(sids)}${pluralForm(sids, "", ": the first leads, and each of the others watches only the one before it")}.`
+        ? `The queue was ${serversInOrder(sids)}.${pluralForm(sids, "", " The first server leads, and every other server watches only the server just before it.")}`
         : undefined,
     woken({ gone: departed, woken, asleep }, isNew) {
-      if (woken.length === 0) return `No server was queued behind S${departed}, so none is woken.`;
+      if (woken.length === 0) return `No server was behind S${departed} in the queue, so no server is woken.`;
       const rest =
         asleep === 0 || !isNew("herd")
           ? ""
-          : `, but not the ${asleep === 1 ? "other one" : `${asleep} others`} (no herd effect)`;
-      return `S${departed}'s znode is deleted, which wakes ${servers(woken)}, next in line${rest}.`;
+          : ` ${asleep === 1 ? "The other server is" : `The other ${asleep} servers are`} not woken, so there is no herd effect.`;
+      return `The deletion of S${departed}'s znode wakes ${servers(woken)}, the next in the queue.${rest}`;
     },
-    first: ({ sid }) => `S${sid} is first in line now, and leads.`,
+    first: ({ sid }) => `S${sid} is now first in the queue, and becomes the leader.`,
     behind: ({ sid, behind }) => `S${sid} watches S${behind} from now on.`,
     stopped: ({ sid, silence }) =>
-      `S${sid} stops leading by itself when it has heard nothing from ZooKeeper for ${formatThousands(silence)} ms, two thirds of the session timeout (SUSPENDED).`,
+      `S${sid} hears nothing from ZooKeeper for ${formatThousands(silence)} ms (two thirds of the session timeout). Its connection becomes SUSPENDED, so S${sid} gives up its leadership.`,
     "led-on": ({ sid }) =>
-      `S${sid} still considers itself the leader until Curator reports that the connection is SUSPENDED; the delay depends on the machine.`,
+      `S${sid} still considers itself the leader until Curator reports that the connection is SUSPENDED. The length of this delay depends on the machine.`,
     closed: ({ sid, led }) =>
       led
-        ? `S${sid}'s znode is deleted at once: no session has to expire.`
-        : `S${sid}'s znode is deleted at once, and it leaves the queue.`,
+        ? `S${sid}'s znode is deleted at once, without waiting for the session to expire.`
+        : `S${sid}'s znode is deleted at once, so S${sid} leaves the queue.`,
     turns: ({ order, ms, inTurns }, isNew) =>
       isNew("turns")
-        ? `The servers lead in turn, for ${formatThousands(ms)} ms each: ${serversInOrder(order)}; after its turn, each server ${inTurns === "again" ? "queues again at the end" : "leaves the queue"}.`
-        : `Turns: ${serversInOrder(order)}.`,
+        ? `The servers take turns as leader, in the order ${serversInOrder(order)}. Each turn lasts ${formatThousands(ms)} ms. After its turn, a server ${inTurns === "again" ? "goes to the back of the queue" : "leaves the queue"}.`
+        : `The servers lead in the order ${serversInOrder(order)}.`,
     keeps: () => undefined,
     policy: () => undefined,
     listener: ({ interrupted }) =>
       interrupted
-        ? "A selector stops like this only if its listener throws CancelLeadershipException, as LeaderSelectorListenerAdapter does, and takeLeadership responds to the interrupt. Otherwise it keeps leading alongside the next leader."
+        ? "A real LeaderSelector gives up its leadership like this only under two conditions. Its listener must throw CancelLeadershipException, as LeaderSelectorListenerAdapter does. Its takeLeadership method must respond to the interrupt. Otherwise the server keeps leading at the same time as the next leader."
         : undefined,
     timeout: () => undefined,
     names: () => undefined,
@@ -69,11 +69,11 @@ export const en: CuratorShortMessages = {
   why: (why) => {
     switch (why) {
       case "behind":
-        return "further back in line";
+        return "further back in the queue";
       case "back":
-        return "led before; its session ended, and it queued again at the end";
+        return "led until its session ended, then went to the back of the queue";
       case "waits":
-        return "in line for another turn";
+        return "waiting in the queue for another turn";
       case "gone":
         return "left the queue";
       case "outside":

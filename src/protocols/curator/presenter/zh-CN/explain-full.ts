@@ -14,12 +14,12 @@ export const zhCN: CuratorFullMessages = {
       if (down) return "没有 Leader：所有服务器都已宕机。";
       return empty
         ? "没有 Leader：队列里已经没有服务器。"
-        : "没有 Leader：序号最小的 znode 的所有者不在，或者不认为自己是 Leader。";
+        : "没有 Leader：队首的服务器不可用，或者不认为自己是 Leader。";
     },
     line: ({ sids }) =>
       `开始时的队列：${serversInOrder(sids)}。${sids.length === 1 ? "它不 watch 任何 znode。" : "排在第一的是 Leader，其余的各自只 watch 前面那一个。"}`,
     woken({ gone, woken, asleep }) {
-      if (woken.length === 0) return `S${gone} 的 znode 被删除，没有 watch 触发：没有谁排在它后面。`;
+      if (woken.length === 0) return `S${gone} 的 znode 被删除，没有 watch 触发：没有服务器排在它后面。`;
       const rest = asleep === 0 ? "" : `；其余 ${asleep} 台没有被唤醒`;
       return `S${gone} 的 znode 被删除：触发 ${woken.length} 个 watch，唤醒排在其后的 ${servers(woken)}${rest}。`;
     },
@@ -56,7 +56,7 @@ export const zhCN: CuratorFullMessages = {
         : "autoRequeue 关闭时，每台服务器只当一任，此后不再参选（OBSERVING）。Curator 默认关闭；这里不设置的话是打开的。",
   },
   above: (inTurns) => [
-    `每台服务器在 ZooKeeper 里有一个 znode，按先来后到排队。队首是 Leader${inTurns ? "，任期结束后重新排到队尾" : ""}；其余的各自只 watch 前面那一台。`,
+    `每台服务器在 ZooKeeper 里有一个 znode，按先来后到排队。队首是 Leader${inTurns ? "，任期结束后（若打开 autoRequeue）重新排到队尾" : ""}；其余的各自只 watch 前面那一台。`,
   ],
   decides: "排在最前的服务器",
   table: {

@@ -18,7 +18,7 @@ export const zhCN: CuratorShortMessages = {
         ? `原来的队列是 ${serversInOrder(sids)}${sids.length === 1 ? "" : "：队首是 Leader，其余的各自只 watch 前面那一台"}。`
         : undefined,
     woken({ gone, woken, asleep }, isNew) {
-      if (woken.length === 0) return `S${gone} 后面没有服务器，没有谁被唤醒。`;
+      if (woken.length === 0) return `S${gone} 后面没有服务器，所以不会唤醒任何服务器。`;
       const rest = asleep === 0 || !isNew("herd") ? "" : `，其余 ${asleep} 台不受打扰：没有羊群效应`;
       return `S${gone} 的 znode 消失，只唤醒排在其后的 ${servers(woken)}${rest}。`;
     },

@@ -2,18 +2,19 @@ import { duration, plural, pluralForm, shortServers } from "../../../../locales/
 import type { ShortFactMessages } from "../../../api/presenter-interface.ts";
 import type { ZenFact } from "../../explain/explanation-types.ts";
 
-const givenUp = {
-  "master-crashed": () => "its connection broke",
-  "master-silent": (tries: number) => `it did not answer ${tries === 1 ? "a ping" : `${tries} pings in a row`}`,
-  "no-longer-master": () => "it reports that it is no longer master",
-  "not-in-cluster": () => "the master had removed them from its cluster",
+/** The reasons why the nodes `sids` stop following their master. `tries` is the number of unanswered pings. */
+const givenUp: Record<Extract<ZenFact, { kind: "lost" }>["why"], (tries: number, sids: readonly number[]) => string> = {
+  "master-crashed": () => "the connection to the master broke",
+  "master-silent": (tries) => `the master did not answer ${tries === 1 ? "a ping" : `${tries} pings in a row`}`,
+  "no-longer-master": () => "that node reports that it is no longer master",
+  "not-in-cluster": (_, sids) => `the master had removed ${shortServers(sids)} from its cluster`,
 };
 
 export const steppedDown = {
   "not-enough-nodes": (have: number, need: number) =>
-    `it has ${plural(have, "master-eligible node")} left, including itself, and ${need} are needed`,
+    `it needs ${need} master-eligible nodes, but has only ${have} left, including itself`,
   "failed-to-publish": (have: number, need: number) =>
-    `only ${plural(have, "node")} acknowledged its cluster state, and ${need} are needed`,
+    `only ${plural(have, "node")} acknowledged its cluster state, but ${need} are needed`,
   "older-state": () => "the other master's cluster state is newer",
   "told-to": () => "the other master told it to step down",
 };
@@ -34,13 +35,13 @@ export const en = {
   nobody: "too few",
 
   needed: (eligible: number, need: number, byVersion: boolean) =>
-    `${plural(eligible, "master-eligible node")}; ${need === 1 ? "one is enough" : `${need} must see each other`} (minimum_master_nodes). A node without a master pings the others: ${byVersion ? "the newest cluster state wins, then the lowest id" : "the lowest id wins"}.`,
+    `To elect a master, ${need === 1 ? `1 of ${plural(eligible, "master-eligible node")} is enough` : `${need} of the ${eligible} master-eligible nodes must see each other`} (minimum_master_nodes). A node without a master pings the others. ${byVersion ? "The node with the newest cluster state wins. On a tie, the lowest id wins." : "The node with the lowest id wins."}`,
 
   reasons: {
     lost: ({ sids, master, why, afterMs, tries }) =>
       why === "no-longer-master"
         ? undefined
-        : `${shortServers(sids)} ${pluralForm(sids, "gives", "give")} up on master S${master}${afterMs === 0 ? "" : ` after ${duration(afterMs)}`}: ${givenUp[why](tries)}.`,
+        : `${shortServers(sids)} ${pluralForm(sids, "stops", "stop")} following master S${master}${afterMs === 0 ? "" : ` after ${duration(afterMs)}`}: ${givenUp[why](tries, sids)}.`,
     "stepped-down"({ sid, why, have, need }, isNew) {
       if (why === "not-enough-nodes") isNew("too few");
       return `S${sid} is no longer master: ${steppedDown[why](have, need)}.`;
@@ -48,25 +49,26 @@ export const en = {
     round({ sids, sees: visibleNodes, versions, chosen, why, need }, isNew) {
       if (why === "too-few") {
         if (!isNew("too few")) return undefined;
-        return `${shortServers(sids)} ${pluralForm(sids, "sees", "see")} ${plural(visibleNodes.length, "master-eligible node")}, but ${need} are needed: no master is chosen.`;
+        return `${shortServers(sids)} cannot elect a master: ${pluralForm(sids, "it sees", "they see")} ${plural(visibleNodes.length, "master-eligible node")}, but ${pluralForm(sids, "needs", "need")} ${need}.`;
       }
       if (chosen === null || why === "unreachable" || !isNew(`${why} ${chosen}`)) return undefined;
       if (why === "named")
-        return `${shortServers(sids)} ${pluralForm(sids, "hears", "hear")} that S${chosen} is master, and ${pluralForm(sids, "joins", "join")} it.`;
-      if (visibleNodes.length === 1) return `S${chosen} sees no other master-eligible node, and one is enough.`;
+        return `${shortServers(sids)} ${pluralForm(sids, "learns", "learn")} that S${chosen} is master, and ${pluralForm(sids, "joins", "join")} its cluster.`;
+      if (visibleNodes.length === 1)
+        return `S${chosen} sees no other master-eligible node, and chooses itself: one node is enough.`;
       const newest = versions[visibleNodes.indexOf(chosen)] ?? 0;
       const isLowest = chosen === Math.min(...visibleNodes);
       return isLowest
-        ? `S${chosen} has the lowest id among ${shortServers(visibleNodes)}, which see each other; ${plural(need, "node is", "nodes are")} needed.`
-        : `S${chosen} has the newest cluster state (version ${newest}) among ${shortServers(visibleNodes)}, which see each other.`;
+        ? `${shortServers(visibleNodes)} see each other (${plural(need, "node is", "nodes are")} needed). S${chosen} has the lowest id, so it is chosen.`
+        : `${shortServers(visibleNodes)} see each other. S${chosen} has the newest cluster state (version ${newest}), so it is chosen.`;
     },
     "another-master": ({ sid, other, yields }) =>
       `Masters S${sid} and S${other} discover each other: S${yields} must step down.`,
     unaware: ({ masters }) =>
-      `${shortServers(masters)} never discover each other: a master pings only the nodes of its own cluster.`,
+      `Masters ${shortServers(masters)} never discover each other: a master pings only the nodes of its own cluster.`,
     overlap: ({ need, majority, eligible }, isNew) =>
       need < majority && isNew("split brain")
-        ? `minimum_master_nodes is ${need}, so two sides had enough nodes. If it were ${majority} (a majority of ${eligible} nodes), only one side could elect a master.`
+        ? `minimum_master_nodes is only ${need}, so two sides of the network could each have a master. Set it to ${majority} (a majority of the ${eligible} nodes) to prevent this.`
         : undefined,
   } as ShortFactMessages<ZenFact>,
 };

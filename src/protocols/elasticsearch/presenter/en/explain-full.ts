@@ -1,4 +1,4 @@
-import { pluralForm, serverList, shortServers } from "../../../../locales/en/grammar.ts";
+import { list, plural, pluralForm, serverList, shortServers } from "../../../../locales/en/grammar.ts";
 import { en as tables } from "../../../../locales/en/tables.ts";
 import { serverCell } from "../../../../locales/shared/lists.ts";
 import type { FactMessages } from "../../../api/presenter-interface.ts";
@@ -11,20 +11,21 @@ const without = (sids: readonly number[], sid: number) => sids.filter((other) =>
 
 function side({ master, nodes: its }: Side): string {
   const others = without(its, master);
-  return others.length === 0 ? `S${master}, alone` : `S${master}, followed by ${shortServers(others)}`;
+  return others.length === 0 ? `S${master} (no followers)` : `S${master} (followed by ${shortServers(others)})`;
 }
 
-const lost: Record<Extract<ZenFact, { kind: "lost" }>["why"], (tries: number) => string> = {
-  "master-crashed": () => "its connection broke",
-  "master-silent": (count) => `it did not answer ${tries(count)}`,
-  "no-longer-master": () => "it reports that it is no longer master",
-  "not-in-cluster": () => "the master had removed them from the cluster",
+/** The reasons why the nodes `sids` stop following their master. `tries` is the number of unanswered pings. */
+const lost: Record<Extract<ZenFact, { kind: "lost" }>["why"], (tries: number, sids: readonly number[]) => string> = {
+  "master-crashed": () => "the connection to the master broke",
+  "master-silent": (count) => `the master did not answer ${tries(count)}`,
+  "no-longer-master": () => "that node reports that it is no longer master",
+  "not-in-cluster": (_, sids) => `the master had removed ${shortServers(sids)} from its cluster`,
 };
 
 const again: Record<Extract<ZenFact, { kind: "again" }>["why"], (chosen: number) => string> = {
-  refused: (chosen) => `S${chosen} is not master and refuses the join`,
+  refused: (chosen) => `S${chosen} is not master and refuses the join request`,
   "no-answer": (chosen) => `S${chosen} does not answer in time`,
-  crashed: (chosen) => `S${chosen} crashes before it accepts the join`,
+  crashed: (chosen) => `S${chosen} crashes before it accepts the join request`,
   "too-few-joins": () => "too few nodes join in time",
   "failed-to-publish": () => "too few nodes acknowledge the cluster state",
 };
@@ -32,37 +33,39 @@ const again: Record<Extract<ZenFact, { kind: "again" }>["why"], (chosen: number)
 const steppedDown: Record<Extract<ZenFact, { kind: "stepped-down" }>["why"], (have: number, need: number) => string> = {
   "not-enough-nodes": (have, need) => `it needs ${need} master-eligible nodes, but has only ${have} left`,
   "failed-to-publish": (have, need) =>
-    `only ${have} of the nodes acknowledged its cluster state, and ${need} are needed`,
+    `only ${have} of the nodes acknowledged its cluster state, but ${need} are needed`,
   "older-state": () => "the other master's cluster state is newer",
-  "told-to": () => "the other master told it to rejoin",
+  "told-to": () => "the other master told it to step down and rejoin the cluster",
 };
 
 const facts: FactMessages<ZenFact> = {
   master: ({ sid, sees: visibleNodes, newest, alike, have, need, eligible }) => {
-    const rule =
-      newest === undefined
-        ? `the lowest id${alike ? "; their cluster states are equally new" : ""}`
-        : `the newest cluster state (version ${newest})`;
-    const which =
+    const rule = newest === undefined ? "the lowest id" : `the newest cluster state (version ${newest})`;
+    const tie = newest === undefined && alike ? " Their cluster states are equally new." : "";
+    const why =
       visibleNodes.length === 1
-        ? "it sees no other master-eligible node"
-        : `among the master-eligible nodes that it saw (${serverList(visibleNodes)}), it has ${rule}`;
-    return `S${sid} is master: ${which}. ${need} of ${eligible} master-eligible nodes ${pluralForm(need, "is", "are")} needed; ${have === 1 ? "its own vote was enough" : `it got ${have} votes, including its own (a join counts as a vote)`}.`;
+        ? "it sees no other master-eligible node."
+        : `it has ${rule} among the master-eligible nodes that it saw (${serverList(visibleNodes)}).${tie}`;
+    const votes =
+      have === 1
+        ? `S${sid}'s own vote was enough.`
+        : `S${sid} got ${have} votes, including its own. A node votes by asking to join.`;
+    return `S${sid} is master: ${why} A master needs votes from ${need} of the ${eligible} master-eligible nodes. ${votes}`;
   },
   stays: ({ sid, nodes: its }) =>
     `S${sid} is still master, with ${shortServers(its)} in its cluster. No election is held while there is a master.`,
   two: ({ sides, need, majority }) =>
-    `There are ${sides.length} masters at once: ${sides.map(side).join("; ")}. minimum_master_nodes is ${need}, so each side had enough nodes. A value of ${majority} would have allowed only one master.`,
+    `There are ${sides.length} masters at once: ${list(sides.map(side))}. ${need < majority ? `minimum_master_nodes is only ${need}, so each side of the network had enough nodes. A value of ${majority} would have allowed only one master.` : "One master has not yet noticed that it has lost its nodes."}`,
   nobody: ({ most, need, eligible }) =>
     most >= need
-      ? "There is no master: enough master-eligible nodes see each other, but they had not agreed on one by the end."
-      : `There is no master: ${need} of the ${eligible} master-eligible nodes must see each other. No node sees more than ${most} of them, including itself.`,
+      ? "There is no master. Enough master-eligible nodes see each other, but the run ended before they agreed on a master."
+      : `There is no master. An election needs ${need} of the ${eligible} master-eligible nodes, but no node sees more than ${most}, including itself.`,
 
   step: ({ number, of, action }) => tables.step(number, of, action),
   started: ({ sids }) =>
     `${shortServers(sids)} ${pluralForm(sids, "starts", "start")}, and ${pluralForm(sids, "looks", "look")} for a master.`,
   lost: ({ sids, master, why, afterMs, tries: count }) =>
-    `${shortServers(sids)} ${pluralForm(sids, "gives", "give")} up on master S${master} ${after(afterMs)}: ${lost[why](count)}.`,
+    `${shortServers(sids)} ${pluralForm(sids, "stops", "stop")} following master S${master} ${after(afterMs)}: ${lost[why](count, sids)}.`,
   removed: ({ master, nodes: gone, why, afterMs, tries: count }) =>
     `Master S${master} removes ${shortServers(gone)} from its cluster ${after(afterMs)}: ${
       why === "crashed"
@@ -73,26 +76,34 @@ const facts: FactMessages<ZenFact> = {
   round: (fact) => {
     const { sids, sees: visibleNodes, masters, need, chosen, why, times } = fact;
     const often = times > 1 ? ` ${times} times` : "";
-    const who = `${shortServers(sids)} ${pluralForm(sids, "pings", "ping")}${often}`;
-    const seen = visibleNodes.length === 0 ? "no master-eligible node" : serverList(visibleNodes);
+    const pings = `${shortServers(sids)} ${pluralForm(sids, "pings", "ping")} the other nodes${often}`;
+    const seen =
+      visibleNodes.length === 0
+        ? "no master-eligible node"
+        : `${plural(visibleNodes.length, "master-eligible node")} (${serverList(visibleNodes)})`;
+    const pingsAndSees = `${pings} and ${pluralForm(sids, "sees", "see")} ${seen}.`;
+    const pingsAgain = `${shortServers(sids)} ${pluralForm(sids, "pings", "ping")} again.`;
+    const joins = `${shortServers(sids)} ${pluralForm(sids, "joins", "join")} S${chosen}`;
     switch (why) {
       case "named":
-        return `${who}: other nodes report ${masters.length === 1 ? `master S${chosen}` : `the masters ${shortServers(masters)}, of which S${chosen} has the lowest id`}, so ${pluralForm(sids, "it joins", "they join")} that master.`;
+        return masters.length === 1
+          ? `${pings}. The answers name S${chosen} as master, so ${joins}.`
+          : `${pings}. The answers name ${shortServers(masters)} as masters. ${joins}, the master with the lowest id.`;
       case "unreachable":
-        return `${who}: other nodes report master S${chosen}, which does not answer, so ${pluralForm(sids, "it pings", "they ping")} again.`;
+        return `${pings}. The answers name S${chosen} as master, but S${chosen} itself does not answer. ${pingsAgain}`;
       case "first":
-        return `${who} and ${pluralForm(sids, "sees", "see")} ${seen} (${visibleNodes.length} in total); ${need} ${pluralForm(need, "node is", "nodes are")} needed. The best candidate is S${chosen}: ${pluralForm(sids, "it chooses", "they choose")} ${sids.length === 1 && sids[0] === chosen ? "itself" : `S${chosen}`}.`;
+        return `${pingsAndSees} An election needs ${plural(need, "node")}. ${shortServers(sids)} ${pluralForm(sids, "chooses", "choose")} ${sids.length === 1 && sids[0] === chosen ? "itself" : `S${chosen}`} as the best candidate.`;
       case "too-few":
-        return `${who} and ${pluralForm(sids, "sees", "see")} ${seen} (${visibleNodes.length} in total), but ${need} nodes are needed. No master is chosen; ${pluralForm(sids, "it pings", "they ping")} again.`;
+        return `${pingsAndSees} An election needs ${plural(need, "node")}, so no master is chosen. ${pingsAgain}`;
     }
   },
   again: ({ sids, chosen, why }) =>
     `${shortServers(sids)} ${pluralForm(sids, "pings", "ping")} again: ${again[why](chosen)}.`,
   elected: ({ sid, have, need, afterMs }) =>
-    `S${sid} is master ${after(afterMs)}. It has ${have} ${pluralForm(have, "vote", "votes")}, including its own, and needs ${need}. Enough nodes have acknowledged its cluster state.`,
+    `S${sid} becomes master ${after(afterMs)}. It has ${have} ${pluralForm(have, "vote", "votes")}, including its own, and needs ${need}. Enough nodes have acknowledged its cluster state.`,
   joined: ({ sids, master }) => `${shortServers(sids)} ${pluralForm(sids, "follows", "follow")} master S${master}.`,
   "another-master": ({ sid, other, version, otherVersion, yields }) =>
-    `Master S${sid} is pinged by another master, S${other}, three times. Their cluster state versions are ${version} and ${otherVersion}: S${yields} must step down, because ${version === otherVersion ? "on a tie the master that sent the pings steps down" : "its state is older"}.`,
+    `Master S${sid} gets three pings from another master, S${other}. S${sid} has cluster state version ${version}, and S${other} has version ${otherVersion}. ${version === otherVersion ? `On a tie, the master that sent the pings (S${yields}) must step down.` : `S${yields} must step down, because its cluster state is older.`}`,
   sides: ({ sides }) => {
     if (sides.length === 0) return "There is no master.";
     const [only] = sides;
@@ -100,17 +111,17 @@ const facts: FactMessages<ZenFact> = {
       const others = without(only.nodes, only.master);
       return `S${only.master} is master${others.length === 0 ? ", with no followers" : `; ${shortServers(others)} ${pluralForm(others, "follows", "follow")}`}.`;
     }
-    return `${sides.length} masters: ${sides.map(side).join("; ")}.`;
+    return `There are ${sides.length} masters: ${list(sides.map(side))}.`;
   },
 
   unaware: ({ masters }) =>
-    `${shortServers(masters)} remain masters: each has removed the other side from its cluster, and pings only its own nodes (NodesFaultDetection). A node looking for a master would find both, but no node is looking.`,
+    `${shortServers(masters)} remain masters and do not discover each other. Each master has removed the other side's nodes from its cluster, and pings only its own nodes (NodesFaultDetection). A node that is looking for a master would find both masters, but no node is looking.`,
   overlaps: () => "Two masters at once",
   overlap: ({ masters, from, to, cut, need, majority, eligible }) =>
-    `${shortServers(masters)} were masters at the same time, from ${from} ms after the start ${to === null ? (cut ? "until the trace ends" : "to the end") : `to ${to} ms, for ${to - from} ms`}. ${
+    `${shortServers(masters)} were masters at the same time. This began ${from} ms into the run, and lasted ${to === null ? (cut ? "until the trace ends" : "until the run ends") : `${to - from} ms`}. ${
       need < majority
-        ? `minimum_master_nodes is ${need}; with ${majority}, more than half of ${eligible}, two sides of a partition could not both have had enough nodes.`
-        : "One of them had not yet noticed that its nodes were gone. It cannot change the cluster without enough of them."
+        ? `minimum_master_nodes is only ${need}. With a value of ${majority} (a majority of the ${eligible} nodes), only one side of a network partition could have had enough nodes.`
+        : "One master had not yet noticed that it had lost its nodes. Without enough nodes, a master cannot change the cluster state."
     }`,
 
   others: () => "Why not the others",
@@ -121,24 +132,24 @@ const facts: FactMessages<ZenFact> = {
       case "paused":
         return "paused";
       case "data-only":
-        return "not master-eligible (an observer represents a data-only node here)";
+        return "not master-eligible: an observer in the scenario stands for a data-only node";
       case "higher-id":
         return `higher id than S${master}`;
       case "older-state":
-        return `older cluster state than that of S${master}; the id is compared only if the versions are equal`;
+        return `cluster state older than S${master}'s (ids are compared only on a tie)`;
       case "late":
-        return `not seen when S${master} was elected; no election is held while there is a master`;
+        return `not seen when S${master} was elected, and no new election is held while S${master} is master`;
       case "unseen":
         return `not seen by S${master}`;
     }
   },
 
   today: () =>
-    "This is Zen discovery as in Elasticsearch 5.0 to 6.8. Up to 2.4 a master did not wait until enough nodes had acknowledged its cluster state. In 1.x it did not wait for joins either, and up to 1.3, nodes that had lost their master chose the next from their own list, without a ping. Elasticsearch 7 replaced Zen discovery (cluster.coordination.Coordinator). It maintains a voting configuration automatically, each node votes once per term, and a master needs the votes of more than half of that configuration. minimum_master_nodes no longer exists.",
+    "The simulation follows Zen discovery, the election algorithm of Elasticsearch 5.0 to 6.8. Up to version 2.4, a master did not wait until enough nodes had acknowledged its cluster state. In 1.x, a master did not wait for nodes to join either. Up to 1.3, a node that lost its master chose a new one from its own node list, without pinging. Elasticsearch 7 replaced Zen discovery with a new algorithm (cluster.coordination.Coordinator). The cluster now maintains the set of voting nodes automatically (the voting configuration). Each node votes once per term, and a master needs votes from more than half of the voting nodes. The setting minimum_master_nodes no longer exists.",
   default: () =>
-    "Elasticsearch had no minimum by default: without discovery.zen.minimum_master_nodes, one node was enough, and each side of a partition could have its own master. The default here is the recommended value, more than half of the master-eligible nodes. The ranking changed over time. Up to 1.3 only the lowest id counted (the option order: id here). 1.4 to 2.4 preferred nodes that had been in the cluster before, and 5.0 and later prefer the newest cluster state.",
+    "By default, Elasticsearch did not set discovery.zen.minimum_master_nodes. One node was then enough to elect a master, so each side of a network partition could have its own master. The simulation defaults to the recommended value: more than half of the master-eligible nodes. The ranking of candidates changed over time. Up to version 1.3, the lowest id won (to simulate this, set the order option to id). Versions 1.4 to 2.4 preferred nodes that had been in the cluster before. Versions 5.0 and later prefer the node with the newest cluster state.",
   "left-out": () =>
-    "Not simulated: shards and their copies, which receive the writes. Without a master, nodes refuse writes (discovery.zen.no_master_block). A master that shuts down cleanly notifies its nodes, and the election begins at once, as it does after a crash here. From 1.4 until a fix in May 2018, when two masters met, the one that was pinged stayed master, however old its cluster state. Simplified: ids are the sids (real node ids are random strings), and a master's pings also replace its nodes' pings to the master.",
+    "Shards and their copies, which receive the writes, are not simulated. Real nodes refuse writes while there is no master (discovery.zen.no_master_block). A real master that shuts down cleanly notifies its nodes, so the election begins at once. In the simulation, a crash has the same effect. From version 1.4 until a fix in May 2018, two masters that met behaved differently. The master that received the pings stayed master, even if its cluster state was older. The simulation also makes two simplifications. It uses the sids as node ids, although real node ids are random strings. It uses the master's pings as a heartbeat, although real nodes also ping the master regularly.",
 };
 
 /** Short reasons for a failed attempt, for table cells. */
@@ -147,14 +158,14 @@ const failures: Record<Extract<ZenFact, { kind: "again" }>["why"], (chosen: numb
   "no-answer": () => "no answer",
   crashed: (chosen) => `S${chosen} crashes`,
   "too-few-joins": () => "too few join",
-  "failed-to-publish": () => "too few agree",
+  "failed-to-publish": () => "too few confirm",
 };
 
 /** The English messages of Elasticsearch's full explanation and tables. */
 export const en = {
   facts,
   decides:
-    "the node with the newest cluster state, then the lowest id, if at least minimum_master_nodes are there (5.0 to 6.8)",
+    "the node with the newest cluster state, or the lowest id on a tie; at least minimum_master_nodes nodes must see each other (5.0 to 6.8)",
 
   each: (who: string, text: string) => `${who}: ${text}`,
   columns: ["node", "sees", "enough?", "chooses", "then"],

@@ -1,5 +1,5 @@
 import { en as board } from "../../../../locales/en/board.ts";
-import { plural, pluralForm, sentence, shortServers } from "../../../../locales/en/grammar.ts";
+import { plural, sentence, shortServers } from "../../../../locales/en/grammar.ts";
 import { parseSidList } from "../../../../trace/trackers/leadership-tracker.ts";
 import type { ShortFactMessages } from "../../../api/presenter-interface.ts";
 import type { ZenFact } from "../../explain/explanation-types.ts";
@@ -10,19 +10,19 @@ export const en: ShortFactMessages<ZenFact> = {
   ...onBoard.reasons,
   master({ sid, sees: visibleNodes, newest, alike, need, eligible }) {
     if (visibleNodes.length === 1)
-      return `S${sid} is the master: it sees no other master-eligible node, and needs none.`;
+      return `S${sid} is the master: it sees no other master-eligible node, and one node is enough.`;
     const rule = newest === undefined ? "the lowest id" : `the newest cluster state (version ${newest})`;
-    return `S${sid} is the master: it has ${rule} among ${shortServers(visibleNodes)}, which see each other${alike ? " and have equally new cluster states" : ""}. ${need} of ${eligible} master-eligible nodes ${pluralForm(need, "is", "are")} needed.`;
+    return `S${sid} is the master: it has ${rule} among ${shortServers(visibleNodes)}. These nodes see each other${alike ? ", and their cluster states are equally new" : ""}. An election needs ${need} of the ${eligible} master-eligible nodes.`;
   },
-  stays: ({ sid }) => `S${sid} is still the master: no election is held while there is one.`,
-  two: ({ sides, need }) =>
-    `There are ${sides.length} masters at once, ${shortServers(sides.map(({ master }) => master))}: each side of the split network had the required ${plural(need, "node")}.`,
+  stays: ({ sid }) => `S${sid} is still the master. No election is held while there is a master.`,
+  two: ({ sides, need, majority }) =>
+    `${shortServers(sides.map(({ master }) => master))} are masters at the same time. ${need < majority ? `A master needs only ${plural(need, "node")}, and each side of the split network had enough.` : "One master has not yet noticed that it has lost its nodes."}`,
   nobody: ({ most, need, eligible }) =>
     most >= need
-      ? "There is no master: enough nodes see each other, but they had not agreed on one by the end."
+      ? "There is no master. Enough nodes see each other, but the run ended before they agreed on a master."
       : need === 1
         ? "There is no master: no master-eligible node is up."
-        : `There is no master: ${need} of ${eligible} master-eligible nodes must see each other, but at most ${most} do.`,
+        : `There is no master. An election needs ${need} of the ${eligible} master-eligible nodes, but no node sees more than ${most}, including itself.`,
   step: ({ action }) =>
     sentence(
       Array.isArray(action["partition"])
@@ -36,7 +36,7 @@ export const en: ShortFactMessages<ZenFact> = {
   joined: () => undefined,
   sides: () => undefined,
   today: () =>
-    "Elasticsearch 7 replaced this: each node votes once per term, and the master needs more than half of the votes.",
+    "Elasticsearch 7 replaced this algorithm. Now each node votes once per term, and a master needs more than half of the votes.",
   default: () => undefined,
   "left-out": () => undefined,
 };

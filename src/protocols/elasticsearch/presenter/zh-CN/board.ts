@@ -46,17 +46,17 @@ export const zhCN: ZenBoardMessages = {
         return `${servers(sids)} 只看到 ${sees.length} 个有 master 资格的节点，需要 ${need} 个：选不出 master。`;
       if (chosen === null || why === "unreachable" || !isNew(`${why} ${chosen}`)) return undefined;
       if (why === "named") return `${servers(sids)} 得知 master 是 S${chosen}，于是加入。`;
-      if (sees.length === 1) return `S${chosen} 看不到其他有 master 资格的节点；1 个就够。`;
+      if (sees.length === 1) return `S${chosen} 看不到其他有 master 资格的节点，于是选自己：1 个节点就够。`;
       const newest = versions[sees.indexOf(chosen)] ?? 0;
       return chosen === Math.min(...sees)
-        ? `互相可见的 ${servers(sees)} 中，S${chosen} 的 id 最小；需要 ${need} 个。`
+        ? `互相可见的 ${servers(sees)} 中，S${chosen} 的 id 最小（选举需要 ${need} 个节点）。`
         : `互相可见的 ${servers(sees)} 中，S${chosen} 的集群状态最新，版本 ${newest}。`;
     },
     "another-master": ({ sid, other, yields }) => `master S${sid} 和 S${other} 发现了对方：S${yields} 必须退位。`,
     unaware: ({ masters }) => `${servers(masters)} 始终不知道对方：master 只 ping 自己集群里的节点。`,
     overlap: ({ need, majority, eligible }, isNew) =>
       need < majority && isNew("split brain")
-        ? `minimum_master_nodes 为 ${need}：两边都够。若设为 ${majority}，即 ${eligible} 个的过半数，就只有一边够。`
+        ? `minimum_master_nodes 只有 ${need}，网络分区的两边都能有 master。设为 ${majority}（${eligible} 个节点的过半数）即可避免。`
         : undefined,
   },
 };

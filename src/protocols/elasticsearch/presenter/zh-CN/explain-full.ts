@@ -50,7 +50,7 @@ const facts: FactMessages<ZenFact> = {
   stays: ({ sid, nodes: its }) =>
     `S${sid} 仍是 master，与第一步之前一样，集群里有 ${servers(its)}；有 master 时不会选举。`,
   two: ({ sides, need, majority }) =>
-    `同时有 ${sides.length} 个 master：${sides.map(side).join("；")}。minimum_master_nodes 为 ${need}，每一边都够；若设为 ${majority}，就只可能有一个 master。`,
+    `同时有 ${sides.length} 个 master：${sides.map(side).join("；")}。${need < majority ? `minimum_master_nodes 只有 ${need}，每一边的节点数都够；若设为 ${majority}，就只可能有一个 master。` : "其中一个还没有发现自己已经失去了节点。"}`,
   nobody: ({ most, need, eligible }) =>
     most >= need
       ? "没有 master：虽然有足够多有 master 资格的节点互相看得到，但到最后还没有选出来。"
@@ -105,7 +105,7 @@ const facts: FactMessages<ZenFact> = {
   overlap: ({ masters, from, to, cut, need, majority, eligible }) =>
     `${servers(masters)} 从整个运行的第 ${from} ms 起，${to === null ? (cut ? "到 trace 中断为止" : "直到最后") : `到第 ${to} ms 为止`}，同时是 master${to === null ? "" : `，共 ${to - from} ms`}。${
       need < majority
-        ? `minimum_master_nodes 为 ${need}；若设为 ${majority}，即 ${eligible} 个节点的过半数，网络分区的两边就不可能都够。`
+        ? `minimum_master_nodes 为 ${need}；若设为 ${majority}，即 ${eligible} 个节点的过半数，网络分区的两边就不可能都有足够的节点。`
         : "其中一个还没有发现自己的节点已经不在；没有足够多的节点，它改变不了集群。"
     }`,
 
@@ -132,7 +132,7 @@ const facts: FactMessages<ZenFact> = {
   today: () =>
     "以上是 Elasticsearch 5.0 到 6.8 的 Zen discovery。在 2.4 及更早的版本里，master 不等足够多的节点确认它的集群状态；1.x 也不等节点加入；1.3 及更早的版本里，失去 master 的节点不发 ping，直接从自己的列表里选下一个。Elasticsearch 7 已换成另一套：由系统自己维护的投票配置（voting configuration）；有 term，每个节点在一个 term 里只投一次票；要得到投票配置里过半的票才能当选（cluster.coordination.Coordinator）。minimum_master_nodes 不再存在。",
   default: () =>
-    "Elasticsearch 自己并不要求节点数：不设置 discovery.zen.minimum_master_nodes 的话，一个节点就够了，网络分区的每一边都可能有自己的 master。这里的默认值是官方推荐的：有 master 资格的节点的过半数。谁优先，各版本不同：1.3 及更早只看 id，最小的优先（这里的选项 order: id）；1.4 到 2.4，曾经加入过集群的节点优先；从 5.0 起，集群状态最新的优先。",
+    "Elasticsearch 默认不限制最少节点数：不设置 discovery.zen.minimum_master_nodes 的话，一个节点就够了，网络分区的每一边都可能有自己的 master。这里的默认值是官方推荐的：有 master 资格的节点的过半数。谁优先，各版本不同：1.3 及更早只看 id，最小的优先（这里的选项 order: id）；1.4 到 2.4，曾经加入过集群的节点优先；从 5.0 起，集群状态最新的优先。",
   "left-out": () =>
     "没有模拟的：分片及其副本（数据实际写在那里）；没有 master 时，节点会拒绝写入（discovery.zen.no_master_block）。正常停止的 master 会通知其他节点，选举立即开始，与这里的宕机相同。两个 master 相遇时，从 1.4 到 2018 年 5 月的修正为止，留任的总是被 ping 的那个，不管它的集群状态多旧。简化之处：id 用的是 sid（真实的节点 id 是随机字符串）；master 对节点的 ping 也代替了节点对 master 的 ping。",
 };

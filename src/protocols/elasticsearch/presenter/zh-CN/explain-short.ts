@@ -9,14 +9,14 @@ import { zhCN as onBoard } from "./board.ts";
 export const zhCN: ShortFactMessages<ZenFact> = {
   ...onBoard.reasons,
   master({ sid, sees, newest, alike, need, eligible }) {
-    if (sees.length === 1) return `master 是 S${sid}：它看不到其他有 master 资格的节点，也不需要。`;
+    if (sees.length === 1) return `master 是 S${sid}：它看不到其他有 master 资格的节点，而 1 个节点就够。`;
     const rule =
       newest === undefined ? `${alike ? "集群状态同样新，" : ""}它的 id 最小` : `它的集群状态最新（版本 ${newest}）`;
     return `master 是 S${sid}：互相可见的 ${servers(sees)} 中，${rule}。${eligible} 个有 master 资格的节点中需要 ${need} 个。`;
   },
   stays: ({ sid }) => `master 仍是 S${sid}：有 master 时不会选举。`,
-  two: ({ sides, need }) =>
-    `同时有 ${sides.length} 个 master：${servers(sides.map(({ master }) => master))}。网络分区后，每一边都有所需的 ${need} 个节点。`,
+  two: ({ sides, need, majority }) =>
+    `同时有 ${sides.length} 个 master：${servers(sides.map(({ master }) => master))}。${need < majority ? `网络分区后，每一边都有所需的 ${need} 个节点。` : "其中一个还没有发现自己已经失去了节点。"}`,
   nobody: ({ most, need, eligible }) =>
     most >= need
       ? "没有 master：互相可见的节点够多，但到最后还没有选出来。"

@@ -18,6 +18,7 @@ export const classOf: Record<Selector, string> = {
   "no-op": "NoOpLeaderSelector",
 };
 
+/** Returns sentences that report how many partitions have a leader at the end, and how many records were lost. */
 function standing({ partitions: all, offline, lost }: ReplicaState): string {
   const led =
     offline === 0
@@ -38,32 +39,35 @@ function replicasText({ isr, isrWas }: Changed): string {
 
 function changedText(fact: Changed): string {
   const { was, fromBefore, leader, replicas, reason, selector, epoch, partitions: which } = fact;
-  const replicaList = replicas === null ? "its replicas" : `its replicas ${serversInOrder(replicas)}`;
-  const epochs = epoch === null ? "" : `, leader epoch ${epoch}`;
-  const them = which.count > 1 ? `${partitions(which)}: ` : "";
-  const before = `${them}ZooKeeper still lists ${who(was)} as the leader, from before the first step;`;
-  const led = `${them}${them ? who(was) : capitalize(who(was))} led, now ${who(leader)}`;
-  const change = fromBefore ? `${before} now ${who(leader)} leads` : led;
+  const replicaList = replicas === null ? "the replica list" : `the replica list (${serversInOrder(replicas)})`;
+  const epochs = epoch === null ? "" : ` (leader epoch ${epoch})`;
+  const prefix = which.count > 1 ? `${partitions(which)}: ` : "";
+  const before = `${prefix}ZooKeeper still lists ${who(was)} as the leader from before the first step.`;
+  const now = leader === null ? "Now there is no leader." : `Now S${leader} leads${epochs}.`;
+  const change = fromBefore
+    ? `${before} ${now}`
+    : `${prefix}${was === null ? "There was no leader." : `S${was} was the leader.`} ${now}`;
+  const chosen = capitalize(who(leader));
   const stays = fromBefore
-    ? `${before} it is live and leads${epochs}`
-    : `${them}${them ? who(leader) : capitalize(who(leader))} remains the leader${epochs}`;
+    ? `${before} ${chosen} is live and leads${epochs}.`
+    : `${prefix}${chosen} remains the leader${epochs}.`;
   const by = selector === null || selector === "no-op" ? "" : ` (${classOf[selector]})`;
   const rules: Record<Changed["reason"], string> = {
-    "in-sync": `${change}${epochs}: it is the first of ${replicaList} that is live and in sync${by}.`,
-    unclean: `${change}${epochs}: no in-sync replica is live, and unclean election is allowed. So the first live broker among ${replicaList} leads, and keeps only its own records${by}.`,
-    "no-isr-live": `${change}: no in-sync replica is live, and out-of-sync replicas may not lead${by}. The last in-sync replica stays in the in-sync list, and only it can bring the partition back.`,
-    "no-replica-live": `${change}: none of ${replicaList} is live${by}.`,
-    "replica-gone": `${stays}; a failed replica is removed from the in-sync replicas.`,
-    preferred: `${change}${epochs}: it is the first of ${replicaList}, and it is live and in sync${by}.`,
-    reassigning: `${stays}; the old and new replicas both hold the partition until the new ones are in sync${replicas === null ? "" : `: ${serversInOrder(replicas)}`}.`,
+    "in-sync": `${change} ${chosen} is the first broker in ${replicaList} that is live and in sync${by}.`,
+    unclean: `${change} No in-sync replica is live, but unclean election is allowed${by}. So the first live broker in ${replicaList} leads. The partition keeps only the records that this broker has.`,
+    "no-isr-live": `${change} No in-sync replica is live, and out-of-sync replicas are not allowed to lead${by}. The last in-sync replica stays in the in-sync list. The partition is offline until that replica returns.`,
+    "no-replica-live": `${change} No broker in ${replicaList} is live${by}.`,
+    "replica-gone": `${stays} A failed replica is no longer in sync.`,
+    preferred: `${change} ${chosen} is the preferred replica, the first in ${replicaList}. It is live and in sync${by}.`,
+    reassigning: `${stays} Until the new replicas are in sync, both the old and the new replicas hold the partition${replicas === null ? "" : ` (${serversInOrder(replicas)})`}.`,
     reassigned:
       was === leader
-        ? `${stays}${by}: all new replicas are in sync, and the leader is one of them. The old replicas are removed.`
-        : `${change}${epochs}: all new replicas are in sync, and it is the first of ${replicas === null ? "them" : serversInOrder(replicas)} that is live${by}. The old replicas are removed.`,
+        ? `${stays} All new replicas are in sync, and the leader is one of them${by}. The old replicas are removed.`
+        : `${change} All new replicas are in sync, and ${chosen} is the first one in ${replicaList} that is live${by}. The old replicas are removed.`,
     "shutting-down":
       was === leader
-        ? `${stays}; the broker that shuts down is no longer in sync.`
-        : `${change}${epochs}: it is the first of ${replicaList} that is live, in sync and not shutting down${by}.`,
+        ? `${stays} The broker that is shutting down is removed from the in-sync list.`
+        : `${change} ${chosen} is the first broker in ${replicaList} that is live, in sync and not shutting down${by}.`,
   };
   const still = fact.leaderStill
     ? ` ${capitalize(who(leader))} is not running, but its session has not expired yet, so it still counts as live.`
@@ -95,67 +99,92 @@ function keptText({ partitions: which, offline, selector, reason }: Extract<Kafk
 function toldText(fact: Extract<KafkaFact, { kind: "told" }>): string {
   const { by, epoch, leaderAndIsr, updateMetadata, stopReplica, underway } = fact;
   const parts = [
-    ...(leaderAndIsr.length > 0 ? [`LeaderAndIsr to ${serversInOrder(leaderAndIsr)}`] : []),
-    ...(updateMetadata.length > 0 ? [`UpdateMetadata to ${serversInOrder(updateMetadata)}`] : []),
-    ...(stopReplica.length > 0 ? [`StopReplica to ${serversInOrder(stopReplica)}`] : []),
+    ...(leaderAndIsr.length > 0 ? [`LeaderAndIsr goes to ${serversInOrder(leaderAndIsr)}.`] : []),
+    ...(updateMetadata.length > 0 ? [`UpdateMetadata goes to ${serversInOrder(updateMetadata)}.`] : []),
+    ...(stopReplica.length > 0 ? [`StopReplica goes to ${serversInOrder(stopReplica)}.`] : []),
   ];
-  return `Controller S${by} sends RPCs with controller epoch ${epoch}: ${list(parts)}.${underway ? " They are still in transit when the step ends." : ""}`;
+  return `Controller S${by} sends RPCs with controller epoch ${epoch}. ${parts.join(" ")}${underway ? " The RPCs are still in transit when the step ends." : ""}`;
 }
 
 function inSyncText({ partitions: which, by, joined, fell, isr }: Extract<KafkaFact, { kind: "inSync" }>): string {
   const changes = [
-    ...(joined.length > 0 ? [`${servers(joined)} ${pluralForm(joined, "has", "have")} caught up`] : []),
+    ...(joined.length > 0
+      ? [`${servers(joined)} ${pluralForm(joined, "has", "have")} caught up with leader S${by}.`]
+      : []),
     ...(fell.length > 0
-      ? [`${servers(fell)} ${pluralForm(fell, "has", "have")} not fetched records for too long`]
+      ? [
+          `${servers(fell)} ${pluralForm(fell, "has", "have")} gone too long without fetching records from leader S${by}.`,
+        ]
       : []),
   ];
-  return `${partitions(which)}: ${list(changes)}, so leader S${by} now counts ${serversInOrder(isr)} as in sync.`;
+  return `${partitions(which)}: ${changes.join(" ")} The in-sync replicas are now ${serversInOrder(isr)}.`;
 }
 
+/** Returns sentences that report the committed and uncommitted records that the new leader `sid` does not have. */
+export function describeDataLoss(sid: number, which: Alike, committed: number, uncommitted: number): string {
+  const lacks = `S${sid} lacks ${plural(committed, "committed record")}${uncommitted > 0 ? ` and ${plural(uncommitted, "uncommitted record")}` : ""}${which.count > 1 ? " in each partition" : ""}.`;
+  const isOne = committed === 1 && which.count === 1;
+  return `${lacks} ${isOne ? "The committed record is lost, although it was" : "The committed records are lost, although they were"} acknowledged to clients.`;
+}
+
+/** The English messages of Kafka's full explanation. */
 export const words: FactMessages<KafkaFact> = {
   wonRace: ({ sid, epoch, tried, ...end }) =>
-    `S${sid} is the controller, epoch ${epoch}: ${tried.length} brokers tried to create /controller (${servers(tried)}), and its request reached ZooKeeper first. ${standing(end)}`,
+    `S${sid} is the controller (epoch ${epoch}). ${servers(tried)} tried to create /controller, and S${sid}'s request reached ZooKeeper first. ${standing(end)}`,
   alone: ({ sid, epoch, ...end }) =>
-    `S${sid} is the controller, epoch ${epoch}: it created /controller before any other broker tried. ${standing(end)}`,
+    `S${sid} is the controller (epoch ${epoch}): it created /controller before any other broker tried. ${standing(end)}`,
   stayed: ({ sid, epoch, ...end }) =>
-    `S${sid} is still the controller, epoch ${epoch}: its session has not expired, so it still owns /controller. ${standing(end)}`,
+    `S${sid} is still the controller (epoch ${epoch}): its session has not expired, so it still owns /controller. ${standing(end)}`,
   nobody: ({ up, ...end }) =>
-    `There is no controller: ${up.length === 0 ? "no broker is up" : "no running broker has a ZooKeeper session that owns /controller"}. ${standing(end)}`,
+    `There is no controller: ${up.length === 0 ? "no broker is up" : "no running broker owns the znode /controller in its current ZooKeeper session"}. ${standing(end)}`,
   step: ({ number: index, of: replicaList, action }) => tables.step(index, replicaList, action),
   before: ({ brokers: all, partitions: count, replicas }) =>
-    `Brokers ${servers(all)} hold ${plural(count, "partition")}, with ${plural(replicas, "replica")} in total. The broker that owns the ephemeral znode /controller in ZooKeeper is the controller, and picks the partitions' leaders. The others watch that znode.`,
+    `Brokers ${servers(all)} hold ${plural(count, "partition")}, with ${plural(replicas, "replica")} in total. The broker that owns the ephemeral ZooKeeper znode /controller is the controller, and picks each partition's leader. The other brokers watch that znode.`,
   ended: ({ sid, how, ms, controller }) =>
     `${
       how === "expired"
-        ? `After ${ms} ms the session of S${sid} expires: ZooKeeper has not heard from it within the session timeout.`
-        : `S${sid} closes its session, after ${ms} ms.`
-    } /brokers/ids/${sid} ${controller ? "and /controller are" : "is"} deleted.`,
-  woken: ({ woken, again, partitions: count, followers }) =>
-    `ZooKeeper notifies the ${plural(woken, "broker")} watching /controller. The number of these watches does not depend on the number of partitions. If every follower watched its partition's leader instead, ZooKeeper would need ${plural(followers, "watch", "watches")} for ${count === 1 ? "this partition" : `these ${count} partitions`}${count === 0 || count === 1000 ? "" : `, and ${Math.round((followers / count) * 1000)} for 1000 partitions`}. The controller also watches /brokers/ids. A real controller also watches /admin, /brokers/topics, each topic and, since Kafka 1.1, each broker.${again > 0 ? ` A watch fires only once, so the brokers set it again, and ${plural(again, "watch", "watches")} ${pluralForm(again, "reports", "report")} the new /controller.` : ""}`,
+        ? `S${sid}'s session expires after ${ms} ms, because ZooKeeper has not heard from S${sid} within the session timeout.`
+        : `S${sid} closes its session after ${ms} ms.`
+    } ZooKeeper deletes /brokers/ids/${sid}${controller ? " and /controller" : ""}.`,
+  woken: ({ woken, again, partitions: count, followers }) => {
+    const notified = `ZooKeeper notifies the ${plural(woken, "broker")} watching /controller.`;
+    const setAgain =
+      again > 0
+        ? ` A watch fires only once, so the brokers set their watches again. When /controller is created again, ${plural(again, "watch fires", "watches fire")}.`
+        : "";
+    const comparison = ` The number of these watches does not depend on the number of partitions. If every follower watched its partition's leader instead, ${count === 1 ? "this partition" : `these ${count} partitions`} would need ${plural(followers, "watch", "watches")}.`;
+    const atScale =
+      count === 0 || count === 1000
+        ? ""
+        : ` A cluster with 1000 partitions would need ${Math.round((followers / count) * 1000)} watches.`;
+    const controllerWatches =
+      " The simulated controller also watches /brokers/ids. In addition, a real controller watches /admin, /brokers/topics, each topic and (since Kafka 1.1) each broker.";
+    return notified + setAgain + comparison + atScale + controllerWatches;
+  },
   race: ({ tried, winner, epoch, ms }) =>
-    `${servers(tried)} try to create /controller. S${winner}'s request arrives first; the others find that the znode exists and watch it. ${ms} ms into the step, S${winner} has raised /controller_epoch to ${epoch} and is the controller.`,
+    `${servers(tried)} try to create /controller. S${winner}'s request arrives first. Every other broker finds that the znode exists, and watches it. After ${ms} ms, S${winner} raises /controller_epoch to ${epoch} and is the controller.`,
   unopposed: ({ sid, epoch, ms }) =>
-    `S${sid} creates /controller before any other broker tries, raises /controller_epoch to ${epoch} and is the controller, ${ms} ms into the step.`,
+    `S${sid} creates /controller before any other broker tries. After ${ms} ms, S${sid} raises /controller_epoch to ${epoch} and is the controller.`,
   vacant: ({ ms }) => `There was no controller for ${ms} ms.`,
   stale: ({ sid, epoch, ms, step }) =>
-    `S${sid} does not know this: it still considers itself the controller of epoch ${epoch}, ${ms !== null ? `for ${ms} ms` : step !== null ? `until step ${step}` : "to the end"}.`,
+    `S${sid} does not know that it has been replaced. It still considers itself the controller (epoch ${epoch}) ${ms !== null ? `for ${ms} ms` : step !== null ? `until step ${step}` : "until the run ends"}.`,
   resigned: ({ sid, epoch, reason }) =>
     reason === "epoch-raised"
-      ? `S${sid} owns /controller, but gives it up: another broker has raised /controller_epoch since S${sid} read it.`
+      ? `S${sid} owns /controller, but resigns: another broker raised /controller_epoch after S${sid} had read the epoch.`
       : `S${sid} is no longer the controller of epoch ${epoch}: ${reason === "shut-down" ? "it shuts down" : "it learns that its session has expired"}.`,
   changed: changedText,
   more: ({ partitions: count }) => `The same applies to ${plural(count, "more partition")}.`,
   kept: keptText,
   told: toldText,
   fenced: ({ from, by, rpcs, epoch, current }) =>
-    `${plural(rpcs, "RPC")} that S${from} sent as controller of epoch ${epoch} ${pluralForm(rpcs, "arrives", "arrive")}. ${servers(by)} ${pluralForm(by, "has", "have")} already seen the newer epoch ${current} and ${pluralForm(by, "refuses", "refuse")} ${pluralForm(rpcs, "it", "them")} (StaleControllerEpoch). Nothing changes.`,
+    `${plural(rpcs, "RPC")} from S${from} ${pluralForm(rpcs, "arrives", "arrive")} with the old controller epoch ${epoch}. ${servers(by)} ${pluralForm(by, "has", "have")} already seen epoch ${current}, and ${pluralForm(by, "refuses", "refuse")} the ${pluralForm(rpcs, "RPC", "RPCs")} (StaleControllerEpoch). Nothing changes.`,
   inSync: inSyncText,
   notWritten: () => "Client writes are not accepted: no partition has a running leader.",
   written: ({ records, committed, partitions: count, twoLeaders, later = 0 }) => {
     const two =
       twoLeaders === 0
         ? ""
-        : `, ${count === 1 ? "which has" : `${twoLeaders} of which ${pluralForm(twoLeaders, "has", "have")}`} two leaders, each with its own records`;
+        : ` ${count === 1 ? "This partition has" : `${twoLeaders} of these partitions ${pluralForm(twoLeaders, "has", "have")}`} two leaders, and each leader appends its own records.`;
     const done =
       committed === records
         ? records === 1
@@ -163,23 +192,26 @@ export const words: FactMessages<KafkaFact> = {
           : `All in-sync replicas have fetched the records, so they are committed.`
         : committed === 0
           ? records === 1
-            ? `Not all in-sync replicas have fetched the record, so it is not committed.`
-            : `Not all in-sync replicas have fetched the records, so none is committed.`
-          : `All in-sync replicas have fetched ${committed} of the records, so ${pluralForm(committed, "that one is", "those are")} committed. The other ${records - committed === 1 ? "is" : `${records - committed} are`} not.`;
-    const those = later < records - committed ? `${later} of them` : pluralForm(later, "it", "them");
+            ? `The record is not committed, because it has not reached every in-sync replica.`
+            : `The records are not committed, because they have not reached every in-sync replica.`
+          : `Only ${committed} of the records ${pluralForm(committed, "is", "are")} committed. The remaining ${records - committed === 1 ? "record has" : `${records - committed} records have`} not reached every in-sync replica.`;
+    const those =
+      later < records - committed
+        ? `${later} of the uncommitted records`
+        : `the uncommitted ${pluralForm(later, "record", "records")}`;
     const after = later === 0 ? "" : ` A later step commits ${those}.`;
-    return `${plural(records, "record")} ${pluralForm(records, "is", "are")} appended to ${plural(count, "partition")}${two}. ${done}${after}`;
+    return `${plural(records, "record")} ${pluralForm(records, "is", "are")} appended to ${plural(count, "partition")}.${two} ${done}${after}`;
   },
   uncommitted: ({ partitions: which, sid, kept, lost }) =>
     `${partitions(which)}: ${
       kept > 0 && lost > 0
-        ? `S${sid} has ${kept} of the uncommitted records, which are kept, and lacks ${lost}, which are lost`
+        ? `${plural(kept, "uncommitted record")} ${pluralForm(kept, "is", "are")} kept, because the new leader S${sid} has ${pluralForm(kept, "it", "them")}. The other ${lost === 1 ? "one is" : `${lost} are`} lost`
         : kept > 0
           ? `${plural(kept, "uncommitted record")} ${pluralForm(kept, "is", "are")} kept: the new leader S${sid} has ${pluralForm(kept, "it", "them")}`
           : `${plural(lost, "uncommitted record")} ${pluralForm(lost, "is", "are")} lost: ${pluralForm(lost, "it was", "they were")} not on every in-sync replica`
     }.`,
   dataLoss: ({ partitions: which, sid, committedLost, lost }) =>
-    `${partitions(which)}: S${sid} became leader while out of sync, and lacks ${plural(committedLost, "committed record")}${lost > 0 ? ` and ${lost} uncommitted` : ""}${which.count > 1 ? " each" : ""}. They are lost, although they had been acknowledged to clients.`,
+    `${partitions(which)}: S${sid} became the leader although it was out of sync. ${describeDataLoss(sid, which, committedLost, lost)}`,
   truncated: ({ partitions: which, sid, records }) =>
     `${partitions(which)}: S${sid} truncates its log, removing ${plural(records, "record")} that its new leader does not have.`,
   registered: ({ sids: list }) =>
@@ -187,35 +219,38 @@ export const words: FactMessages<KafkaFact> = {
       ? `${servers(list)} registers in ZooKeeper, with an ephemeral znode under /brokers/ids.`
       : `${servers(list)} register in ZooKeeper, each with an ephemeral znode under /brokers/ids.`,
   "not-started": ({ sid }) =>
-    `S${sid} starts before its previous session has expired, so /brokers/ids/${sid} still exists. It cannot register, and its process exits. It stays down until it is started again after that session has expired. This applies to Kafka 0.9 to 3.9; 0.8 waits and retries.`,
+    `S${sid} starts before its previous session has expired, so /brokers/ids/${sid} still exists. S${sid} cannot register, and its process exits. S${sid} must be started again after that session has expired. Kafka 0.9 to 3.9 behave like this, but Kafka 0.8 waits and retries.`,
   left: ({ sid, remaining }) =>
-    `S${sid} completes its controlled shutdown: ${remaining === 0 ? "it no longer leads any partition" : `it asked three times, 5 s apart, for its leaderships to be moved, but still leads ${plural(remaining, "partition")} with no other in-sync replica`}.`,
+    remaining === 0
+      ? `S${sid} completes its controlled shutdown: it no longer leads any partition.`
+      : `S${sid} completes its controlled shutdown, but still leads ${plural(remaining, "partition")} with no other in-sync replica. S${sid} had asked the controller three times, 5 s apart, to choose other leaders.`,
   nothing: () => "Nothing changes for the controller or the partitions.",
   kraft: () =>
-    "This is Kafka 0.8 to 3.9 with ZooKeeper. Since 3.3 a cluster can run without ZooKeeper, and Kafka 4.0 no longer supports it. Instead, the controllers form their own quorum, elect a leader with Raft (KRaft), and store the partitions' state in their log.",
+    "The simulation follows Kafka 0.8 to 3.9 with ZooKeeper. Since Kafka 3.3, a cluster can run without ZooKeeper, and Kafka 4.0 no longer supports ZooKeeper. Instead, the controllers form their own quorum and elect a leader with Raft (KRaft). They store the state of the partitions in the Raft log.",
   defaults: () =>
-    "The default session timeout here is 18000 ms and replica.lag.time.max.ms is 30000, as in Kafka 2.5 and later. Earlier versions used 6000 and 10000, and so detected a failed broker sooner. Unclean election has been off by default since 0.11.",
+    "The simulation has the same defaults as Kafka 2.5 and later: the session timeout is 18000 ms, and replica.lag.time.max.ms is 30000. Earlier versions used 6000 ms and 10000 ms, so they detected a failed broker sooner. Unclean election has been off by default since Kafka 0.11.",
   rebalance: () =>
-    "Kafka also restores preferred leaders automatically (auto.leader.rebalance.enable). Since 0.8.2 it checks every 300 s, and holds an election if a broker has lost the leadership of more than 10 % of its preferred partitions. The simulation does so only on a command.",
+    "Real Kafka also restores preferred leaders automatically (auto.leader.rebalance.enable). Since version 0.8.2, it checks every 300 s whether each broker leads the partitions for which it is the preferred replica. If a broker has lost more than 10 % of those partitions, Kafka holds an election. The simulation does this only on request.",
   epochs: () =>
-    "Leader epochs are simplified: here each change adds 1, but Kafka adds 1 for each step of a change. Since Kafka 2.3, a new controller first removes a failed leader from the in-sync replicas, and then elects another. A reassignment adds 1 for each old replica that is removed, and keeps the order of the in-sync replicas.",
+    "Leader epochs are simplified. The simulation adds 1 to the epoch for each change, but real Kafka adds 1 for each stage of a change. For example, since Kafka 2.3, a new controller replaces a failed leader in two stages: it removes the leader from the in-sync replicas, and then elects another. In a reassignment, real Kafka adds 1 for each old replica that it removes, and keeps the order of the in-sync replicas.",
   model: () =>
-    "The race is simulated as in Kafka up to 2.0: create /controller, then raise /controller_epoch with a version check. Logs are truncated by leader epoch, as in 0.11 and later. A new controller removes failed replicas from the in-sync replicas, as in 2.3 and later; before that, the partition leaders did so after replica.lag.time.max.ms. A lagging follower is out of sync after replica.lag.time.max.ms. Real Kafka checks at intervals of half that time, so it can notice up to one interval later. The selector names are those of Kafka 0.8 to 1.0; since 1.1 the selectors are functions (PartitionLeaderElectionAlgorithms). The fifth, NoOpLeaderSelector, is a default that no election uses. A controller writes partitions only in the session that owns /controller, and only if their version is unchanged since it read them. Not simulated: transactions, quotas, min.insync.replicas (with fewer in-sync replicas, a leader refuses writes with acks=all), and what clients do when a write fails.",
+    "As in Kafka up to 2.0, a broker creates /controller, and then raises /controller_epoch with a version check. As in 0.11 and later, logs are truncated by leader epoch. As in 2.3 and later, a new controller removes failed replicas from the in-sync replicas. Before 2.3, each partition leader removed them after replica.lag.time.max.ms. In the simulation, a slow follower is out of sync after replica.lag.time.max.ms. Real Kafka checks only twice in that time, so it can take up to 50 % longer. The selector names are class names from Kafka 0.8 to 1.0. Since 1.1, the selectors are functions in PartitionLeaderElectionAlgorithms. A fifth selector, NoOpLeaderSelector, is a default that no election uses. A controller writes a partition's state only in the session that owns /controller, and only if the state's version has not changed since the controller read it. Transactions, quotas and client behaviour after a failed write are not simulated. Neither is min.insync.replicas, which makes a leader refuse acks=all writes if too few replicas are in sync.",
 };
 
+/** The English messages of Kafka's tables. */
 export const tableWords: KafkaTableMessages = {
   race: ["broker", "tries after", "outcome"],
-  won: (epoch) => `creates it, controller epoch ${epoch}`,
-  late: (winner) => (winner === null ? "too late" : `too late, S${winner} has it`),
+  won: (epoch) => `creates the znode, controller epoch ${epoch}`,
+  late: (winner) => (winner === null ? "too late" : `too late: S${winner} owns the znode`),
   cut: "no answer",
   raceTitle: "Race for /controller",
   partitionsTitle: "Partitions",
   partitions: ["partition", "replicas", "in sync", "leader", "why"],
   nobody: "none",
   why: {
-    "in-sync": "first live in sync",
-    unclean: "unclean, first live",
-    "no-isr-live": "none in sync is live",
+    "in-sync": "first live in-sync replica",
+    unclean: "first live replica (unclean)",
+    "no-isr-live": "no in-sync replica is live",
     "no-replica-live": "no replica is live",
     "replica-gone": "replica gone",
     preferred: "first replica",
@@ -238,18 +273,19 @@ export const tableWords: KafkaTableMessages = {
   more: (count) => `… and ${plural(count, "more partition")}`,
   counts: ["broker", "led before", "leads now"],
   watches: (deleted, created, held, ofController) =>
-    `Deleting /controller triggered ${plural(deleted, "watch", "watches")}, and creating it triggered ${created}. ZooKeeper now holds ${held} of the simulated watches${ofController ? ", including the controller's on /brokers/ids" : ""}.`,
+    `${plural(deleted, "watch", "watches")} fired when /controller was deleted, and ${created} when it was created. The simulated ZooKeeper now holds ${plural(held, "watch", "watches")}${ofController ? ", including the controller's watch on /brokers/ids" : ""}.`,
   ended: (sid, ms, controller) =>
-    `Session of S${sid} ended after ${ms} ms${controller ? ": /controller is gone" : ""}.`,
+    `S${sid}'s session ended after ${ms} ms${controller ? ", so /controller was deleted" : ""}.`,
   fenced: (from, epoch, by, current) =>
-    `Fenced: ${servers(by)} refused the RPCs of S${from}, because its controller epoch ${epoch} is older than epoch ${current}.`,
-  offline: (names) => `Offline: ${names}.`,
+    `S${from} is fenced: ${servers(by)} refused its RPCs. S${from} used controller epoch ${epoch}, but the current epoch is ${current}.`,
+  offline: (names) => `Offline partitions: ${names}.`,
   lost: (committed, uncommitted) =>
     `Records lost: ${committed} committed${uncommitted > 0 ? `, ${uncommitted} not committed` : ""}.`,
-  uncommitted: (kept, lost) => `Records not committed when a leader was replaced: ${kept} kept, ${lost} lost.`,
+  uncommitted: (kept, lost) => `Uncommitted records after the leader change: ${kept} kept, ${lost} lost.`,
   written: (appended, committed) => `Records: ${appended} appended, ${committed} committed.`,
 };
 
+/** The rule that decides which broker becomes the controller, as shown by `compare`. */
 export const decides =
-  "the first to create /controller; it makes each partition's first live in-sync replica its leader (0.8 to 3.9, with ZooKeeper)";
+  "the first broker to create /controller; it picks the first live in-sync replica as each partition's leader (Kafka 0.8 to 3.9 with ZooKeeper)";
 export const office = "controller";

@@ -6,7 +6,7 @@ import type { ShortFactMessages } from "../../../api/presenter-interface.ts";
 import type { Absence as Away } from "../../../zookeeper-based/explain/why-server-is-absent.ts";
 import { en as sessions } from "../../../zookeeper-based/presenter/en/explain-short.ts";
 import type { Alike, KafkaFact, ReplicaState } from "../../explain/explanation-types.ts";
-import { words } from "./explain-full.ts";
+import { describeDataLoss, words } from "./explain-full.ts";
 
 /**
  * Why a broker is not the controller. `late`: it lost the race. `taken`: /controller already existed. `before`: it is a
@@ -37,6 +37,10 @@ export interface KafkaShortMessages {
 const partitions = ({ count, names }: Alike) =>
   count <= names.length ? list(names) : `${count} partitions (${names.join(", ")} …)`;
 
+/**
+ * Returns sentences that report how many partitions have a leader at the end, and how many records were lost. The text
+ * starts with a space.
+ */
 function standing({ partitions: all, offline, lost }: ReplicaState): string {
   const led =
     offline > 0
@@ -52,34 +56,35 @@ type Changed = Extract<KafkaFact, { kind: "changed" }>;
 /** Describes a partition's new leader. The selection rule is explained only the first time it applies. */
 function changedText(fact: Changed, isNew: (rule: string) => boolean): string {
   const { partitions: which, was, fromBefore, leader, replicas, reason } = fact;
-  const instead = was === null ? "" : ` instead of S${was}`;
   const led =
     leader === null
       ? "there is no leader now"
       : was === leader
         ? `S${leader} ${fromBefore ? "leads, as previously stored in ZooKeeper" : "still leads"}`
-        : `S${leader} leads${instead}`;
-  const change = `${partitions(which)}: ${led}`;
-  if (!isNew(`changed ${reason}`)) return `${change}.`;
-  const replicaList = replicas === null ? "the replicas" : `its replicas ${serversInOrder(replicas)}`;
+        : was === null
+          ? `S${leader} becomes the leader`
+          : `S${leader} replaces S${was} as leader`;
+  const change = `${partitions(which)}: ${led}.`;
+  if (!isNew(`changed ${reason}`)) return change;
+  const replicaList = replicas === null ? "the replica list" : `the replica list (${serversInOrder(replicas)})`;
   const rules: Record<Changed["reason"], string> = {
-    "in-sync": `, the first of ${replicaList} that is live and in sync`,
-    unclean: `, the first of ${replicaList} that is live: no in-sync replica is live, and unclean election is allowed`,
-    "no-isr-live": ": no in-sync replica is live, and out-of-sync replicas may not lead",
-    "no-replica-live": `: none of ${replicaList} is live`,
-    "replica-gone": "; the failed replica is no longer in sync",
-    preferred: `, the preferred one: the first of ${replicaList}`,
-    reassigning: " until the new replicas are in sync",
+    "in-sync": `S${leader} is the first live, in-sync broker in ${replicaList}.`,
+    unclean: `No in-sync replica is live, but unclean election is allowed. S${leader} is the first live broker in ${replicaList}.`,
+    "no-isr-live": "No in-sync replica is live, and out-of-sync replicas are not allowed to lead.",
+    "no-replica-live": `No broker in ${replicaList} is live.`,
+    "replica-gone": "The failed replica is no longer in sync.",
+    preferred: `S${leader} is the preferred replica, the first in ${replicaList}.`,
+    reassigning: "The reassignment waits until the new replicas are in sync.",
     reassigned:
       was === leader
-        ? "; the old replicas are removed"
-        : ": the new replicas are in sync, and the old ones are removed",
+        ? "The old replicas are removed."
+        : "The new replicas are in sync, and the old replicas are removed.",
     "shutting-down":
       was === leader
-        ? "; the broker that shuts down is no longer in sync"
-        : `, the first of ${replicaList} that is in sync and not shutting down`,
+        ? "The broker that is shutting down is no longer in sync."
+        : `S${leader} is the first in-sync broker in ${replicaList} that is not shutting down.`,
   };
-  return `${change}${rules[reason]}.`;
+  return `${change} ${rules[reason]}`;
 }
 
 function commandText({ command }: StepAction): string | undefined {
@@ -88,7 +93,8 @@ function commandText({ command }: StepAction): string | undefined {
     const sids = given["shut-down"] as number[];
     return `${servers(sids)} ${pluralForm(sids, "shuts", "shut")} down cleanly`;
   }
-  if (given["preferred-election"]) return "an election is requested for each partition's preferred (first) replica";
+  if (given["preferred-election"])
+    return "an election is requested to make each partition's preferred (first) replica its leader";
   if (!given["reassign"]) return undefined;
   const moves = Object.entries(given["reassign"] as Readonly<Record<string, readonly number[]>>);
   return list(moves.map(([name, sids]) => `partition ${name} is reassigned to ${list(sids.map((sid) => `S${sid}`))}`));
@@ -103,53 +109,53 @@ export const en: KafkaShortMessages = {
     return reassign ? `reassign ${Object.keys(reassign).join(", ")}` : commandText(action);
   },
   above: (withEpochs) => [
-    "The controller owns the znode /controller in ZooKeeper; all others watch it.",
-    "It picks the first live in-sync replica as each partition's leader.",
+    "The controller owns the ZooKeeper znode /controller. The other brokers watch it.",
+    "The controller picks the first live in-sync replica as each partition's leader.",
     ...(withEpochs ? ["Each new controller has a higher epoch, and brokers reject any lower epoch."] : []),
   ],
   partitionLeaders: "Partition leaders",
-  partitionsLed: (count) => `How many of the ${count} partitions each broker leads`,
+  partitionsLed: (count) => `Partitions led by each broker (${count} in total)`,
   partition: (leader, inSync) =>
     `${leader === null ? "nobody" : `S${leader}`}${inSync.length === 0 ? "" : ` (in sync: ${orderedLabel(inSync)})`}`,
   facts: {
     step: ({ action }) => sessions.step(action, commandText(action)),
     wonRace: ({ sid, tried, ...end }) =>
-      `S${sid} is the controller: it was the first of ${servers(tried)} to create /controller.${standing(end)}`,
+      `S${sid} is the controller: ${servers(tried)} tried to create /controller, and S${sid} was first.${standing(end)}`,
     alone: ({ sid, ...end }) =>
       `S${sid} is the controller: it created /controller before any other broker tried.${standing(end)}`,
     stayed: ({ sid, ...end }) =>
       `S${sid} stays the controller: its session is alive, so it keeps /controller.${standing(end)}`,
     before: () =>
-      "The controller is the broker that owns the znode /controller in ZooKeeper; it picks the leader of each partition.",
+      "The controller is the broker that owns the znode /controller in ZooKeeper. The controller picks the leader of each partition.",
     ended({ sid, how, ms, controller }, isNew) {
       const gone = controller ? ", and /controller is deleted" : "";
       if (how === "closed") return `S${sid} closes its session${gone}.`;
       return isNew("session")
         ? `ZooKeeper does not notice a failure at once: S${sid}'s session expires after ${formatThousands(ms)} ms${gone}.`
-        : `After ${formatThousands(ms)} ms S${sid}'s session expires${gone}.`;
+        : `S${sid}'s session expires after ${formatThousands(ms)} ms${gone}.`;
     },
     woken: ({ woken, followers, partitions: count }, isNew) =>
       isNew("woken") && count > 100
-        ? `ZooKeeper notifies the ${plural(woken, "broker")} watching /controller. If each replica watched its partition's leader, there would be ${formatThousands(followers)} watches. The controller avoids this herd effect.`
+        ? `ZooKeeper notifies the ${plural(woken, "broker")} watching /controller. Having a controller avoids the herd effect: if every follower watched its partition's leader, there would be ${formatThousands(followers)} watches.`
         : undefined,
     race: ({ tried, winner, epoch }) =>
-      `${servers(tried)} try to create /controller; S${winner} is first, and becomes the controller in epoch ${epoch}.`,
-    unopposed: ({ sid, epoch }) => `S${sid} creates /controller, and is the controller of epoch ${epoch}.`,
+      `${servers(tried)} try to create /controller. S${winner} is first, and becomes the controller (epoch ${epoch}).`,
+    unopposed: ({ sid, epoch }) => `S${sid} creates /controller and becomes the controller (epoch ${epoch}).`,
     vacant: ({ ms }) => `There was no controller for ${formatThousands(ms)} ms.`,
     stale: ({ sid, ms, step }) =>
-      `S${sid} does not know this, and considers itself the controller ${ms !== null ? `for ${formatThousands(ms)} ms` : step !== null ? `until step ${step}` : "to the end"}.`,
+      `S${sid} does not know that it has been replaced, and considers itself the controller ${ms !== null ? `for ${formatThousands(ms)} ms` : step !== null ? `until step ${step}` : "until the run ends"}.`,
     resigned: ({ sid, reason }) =>
       reason === "session-expired"
         ? `S${sid} learns that its session has expired: it is no longer the controller.`
         : reason === "shut-down"
           ? undefined
-          : `S${sid} owns /controller, but gives it up: another broker has raised the epoch.`,
+          : `S${sid} owns /controller, but resigns: another broker has raised the controller epoch.`,
     changed: changedText,
     kept: () => undefined,
     told: ({ by, underway }) =>
       underway ? `S${by}'s messages to the brokers are still in transit when the next step begins.` : undefined,
     fenced: ({ from, by, rpcs, epoch, current }) =>
-      `${plural(rpcs, "message")} that S${from} sent as controller of epoch ${epoch} ${pluralForm(rpcs, "arrives", "arrive")} only now. ${servers(by)} ${pluralForm(by, "knows", "know")} the newer epoch ${current}, and ${pluralForm(by, "refuses", "refuse")} ${pluralForm(rpcs, "it", "them")}.`,
+      `${plural(rpcs, "delayed message")} from S${from} ${pluralForm(rpcs, "arrives", "arrive")} with the old controller epoch ${epoch}. ${servers(by)} ${pluralForm(by, "refuses", "refuse")} the ${pluralForm(rpcs, "message", "messages")}, because the current epoch is ${current}.`,
     inSync: ({ joined, fell }) => {
       const parts = [
         ...(joined.length > 0 ? [`${servers(joined)} ${pluralForm(joined, "is", "are")} in sync now`] : []),
@@ -163,11 +169,11 @@ export const en: KafkaShortMessages = {
         ? `${plural(fact.records, "record")} ${pluralForm(fact.records, "is", "are")} committed: every in-sync replica has ${pluralForm(fact.records, "it", "them")}.`
         : words.written(fact),
     dataLoss: ({ partitions: which, sid, committedLost, lost }) =>
-      `${partitions(which)}: S${sid} lacks ${plural(committedLost, "committed record")}${lost > 0 ? ` and ${lost} uncommitted` : ""}${which.count > 1 ? " each" : ""}. They are lost, although they had been acknowledged to clients.`,
+      `${partitions(which)}: ${describeDataLoss(sid, which, committedLost, lost)}`,
     truncated: ({ sid, records }) => `S${sid} deletes ${plural(records, "record")} that its new leader does not have.`,
     registered: () => undefined,
     "not-started": ({ sid }) =>
-      `S${sid} starts too soon: its previous session still owns its znode, so it cannot register, and its process exits. It must be started again after that session has expired.`,
+      `S${sid} starts too soon: the znode from its previous session still exists. S${sid} cannot register, and its process exits. S${sid} must be started again after that session has expired.`,
     left: ({ remaining }) =>
       remaining === 0
         ? undefined
@@ -176,7 +182,7 @@ export const en: KafkaShortMessages = {
     defaults: () => undefined,
     rebalance: ({ asked }, isNew) =>
       asked && isNew("rebalance")
-        ? "Kafka also holds such elections automatically: it checks every 300 s (auto.leader.rebalance.enable). The simulation does not."
+        ? "Real Kafka also checks every 300 s whether to restore the preferred leaders (auto.leader.rebalance.enable). The simulation does not."
         : undefined,
     epochs: () => undefined,
     model: () => undefined,
@@ -190,7 +196,7 @@ export const en: KafkaShortMessages = {
       case "before":
         return "was the controller until its session ended";
       case "back":
-        return "down during the election; restarted since";
+        return "down during the election, and restarted later";
       default:
         return sessions.away(why);
     }

@@ -133,7 +133,7 @@ export const words: FactMessages<KafkaFact> = {
   fenced: ({ from, by, rpcs, epoch, current }) =>
     `S${from} 以控制器身份（epoch ${epoch}）发出的 ${rpcs} 个 RPC 到达。${serversInOrder(by)} 已经见过 epoch ${current}，予以拒绝（StaleControllerEpoch）：${epoch} < ${current}。什么都没有改变。`,
   inSync: inSyncText,
-  notWritten: () => "写入无人接受：没有一个分区的 Leader 在线。",
+  notWritten: () => "客户端无法写入：所有分区都没有在线的 Leader。",
   written: ({ records, committed, partitions: count, twoLeaders, later = 0 }) =>
     `向 ${count} 个分区写入 ${records} 条记录${twoLeaders === 0 ? "" : `；${count === 1 ? "这个分区" : `其中 ${twoLeaders} 个分区`}有两个 Leader，各自写入自己的记录`}。${committed === records ? "ISR 里的副本都已拉取，记录已提交。" : committed === 0 ? "ISR 里的副本没有全部拉取，记录没有提交。" : `其中 ${committed} 条 ISR 里的副本都已拉取，已提交；另外 ${records - committed} 条没有提交。`}${later === 0 ? "" : `后面的步骤提交了其中 ${later} 条。`}`,
   uncommitted: ({ partitions: which, sid, kept, lost }) =>
@@ -204,7 +204,7 @@ export const tableWords: KafkaTableMessages = {
     `/controller 上触发的 watch：消失时 ${deleted} 个，创建时 ${created} 个；在模拟的 watch 中，ZooKeeper 现有 ${held} 个${ofController ? "，其中一个是控制器在 /brokers/ids 上设置的" : ""}。`,
   ended: (sid, ms, controller) => `${ms} ms 后，S${sid} 的会话结束${controller ? "，/controller 消失" : ""}。`,
   fenced: (from, epoch, by, current) =>
-    `已拦下：S${from} 发出的控制器 epoch 为 ${epoch} 的 RPC 被 ${serversInOrder(by)} 拒绝，它们已见过 ${current}。`,
+    `${serversInOrder(by)} 拒绝了 S${from} 的 RPC：它的控制器 epoch 是 ${epoch}，而当前已是 ${current}。`,
   offline: (names) => `离线：${names}。`,
   lost: (committed, uncommitted) =>
     `丢失的记录：已提交 ${committed} 条${uncommitted > 0 ? `，未提交 ${uncommitted} 条` : ""}。`,

@@ -89,7 +89,7 @@ export const zhCN: KafkaShortMessages = {
     },
     woken: ({ woken, followers, partitions: count }, isNew) =>
       isNew("woken") && count > 100
-        ? `触发 ${woken} 个 watch，每台 broker 一个。如果每个副本都 watch 自己分区的 Leader，就是 ${formatThousands(followers)} 个：控制器正是为了避免这种羊群效应（惊群）。`
+        ? `触发 ${woken} 个 watch，每台 broker 一个。如果每个跟随者都 watch 自己分区的 Leader，就是 ${formatThousands(followers)} 个：控制器正是为了避免这种羊群效应（惊群）。`
         : undefined,
     race: ({ tried, winner, epoch }) =>
       `${servers(tried)} 争抢创建 /controller；S${winner} 抢先，成为 epoch ${epoch} 的控制器。`,
@@ -127,7 +127,9 @@ export const zhCN: KafkaShortMessages = {
     "not-started": ({ sid }) =>
       `S${sid} 启动得太早：先前的会话还占着它的 znode，它无法注册，进程退出。要等那个会话过期之后再启动一次。`,
     left: ({ remaining }) =>
-      remaining === 0 ? undefined : `它请求了三次，仍是 ${remaining} 个分区的 Leader，没有别的副本可选。`,
+      remaining === 0
+        ? undefined
+        : `该 broker 三次请求关闭后，仍是 ${remaining} 个分区的 Leader：没有别的副本可以接任。`,
     kraft: () => "Kafka 4.0 已经不用 ZooKeeper：控制器之间用 Raft 选主（KRaft）。",
     defaults: () => undefined,
     rebalance: ({ asked }, isNew) =>

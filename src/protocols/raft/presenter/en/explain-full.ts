@@ -1,6 +1,5 @@
-import { capitalize, plural, pluralForm, shortServers } from "../../../../locales/en/grammar.ts";
+import { plural, pluralForm, shortServers } from "../../../../locales/en/grammar.ts";
 import { en as steps } from "../../../../locales/en/tables.ts";
-import { joinList } from "../../../../locales/shared/lists.ts";
 import type { FactMessages } from "../../../api/presenter-interface.ts";
 import type { End } from "../../algorithm/log.ts";
 import type { Answer, Entries, LateFact, RaftFact, WonLateFact } from "../../explain/explanation-types.ts";
@@ -11,11 +10,16 @@ function range({ first, last }: Entries): string {
   return first === last ? `entry ${first}` : `entries ${first} to ${last}`;
 }
 
-/** Describes an entry that was not committed within its own step. `later` is the step that committed it, if any. */
-function unfinished(later: number | undefined): string {
-  return later === undefined ? "not committed" : `committed only in step ${later}`;
+/**
+ * Returns a sentence about `count` log entries that were not committed in the scenario step that wrote them. `later` is
+ * the number of the step that committed them, if any.
+ */
+function unfinished(count: number, later: number | undefined): string {
+  const subject = pluralForm(count, "The entry is", "The entries are");
+  return later === undefined ? `${subject} not committed.` : `${subject} not committed until step ${later}.`;
 }
 
+/** Returns a clause that explains how a group of voters answered a candidate. */
 function refusal({ sids, why, end, term, votedFor, leader, candidate }: Answer): string {
   const many = sids.length > 1;
   const [sid] = sids;
@@ -23,196 +27,193 @@ function refusal({ sids, why, end, term, votedFor, leader, candidate }: Answer):
     case "granted":
       return `${shortServers(sids)} ${pluralForm(sids, "agrees", "agree")}`;
     case "log-behind":
-      return `${shortServers(sids)} ${pluralForm(sids, "refuses", "refuse")}: ${many ? "their logs end" : "its log ends"} at ${log(end)}, which is more up to date than the candidate's ${log(candidate)}`;
+      return `${shortServers(sids)} ${pluralForm(sids, "refuses", "refuse")}: ${many ? `their logs ${log(end)} are` : `its log ${log(end)} is`} newer than the candidate's log ${log(candidate)}`;
     case "already-voted":
       if (votedFor === sid)
-        return `${shortServers(sids)} ${many ? "have voted for themselves" : "has voted for itself"}`;
-      return `${shortServers(sids)} ${many ? "have" : "has"} voted for S${votedFor}`;
+        return `${shortServers(sids)} ${many ? "have already voted for themselves" : "has already voted for itself"}`;
+      return `${shortServers(sids)} ${many ? "have" : "has"} already voted for S${votedFor}`;
     case "older-term":
-      return `${shortServers(sids)} ${many ? "are" : "is"} in term ${term} already`;
+      return `${shortServers(sids)} ${many ? "are" : "is"} already in term ${term}`;
     case "leader-alive":
       return leader === sid
-        ? `S${sid} is the leader itself`
-        : `${shortServers(sids)} still ${pluralForm(sids, "hears", "hear")} from leader S${leader}`;
+        ? `S${sid} refuses because it is the leader`
+        : `${shortServers(sids)} ${many ? "refuse because they still hear" : "refuses because it still hears"} from leader S${leader}`;
   }
 }
 
-const wherever = (end: End) => `its log ends at ${log(end)}`;
+/** Returns one sentence per group of voters that refused a candidate. Each sentence starts with a space. */
+const refusals = (answers: readonly Answer[]) => answers.map((answer) => ` ${refusal(answer)}.`).join("");
+
+/** Describes the last entry of a server's log, spelling out what the notation (term, index) means. */
+const logEnd = (end: End) => (end.index === 0 ? "is empty" : `ends at (term ${end.term}, index ${end.index})`);
+
+/** Returns a sentence that compares the winner's log with the logs of the servers that voted for it. */
+function logComparison(leader: number, end: End, votes: readonly number[]): string {
+  const others = votes.filter((sid) => sid !== leader);
+  if (others.length === 0) return `S${leader} is the only voter.`;
+  return `S${leader}'s log ${logEnd(end)}, and the ${pluralForm(others, "log", "logs")} of ${shortServers(others)} ${pluralForm(others, "is", "are")} not newer.`;
+}
 
 /** The English messages of Raft's full explanation. */
 export const words: FactMessages<RaftFact> = {
   leads: ({ leader, term, votes, of: total, ms, end, first, behind, split }) => {
-    const others = votes.filter((sid) => sid !== leader);
-    const logComparison =
-      others.length > 0
-        ? `its log ${log(end)} is at least as up to date as ${pluralForm(others, "that", "those")} of ${shortServers(others)}`
-        : "it is the only voter";
-    const because = first
-      ? `its timeout ran out first, ${ms} ms into the step, and ${logComparison}`
-      : `its timeout ran out ${ms} ms into the step, and ${logComparison}`;
+    const timeout = `S${leader} ${first ? "was the first server to time out," : "timed out"} ${ms} ms into the step.`;
     const before =
       behind.length > 0
-        ? ` ${capitalize(shortServers(behind))} asked earlier, with ${pluralForm(behind, "a log that is", "logs that are")} behind.`
+        ? ` ${shortServers(behind)} asked for votes earlier, but had ${pluralForm(behind, "an older log", "older logs")}.`
         : "";
-    return `S${leader} leads in term ${term} with ${votes.length} of ${total} votes (${shortServers(votes)}): ${because}.${before}${split > 0 ? ` In the ${split === 1 ? "term" : `${split} terms`} before, the votes were split.` : ""}`;
+    const splitVotes =
+      split > 0 ? ` The previous ${split === 1 ? "term" : `${split} terms`} ended in a split vote.` : "";
+    return `S${leader} leads in term ${term} with ${votes.length} of ${total} votes (${shortServers(votes)}). ${timeout} ${logComparison(leader, end, votes)}${before}${splitVotes}`;
   },
-  "leads-late": ({ leader, term, votes, of: total, end }) => {
-    const others = votes.filter((sid) => sid !== leader);
-    return `S${leader} leads in term ${term} with ${votes.length} of ${total} votes (${shortServers(votes)}), which it had requested in an earlier step. Its log ${log(end)} is at least as up to date as ${pluralForm(others, "that", "those")} of ${shortServers(others)}.`;
-  },
+  "leads-late": ({ leader, term, votes, of: total, end }) =>
+    `S${leader} leads in term ${term} with ${votes.length} of ${total} votes (${shortServers(votes)}). S${leader} had requested these votes in an earlier step. ${logComparison(leader, end, votes)}`,
   "still-leads": ({ leader, term }) =>
     `S${leader} leads in term ${term}, as it did from the beginning: no other server won an election.`,
   "too-few": ({ up, of: total, need, terms }) =>
-    `There is no leader: a leader needs ${need} of ${total} votes, and ${up === 0 ? "no voter is up" : `only ${plural(up, "voter is", "voters are")} up`}.${terms > 0 ? ` Every election fails.` : ""}`,
+    `There is no leader: a leader needs ${need} of ${total} votes, but ${up === 0 ? "no voter is up" : `only ${plural(up, "voter is", "voters are")} up`}.${terms > 0 ? ` Every election fails.` : ""}`,
   "cut-off": ({ leader, term, need, of: total }) =>
-    `No leader has a majority: S${leader} considers itself the leader of term ${term}, but cannot reach ${need} of ${total} voters.`,
+    `No leader has a majority. S${leader} considers itself the leader of term ${term}, but cannot reach a majority (${need} of ${total} voters).`,
   "no-winner": ({ terms, won, split, slow }) => {
-    const begun = `There is no leader: ${plural(terms, "term was", "terms were")} started,`;
+    const begun = `There is no leader after ${plural(terms, "term")}.`;
     const why = slow
-      ? ` Answers may take ${slow.roundTrip} ms, but election timeouts are ${slow.timeout.join(" to ")} ms, so candidates time out before the votes arrive. A broadcast must take far less time than an election timeout (§5.6).`
+      ? ` Votes may take ${slow.roundTrip} ms to come back, but the election timeout is only ${slow.timeout.join(" to ")} ms. So candidates time out before their votes arrive. In Raft, a broadcast must take far less time than the election timeout (§5.6).`
       : "";
     if (won > 0) {
-      return `${begun} and ${plural(won, "was", "were")} won, but each leader learned of a higher term and stepped down.${why}`;
+      return `${begun} ${plural(won, "term")} had a winner, but ${pluralForm(won, "that", "each")} winner learned of a higher term and stepped down.${why}`;
     }
-    return `${begun} and ${split ? "in each the votes were split" : "no candidate got a majority's votes"}.${why}`;
+    return `${begun} ${split ? "Every term ended in a split vote" : "No candidate got a majority of the votes"}.${why}`;
   },
-  unknown: () => "There is no leader yet: no timeout has run out.",
+  unknown: () => "There is no leader yet: no server's election timeout has expired.",
 
   step: ({ number, of: total, action }) => steps.step(number, total, action),
   "why-not": () => "Why not the others",
   "beside-zookeeper": () => "Compared with ZooKeeper",
 
   "leader-gone": ({ leader, term, alone }) =>
-    `Leader S${leader} of term ${term} is gone${alone ? ", and no other voter is up." : ". The followers are not notified: each waits for a heartbeat until its own random timeout runs out (§5.2)."}`,
+    `Leader S${leader} of term ${term} is gone${alone ? ", and no other voter is up." : ". The followers are not notified. Each one waits for a heartbeat until its own random timeout expires (§5.2)."}`,
   candidacy: ({ sid, term, pre, encouraged, ms, end, yes, no, silent, votes, need, of: total, won, first, rivals }) => {
     const when = encouraged
       ? ""
       : first
-        ? `S${sid}'s timeout is the first to run out, after ${ms} ms. `
-        : `S${sid}'s timeout runs out after ${ms} ms. `;
+        ? `S${sid} is the first server to time out, after ${ms} ms. `
+        : `S${sid} times out after ${ms} ms. `;
     const asks = pre
-      ? `It asks who would vote for it; ${wherever(end)}.`
-      : encouraged
-        ? `So S${sid} begins term ${term} and votes for itself; ${wherever(end)}.`
-        : `It begins term ${term} and votes for itself; ${wherever(end)}.`;
-    const verb = pre ? "would" : `${pluralForm(yes, "votes", "vote")} for it`;
-    const agree = yes.length > 0 ? ` ${capitalize(shortServers(yes))} ${verb}.` : "";
-    const refuse =
-      no.length > 0
-        ? ` ${joinList(
-            no.map((answer) => refusal(answer)),
-            "; and ",
-          )}.`
-        : "";
-    const quiet =
-      silent.length > 0 ? ` ${capitalize(shortServers(silent))} ${pluralForm(silent, "does", "do")} not answer.` : "";
+      ? `S${sid} asks which servers would vote for it.`
+      : `${encouraged ? "After the pre-vote, " : ""}S${sid} starts term ${term} and votes for itself.`;
+    const verb = pre ? "would vote" : pluralForm(yes, "votes", "vote");
+    const agree = yes.length > 0 ? ` ${shortServers(yes)} ${verb} for S${sid}.` : "";
+    const quiet = silent.length > 0 ? ` ${shortServers(silent)} ${pluralForm(silent, "does", "do")} not answer.` : "";
+    const competition = rivals.length > 0 ? ` ${shortServers(rivals)} also asked for votes in this term.` : "";
     const result = won
-      ? ` It leads with ${votes} of ${total} votes.`
+      ? ` S${sid} becomes the leader with ${votes} of ${total} votes.`
       : votes >= need
         ? pre
-          ? ` ${votes} of ${total} servers are a majority.`
-          : ` ${votes} of ${total} servers voted for it, but a later term began before their answers arrived.`
-        : ` It has ${votes} of ${total} votes${pre ? ", not a majority, so its term stays unchanged" : `, but ${need} are needed`}${rivals.length > 0 && !pre ? `: ${shortServers(rivals)} asked in the same term` : ""}.`;
-    return `${pre ? `Before term ${term}` : `Term ${term}`}: ${when}${asks}${agree}${refuse}${quiet}${result}`;
+          ? ` S${sid} would get a majority: ${votes} of ${total} votes.`
+          : ` ${votes} of ${total} servers voted for S${sid}, but a later term began before their votes arrived.`
+        : pre
+          ? ` S${sid} would get only ${votes} of ${total} votes, so it starts no new term.`
+          : ` S${sid} has ${votes} of ${total} votes, but needs ${need}.${competition}`;
+    return `${pre ? `Before term ${term}` : `Term ${term}`}: ${when}${asks} Its log ${logEnd(end)}.${agree}${refusals(no)}${quiet}${result}`;
   },
-  likewise: ({ pre, first, last, candidates, unanswered, need }) =>
-    `${pre ? `Before term ${first}, repeatedly` : `Terms ${first} to ${last}`}: ${shortServers(candidates)} ${pluralForm(candidates, "keeps", "keep")} trying in the same way, ${unanswered ? `and no majority (${need}) answers` : "and no candidate gets a majority"}.`,
+  likewise: ({ pre, first, last, candidates, unanswered, need }) => {
+    const keep = `${shortServers(candidates)} ${pluralForm(candidates, "keeps", "keep")}`;
+    const attempts = pre
+      ? `Before term ${first}: ${keep} repeating the pre-vote`
+      : `Terms ${first} to ${last}: ${keep} asking for votes`;
+    return `${attempts}, but ${unanswered ? `cannot reach a majority (${need} servers)` : "no candidate gets a majority"}.`;
+  },
   late: ({ candidate, pre, first, last, yes, no }) => {
-    const what = pre ? `before term ${last}` : first === last ? `in term ${last}` : `in terms ${first} to ${last}`;
-    const refuse =
-      pre && no.length > 0
-        ? ` ${joinList(
-            no.map((answer) => refusal(answer)),
-            "; and ",
-          )}.`
-        : "";
+    const when = pre ? `before term ${last}` : first === last ? `in term ${last}` : `in terms ${first} to ${last}`;
     const agree =
       yes.length === 0
         ? ""
         : pre
-          ? ` ${shortServers(yes)} would vote for it.`
-          : ` ${shortServers(yes)} ${pluralForm(yes, "votes", "vote")} for it in term ${last}.`;
-    return `The requests that S${candidate} sent ${what} arrive only now.${agree}${refuse}`;
+          ? ` ${shortServers(yes)} would vote for S${candidate}.`
+          : ` ${shortServers(yes)} ${pluralForm(yes, "votes", "vote")} for S${candidate} in term ${last}.`;
+    return `The ${pre ? "pre-vote" : "vote"} requests that S${candidate} sent ${when} were delayed, and arrive now.${agree}${pre ? refusals(no) : ""}`;
   },
   "won-late": ({ sid, term, votes, of: total }) =>
-    `S${sid} now has ${votes.length} of ${total} votes in term ${term} (${shortServers(votes)}), and leads.`,
+    `S${sid} now has ${votes.length} of ${total} votes in term ${term} (${shortServers(votes)}), and becomes the leader.`,
   "steps-down": ({ sid, was, term, from }) =>
     `S${sid} led in term ${was}. Now it learns of term ${term} from S${from}, and steps down: the higher term always wins (§5.1).`,
   "no-op": ({ leader, term, index, commits, later, on, of: total }) =>
-    `S${leader} begins its term with an empty entry (§8), entry ${index} of term ${term}. Entries from earlier terms are committed only together with one from the leader's own term (§5.4.2). ${commits === undefined ? `The empty entry is on ${shortServers(on)} (${on.length} of ${total} servers): ${unfinished(later)}.` : `The empty entry reaches ${shortServers(on)} (${on.length} of ${total} servers), so everything up to entry ${commits} is committed.`}`,
+    `S${leader} begins term ${term} by appending an empty log entry, entry ${index} (§8). A leader can commit entries from earlier terms only together with an entry from its own term (§5.4.2). The empty entry reaches ${shortServers(on)} (${on.length} of ${total} servers). ${commits === undefined ? unfinished(1, later) : `So all entries up to entry ${commits} are committed.`}`,
   written({ leader, term, entries, on, of: total, need, committed, later }) {
+    const count = entries.last - entries.first + 1;
     const appends = `Leader S${leader} appends ${range(entries)} in term ${term}.`;
-    if (committed) return `${appends} This is committed on ${shortServers(on)} (${on.length} of ${total} servers).`;
-    const have = `${shortServers(on)} ${pluralForm(on, "has", "have")} ${entries.first === entries.last ? "it" : "them"}`;
+    const have = `${shortServers(on)} (${on.length} of ${total} servers) ${pluralForm(on, "has", "have")} ${pluralForm(count, "the entry", "the entries")}`;
+    if (committed) return `${appends} ${have}, so ${pluralForm(count, "it is", "they are")} committed.`;
     return on.length < need
-      ? `${appends} Only ${have} (${on.length} of ${total} servers), but ${need} are needed; ${unfinished(later)}.`
-      : `${appends} ${capitalize(have)} (${on.length} of ${total} servers), but S${leader} gets no confirmation; ${unfinished(later)}.`;
+      ? `${appends} Only ${have}, but ${need} servers are needed. ${unfinished(count, later)}`
+      : `${appends} ${have}, but S${leader} gets no confirmation. ${unfinished(count, later)}`;
   },
   "not-written": () => "Client writes are not accepted: there is no leader.",
   "caught-up": ({ sids, last }) =>
-    `${capitalize(shortServers(sids))} lacked entries, and now ${pluralForm(sids, "has", "have")} all of them up to ${log(last)}.`,
+    `${shortServers(sids)} ${pluralForm(sids, "catches", "catch")} up, and now ${pluralForm(sids, "has", "have")} all log entries up to entry ${last.index} (term ${last.term}).`,
   discards: ({ sids, entries, leader, wiped }) => {
-    const them = pluralForm(entries.last - entries.first + 1, "It", "They");
+    const count = entries.last - entries.first + 1;
+    const discarded = pluralForm(count, "The discarded entry", "The discarded entries");
     const commitNote = wiped
-      ? `${them} may have been committed: the disks of ${shortServers(wiped)} were replaced by empty ones, and committed entries are safe only while a majority keeps its disks.`
-      : `${them} ${pluralForm(entries.last - entries.first + 1, "was", "were")} not committed, so no acknowledged write is lost.`;
-    return `${capitalize(shortServers(sids))} ${pluralForm(sids, "discards", "discard")} ${range(entries)} (term ${entries.term}): leader S${leader} has different entries there (§5.3). ${commitNote}`;
+      ? `${discarded} may have been committed, because the ${pluralForm(wiped, "disk", "disks")} of ${shortServers(wiped)} ${pluralForm(wiped, "was", "were")} wiped. Committed entries are safe only while a majority of the servers keep their disks.`
+      : `${discarded} ${pluralForm(count, "was", "were")} not committed, so no acknowledged write is lost.`;
+    return `${shortServers(sids)} ${pluralForm(sids, "discards", "discard")} ${range(entries)} (term ${entries.term}) to match leader S${leader}'s log (§5.3). ${commitNote}`;
   },
   quiet: ({ leader, term }) =>
     leader === undefined ? "Nothing changes." : `Nothing changes: S${leader} leads in term ${term}.`,
   "two-leaders": ({ old, oldTerm, leader, term }) =>
-    `S${old} does not know this and still considers itself the leader of term ${oldTerm}. It cannot commit without a majority, and should not answer reads without asking a majority first (§8). S${leader} leads in term ${term}.`,
+    `S${leader} leads in term ${term}, but S${old} does not know this and still considers itself the leader of term ${oldTerm}. Without a majority, S${old} cannot commit writes. It should not answer reads without asking a majority first (§8).`,
 
   "led-on": ({ sid, term, beside: otherLeaders, ms }) =>
-    `S${sid} remained the leader of term ${term} for ${ms} ms after its pause, alongside ${shortServers(otherLeaders)}, because it had not read its pending messages yet. It could not commit, but it could answer reads with stale data, unless a leader asks a majority before each answer (§8).`,
+    `After its pause, S${sid} acted as the leader of term ${term} for another ${ms} ms, although ${shortServers(otherLeaders)} had replaced it. S${sid} had not read its pending messages yet. It could not commit writes, but could have answered reads with stale data. To prevent this, a leader must ask a majority before it answers a read (§8).`,
 
   down: () => "down",
   "not-up": ({ leader }) => `was not up when S${leader} was elected`,
   "heard-another": ({ leader, other }) =>
-    `was cut off together with leader S${other}, still heard from it, and did not get S${leader}'s vote request`,
-  "out-of-reach": ({ leader }) => `did not get S${leader}'s vote request, or hear from the other voters`,
+    `was cut off together with leader S${other}, so it kept following S${other} and did not get S${leader}'s vote request`,
+  "out-of-reach": ({ leader }) => `did not get S${leader}'s vote request, and did not hear from the other voters`,
   deposed: ({ term, now }) => `led in term ${term}, until it learned of term ${now}`,
-  observer: () => "has no vote (an observer): it receives entries, but is never a candidate",
+  observer: () => "is an observer: it receives log entries, but never votes or becomes a candidate",
   "log-behind": ({ end, newer, newest, need }) =>
-    `its log is behind: ${log(end)} < ${log(newest)}; ${shortServers(newer)} would not vote for it, and it needs ${need} votes`,
+    `its log is too old to win ${need} votes: ${log(end)} < ${log(newest)}, so ${shortServers(newer)} would not vote for it`,
   "too-late": ({ leader, asked }) =>
     asked
-      ? `its log was good enough, but its timeout ran out too late: S${leader} already had the votes`
-      : `its log was good enough, but its timeout had not run out when S${leader} asked`,
-  stale: ({ term, now }) => `led in term ${term}, which is over: term ${now} has another leader`,
-  "no-majority": ({ need }) => `does not get the ${need} votes that are needed`,
+      ? `its log was new enough, but it timed out too late: S${leader} already had the votes`
+      : `its log was new enough, but S${leader} timed out first and asked for votes`,
+  stale: ({ term, now }) => `was the leader in term ${term}, but the newer term ${now} has another leader`,
+  "no-majority": ({ need }) => `does not get the required ${need} votes`,
   follows: ({ leader }) => `hears from leader S${leader}, so it does not ask for votes`,
   contrast: () =>
-    "In Raft the first candidate wins, unless the votes are split or its log is too old to get a majority. In ZooKeeper each server votes for the best candidate that it knows, so the highest (epoch, zxid, sid) wins even if it is not the first.",
+    "In Raft the first candidate wins, unless the votes are split or the candidate's log is too old. In ZooKeeper each server votes for the best candidate that it knows. So the server with the highest (epoch, zxid, sid) wins, even if it was not the first candidate.",
   "contrast-none": () => "ZooKeeper's election also needs a majority, and elects no leader without one.",
   "pre-vote-today": ({ preVote }) =>
     preVote
-      ? "Pre-vote is an option here, as in the thesis (§9.6). It is on by default in etcd since 3.5, and in HashiCorp's library (used by Consul) since 1.7."
-      : "This is Raft as in the paper. Current systems hold a pre-vote before they start a term (thesis §9.6; the preVote option here): etcd by default since 3.5, HashiCorp's library (used by Consul) since 1.7, and Kafka's KRaft since 4.0.",
+      ? "The simulation offers pre-vote as an option, as described in the Raft thesis (§9.6). Pre-vote is on by default in etcd since 3.5, and in HashiCorp's Raft library (used by Consul) since 1.7."
+      : "The simulation follows the Raft paper. Current systems also hold a pre-vote before they start a term (Raft thesis, §9.6). This is the default in etcd since 3.5, in HashiCorp's Raft library (used by Consul) since 1.7, and in Kafka's KRaft since 4.0. To simulate a pre-vote, set the preVote option.",
   "left-out": () =>
-    "Not simulated: snapshots and membership changes (§6, §7). The paper's defence against disruptive servers is also left out (§6): a server ignores vote requests and their terms if it has heard from a leader within the minimum election timeout. So is etcd's check quorum: a leader steps down when it no longer hears from a majority.",
+    "Snapshots and membership changes are not simulated (§6, §7). Two safeguards are also left out. In the Raft paper, a server ignores vote requests and their terms if it has heard from a leader within the minimum election timeout (§6). In etcd, a leader steps down when it no longer hears from a majority (check quorum).",
 };
 
 /** The English messages of Raft's tables. */
 export const tables = {
   term: (term: number) => `Term ${term}`,
   before: (term: number) => `Pre-vote for term ${term}`,
-  firstTimeout: (sid: number, ms: number) => `S${sid}'s timeout is the first to run out, after ${ms} ms`,
-  timeout: (sid: number, ms: number) => `S${sid}'s timeout runs out after ${ms} ms`,
+  firstTimeout: (sid: number, ms: number) => `S${sid} is the first to time out, after ${ms} ms`,
+  timeout: (sid: number, ms: number) => `S${sid} times out after ${ms} ms`,
   encouraged: (sid: number) => `a majority would vote for S${sid}`,
   legend:
-    "A log is shown as the (term, index) of its last entry. The log with the higher term is more up to date. If the terms are equal, the longer log is more up to date.",
+    "A log is shown as the (term, index) of its last entry. The log with the higher term is newer. If the terms are equal, the longer log is newer.",
   columns: { candidate: "candidate", log: "log", answers: "answers", votes: "votes" },
   /** Formats an answer with the servers that gave it, for example "S1,S2: yes". */
   said: (sids: string, answer: string) => `${sids}: ${answer}`,
-  yes: (pre: boolean): string => (pre ? "would" : "yes"),
+  yes: (pre: boolean): string => (pre ? "would vote" : "yes"),
   logBehind: (own: string, its: string, many: boolean) =>
-    many ? `no, their logs ${own} are ahead of ${its}` : `no, its log ${own} is ahead of ${its}`,
-  votedItself: (many: boolean): string => (many ? "no, vote for themselves" : "no, votes for itself"),
+    many ? `no, their logs ${own} are newer than ${its}` : `no, its log ${own} is newer than ${its}`,
+  votedItself: (many: boolean): string => (many ? "no, voted for themselves" : "no, voted for itself"),
   votedFor: (whom: number) => `no, voted for S${whom}`,
-  olderTerm: (term: number, many: boolean) => `no, ${many ? "are" : "is"} in term ${term}`,
+  olderTerm: (term: number, many: boolean) => `no, ${many ? "are" : "is"} already in term ${term}`,
   leadsItself: (many: boolean): string => (many ? "no, are leaders" : "no, is the leader"),
-  leaderAlive: (leader: number, many: boolean) => `no, ${many ? "hear" : "hears"} leader S${leader}`,
+  leaderAlive: (leader: number, many: boolean) => `no, ${many ? "hear" : "hears"} from leader S${leader}`,
   silent: "no answer",
   amount: (have: number, total: number) => `${have} of ${total}`,
   leads: "leads",
@@ -239,12 +240,13 @@ export const tables = {
     `S${sid}, leader of term ${was}, learns of term ${term} and steps down.`,
   nobody: (up: number, total: number, need: number) =>
     up < need
-      ? `There is no leader: ${up === 0 ? "none" : up} of ${total} voters ${up <= 1 ? "is" : "are"} up, and ${need} votes are needed.`
+      ? `There is no leader: ${up === 0 ? "none" : up} of ${total} voters ${up <= 1 ? "is" : "are"} up, but ${need} votes are needed.`
       : "There is no leader.",
 };
 
 /** The Raft table messages that every language must provide. */
 export type RaftTableMessages = typeof tables;
 
+/** The rule that decides which server becomes the leader, as shown by `compare`. */
 export const decides =
-  "the first to time out whose log is as new as a majority's (as in etcd, Consul and Kafka's KRaft)";
+  "the first server to time out, if its log is new enough to win a majority (as in etcd, Consul and Kafka's KRaft)";

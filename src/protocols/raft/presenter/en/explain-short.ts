@@ -13,16 +13,19 @@ export const en: ShortFactMessages<RaftFact> = {
     if (others.length === 0) return `S${leader} leads: it is the only server with a vote.`;
     const why =
       split > 0
-        ? `It was the first to ask for votes in term ${term}; before that, the votes were split.`
-        : "It was the first to ask for votes with a log at least as new as its voters' logs.";
-    const earlier = behind.length > 0 ? ` ${shortServers(behind)} asked for votes earlier, but with an older log.` : "";
-    return `S${leader} leads: ${shortServers(votes)} vote for it (${votes.length} of ${total} servers). ${why}${earlier}`;
+        ? `Earlier terms ended in a split vote, and S${leader} was the first candidate in term ${term}.`
+        : `S${leader} was the first candidate whose log was new enough.`;
+    const earlier =
+      behind.length > 0
+        ? ` ${shortServers(behind)} asked for votes earlier, but had ${pluralForm(behind, "an older log", "older logs")}.`
+        : "";
+    return `S${leader} leads with ${votes.length} of ${total} votes (${shortServers(votes)}). ${why}${earlier}`;
   },
   "leads-late": ({ leader, votes, of: total }) =>
-    `S${leader} leads: ${shortServers(votes)} vote for it (${votes.length} of ${total} servers). It had requested these votes in an earlier step.`,
+    `S${leader} leads with ${votes.length} of ${total} votes (${shortServers(votes)}). S${leader} had requested these votes in an earlier step.`,
   "still-leads": ({ leader, term }) => `S${leader} still leads, in term ${term}: no other server won an election.`,
   "too-few": ({ up, of: total, need }) =>
-    `There is no leader: ${need} of ${total} votes are needed, and only ${up} server${pluralForm(up, " is", "s are")} up.`,
+    `There is no leader: ${need} of ${total} votes are needed, but ${up === 0 ? "no voter is" : `only ${up} ${pluralForm(up, "voter is", "voters are")}`} up.`,
   step: ({ action }) =>
     sentence(
       Array.isArray(action["partition"])
@@ -30,12 +33,14 @@ export const en: ShortFactMessages<RaftFact> = {
         : board.step(action, undefined),
     ),
   "leader-gone": ({ alone }, isNew) =>
-    alone || !isNew("gone") ? undefined : "The followers are not notified: each waits for its own random timeout.",
+    alone || !isNew("gone")
+      ? undefined
+      : "The followers are not told that the leader is gone. Each one waits until its own random timeout expires.",
   likewise: () => undefined,
   late: () => undefined,
   quiet: ({ leader }) => (leader === undefined ? undefined : `S${leader} still leads.`),
   "two-leaders": ({ old, leader }) =>
-    `S${old} does not know about S${leader} and still considers itself the leader, but it cannot commit without a majority.`,
+    `S${old} does not know that S${leader} was elected, and still considers itself the leader. Without a majority, S${old} cannot commit writes.`,
   "no-op": ({ leader, index, commits }, isNew) =>
     commits === undefined || index === 1 || !isNew("no-op")
       ? undefined
@@ -44,17 +49,19 @@ export const en: ShortFactMessages<RaftFact> = {
   "heard-another": ({ leader, other }) =>
     `cut off together with leader S${other}, and did not get S${leader}'s vote request`,
   "out-of-reach": ({ leader }) => `did not get S${leader}'s vote request`,
-  deposed: () => "led before, until it learned of a higher term",
+  deposed: () => "was the leader until it learned of a higher term",
   "log-behind": ({ end, newest }) =>
-    `older log (${end.term === newest.term ? `entry ${end.index} < ${newest.index}` : `term ${end.term} < ${newest.term}`}): a majority would refuse it`,
+    `log too old to win a majority (last ${end.term === newest.term ? `entry ${end.index} < ${newest.index}` : `term ${end.term} < ${newest.term}`})`,
   "too-late": ({ leader, asked }) =>
     asked
       ? `asked for votes, but S${leader} already had a majority`
       : `its log was new enough, but S${leader} asked for votes first`,
-  follows: ({ leader }) => `still in touch with S${leader}`,
-  contrast: () => "ZooKeeper is different: the best candidate wins, not the first one.",
+  follows: ({ leader }) => `still following leader S${leader}`,
+  contrast: () => "In Raft the first suitable candidate wins. In ZooKeeper the best candidate wins.",
   "contrast-none": () => undefined,
   "pre-vote-today": ({ preVote }) =>
-    preVote ? undefined : "etcd and others hold a pre-vote before each new term: --set raft.preVote=true",
+    preVote
+      ? undefined
+      : "etcd and other systems hold a pre-vote before each new term. To simulate this, add --set raft.preVote=true",
   "left-out": () => undefined,
 };

@@ -7,9 +7,9 @@ export const entries = ({ first, last }: Pick<Entries, "first" | "last">) =>
 
 /** Explains why a candidate's log is older than those of the voters that refused it. */
 export function older({ sids, end, candidate }: Answer): string {
-  if (candidate.index === 0) return `它是空的，${servers(sids)} 的不是`;
+  if (candidate.index === 0) return `它的日志为空，而 ${servers(sids)} 的日志里已有条目`;
   return end.term === candidate.term
-    ? `它到条目 ${candidate.index} 为止，${servers(sids)} 的到 ${end.index}`
+    ? `它的日志只到条目 ${candidate.index}，而 ${servers(sids)} 已到条目 ${end.index}`
     : `它的最后条目属于 term ${candidate.term}，${servers(sids)} 的属于 term ${end.term}`;
 }
 
@@ -40,12 +40,12 @@ export const zhCN: RaftBoardMessages = {
         const [alive] = no.filter(({ why }) => why === "leader-alive");
         if (alive && isNew(`alive ${sid}`)) return `S${sid} 没有开始新的 term：S${alive.leader} 仍是 Leader。`;
         return silent.length > of - need && isNew(`alone ${sid}`)
-          ? `S${sid} 联系不到足够多愿意投给它的服务器，于是不开始新的 term：它回来时不会干扰任何一台。`
+          ? `S${sid} 联系不到过半的服务器，所以不开始新的 term，重新连上时也就不会干扰其他服务器。`
           : undefined;
       }
       if (won) {
         if (encouraged) return `S${sid} 在 term ${term} 当选：过半的服务器事先表示愿意投给它。`;
-        return `S${sid} 在 term ${term} 当选：${ms} ms 后，它的选举超时${first ? "最先" : "接着"}到期，而投票者的日志都不比它新。`;
+        return `S${sid} 在 term ${term} 当选：${ms} ms 后，它的选举超时${first ? "最先" : "接着"}到期，而且日志够新，能获得过半选票。`;
       }
       const behind = no.find(({ why }) => why === "log-behind");
       if (behind) {
@@ -75,7 +75,7 @@ export const zhCN: RaftBoardMessages = {
           : `${servers(on)} 都有，${on.length}/${of}，但 S${leader} 没有收到答复`;
       return later === undefined ? `${what}：没有提交，${why}。` : `${what}：到第 ${later} 步才提交；起初，${why}。`;
     },
-    "not-written": () => "写入无人接受：没有 Leader。",
+    "not-written": () => "没有 Leader，客户端无法写入。",
     discards: ({ sids, entries: lost, leader, wiped }, isNew) => {
       if (!isNew(`log ${sids}`)) return undefined;
       return wiped

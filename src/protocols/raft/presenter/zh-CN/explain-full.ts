@@ -11,7 +11,10 @@ function range({ first, last }: Entries): string {
   return first === last ? `条目 ${first}` : `条目 ${first} 到 ${last}`;
 }
 
-/** Describes an entry that was not committed within its own step. `later` is the step that committed it, if any. */
+/**
+ * Describes log entries that were not committed in the scenario step that wrote them. `later` is the number of the step
+ * that committed them, if any.
+ */
 function unfinished(later: number | undefined): string {
   return later === undefined ? "没有提交" : `到第 ${later} 步才提交`;
 }
@@ -48,7 +51,7 @@ export const words: FactMessages<RaftFact> = {
     const others = servers(votes.filter((sid) => sid !== leader));
     return `S${leader} 在 term ${term} 当选 Leader，获得 ${of} 票中的 ${votes.length} 票（${servers(votes)}），这些票是它在先前的步骤里请求的；它的日志 ${log(end)} 不比 ${others} 的旧。`;
   },
-  "still-leads": ({ leader, term }) => `S${leader} 一直是 term ${term} 的 Leader：没有谁在竞选中取代它。`,
+  "still-leads": ({ leader, term }) => `S${leader} 一直是 term ${term} 的 Leader：没有其他服务器当选。`,
   "too-few": ({ up, of, need, terms }) =>
     `没有 Leader：需要 ${of} 票中的 ${need} 票，而有投票权的服务器${up === 0 ? "一台都不在线" : `只有 ${up} 台在线`}。${terms > 0 ? "它们反复竞选，都没有结果。" : ""}`,
   "cut-off": ({ leader, term, need, of }) =>
@@ -68,7 +71,7 @@ export const words: FactMessages<RaftFact> = {
   "beside-zookeeper": () => "与 ZooKeeper 对比",
 
   "leader-gone": ({ leader, term, alone }) =>
-    `term ${term} 的 Leader S${leader} 不在了${alone ? "，其他有投票权的服务器也都不在线。" : "。没有谁会通知跟随者：它们各自等待心跳，直到自己随机选取的选举超时到期（§5.2）。"}`,
+    `term ${term} 的 Leader S${leader} 不在了${alone ? "，其他有投票权的服务器也都不在线。" : "。跟随者不会收到通知，只能各自等待心跳，直到自己随机选取的选举超时到期（§5.2）。"}`,
   candidacy: ({ sid, term, pre, encouraged, ms, end, yes, no, silent, votes, need, of, won, first, rivals }) => {
     const when = encouraged
       ? ""
@@ -113,10 +116,10 @@ export const words: FactMessages<RaftFact> = {
       ? `${appends}只有 ${servers(on)} 有，${on.length}/${of}，需要 ${need} 台：${unfinished(later)}。`
       : `${appends}${servers(on)} 都有，${on.length}/${of}，但 S${leader} 没有收到答复：${unfinished(later)}。`;
   },
-  "not-written": () => "写入无人接受：没有 Leader。",
+  "not-written": () => "没有 Leader，客户端无法写入。",
   "caught-up": ({ sids, last }) => `${servers(sids)} 原来缺少条目，现在补齐到 ${log(last)}。`,
   discards: ({ sids, entries, leader, wiped }) =>
-    `${servers(sids)} 丢弃${range(entries)}（term ${entries.term}）：Leader S${leader} 在${entries.first === entries.last ? "这个位置" : "这些位置"}上是别的条目（§5.3）。${wiped ? `${servers(wiped)} 换上了空磁盘，丢弃的可能已经提交过：只有过半的服务器保住磁盘，已提交的条目才不会丢失。` : "丢弃的都没有提交过，所以承诺过的写入没有丢失。"}`,
+    `${servers(sids)} 丢弃${range(entries)}（term ${entries.term}）：Leader S${leader} 在${entries.first === entries.last ? "这个位置" : "这些位置"}上是别的条目（§5.3）。${wiped ? `${servers(wiped)} 换上了空磁盘，丢弃的可能已经提交过：只有过半的服务器保住磁盘，已提交的条目才不会丢失。` : "丢弃的都没有提交过，所以已确认的写入没有丢失。"}`,
   quiet: ({ leader, term }) =>
     leader === undefined ? "没有变化。" : `没有变化：S${leader} 是 term ${term} 的 Leader。`,
   "two-leaders": ({ old, oldTerm, leader, term }) =>
@@ -146,7 +149,7 @@ export const words: FactMessages<RaftFact> = {
   "pre-vote-today": ({ preVote }) =>
     preVote
       ? "这里的 pre-vote 是一个选项，依据 Raft 博士论文（§9.6）。etcd 从 3.5 起默认打开，Consul 所用的 HashiCorp 库从 1.7 起默认打开。"
-      : "这里是论文中的 Raft。如今的系统在开始新的 term 之前先问一问（pre-vote，博士论文 §9.6；这里是选项 preVote）：etcd 从 3.5 起默认如此，Consul 所用的 HashiCorp 库从 1.7 起、Kafka 的 KRaft 从 4.0 起也是如此。",
+      : "这里是论文中的 Raft。如今的系统在开始新的 term 之前先进行 pre-vote（博士论文 §9.6；这里是选项 preVote）：etcd 从 3.5 起默认如此，Consul 所用的 HashiCorp 库从 1.7 起、Kafka 的 KRaft 从 4.0 起也是如此。",
   "left-out": () =>
     "没有模拟的：快照和成员变更（§6、§7）；论文自己防止干扰 Leader 的办法，即在最短选举超时之内收到过 Leader 消息的服务器，不理会拉票请求及其 term（§6）；以及 Leader 收不到过半服务器的消息时自行退位（etcd 的 check quorum）。",
 };

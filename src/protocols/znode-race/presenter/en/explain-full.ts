@@ -35,57 +35,63 @@ export const en: RaceFullMessages = {
   facts: {
     ...sessions,
     leads({ leader, tried, partitions, led }) {
-      const leadsText =
-        partitions === 1 ? "leads" : `leads partition 1, and ${led} of ${partitions} partitions in total`;
-      if (tried === 0) return `S${leader} ${leadsText}: its znode was never lost.`;
-      if (tried === 1) return `S${leader} ${leadsText}: no other server tried to create the znode.`;
-      return `S${leader} ${leadsText}: ${tried} servers raced for the znode, and its request reached ZooKeeper first. This is random, so another seed may give another winner.`;
+      const leads = partitions === 1 ? `S${leader} leads` : `S${leader} leads partition 1`;
+      const total = partitions === 1 ? "" : ` In total, S${leader} leads ${led} of the ${partitions} partitions.`;
+      if (tried === 0) return `${leads}: it never lost the leader znode.${total}`;
+      if (tried === 1) return `${leads}: no other server tried to create the leader znode.${total}`;
+      return `${leads}: ${tried} servers tried to create the leader znode, and S${leader}'s request reached ZooKeeper first. The order of the requests is random, so another seed may give another winner.${total}`;
     },
     nobody: ({ down }) =>
       down
         ? "There is no leader: every server is down."
-        : "There is no leader: no running server that can reach ZooKeeper owns the znode.",
+        : "There is no leader: the leader znode is not owned by any server that is running and can reach ZooKeeper.",
     herd({ fired, partitions, woken, before, after }) {
-      const product =
-        partitions === 1 ? "" : `, ${plural(partitions, "partition")} times ${plural(woken.length, "replica")}`;
-      const again =
+      const perServer =
+        partitions > 1 && fired === partitions * woken.length
+          ? ` That is one watch per server for each of the ${partitions} partitions.`
+          : "";
+      const held =
         before === after
-          ? `; ZooKeeper then holds ${after} watches again`
-          : `; ZooKeeper held ${before} watches before, and holds ${after} at the end`;
-      return `Herd effect: ${watches(fired)} fired${product}, and woke ${servers(woken)}${again}.`;
+          ? `Afterwards, ZooKeeper holds ${watches(after)} again.`
+          : `ZooKeeper held ${watches(before)} before, and holds ${after} afterwards.`;
+      return `Herd effect: ${watches(fired)} fired and woke ${servers(woken)}.${perServer} ${held}`;
     },
     race({ order, winner }) {
       if (order.length === 1)
         return `Only ${serversInOrder(order)} tried to create /partition-1/leader${winner === null ? ", and failed" : ", and succeeded"}.`;
       const won =
         winner === null
-          ? "it already existed, so all got NodeExists"
-          : `S${winner} was first, and the others got NodeExists and set a watch`;
-      return `The race for /partition-1/leader: requests arrived in the order ${serversInOrder(order)}; ${won}.`;
+          ? "The znode already existed, so every request failed with NodeExists."
+          : `S${winner} created the znode. Every other server got the error NodeExists and set a watch.`;
+      return `The requests to create /partition-1/leader arrived in the order ${serversInOrder(order)}. ${won}`;
     },
     "own-znode": ({ sid }) =>
-      `S${sid} finds its own name in a znode left over from its earlier session, and so considers itself the leader.`,
+      `The leader znode from S${sid}'s earlier session still exists. S${sid} reads its own name in that znode, and so considers itself the leader.`,
     spread({ won, tried, refused }) {
-      if (won.length === 0) return `Over all partitions, ${tried} create requests were sent, and all failed.`;
-      const shares = won.map(([sid, partitions]) => `S${sid} won ${partitions}`);
-      return `Over all partitions, ${tried} create requests were sent, and ${refused} of them failed; ${list(shares)}.`;
+      if (won.length === 0)
+        return `Across all partitions, the servers sent ${tried} requests to create a leader znode, and all failed.`;
+      const shares = won.map(([sid, partitions]) => `S${sid} won ${plural(partitions, "partition")}`);
+      return `Across all partitions, the servers sent ${tried} requests to create a leader znode, and ${refused} failed. ${list(shares)}.`;
     },
     views({ first, last, ms, worst, partitions }) {
-      const most = partitions === 1 || worst === ms ? "" : ` (up to ${worst} ms for other partitions)`;
-      return `The replicas disagreed about the leader for ${ms} ms${most}: from when S${first} knew that it had won until S${last} read the znode.`;
+      const most =
+        partitions === 1 || worst === ms ? "" : ` For other partitions, the disagreement lasted up to ${worst} ms.`;
+      return `The replicas disagreed about the leader for ${ms} ms: S${first} already knew that it had won, but S${last} had not yet read the znode.${most}`;
     },
     load: ({ messages, held, replicas, partitions }) =>
-      `The race took ${messages} messages. ZooKeeper holds ${watches(held)}, one for each of ${plural(replicas, "replica")}${partitions === 1 ? "" : ` of each of ${partitions} partitions`}.`,
+      `The race took ${messages} messages. ZooKeeper now holds ${watches(held)}: ${partitions === 1 ? "one per replica" : `${replicas} for each of the ${partitions} partitions, one per replica`}.`,
     choice: () =>
       "ZooKeeper's own recipe for leader election avoids the herd effect: each client watches only the znode before its own. Curator's LeaderLatch does it that way (--protocol curator).",
     kafka: () =>
       "An early design of Kafka's replication let the replicas of each partition race like this. In the released design, one controller chooses the leaders of all partitions (--protocol kafka-controller). Today Kafka uses KRaft, without ZooKeeper.",
   },
   above: (partitions) => [
-    "The server that creates the znode in ZooKeeper leads while its session lasts; all others watch the znode.",
-    ...(partitions === 1 ? [] : [`Each of ${partitions} partitions has such a znode; the board shows the first one.`]),
+    "The server that creates the leader znode in ZooKeeper leads until its session ends. All other servers watch that znode.",
+    ...(partitions === 1
+      ? []
+      : [`Each of the ${partitions} partitions has its own znode. The table shows partition 1.`]),
   ],
-  decides: "the first to create the znode",
+  decides: "the first server to create the leader znode",
   table: {
     head: ["after", "server", "what happens"],
     row(row) {
@@ -95,16 +101,16 @@ export const en: RaceFullMessages = {
         case "connects":
           return "opens a session";
         case "breaks":
-          return `connection of S${row.of} breaks: ${watches(row.dropped)} gone, session stays`;
+          return `S${row.of} disconnects: loses ${watches(row.dropped)}, keeps its session`;
         case "expires":
-          if (row.znodes === 0) return `session of S${row.of} expires`;
-          return `session of S${row.of} expires, its ${pluralForm(row.znodes, "znode is deleted", "znodes are deleted")}`;
+          if (row.znodes === 0) return `S${row.of}'s session expires`;
+          return `S${row.of}'s session expires, its ${pluralForm(row.znodes, "znode is deleted", "znodes are deleted")}`;
         case "fires":
           return "watch fires";
         case "first":
           return "creates the znode";
         case "late":
-          return row.leader === null ? "too late: NodeExists" : `too late: NodeExists, S${row.leader} has it`;
+          return row.leader === null ? "too late (NodeExists)" : `too late (NodeExists): S${row.leader} owns the znode`;
         case "leads":
           return "leads";
         case "reads":
@@ -122,11 +128,11 @@ export const en: RaceFullMessages = {
     numbers: {
       fired: "watches fired",
       held: "watches held",
-      tried: "creates tried",
-      refused: "of them NodeExists",
+      tried: "create requests",
+      refused: "failed with NodeExists",
       messages: "messages",
-      won: "won by server",
-      views: "views differed for up to",
+      won: "partitions won",
+      views: "longest disagreement about the leader",
     },
   },
 };

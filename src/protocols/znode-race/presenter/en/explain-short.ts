@@ -1,4 +1,4 @@
-import { list, pluralForm, servers } from "../../../../locales/en/grammar.ts";
+import { list, plural, pluralForm, servers } from "../../../../locales/en/grammar.ts";
 import { formatThousands } from "../../../../locales/shared/numbers.ts";
 import type { ShortFactMessages } from "../../../api/presenter-interface.ts";
 import type { Absence } from "../../../zookeeper-based/explain/why-server-is-absent.ts";
@@ -22,37 +22,39 @@ export const en: RaceShortMessages = {
   facts: {
     ...sessions.facts,
     leads({ leader, tried, partitions, led }) {
-      const leadsText =
-        partitions === 1 ? "leads" : `leads partition 1, and ${led} of ${partitions} partitions in total`;
-      if (tried === 0) return `S${leader} ${leadsText}: its znode was never lost.`;
-      if (tried === 1) return `S${leader} ${leadsText}: no other server tried to create the znode.`;
-      return `S${leader} ${leadsText}: it was the first of ${formatThousands(tried)} servers that tried to create the leader's znode. This is random: another --seed may give another winner.`;
+      const leads = partitions === 1 ? `S${leader} leads` : `S${leader} leads partition 1`;
+      const total = partitions === 1 ? "" : ` In total, S${leader} leads ${led} of the ${partitions} partitions.`;
+      if (tried === 0) return `${leads}: it never lost the leader znode.${total}`;
+      if (tried === 1) return `${leads}: no other server tried to create the leader znode.${total}`;
+      return `${leads}: ${formatThousands(tried)} servers tried to create the leader znode, and S${leader} was first. The order is random, so another --seed may give another winner.${total}`;
     },
     herd({ fired, partitions, woken }, isNew) {
-      const many =
-        partitions === 1 ? "" : `, one for each of ${partitions} partitions and each of ${woken.length} servers`;
-      const name = isNew("herd") ? ": this is the herd effect" : "";
-      return `${fired === 1 ? "1 watch fires" : `${formatThousands(fired)} watches fire at once`}${many}, and ${pluralForm(fired, "wakes", "wake")} ${servers(woken)}${fired === 1 ? "" : name}.`;
+      const perServer =
+        partitions > 1 && fired === partitions * woken.length
+          ? ` That is one watch per server for each of the ${partitions} partitions.`
+          : "";
+      const name = isNew("herd") && fired > 1 ? " This is called the herd effect." : "";
+      return `${fired === 1 ? "1 watch fires" : `${formatThousands(fired)} watches fire at once`} and ${pluralForm(fired, "wakes", "wake")} ${servers(woken)}.${perServer}${name}`;
     },
     race({ order, winner }) {
       const late = order.filter((sid) => sid !== winner);
       if (winner === null)
         return `${servers(order)} ${pluralForm(order, "tries", "try")} to create the znode, which already exists.`;
       if (late.length === 0) return `S${winner} creates the znode.`;
-      return `S${winner}'s request arrives first and creates the znode; ${servers(late)} ${pluralForm(late, "is", "are")} too late (NodeExists).`;
+      return `S${winner}'s request arrives first and creates the znode. ${servers(late)} ${pluralForm(late, "gets", "get")} the error NodeExists.`;
     },
     spread({ won, tried, refused }) {
       if (won.length === 0) return undefined;
-      const shares = won.map(([sid, partitions]) => `S${sid} wins ${partitions}`);
-      return `${formatThousands(refused)} of ${formatThousands(tried)} requests arrive too late: ${list(shares)}.`;
+      const shares = won.map(([sid, partitions]) => `S${sid} wins ${plural(partitions, "partition")}`);
+      return `${list(shares)}. Of the ${formatThousands(tried)} create requests, ${formatThousands(refused)} ${pluralForm(refused, "fails", "fail")} because the znode already exists.`;
     },
     views: () => undefined,
     load: ({ messages, replicas, partitions }) =>
       partitions === 1
         ? undefined
-        : `The race takes ${formatThousands(messages)} messages, and ${formatThousands(partitions * replicas)} new watches.`,
+        : `The race takes ${formatThousands(messages)} messages, and the servers set ${formatThousands(partitions * replicas)} new watches.`,
     choice: () =>
-      "To avoid the herd effect, let each server watch only the one before it, as Curator does (--protocol curator).",
+      "To avoid the herd effect, put the servers in a queue where each watches only the server before it, as Curator does (--protocol curator).",
     kafka: () => undefined,
   },
   why: (why) => {
@@ -60,7 +62,7 @@ export const en: RaceShortMessages = {
       case "late":
         return "lost the race";
       case "before":
-        return "led before, until its session ended";
+        return "was the leader until its session ended";
       case "taken":
         return "the znode already existed";
       default:

@@ -10,12 +10,15 @@ export const zhCN: RaceFullMessages = {
       const what = partitions === 1 ? "是 Leader" : `是分区 1 的 Leader，在全部 ${partitions} 个分区中共领导 ${led} 个`;
       if (tried === 0) return `S${leader} ${what}：它的 znode 从未消失。`;
       if (tried === 1) return `S${leader} ${what}：只有它尝试创建 znode。`;
-      return `S${leader} ${what}：${tried} 台服务器争抢创建 znode，它的请求最先到达 ZooKeeper。谁先到是偶然的，换一个随机种子可能是另一台。`;
+      return `S${leader} ${what}：${tried} 台服务器争抢创建 znode，它的请求最先到达 ZooKeeper。到达顺序是随机的，换一个随机种子可能是另一台。`;
     },
     nobody: ({ down }) =>
       down ? "没有 Leader：所有服务器都已宕机。" : "没有 Leader：在线且连得上 ZooKeeper 的服务器都没有抢到 znode。",
     herd({ fired, partitions, woken, before, after }) {
-      const product = partitions === 1 ? "" : `（${partitions} 个分区 × ${woken.length} 个副本）`;
+      const product =
+        partitions === 1 || fired !== partitions * woken.length
+          ? ""
+          : `（${partitions} 个分区 × ${woken.length} 个副本）`;
       const again =
         before === after ? `；最后 ZooKeeper 又持有 ${after} 个` : `；原有 ${before} 个 watch，最后有 ${after} 个`;
       return `羊群效应：${fired} 个 watch 触发${product}，唤醒了 ${servers(woken)}${again}。`;

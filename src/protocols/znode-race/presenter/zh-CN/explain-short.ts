@@ -14,7 +14,10 @@ export const zhCN: RaceShortMessages = {
       return `S${leader} ${what}：${formatThousands(tried)} 台服务器争抢创建 Leader 的 znode，它的请求最先到达。结果是随机的：换一个 --seed，可能是另一台。`;
     },
     herd({ fired, partitions, woken }, isNew) {
-      const many = partitions === 1 ? "" : `（${partitions} 个分区 × ${woken.length} 台服务器）`;
+      const many =
+        partitions === 1 || fired !== partitions * woken.length
+          ? ""
+          : `（${partitions} 个分区 × ${woken.length} 台服务器）`;
       const name = fired > 1 && isNew("herd") ? "，这就是羊群效应（惊群）" : "";
       return `${formatThousands(fired)} 个 watch ${fired === 1 ? "触发" : "同时触发"}${many}，唤醒 ${servers(woken)}${name}。`;
     },
@@ -26,8 +29,8 @@ export const zhCN: RaceShortMessages = {
     },
     spread({ won, tried, refused }) {
       if (won.length === 0) return undefined;
-      const shares = won.map(([sid, partitions]) => `S${sid} 抢到 ${partitions} 个`).join("，");
-      return `共 ${formatThousands(tried)} 个请求，其中 ${formatThousands(refused)} 个晚了：${shares}。`;
+      const shares = won.map(([sid, partitions]) => `S${sid} 抢到 ${partitions} 个分区`).join("，");
+      return `${shares}。${formatThousands(tried)} 个创建请求中，有 ${formatThousands(refused)} 个因 znode 已存在而失败。`;
     },
     views: () => undefined,
     load: ({ messages, replicas, partitions }) =>

@@ -24,7 +24,7 @@ export const en = {
   /** Names the owner of the leader znode, with the controller epoch if one is given. */
   znodeOf: (sid: number | null, epoch?: number) =>
     sid === null ? "no znode" : epoch === undefined ? `S${sid}'s znode` : `S${sid}, epoch ${epoch}`,
-  /** Lists the queue, showing at most `longest` servers. */
+  /** Lists the servers in Curator's queue, showing at most `longest` of them. */
   line: (sids: readonly number[], longest: number) =>
     sids.length === 0 ? "no znode" : `${orderedLabel(sids.slice(0, longest))}${sids.length > longest ? " …" : ""}`,
 

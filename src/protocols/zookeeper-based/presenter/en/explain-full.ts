@@ -7,25 +7,25 @@ export const en: FactMessages<SessionFact> = {
   step: ({ number, of, action }) => tables.step(number, of, action),
   expired({ sid, crashed, since, timeout, znodes }) {
     const gone =
-      znodes === 0 ? "" : `; only then ${znodes === 1 ? "was its znode" : `were its ${znodes} znodes`} deleted`;
+      znodes === 0 ? "" : ` Only then did ZooKeeper delete S${sid}'s ${znodes === 1 ? "znode" : `${znodes} znodes`}.`;
     return crashed
-      ? `ZooKeeper did not notice that S${sid} crashed. Its session expired after ${timeout} ms without a heartbeat, ${since} ms after the crash${gone}.`
-      : `ZooKeeper got no heartbeat from S${sid} for ${timeout} ms and expired its session ${since} ms into this step${gone}. S${sid} was not notified.`;
+      ? `ZooKeeper did not notice that S${sid} crashed, and waited ${timeout} ms for a heartbeat. S${sid}'s session expired ${since} ms after the crash.${gone}`
+      : `ZooKeeper got no heartbeat from S${sid} for ${timeout} ms. S${sid}'s session expired ${since} ms into this step.${gone} S${sid} was not notified.`;
   },
   learned: ({ sid, since, led }) =>
     led
-      ? `S${sid} still considered itself the leader until it learned that its session had expired, ${since} ms into this step.`
-      : `S${sid} learned that its session had expired, ${since} ms into this step, and opened a new one.`,
+      ? `S${sid} learned ${since} ms into this step that its session had expired. Until then, S${sid} still considered itself the leader.`
+      : `S${sid} learned ${since} ms into this step that its session had expired, and opened a new session.`,
   two({ one, other, ms, cut, until }) {
     if (ms === null) {
-      return `Split brain: ${cut ? "until the trace ends" : "to the end"} both S${one} and S${other} consider themselves the leader.`;
+      return `Split brain: S${one} and S${other} both consider themselves the leader until the ${cut ? "trace" : "run"} ends.`;
     }
-    return `Split brain: ${until === null ? `for ${ms} ms` : `until step ${until}`} both S${one} and S${other} considered themselves the leader.`;
+    return `Split brain: S${one} and S${other} both considered themselves the leader ${until === null ? `for ${ms} ms` : `until step ${until}`}.`;
   },
   fence: () =>
-    "Neither knows of the other, and no recipe can prevent that. So use fencing when a leader writes to other systems: send a number that increases with each new leader, such as the czxid of its znode, and reject writes with a lower number.",
+    "Neither leader knows about the other, and no ZooKeeper recipe can prevent this. If a leader writes to other systems, use fencing. With each write, the leader sends a number that increases with each new leader, such as the czxid of its znode. The other system rejects a write if it has already seen a higher number.",
   gap: ({ ms, next }) => `There was no leader for ${ms} ms, until S${next} took over.`,
   nothing: () => "Nothing changed.",
   simulated: () =>
-    "Not simulated: ZooKeeper's own ensemble, and its rounding of session timeouts up to the next tick. Here ZooKeeper is one service that is always up, and is on the larger side of a network partition.",
+    "ZooKeeper's own ensemble is not simulated. Here ZooKeeper is a single service that is always up, and stays on the larger side of a network partition. A real ZooKeeper rounds session timeouts up to the next tick, but the simulation does not.",
 };

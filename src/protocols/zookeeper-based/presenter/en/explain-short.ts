@@ -40,20 +40,20 @@ export const en: SessionShortMessages = {
         ? `${formatThousands(since)} ms after the crash`
         : `${formatThousands(since)} ms into the step`;
       if (!isNew("session")) return `S${sid}'s session expires ${when}${gone}.`;
-      return `ZooKeeper ${crashed ? "cannot see a crash, so it " : ""}waits ${formatThousands(timeout)} ms for a heartbeat. S${sid}'s session expires ${when}${gone}.`;
+      return `ZooKeeper ${crashed ? "cannot detect a crash, so it " : ""}waits ${formatThousands(timeout)} ms for a heartbeat. S${sid}'s session expires ${when}${gone}.`;
     },
     learned: ({ sid, since, led }) =>
       led
-        ? `S${sid} considers itself the leader until it learns, after ${formatThousands(since)} ms, that its session has expired.`
+        ? `After ${formatThousands(since)} ms, S${sid} learns that its session has expired. Until then, it considers itself the leader.`
         : `S${sid} learns that its session has expired, and opens a new one.`,
     two({ one, other, ms, cut, until }) {
       if (ms === null)
-        return `Two leaders, S${one} and S${other}, ${cut ? "until the trace ends" : "to the end"}: split brain.`;
-      return `Two leaders, S${one} and S${other}, ${until === null ? `for ${formatThousands(ms)} ms` : `until step ${until}`}: split brain.`;
+        return `Split brain: S${one} and S${other} both act as leader until the ${cut ? "trace" : "run"} ends.`;
+      return `Split brain: S${one} and S${other} both act as leader ${until === null ? `for ${formatThousands(ms)} ms` : `until step ${until}`}.`;
     },
     fence: (_, isNew) =>
       isNew("fence")
-        ? "Two leaders may write to other systems at once, so use fencing: send a number that increases with each new leader (such as its znode's czxid), and reject writes with a lower number."
+        ? "Both leaders may write to other systems, so use fencing. Each write carries a number that increases with each new leader, such as the czxid of the leader's znode. The other system rejects writes with an outdated number."
         : undefined,
     gap: ({ ms }) => `There was no leader for ${formatThousands(ms)} ms.`,
     simulated: () => undefined,
