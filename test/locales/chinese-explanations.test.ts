@@ -64,7 +64,7 @@ const cases: [about: string, scenario: string[], en: string, zhCN: string, zhTW:
   [
     "the winner of those that could be heard",
     [...leader3, "steps: [{ partition: [[1, 2], [3]] }]"],
-    "Among the servers that voted for it, epochs and zxids were equal, and it had the higher sid.",
+    "Among the servers that voted for S2, epochs and zxids were equal, and S2 had the higher sid.",
     "投它的服务器中，epoch、zxid 都相同，它的 sid 更大。",
     "投它的伺服器中，epoch、zxid 都相同，它的 sid 較大。",
   ],
@@ -78,21 +78,21 @@ const cases: [about: string, scenario: string[], en: string, zhCN: string, zhTW:
   [
     "a better vote during the wait",
     [...starts3, "steps: [{ start: [1, 2], for: 100 }, { start: [3] }]"],
-    "S1 had a quorum for (2, 8), but the better vote (3, 9) arrived 100 ms into the wait. This is why servers wait before they decide.",
+    "S1 had a quorum for (2, 8), but the better vote (3, 9) arrived 100 ms later, during the wait. This is why servers wait before they decide.",
     "先前 S1 统计到 (2, 8) 已过半，等到 100 ms 时却收到了更优的 (3, 9)：等待就是为了应对这种情况。",
     "先前 S1 統計到 (2, 8) 已過半，等到 100 ms 時卻收到了更優的 (3, 9)：等待就是為了應對這種情況。",
   ],
   [
     "a quorum that has not waited long enough",
     [...starts3, "steps: [{ start: [1, 2], for: 50 }]"],
-    "S2  the best vote, with 2 of 3 votes, but the wait for a better vote is not over",
+    "S2  the best candidate, with 2 of 3 votes, but the wait for a better vote is not over",
     "S2  选票最优，获得 3 票中的 2 票，但等待更优选票的时间还没有过去",
     "S2  選票最優，獲得 3 票中的 2 票，但等待更優選票的時間還沒有過去",
   ],
   [
     "groups without a quorum",
     groups,
-    "There is no leader: the running servers (S1 and S2) make up 1 of 3 groups, and 2 are needed (group 1 has weight 1 of 1 and needs 1; group 2 has weight 1 of 2 and needs 2; group 3 has weight 0 of 1 and needs 1).",
+    "There is no leader: the running servers (S1 and S2) have a majority in 1 of 3 groups, but a quorum is 2 groups. In group 1, the running servers have weight 1 out of 1, and a majority is 1. In group 2, the running servers have weight 1 out of 2, and a majority is 2. In group 3, the running servers have weight 0 out of 1, and a majority is 1.",
     "没有 Leader：在线的服务器（S1、S2）只能凑成 1/3 组，需要 2 组（组 1 的权重为 1/1，需要 1；组 2 的权重为 1/2，需要 2；组 3 的权重为 0/1，需要 1）。",
     "沒有 Leader：在線的伺服器（S1、S2）只能湊成 1/3 組，需要 2 組（組 1 的權重為 1/1，需要 1；組 2 的權重為 1/2，需要 2；組 3 的權重為 0/1，需要 1）。",
   ],

@@ -63,7 +63,7 @@ test("votes that are on their way are lost when their link is cut, but not after
 
 test("first votes do not cross a split", () => {
   const scenes = scenesOf({ servers: 3, leader: 1, steps: [{ partition: [[1]] }] });
-  const sent = scenes.find(({ caption }) => caption.startsWith("Each sends"));
+  const sent = scenes.find(({ caption }) => caption.startsWith("Each voter sends"));
   expect(flightsOf(sent)).toEqual(["1>2 lost", "1>3 lost", "2>1 lost", "2>3 sent", "3>1 lost", "3>2 sent"]);
 });
 

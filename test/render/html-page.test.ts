@@ -38,7 +38,7 @@ test("the compared votes match the votes in the cells", async () => {
 
 test.each([
   ["8,8,9", "S1 leads. S3 has later writes."],
-  ["8,7,9", "S1 leads. S2 lacks its last write, zxid 8. S3 has later writes."],
+  ["8,7,9", "S1 leads. S2 lacks the leader's last write (zxid 8). S3 has later writes."],
   ["8,8,8", "S1 leads, and all servers have the same data."],
   // A zxid with counter 0 marks the start of an epoch, not a write. The writes before it are unknown.
   ["0:8,1:0,0:8", "S1 leads."],

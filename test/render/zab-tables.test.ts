@@ -95,7 +95,7 @@ const deposed = () => told(head, states, ...written, ...elected, ...returned);
 describe("discovery", () => {
   test("shows the reported epochs, the resulting epoch and the servers that joined later", () => {
     expect(part(textOf(deposed(), { selection: phases }), "Discovery", "└")).toEqual([
-      "Discovery  epoch 2: highest acceptedEpoch of a quorum (S1,S2,S4) is 1, plus 1",
+      "Discovery  epoch 2, because the quorum (S1,S2,S4) had accepted up to epoch 1",
       "┌──────────┬───────────┬───────────────┬──────────────┬─────────┐",
       "│ server   │ last zxid │ acceptedEpoch │ currentEpoch │ counted │",
       "├──────────┼───────────┼───────────────┼──────────────┼─────────┤",
@@ -174,7 +174,7 @@ describe("synchronization", () => {
       "",
       "S1, S2 and S4 write currentEpoch 2 and acknowledge NEWLEADER: 3 of 5, a quorum.",
       "They serve in epoch 2.",
-      "1:9–1:10 are lost: leader S2 serves without them; only S3 still has them.",
+      "1:9–1:10 are lost: leader S2 serves without them. Only S3 still has them.",
     ]);
   });
 
@@ -215,13 +215,13 @@ describe("synchronization", () => {
     ],
     [
       { mode: "SNAP", why: "too-far", zxid: "2:0", received: ["1:1"] },
-      "SNAP, too far behind the leader's recent transactions",
+      "SNAP, too far behind to get transactions one by one",
     ],
     [
       { mode: "SNAP", why: "too-far", zxid: "1:0", from: "0:0" },
       "SNAP, the leader (zxid 1:0) has no recent transactions to send",
     ],
-    [{ mode: "SNAP", why: "too-far" }, "SNAP, too far behind the leader's recent transactions"],
+    [{ mode: "SNAP", why: "too-far" }, "SNAP, too far behind to get transactions one by one"],
     [{ mode: "SNAP", why: "unknown" }, "SNAP, history unknown"],
     [{ mode: "SNAP", why: "\u001b[31mred\n" }, "SNAP, red "],
   ])("says why: %j", (detail, why) => {
@@ -274,7 +274,8 @@ describe("broadcast", () => {
       [
         "Step 1 of 3: 2 transactions are written, but only the leader has them before the",
         "next step",
-        "2 transactions are logged only on S3: 1 of 5, 3 needed; nothing is committed.",
+        "2 transactions are logged only on S3 (1 of 5). A quorum is 3, so nothing is",
+        "committed.",
         "",
       ].join("\n"),
     );

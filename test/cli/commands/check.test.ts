@@ -17,16 +17,20 @@ test.each(["en", "zh-CN", "zh-TW"])("the default output in %s fits 80 by 24 with
 });
 
 test.each([
-  ["--wait own", 0, "Bounds: a server keeps waiting while a message to it is in transit, no faults."],
-  ["--slow 1", 0, "Bounds: at most 1 slow connection, a fixed message order on the others, no faults."],
+  ["--wait own", 0, "Bounds: a server does not stop waiting until all messages sent to it have arrived, no faults."],
+  ["--slow 1", 0, "Bounds: at most 1 slow connection (the other connections deliver in a fixed order), no faults."],
   ["--property best-vote", 0, "holds within the bounds"],
   ["--wait all --faults loss=1,timeout", 0, "at most 1 lost message and 1 timeout."],
   ["--wait own --faults loss=1", 1, "A vote from S3 to S2 is lost."],
-  ["five-server-restart --latency 1-20", 0, "These bounds replace the scenario's latency and loss."],
+  [
+    "five-server-restart --latency 1-20",
+    0,
+    "The search uses these bounds instead of the scenario's latency and message loss.",
+  ],
   ["five-server-cold-start", 0, "Election in step 3 among S1, S2 and S3: only S3 can win within the search bounds."],
   ["--states 50", 4, "Incomplete: the search stopped after 50 states"],
   ["--states 1000", 1, "Incomplete: the search stopped after 1,000 states"],
-  ["--walks 50 --wait own --seed 7", 4, "Incomplete: 50 random walks with seed 7."],
+  ["--walks 50 --wait own --seed 7", 4, "Incomplete: the search tried only 50 random walks (seed 7)."],
   ["--walks 200", 1, "(shorter runs may exist)"],
 ])("check %s exits with %i and says %j", async (flags, expectedCode, text) => {
   const { code, out } = await runCheck(flags);

@@ -14,9 +14,9 @@ const messages = ["simulate", "my.yaml", "--messages"];
 describe("votes", () => {
   test("are counted in full, and servers that stopped counting early are named", async () => {
     const text = await told(["explain", "late-joiner", "--full"]);
-    expect(text).toMatch(/^S4 leads: S1 to S4 vote for it, 4 of 5; 3 were enough\./);
+    expect(text).toMatch(/^S4 leads: S1 to S4 vote for it \(4 of 5\), and a quorum is 3\./);
     expect(text).toContain(
-      "S1, S2 and S4 stop counting after the votes of S1, S2 and S4; S3 after those of S1, S3 and S4.",
+      "A server stops counting once it has a quorum. S1, S2 and S4 count the votes of S1, S2 and S4. S3 counts the votes of S1, S3 and S4.",
     );
     const table = await told(["simulate", "late-joiner", "--messages"]);
     expect(table).toContain("S4 leads: 4 of 5 vote for it, 3 were enough");
@@ -34,7 +34,9 @@ describe("votes", () => {
 
   test("in an even split are a tie, and votes that never arrived are not compared", async () => {
     const text = await told(full, "servers: 4\nleader: 4\nsteps: [{ partition: [[1, 2], [3, 4]] }]\n");
-    expect(text).toMatch(/^There is no leader: \(2, 0\) and \(4, 0\) each have 2 of 4 votes, and 3 are needed\./);
+    expect(text).toMatch(
+      /^There is no leader: candidates \(2, 0\) and \(4, 0\) each have 2 of 4 votes, but a quorum is 3\./,
+    );
     expect(text).toContain("S2 not heard: a network partition blocked its vote");
     expect(text).not.toContain("lower sid (2 < 4)");
   });
@@ -87,7 +89,7 @@ steps: [{ partition: [[1, 3], [2, 3]] }, { start: [1, 2, 3], for: 1 }, { partiti
 
   test("that are paused are counted separately from those that are up", async () => {
     const text = await told(full, "servers: 3\nleader: 3\nsteps: [{ pause: [3] }]\n");
-    expect(text).toContain("2 are up, 1 is paused");
+    expect(text).toContain("2 are up and 1 is paused");
   });
 });
 
@@ -119,7 +121,9 @@ epoch: 1
 leader: 3
 steps: [{ write: 2 }, { fail: [3] }, { restart: [3] }, { write: { n: 1, reach: [] } }, { fail: [2] }, { restart: [2] }]
 `;
-    expect(await told(full, back)).toMatch(/2:1, which leader S3 never had, and truncates its log to 1:10 \(TRUNC\)/);
+    expect(await told(full, back)).toMatch(
+      /2:1, which leader S3 never had\. So S2 truncates its log back to zxid 1:10 \(TRUNC\)/,
+    );
     const late = await told(["explain", "deposed-leader-late", "--full"]);
     expect(late).toContain("has already written in a later epoch and cannot use TRUNC");
     expect(late).not.toContain("across epochs");
@@ -138,7 +142,7 @@ steps: [{ write: 2 }, { fail: [3] }, { restart: [3] }, { write: { n: 1, reach: [
     const failed = await told(["explain", "five-server-restart", "--source"]);
     expect(failed).toContain("Learner: readPacket; Follower: followLeader; QuorumPeer: run");
     expect(failed).toContain("QuorumMaj: containsQuorum");
-    expect(failed).toContain("a message that a server sends to itself goes directly into recvQueue");
+    expect(failed).toContain("A message that a server sends to itself goes directly into recvQueue");
     expect(failed).toContain("lastMessageSent");
     expect(await told(["explain", "hierarchical-groups", "--source"])).toContain("QuorumHierarchical: containsQuorum");
     const joined = await told(["explain", "late-joiner", "--source"]);
@@ -169,7 +173,7 @@ describe("FAQ answers agree with simulations", () => {
 
   test("the best vote in the first majority wins, whichever server completes that majority", async () => {
     expect(await told(["simulate", "--servers", "3", "--start", "3,1,2"])).toMatch(/^S3 becomes and stays the leader/);
-    expect(await card("leader")).toContain("Once a majority is up, the server in it with the newest write leads");
+    expect(await card("leader")).toContain("Once a majority is up, the running server with the newest write leads");
   });
 
   test("a server that is still LOOKING gets answers after the election", async () => {
@@ -182,7 +186,7 @@ describe("FAQ answers agree with simulations", () => {
     const servers = [1, 2, 3, 4, 5, 6, 7, 8, 9].map((sid) => `{ sid: ${sid}, group: ${Math.ceil(sid / 3)} }`);
     const scenario = `servers: [${servers}]\nsteps: [{ start: [1, 2, 4, 5] }]\n`;
     expect(await told(["simulate", "my.yaml"], scenario)).toContain("S5 becomes the leader");
-    expect(await card("groups")).toContain("in three groups of three, four servers can be enough");
+    expect(await card("groups")).toContain("With three groups of three servers, four servers can be enough");
   });
 
   test("one lost disk can lose a confirmed write", async () => {
@@ -200,12 +204,14 @@ steps: [{ start: [1, 2] }, { fail: [1] }, { wipe: [1] }, { fail: [2] }, { start:
 describe("--what-if", () => {
   test("says what changed where the leader did not", async () => {
     const more = await told(["explain", "five-server-restart", "--what-if", "5.up"]);
-    expect(more).toContain("S2 still leads. What changes: votes 4 of 5: S1,S2,S4,S5, not 3 of 5: S1,S2,S4;");
-    expect(more).toContain("S5 ends FOLLOWING, not DOWN.");
+    expect(more).toContain(
+      "S2 still leads. What changes: the votes are 4 of 5: S1,S2,S4,S5 instead of 3 of 5: S1,S2,S4;",
+    );
+    expect(more).toContain("S5 ends as FOLLOWING instead of DOWN.");
     const write = await told(["explain", "five-server-restart", "--what-if", "3.zxid=9"]);
-    expect(write).toContain("Transaction 9, which only S3 had logged, is never committed");
+    expect(write).toContain("Transaction 9 was logged only on S3, and is never committed");
     const by = await told(["explain", "five-server-restart", "--what-if", "1.zxid=7"]);
-    expect(by).toContain("What changes: decided by zxid, not sid.");
+    expect(by).toContain("What changes: the election is decided by zxid instead of sid.");
   });
 
   test("omits that remark if the leader changes", async () => {

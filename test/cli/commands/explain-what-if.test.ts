@@ -99,7 +99,7 @@ test("the exit code reflects the unchanged scenario", async () => {
 test("--why-not suggests no change for the leader", async () => {
   const { code, out } = await run(["explain", "five-server-restart", "--why-not", "2"]);
   expect(code).toBe(0);
-  expect(out).toMatch(/^S2 leads: S1, S2 and S4 vote for it, 3 of 5[\s\S]*S2 did win\.\n$/);
+  expect(out).toMatch(/^S2 leads: S1, S2 and S4 vote for it \(3 of 5\)[\s\S]*S2 did win\.\n$/);
 });
 
 test.each([

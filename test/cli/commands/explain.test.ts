@@ -67,7 +67,7 @@ describe.each(names.map((name, turn) => [name, turn] as const))("%s", async (nam
     const { out: whole } = await run(["explain", name, "--full"]);
     const answer = whole.slice(0, whole.indexOf("\n\n")).replace(/\n/g, " ");
     // For a tie, the brief explanation names one vote, and the full explanation names all.
-    const brief = answer.replace(/\([^)]*\) and (\([^)]*\)) each have/, "$1 has");
+    const brief = answer.replace(/candidates \([^)]*\) and (\([^)]*\)) each have/, "candidate $1 has");
     // The full answer may continue with what happened to transactions, so compare only its start.
     expect(brief.slice(0, out.trimEnd().length)).toBe(out.trimEnd());
   });
@@ -82,7 +82,7 @@ describe("logs of real servers", () => {
     expect(await runIn(folder, ["explain", "leader-crash"])).toMatchObject({ code, out });
     const names = readdirSync(join(folder, "leader-crash")).filter((name) => name.endsWith(".log"));
     const several = await runIn(join(folder, "leader-crash"), ["explain", ...names, "--brief"]);
-    expect(several.out).toMatch(/^S5 leads: S1, S2, S4 and S5 vote for it, 4 of 5/);
+    expect(several.out).toMatch(/^S5 leads: S1, S2, S4 and S5 vote for it \(4 of 5\)/);
     const text = names.map((name) => readFileSync(join(folder, "leader-crash", name), "utf8")).join("");
     expect((await run(["explain", "--brief"], { stdin: text })).out).toBe(several.out);
   });
@@ -131,7 +131,7 @@ describe("a truncated trace", async () => {
   test("is explained up to the cut, with a note", async () => {
     const { code, out, err } = await run(["explain"], { stdin: `${lines.slice(0, 30).join("\n")}\n` });
     expect({ code, err }).toEqual({ code: 0, err: "" });
-    expect(out).toMatch(/^No server leads where the trace is cut off/);
+    expect(out).toMatch(/^The trace is incomplete, and there is no leader at its end/);
     expect(out).toContain("The trace is cut off after line 30");
     expect(out).not.toContain("Decision");
   });
@@ -140,7 +140,7 @@ describe("a truncated trace", async () => {
     const stdin = `${lines.slice(0, 52).join("\n")}\n${lines[52]?.slice(0, 20)}`;
     const { out } = await run(["explain", "--brief"], { stdin });
     expect(out).toMatch(
-      /^S2 is elected: S1, S2 and S4 vote for it, 3 of 5\. .*\. The trace is cut off after line 52, .*\n$/,
+      /^S2 is elected: S1, S2 and S4 vote for it \(3 of 5\)\. .*\. The trace is cut off after line 52, .*\n$/,
     );
     expect((await json([], { stdin })).unknown).toContainEqual({ kind: "cut", line: 52 });
   });
@@ -215,7 +215,7 @@ describe("a trace of incomplete logs", async () => {
     expect(others.find(({ sid }) => sid === 4)).toMatchObject({ criterion: "unknown", own: null });
     expect(unknown).toContainEqual({ kind: "silent", sids: [4] });
     const { out } = await run(["explain", "--full"], { stdin });
-    expect(out).toMatch(/^S2 leads: S1, S2 and S4 vote for it, 3 of 5; the trace does not show all their\s+votes\./);
+    expect(out).toMatch(/^S2 leads: S1, S2 and S4 vote for it \(3 of 5\)\. Some votes are missing from the\s+trace\./);
   });
 
   test("finds a leader whose own log is missing by those that follow it", async () => {
@@ -244,7 +244,7 @@ describe("filtering an explanation", () => {
     const { parts } = await json(["five-server-restart", "--round", "2"]);
     expect(new Set(parts.flatMap(({ facts }) => facts.map(({ round }) => round)))).toEqual(new Set([2]));
     const { out } = await run(["explain", "five-server-restart", "--round", "2"]);
-    expect(out).toMatch(/^Round 2 {2}the votes arrive\n {2}S1 changes to/);
+    expect(out).toMatch(/^Round 2 {2}the votes arrive\n {2}S1 changes its vote to/);
     expect(out.split("\n")).toHaveLength(7);
   });
 
@@ -279,7 +279,7 @@ test.each([
 
 test("a server that cannot be elected is not considered for the best vote", async () => {
   const { out } = await run(["explain", "observer", "--brief"]);
-  expect(out).toContain("Among the servers that were up and could be elected, S1 and S2 had the highest zxid, 8,");
+  expect(out).toContain("Among the servers that were up and could be elected, S1 and S2 had the highest zxid (8).");
 });
 
 test("overlapping elections are explained one after another", async () => {
@@ -291,7 +291,9 @@ test("overlapping elections are explained one after another", async () => {
       : line;
   });
   const { out } = await run(["explain", "--full"], { stdin: lines.join("\n") });
-  expect(out).toMatch(/Election epoch 9: S1 counts 2 of 3 votes[\s\S]*Election epoch 1: S2 counts 2 of 3 votes/);
+  expect(out.replace(/\s+/g, " ")).toMatch(
+    /Election epoch 9: S1 counts the votes of S1 and S2 .*? \(2 of 3\).*Election epoch 1: S2 counts the votes of S1 and S2 .*? \(2 of 3\)/,
+  );
 });
 
 describe("the explain command", () => {

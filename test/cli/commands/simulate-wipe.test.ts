@@ -26,7 +26,8 @@ test("wiping a majority loses committed writes, and the loss is reported", async
   );
   const explained = JSON.parse((await run(["explain", "c.json", "--json"], { files })).out);
   expect(explained.transactions).toMatchObject([{ kind: "committed-lost", range: ["0x1", "0x8"], sids: [2, 3] }]);
-  expect((await run(["explain", "c.json", "--full"], { files })).out).toContain("a majority keeps its disks");
+  const full = await run(["explain", "c.json", "--full"], { files });
+  expect(full.out.replace(/\s+/g, " ")).toContain("a majority of the servers keep their disks");
 });
 
 test("a single wiped server gets all its data back", async () => {

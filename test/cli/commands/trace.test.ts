@@ -113,7 +113,7 @@ describe("a trace", () => {
     const { out: lines } = await trace("article-8-8-8-7-7");
     const { out } = await run(["explain", "--brief"], { stdin: lines });
     expect(out).toBe(
-      "S2 leads: S1, S2 and S4 vote for it, 3 of 5. Among the servers that were up, S1 and S2 had the highest zxid, 1:8, and S2 had the higher sid.\n",
+      "S2 leads: S1, S2 and S4 vote for it (3 of 5). Among the servers that were up, S1 and S2 had the highest zxid (1:8). S2 won because it had the higher sid.\n",
     );
     const tables = await run(["table"], { stdin: lines });
     expect(tables.out).toBe((await trace("article-8-8-8-7-7", "--format", "table")).out);
@@ -331,7 +331,7 @@ describe("a part of a log, which may not name all servers", () => {
 
   test.each([
     ["alone", log(note(1, 1)), /The logs end before/],
-    ["that leads", log(note(1, 1), "LEADING"), /S1 leads: (?:it voted|S1 votes) for/],
+    ["that leads", log(note(1, 1), "LEADING"), /S1 leads: it vote[ds] for itself/],
     ["that follows", log(note(1, 1), note(2, 2), note(1, 2), "FOLLOWING"), /S2 leads: S1 and S2 voted? for it/],
     [
       "that waits in vain",
@@ -342,7 +342,7 @@ describe("a part of a log, which may not name all servers", () => {
     for (const options of [[], ["--full"], ["--brief"]]) {
       const { out } = await run(["explain", ...options], { stdin });
       expect(out).toMatch(answer);
-      expect(out).not.toMatch(/\d of \d|, a quorum|: a quorum|majority|no other candidate/i);
+      expect(out).not.toMatch(/\d of \d|(?:[,:]| is| has) a quorum|a quorum is \d|majority|no other candidate/i);
     }
     const { out: table } = await run(["trace", "--format", "table"], { stdin });
     expect(table).toContain("The logs name ");
@@ -351,7 +351,7 @@ describe("a part of a log, which may not name all servers", () => {
 
   test("gives the majority if it runs from startup until every other server was reached", async () => {
     const stdin = readFileSync(join(folder, "leader-crash/zookeeper-1.log"), "utf8");
-    expect((await run(["explain", "--brief"], { stdin })).out).toContain("4 of 5; 3 were enough");
+    expect((await run(["explain", "--brief"], { stdin })).out).toContain("(4 of 5), and a quorum is 3");
   });
 });
 

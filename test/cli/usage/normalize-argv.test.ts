@@ -85,7 +85,7 @@ test("an argument after -- is not an option", async () => {
 test("several servers and rounds are explained", async () => {
   const one = (await run(["explain", "--server", "1", "--round", "2"])).out;
   const both = (await run(["explain", "--server", "1,4", "--round", "1-2"])).out;
-  expect(one).toContain("S1 changes to (2, 8)");
+  expect(one).toContain("S1 changes its vote to (2, 8)");
   expect(one).not.toContain("S4 changes");
   expect(both).toContain("S4 changes");
   expect(both.split("\n").length).toBeGreaterThan(one.split("\n").length);

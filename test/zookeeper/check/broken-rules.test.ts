@@ -52,5 +52,5 @@ test("the report of a leader with old data does not claim that no data is lost",
   expect(code).toBe(1);
   expect(out).toMatch(/^best-vote .* VIOLATED$/m);
   expect(out).toContain("may lack committed writes");
-  expect(out).not.toContain("not data");
+  expect(out).not.toContain("lose no data");
 });

@@ -49,7 +49,7 @@ test("overlapping elections are described in chronological order, and an epoch o
   expect(text).not.toContain("then again");
   const gaveUp = text.indexOf("S1 cannot connect to leader S3");
   expect(gaveUp).toBeGreaterThan(text.indexOf("S1 decides on S3 as the leader, but S3 is LOOKING"));
-  expect(text.indexOf("gets no quorum of followers")).toBeGreaterThan(gaveUp);
+  expect(text.indexOf("does not get a quorum of followers")).toBeGreaterThan(gaveUp);
 });
 
 test.each([
@@ -61,7 +61,7 @@ test.each([
 });
 
 test.each([
-  ["en", "but that is not a quorum of the known members"],
+  ["en", "But that is not a quorum of the known members"],
   ["zh-CN", "按这里已知的成员，尚未过半"],
   ["zh-TW", "按這裡已知的成員，尚未過半"],
 ])("a decision whose supporters are not a quorum of the known members is flagged: %s", async (language, words) => {
@@ -104,9 +104,9 @@ describe("a server that starts when there is already a leader", () => {
 
   test("is compared with the vote that the other servers report", async () => {
     const log = begins("0x100000005", "0x1") + joins;
-    expect(await explained(log, "--why-not", "3")).toContain("its vote beats the winning vote (zxid 1:5 > 1:3)");
+    expect(await explained(log, "--why-not", "3")).toContain("its vote is better than the winner's (zxid 1:5 > 1:3)");
     // The initial vote of S1 is unknown, so the explanation must not state it.
-    expect(await explained(log, "--why-not", "1")).not.toContain("S1 began with");
+    expect(await explained(log, "--why-not", "1")).not.toMatch(/S1 (?:started with|had) the vote/);
   });
 
   test("is described as still LOOKING if the log ends before it joins", async () => {
@@ -145,7 +145,7 @@ test("no election is invented for a leader whose log does not contain one", asyn
   const line = (text: string) => `2024-05-06 10:00:00,100 [myid:2] - INFO  [QuorumPeer:QuorumPeer@1] - ${text}\n`;
   const log = `${line("LEADING")}${line("Shutdown called. For the reason Not sufficient followers synced")}`;
   const { out } = await run(["explain", "a.log"], { files: { "a.log": log } });
-  expect(out).toBe("S2 leads when this part of the logs begins, and no election follows.\n");
+  expect(out).toBe("S2 already leads at the start of this part of the logs. No election follows.\n");
 });
 
 test("pasted notifications are read as the log of the server whose vote comes first", async () => {

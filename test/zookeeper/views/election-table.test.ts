@@ -146,9 +146,9 @@ test("no leader is said to have served in epoch 0", async () => {
   expect(text).toContain("0:8 is write 8. The number before the colon rises with each new leader.");
   expect(text).not.toContain("epoch 0");
   expect(await shown(`${led} --write 2 --lang zh`)).not.toContain("epoch 0");
-  expect(await shown(`${led} --phases`)).toContain("epoch 1: the first epoch, because none is given");
+  expect(await shown(`${led} --phases`)).toContain("epoch 1, because the scenario gives no epoch");
   // Servers that have never had a leader have acceptedEpoch 0, so here the 0 is shown.
-  expect(await shown("simulate --servers 3 --phases")).toContain("highest acceptedEpoch of a quorum (S1,S3) is 0");
+  expect(await shown("simulate --servers 3 --phases")).toContain("the quorum (S1,S3) had accepted up to epoch 0");
 });
 
 test("Chinese text uses the plural for several writes", async () => {

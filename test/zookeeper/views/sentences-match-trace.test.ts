@@ -39,12 +39,12 @@ test("a follower of a server that died before leading becomes LOOKING again only
     "S2 counts a quorum for S3 and becomes FOLLOWING, but S3 is down. step 3",
   );
   const isGone = "[{ fail: [1], for: 100 }, { fail: [3] }]";
-  expect(await after(isGone)).toContain("S2 cannot connect to S3 as a leader and becomes LOOKING again.");
+  expect(await after(isGone)).toContain("S2 cannot connect to its chosen leader, S3, and becomes LOOKING again.");
 });
 
 test.each([
-  ["--servers 5 --leader 1 --partition 1,2/3,4,5", "S1, S2 cut off: the others could not hear them"],
-  ["--servers 5 --leader 5 --pause 1 --fail 5 --resume 1", "S1 paused: the others could not hear it"],
+  ["--servers 5 --leader 1 --partition 1,2/3,4,5", "S1, S2 cut off: their votes could not reach the other servers"],
+  ["--servers 5 --leader 5 --pause 1 --fail 5 --resume 1", "S1 paused: the other servers got no votes from it"],
   // S2 is on both sides of the partition, so it receives the votes of both.
   ["--servers 5 --leader 1 --partition 1,2/2,3,4,5", "S1-S4 same zxid, lower sid"],
 ])("a server loses by its vote only if the others could receive that vote: %s", async (flags, words) => {

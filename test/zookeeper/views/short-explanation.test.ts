@@ -44,13 +44,13 @@ describe("the short explanation of any simulation", () => {
 test("a better vote that arrives during the wait for a decision is reported", async () => {
   const servers = [8, 8, 9].map((zxid, at) => ({ sid: at + 1, zxid }));
   const text = await told({ servers, steps: [{ start: [1, 2], for: 100 }, { start: [3] }] });
-  expect(text).toMatch(/S\d counts a quorum for S2, but a better vote arrives \d+ ms later, before it decides/);
+  expect(text).toMatch(/S\d counts a quorum for S2\. But \d+ ms later, before S\d decides, a better vote arrives/);
 });
 
 test("a server with a newer epoch than the leader's is reported once as unable to follow", async () => {
   const servers = ["1:1", "1:1", "2:1"].map((zxid, at) => ({ sid: at + 1, zxid }));
   const text = await told({ servers, leader: 1, steps: [{ fail: [3] }, { restart: [3] }, { wait: 100 }] });
-  expect(text.match(/S3 has a newer epoch or newer data than S1, cannot follow it/g)).toHaveLength(1);
+  expect(text.match(/S3 has a newer epoch or newer data than S1, cannot follow that server/g)).toHaveLength(1);
   expect(text).not.toContain("not a quorum");
 });
 
@@ -77,7 +77,7 @@ test("an even split has no leader, and no server is said to lose by its vote", a
       },
     ],
   });
-  expect(text).toContain("There is no leader: the best vote has 2 of 4 votes, but a quorum is 3.");
+  expect(text).toContain("There is no leader: the best candidate has 2 of 4 votes, but a quorum is 3.");
   for (const side of ["S1, S2", "S3, S4"])
     expect(text).toContain(`${side} their side of the network has only 2 of 4 votes`);
 });
@@ -97,7 +97,7 @@ test("late servers with different advantages get separate reasons", async () => 
 test("the explanation of a truncated trace says that it is truncated", async () => {
   const lines = linesOf(await readScenario("servers: 5", "test"));
   const text = await explained(lines.slice(0, 40));
-  expect(text).toMatch(/^No server leads where the trace is cut off\./);
+  expect(text).toMatch(/^The trace is incomplete, and there is no leader at its end\./);
   expect(text).toContain("The trace is cut off after line 40, so this explanation stops there.");
   expect(text).not.toContain("Why");
 });

@@ -21,12 +21,12 @@ async function fixture(folder: string, ...options: string[]): Promise<string> {
 }
 
 test.each([
-  ["paused-leader", "Leader S3 falls silent: S2 becomes the leader.", "S3 silent: the others"],
+  ["paused-leader", "Leader S3 falls silent: S2 becomes the leader.", "S3 silent: the other servers"],
   [
     "deposed-leader",
     "Leader S3 falls silent: S2 becomes the leader.",
     "S1 and S2 hear nothing from S3",
-    "S3 silent: the others",
+    "S3 silent: the other servers",
   ],
   ["leader-crash", "Leader S3 goes down: S5 becomes the leader.", "Leader S3 goes down.", "S3 down"],
   ["removed-member", "Leader S2 goes down: there is no leader.", "S2 down"],
@@ -66,7 +66,7 @@ test("followers that never react to the loss of their leader are described as si
   expect(told).toContain("Leader S3 loses its majority: there is no leader.");
   expect(told).toContain("S1 and S2 are frozen or cut off");
   expect(told).toContain("1 of 3 votes is not a quorum");
-  expect(told).toContain("S1, S2 silent: the others heard nothing from them");
+  expect(told).toContain("S1, S2 silent: the other servers received nothing from them");
 });
 
 test("a server that votes seconds later gets its own row, and the delay does not count as voting time", async () => {
@@ -113,7 +113,7 @@ test("a follower that becomes LOOKING at once is not described as frozen", async
 
 test("a part of the logs without an election shows the existing leader, and no server as down", async () => {
   const told = await fixture("follower-restarts", "--election", "3");
-  expect(told).toContain("S3 leads when this part of the logs begins");
+  expect(told).toContain("S3 already leads at the start of this part of the logs");
   expect(told).not.toMatch(/S2 down/);
 });
 

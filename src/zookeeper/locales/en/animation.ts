@@ -10,30 +10,30 @@ const act = (sids: readonly number[], one: string, many: string) => `${servers(s
 export const en = {
   initial({ leader, behind, ahead, isSame }: Claim<"initial">, zxid: string): string {
     if (isSame) return `S${leader} leads, and all servers have the same data.`;
-    const lack = behind.length > 0 ? ` ${act(behind, "lacks", "lack")} its last write, zxid ${zxid}.` : "";
+    const lack = behind.length > 0 ? ` ${act(behind, "lacks", "lack")} the leader's last write (zxid ${zxid}).` : "";
     return `S${leader} leads.${lack}${ahead.length > 0 ? ` ${act(ahead, "has", "have")} later writes.` : ""}`;
   },
   looking: ({ sids, support }: Claim<"looking">) =>
-    `${plural(sids.length, "voter is", "voters are")} LOOKING; a quorum is ${support.need}.`,
+    `${plural(sids.length, "voter is", "voters are")} LOOKING. A quorum is ${plural(support.need, support.unit === "groups" ? "group" : "vote")}.`,
   ownVotes: (sids: readonly number[]) => `First, ${act(sids, "votes for itself", "vote for themselves")}.`,
   sent: (sids: readonly number[]) =>
-    `${sids.length === 1 ? servers(sids) : "Each"} sends its vote to all other voters.`,
+    `${sids.length === 1 ? servers(sids) : "Each voter"} sends its vote to all other voters.`,
   taken: ({ sids, rule }: Claim<"taken">, vote: string) => {
     const why = {
       peerEpoch: "higher epoch",
       zxid: "higher zxid",
       sid: "same zxid, higher sid",
-      restart: "a newer election discards earlier votes",
+      restart: "votes from an older election no longer count",
     }[rule];
     return `${act(sids, "changes its vote", "change their votes")} to ${vote}: ${why}.`;
   },
   refused: ({ sids, from, rule }: Claim<"refused">) =>
-    `${act(sids, "rejects", "reject")} the vote for S${from}, whose ${rule === "zxid" ? "zxid" : "epoch"} is lower. Its higher sid does not matter.`,
+    `${act(sids, "rejects", "reject")} the vote for S${from}. S${from} has a higher sid, but its lower ${rule === "zxid" ? "zxid" : "epoch"} is compared first.`,
   majority: ({ sids, support }: Claim<"majority">, vote: string) =>
     `${act(sids, "votes", "vote")} for ${vote}${support.guessed ? "" : `: ${formatSupport(support)}, which is a quorum`}.`,
   waited: ({ sid, ms, isRestarted }: Claim<"waited">) =>
     isRestarted
-      ? `No better vote reaches S${sid}. Each message restarts its wait, so it waits ${duration(ms)}.`
+      ? `S${sid} waits ${duration(ms)} for a better vote, because each incoming message restarts its timer. No better vote arrives.`
       : `S${sid} waits ${duration(ms)} for a better vote. None arrives.`,
   leading: ({ leader, followers, rivals }: Claim<"leading">) =>
     [
@@ -44,13 +44,13 @@ export const en = {
   fields: { epoch: "epoch", zxid: "last write (zxid)", sid: "id (sid)" },
   notCompared: "not compared",
   duration,
-  voteNotation: (withEpoch: boolean) => `A vote is (sid, zxid${withEpoch ? ", epoch" : ""}) of the proposed leader.`,
+  voteNotation: (withEpoch: boolean) => `A vote shows the proposed leader as (sid, zxid${withEpoch ? ", epoch" : ""}).`,
   /**
    * Explains how zxids are written. `hasEpochStart` is true if a vote has a zxid with counter 0, which needs an extra
    * sentence.
    */
   zxidNotation: (hasEpochStart: boolean) =>
-    `A zxid is epoch:counter.${hasEpochStart ? " Counter 0 marks the start of an epoch; it is not a write." : ""}`,
+    `A zxid is written as epoch:counter.${hasEpochStart ? " Counter 0 marks the start of an epoch, and is not a write." : ""}`,
   /** Replaces the title of a scenario that the user has changed. */
   changedRun: "With your changes",
 };

@@ -5,11 +5,12 @@ import type { CheckBounds, PropertyName } from "../../check/result-types.ts";
 const count = (n: number, noun: string) => `${formatThousands(n)} ${noun}${n === 1 ? "" : "s"}`;
 
 function describeDelays({ wait, slow }: CheckBounds): string {
-  if (slow !== undefined) return `at most ${plural(slow, "slow connection")}, a fixed message order on the others`;
+  if (slow !== undefined)
+    return `at most ${plural(slow, "slow connection")} (the other connections deliver in a fixed order)`;
   return {
     any: "any delay",
-    own: "a server keeps waiting while a message to it is in transit",
-    all: "servers keep waiting while any message is in transit",
+    own: "a server does not stop waiting until all messages sent to it have arrived",
+    all: "no server stops waiting until all messages in the network have arrived",
   }[wait];
 }
 
@@ -37,15 +38,16 @@ export const en = {
   searched: (states: number) => `Searched all ${count(states, "state")}.`,
   stopped: (states: number, depth: number) =>
     `Incomplete: the search stopped after ${count(states, "state")}, at a depth of ${count(depth, "step")}.`,
-  walked: (walks: number, seed: number) => `Incomplete: ${count(walks, "random walk")} with seed ${seed}.`,
+  walked: (walks: number, seed: number) =>
+    `Incomplete: the search tried only ${count(walks, "random walk")} (seed ${seed}).`,
   bounds: (bounds: CheckBounds) => `Bounds: ${describeDelays(bounds)}, ${describeFaults(bounds)}.`,
-  ignoresNetwork: "These bounds replace the scenario's latency and loss.",
+  ignoresNetwork: "The search uses these bounds instead of the scenario's latency and message loss.",
 
   verdicts: { violated: "VIOLATED", holds: "holds within the bounds", unknown: "no violation found" },
   properties: {
     agreement: "all servers choose the same leader",
     "one-leader": "at most one server is LEADING",
-    "best-vote": "a leader's data is as new as a quorum's",
+    "best-vote": "the leader is as up to date as a quorum",
   } satisfies Record<PropertyName, string>,
 
   run: (property: PropertyName, steps: number, isShortest: boolean) =>
@@ -53,11 +55,11 @@ export const en = {
   lost: (from: number, to: number) => `A vote from S${from} to S${to} is lost.`,
   decidesEarly: (sid: number, better: number) => `S${sid} decides before any vote for S${better} reaches it.`,
   costsTime:
-    "This costs clients time, not data. A leader without a quorum of followers never commits a write, and gives up after initLimit ticks.",
-  risksData: "A leader with older data than a quorum may lack committed writes.",
+    "Clients wait longer, but lose no data. A leader without a quorum of followers never commits a write, and gives up after initLimit ticks.",
+  risksData: "A leader that is less up to date than a quorum may lack committed writes.",
   traceHint: (property: PropertyName) => `To see how a run ends, add: --counterexample ${property} | zk-elect table`,
   slowHint: "A property may still fail with more slow connections. Try --walks 100000.",
-  incompleteHint: "To go further, raise --states, or try --slow 2 or --walks 100000.",
+  incompleteHint: "To search further, raise --states, or try --slow 2 or --walks 100000.",
 
   noCounterexample: (property: PropertyName) => `no run that violates ${property} was found.`,
   searching: (states: number, depth: number, megabytes: number) =>

@@ -60,32 +60,37 @@ export interface LossNumbers {
   readonly better: boolean;
 }
 
-const pausedText = (paused: number) => (paused === 0 ? "" : `, ${paused} ${pluralForm(paused, "is", "are")} paused`);
+const pausedText = (paused: number) => (paused === 0 ? "" : ` and ${paused} ${pluralForm(paused, "is", "are")} paused`);
 
 function votes({ have, of: total, unit, guessed }: Support): string {
   if (guessed) return plural(have, "vote");
   return unit === "votes" ? `${have} of ${total} votes` : `${have} of ${total} groups`;
 }
 
-function missing({ have, need, unit }: Support): string {
-  const short = need - have;
-  const one = unit === "votes" ? "vote" : "group";
-  return `${short} ${short === 1 ? one : `${one}s`} short of ${need}`;
+/** Names tied candidates with their support, such as "candidates (2, 0) and (4, 0) each have 2 of 4 votes". */
+function candidatesHave(candidates: readonly string[], support: Support): string {
+  return candidates.length === 1
+    ? `candidate ${list(candidates)} has ${votes(support)}`
+    : `candidates ${list(candidates)} each have ${votes(support)}`;
 }
 
-function groupsText(groups: readonly GroupSupport[] | undefined): string {
-  if (!groups) return "";
-  const texts = groups.map(
-    ({ group, have, need, of: total }) => `group ${group} has weight ${have} of ${total} and needs ${need}`,
+/**
+ * Returns one sentence per group of a hierarchical quorum, each with a leading space. `holder` is the subject and verb,
+ * such as "the candidate has".
+ */
+function groupsText(groups: readonly GroupSupport[] | undefined, holder: string): string {
+  const texts = groups?.map(
+    ({ group, have, need, of: total }) =>
+      ` In group ${group}, ${holder} weight ${have} out of ${total}, and a majority is ${need}.`,
   );
-  return ` (${texts.join("; ")})`;
+  return texts?.join("") ?? "";
 }
 
 const ahead = { zxid: "its higher zxid does not matter", sid: "its higher sid does not matter" };
 
 function judged({ vote, by, sign, to }: ComparedVote): string {
   const loses = to ? `${vote} loses to ${to}` : `${vote} loses`;
-  if (by === "weight") return `${loses}, its weight is 0`;
+  if (by === "weight") return `${loses}, because it proposes a server with weight 0`;
   return sign === "" ? loses : `${loses}, ${sign}`;
 }
 
@@ -95,31 +100,32 @@ function whyBest({ leader, field, epoch, zxid }: WinnerNumbers, by: "peerEpoch" 
     field.unable.length === 0
       ? "among the servers that were up"
       : "among the servers that were up and could be elected";
-  const scope = everybody ? up : "among the servers that voted for it";
-  const epochs = highestEpoch.length < sids.length ? `${servers(highestEpoch)} had the highest epoch, ${epoch}` : "";
+  const scope = everybody ? up : `among the servers that voted for S${leader}`;
+  const epochs = highestEpoch.length < sids.length ? `${servers(highestEpoch)} had the highest epoch (${epoch})` : "";
   const largest = highestZxid.length === 2 ? "the higher sid" : "the highest sid";
   switch (by) {
     case "peerEpoch":
-      return `${scope}, it had the highest epoch, ${epoch}; zxid and sid made no difference`;
+      return `${scope}, S${leader} had the highest epoch (${epoch}), so zxid and sid did not matter`;
     case "zxid":
-      return `${scope}, ${epochs ? `${epochs}; of these, S${leader}` : "it"} had the highest zxid, ${zxid}`;
+      return `${scope}, ${epochs ? `${epochs}. Of these, ` : ""}S${leader} had the highest zxid (${zxid})`;
     case "sid":
-      if (highestZxid.length === sids.length) return `${scope}, epochs and zxids were equal, and it had ${largest}`;
+      if (highestZxid.length === sids.length)
+        return `${scope}, epochs and zxids were equal, and S${leader} had ${largest}`;
       if (highestZxid.length === highestEpoch.length)
-        return `${scope}, ${epochs}; their zxids were equal, and S${leader} had ${largest}`;
-      return `${scope}, ${epochs ? `${epochs}; of these, ` : ""}${servers(highestZxid)} had the highest zxid, ${zxid}, and S${leader} had ${largest}`;
+        return `${scope}, ${epochs}. Their zxids were equal, and S${leader} had ${largest}`;
+      return `${scope}, ${epochs ? `${epochs}. Of these, ` : ""}${servers(highestZxid)} had the highest zxid (${zxid}). S${leader} won because it had ${largest}`;
   }
 }
 
-/**
- * Describes the winner's voters, such as "S1, S2 and S4 vote for it, 3 of 5" or "all five vote for it; 3 were enough".
- */
-function votedText({ voters, voted, support: { need } }: WinnerNumbers): string {
-  if (voted.guessed) return `${servers(voters)} ${pluralForm(voters, "votes", "vote")} for it`;
-  const enough = voted.unit === "votes" && voted.have > need ? `; ${need} were enough` : "";
+/** Describes the winner's voters, such as "S1, S2 and S4 vote for it (3 of 5)" or "it has all five votes". */
+function votedText({ leader, voters, voted, support: { need } }: WinnerNumbers): string {
+  const isAlone = voters.length === 1 && voters[0] === leader;
+  const who = isAlone ? "it votes for itself" : `${servers(voters)} ${pluralForm(voters, "votes", "vote")} for it`;
+  if (voted.guessed) return who;
+  const enough = voted.unit === "votes" && voted.have > need ? `, and a quorum is ${need}` : "";
   if (voted.unit === "votes" && voted.have === voted.of && voted.of > 2)
-    return `all ${spellOutCount(voted.of)} vote for it${enough}`;
-  return `${servers(voters)} ${pluralForm(voters, "votes", "vote")} for it, ${formatSupport(voted)}${enough}`;
+    return `it has all ${spellOutCount(voted.of)} votes${enough}`;
+  return `${who} (${formatSupport(voted)})${enough}`;
 }
 
 const lookingBecause: Partial<Record<StateReason, (sids: readonly number[], lost: number | null) => string>> = {
@@ -133,13 +139,13 @@ const lookingBecause: Partial<Record<StateReason, (sids: readonly number[], lost
     `${servers(sids)} cannot connect to ${lost === null ? "the leader" : `leader S${lost}`}`,
   "quorum-lost": (sids) => `${servers(sids)} ${pluralForm(sids, "loses its", "lose their")} quorum of followers`,
   "quorum-never": (sids) =>
-    `${servers(sids)} ${pluralForm(sids, "was elected but gets", "were elected but get")} no quorum of followers within initLimit ticks`,
+    `${servers(sids)} ${pluralForm(sids, "was elected, but does", "were elected, but do")} not get a quorum of followers within initLimit ticks,`,
   "sync-timeout": (sids) =>
     `${servers(sids)} cannot synchronize with ${pluralForm(sids, "its", "their")} leader in time`,
   "leader-behind": (sids, lost) =>
-    `${servers(sids)} cannot follow ${lost === null ? "the leader" : `leader S${lost}`}, whose epoch or data is older than ${pluralForm(sids, "its own", "theirs")},`,
+    `${servers(sids)} ${pluralForm(sids, "has", "have")} a newer epoch or newer data than ${lost === null ? "the leader" : `leader S${lost}`}, cannot follow that leader,`,
   "zxid-rollover": (sids) =>
-    `${servers(sids)} ${pluralForm(sids, "uses", "use")} up the zxid counter of this epoch as leader`,
+    `${servers(sids)} ${pluralForm(sids, "is the leader, runs", "are leaders, run")} out of zxids for this epoch,`,
   left: (sids) => `${servers(sids)} ${pluralForm(sids, "gives", "give")} up`,
   heard: (sids) =>
     `${servers(sids)}, whose ${pluralForm(sids, "log is", "logs are")} missing, ${pluralForm(sids, "appears", "appear")} in another server's log`,
@@ -150,7 +156,7 @@ const cutOff: Record<NonNullable<Loss["how"]>, string> = {
   link: "its messages to the leader did not arrive",
   pause: "it was paused",
   loss: "its vote was lost on the way",
-  away: "it was not LOOKING at that time, and was unreachable",
+  away: "it was not LOOKING during the election, and was unreachable",
 };
 
 function lossText({ loss, sign, ahead: number, votes: best, since, better }: LossNumbers): string {
@@ -170,10 +176,10 @@ function lossText({ loss, sign, ahead: number, votes: best, since, better }: Los
     sid: () => `same epoch, same zxid, lower sid (${sign})`,
     late: () =>
       !better
-        ? "too late: the leader was already elected when it went LOOKING"
+        ? "too late: the leader was already elected when this server went LOOKING"
         : loss.leaderBegan === undefined
-          ? `too late: its vote beats the winning vote (${sign}), but ${lateText(loss)}`
-          : `too early: its vote beats the winning vote (${sign}), but was sent at ${loss.began} ms. The others still had a leader then and did not count it, and a vote is resent only after a timeout`,
+          ? `too late: its vote is better than the winner's (${sign}). But ${lateText(loss)}`
+          : `too early: its vote is better than the winner's (${sign}). But it voted at ${loss.began} ms, when the other servers still had a leader, so they did not count the vote. A server resends its vote only after a timeout`,
     "cut-off": () =>
       `not heard: ${loss.how ? cutOff[loss.how] : "cut off"}${sign ? `; its vote would have ${better ? "won" : "lost"} (${sign})` : ""}`,
     short: () => (best ? shortText(best) : "no server votes for it"),
@@ -185,28 +191,28 @@ function lossText({ loss, sign, ahead: number, votes: best, since, better }: Los
 }
 
 function shortText(best: Support): string {
-  if (best.guessed) return `the best vote, with ${votes(best)} as far as the logs show`;
+  if (best.guessed) return `the best candidate, with ${votes(best)} as far as the logs show`;
   return best.have >= best.need
-    ? `the best vote, with ${votes(best)}, but the wait for a better vote is not over`
-    : `the best vote, but only ${votes(best)}: ${missing(best)}`;
+    ? `the best candidate, with ${votes(best)}, but the wait for a better vote is not over`
+    : `the best candidate, but it has only ${votes(best)}, and a quorum is ${best.need}`;
 }
 
 function lateText({ began = 0, decided, latency }: Loss): string {
   if (decided === undefined) return "the leader had already decided when this server went LOOKING";
   if (latency && began < decided) {
-    return `it took ${formatSpan(latency, " to ")} ms to reach the leader, which had already decided at ${decided} ms`;
+    return `the vote took ${formatSpan(latency, " to ")} ms to reach the leader, and the leader had already decided at ${decided} ms`;
   }
   return began >= decided
-    ? `the leader had already decided when this server went LOOKING at ${began} ms`
-    : `this server went LOOKING only at ${began} ms, and the leader decided at ${decided} ms, before the vote arrived`;
+    ? `this server went LOOKING only at ${began} ms, when the leader had already decided`
+    : `this server went LOOKING only at ${began} ms. The leader decided at ${decided} ms, before the vote arrived`;
 }
 
 /** Describes servers in real logs that decided on a leader with fewer votes than a quorum of the known members. */
 function countedShort(sids: readonly number[], vote: string, support: Support, supporters: readonly number[]): string {
   const decides = `${servers(sids)} ${pluralForm(sids, "decides", "decide")} on ${vote}`;
-  if (supporters.length === 0) return `${decides}; the trace does not show whose votes made a quorum.`;
-  const treats = `${servers(sids)} ${pluralForm(sids, "treats", "treat")} ${votes(support)} for ${vote}, from ${servers(supporters)}, as a quorum`;
-  return support.guessed ? `${treats}.` : `${treats}, but that is not a quorum of the known members.`;
+  if (supporters.length === 0) return `${decides}. The trace does not show which servers formed the quorum.`;
+  const treats = `${servers(sids)} ${pluralForm(sids, "counts", "count")} ${votes(support)} for ${vote}, cast by ${servers(supporters)}, and ${pluralForm(sids, "treats", "treat")} that as a quorum`;
+  return support.guessed ? `${treats}.` : `${treats}. But it is not a quorum of the known members.`;
 }
 
 /** The messages of the full explanation, in English. */
@@ -229,12 +235,12 @@ export const en = {
 
   leads: (winner: WinnerNumbers, by: "peerEpoch" | "zxid" | "sid" | "only" | null, inOffice: boolean) => {
     const who = inOffice ? `S${winner.leader} leads` : `S${winner.leader} is elected`;
-    if (winner.supporters.length === 0) return `${who}; the trace does not show who voted for it.`;
+    if (winner.supporters.length === 0) return `${who}. The trace does not show which servers voted for it.`;
     const count = `${who}: ${votedText(winner)}`;
     if (winner.support.guessed && (by === null || by === "only")) return `${count}, as far as the logs show.`;
-    if (winner.support.have < winner.support.need) return `${count}, but that is not a quorum of the known members.`;
-    if (by === null) return `${count}; the trace does not show all their votes.`;
-    return by === "only" ? `${count}; there was no other candidate.` : `${count}. ${capitalize(whyBest(winner, by))}.`;
+    if (winner.support.have < winner.support.need) return `${count}. But that is not a quorum of the known members.`;
+    if (by === null) return `${count}. Some votes are missing from the trace.`;
+    return by === "only" ? `${count}. There was no other candidate.` : `${count}. ${capitalize(whyBest(winner, by))}.`;
   },
   leadsAgain: (leader: number, reporters: readonly number[]) =>
     `S${leader} leads: it restarted, and ${servers(reporters)} still ${pluralForm(reporters, "follows", "follow")} it.`,
@@ -244,26 +250,26 @@ export const en = {
    */
   inOffice: (leader: number, ofLog: boolean) =>
     ofLog
-      ? `S${leader} was already LEADING when this trace begins, and no server is elected in it.`
+      ? `S${leader} was already LEADING at the start of the trace, and the trace shows no new leader.`
       : `S${leader} leads: it was the leader at the start, and no new leader was elected.`,
   noElection: "These logs do not show which server leads.",
-  unseen: (leader: number) => `S${leader} leads; the trace does not show how it was elected.`,
+  unseen: (leader: number) => `S${leader} leads. The trace does not show how it was elected.`,
   tookOver: (leader: number) => `S${leader} leads: it took over when the members changed, without an election.`,
-  nobodyAtCut: "There is no leader at the point where the trace is cut off.",
+  nobodyAtCut: "The trace is incomplete, and there is no leader at its end.",
   open: "The logs end before a leader is elected.",
   nobodyUp: "There is no leader: no voting server is up.",
   tooFewUp: (up: readonly number[], support: Support, groups: readonly GroupSupport[] | undefined) =>
     support.unit === "votes"
       ? `There is no leader: only ${support.have} of ${support.of} voting servers ${pluralForm(support.have, "is", "are")} up (${servers(up)}), and ${support.need} are needed.`
-      : `There is no leader: the running servers (${servers(up)}) make up ${formatSupport(support)}, and ${support.need} are needed${groupsText(groups)}.`,
+      : `There is no leader: the running servers (${servers(up)}) have a majority in ${formatSupport(support)}, but a quorum is ${plural(support.need, "group")}.${groupsText(groups, "the running servers have")}`,
   /** States that no vote has reached a quorum. `tied` lists the known votes that each have the given support. */
   nobodyShort: (tied: readonly string[], support: Support) =>
-    `There is no leader: ${list(tied)} ${pluralForm(tied, "has", "each have")} ${votes(support)}, and ${support.need} are needed.`,
+    `There is no leader: ${candidatesHave(tied, support)}, but a quorum is ${support.need}.`,
   /** States that there is no leader, for logs that do not show the size of the ensemble. */
   nobodyKnown: (votesFor: readonly string[], support: Support) =>
-    `There is no leader: ${list(votesFor)} ${pluralForm(votesFor, "has", "each have")} ${votes(support)}; the logs do not show how many are needed.`,
+    `There is no leader: ${candidatesHave(votesFor, support)}. The logs do not show how many votes are needed.`,
   nobodyYet: (vote: string, support: Support) =>
-    `There is no leader yet: ${vote} has ${votes(support)}, a quorum, but the wait for a better vote is not over.`,
+    `There is no leader yet. Candidate ${vote} has a quorum (${votes(support)}), but the wait for a better vote is not over.`,
   nobody: (looking: readonly number[]) =>
     looking.length === 0
       ? "There is no leader, and no server is LOOKING."
@@ -309,14 +315,14 @@ export const en = {
   needed: ({ need, of: total, unit, guessed }: Support, up: number, paused: number) => {
     if (guessed) return explainUnknownQuorum(total, guessed);
     if (unit === "groups")
-      return `A quorum is ${need} of ${total} groups, and a group needs more than half of its weight.`;
+      return `A quorum is ${need} of ${total} groups. A group counts only if servers with more than half of its weight agree.`;
     const there = up < need ? `only ${up}` : up === need ? `exactly ${up}` : String(up);
-    return `${total} ${pluralForm(total, "server votes", "servers vote")}, so a quorum (more than half) is ${need}; ${there} ${pluralForm(up, "is", "are")} up${pausedText(paused)}.`;
+    return `There ${pluralForm(total, "is", "are")} ${plural(total, "voting server")}: ${there} ${pluralForm(up, "is", "are")} up${pausedText(paused)}. A quorum (more than half) is ${need}.`;
   },
   up: ({ need, of: total, unit, guessed }: Support, up: number, paused: number) =>
     unit === "groups" || guessed
       ? ""
-      : `${up} of ${total} ${pluralForm(up, "is", "are")} up${pausedText(paused)}; ${need} ${pluralForm(need, "is", "are")} needed.`,
+      : `Now ${up} of ${plural(total, "voting server")} ${pluralForm(up, "is", "are")} up${pausedText(paused)}. A quorum is ${need}.`,
   epochNow: (epoch: number) => `Their votes now carry epoch ${epoch}, the epoch of the previous leader.`,
 
   ownVoteEach: (sids: readonly number[]) =>
@@ -328,13 +334,15 @@ export const en = {
   changes: (sids: readonly number[], steps: readonly ComparedVote[], behind: "zxid" | "sid" | undefined) => {
     const [first, ...rest] = steps;
     if (!first) return "";
-    const verb = first.sign ? `${pluralForm(sids, "changes", "change")} to` : pluralForm(sids, "adopts", "adopt");
+    const verb = first.sign
+      ? `${pluralForm(sids, "changes its vote", "change their votes")} to`
+      : pluralForm(sids, "adopts", "adopt");
     const who = `${servers(sids)} ${verb}`;
     const aside = behind
       ? ` ${pluralForm(sids, "Its", "Their")} own ${behind === "zxid" ? "higher zxid" : "higher sid"} does not matter.`
       : "";
     if (rest.length === 0 && first.by === "sid")
-      return `${who} ${first.vote}: epoch and zxid are equal, ${first.sign}.${aside}`;
+      return `${who} ${first.vote}: epoch and zxid are equal, and ${first.sign}.${aside}`;
     if (rest.length === 0) return `${who} ${first.vote}${first.sign ? `: ${first.sign}` : ""}.${aside}`;
     const each = steps.map(({ vote, sign }) => `${vote}${sign ? `, ${sign}` : ""}`);
     return `${who} ${each.join(first.sign ? "; then to " : "; then ")}.${aside}`;
@@ -352,18 +360,17 @@ export const en = {
     vote: string,
     wins: boolean,
   ) => {
-    const own = pluralForm(sids, "its own", "their own");
-    const sign = received.sign ? `, ${received.sign}` : "";
-    const joins = `${servers(sids)} ${pluralForm(sids, "joins", "join")} S${from}'s election epoch ${epoch}, which is newer than ${own}. ${pluralForm(sids, "It discards the votes it has", "They discard the votes they have")} counted and ${pluralForm(sids, "resends its vote", "resend their votes")} to all servers.`;
+    const sign = received.sign ? ` (${received.sign})` : "";
+    const joins = `${servers(sids)} ${pluralForm(sids, "joins", "join")} the newer election of S${from} (election epoch ${epoch}). ${pluralForm(sids, "It discards the votes that it has", "They discard the votes that they have")} counted, and ${pluralForm(sids, "resends its vote", "resend their votes")} to all servers.`;
     if (received.by === "equal")
       return `${joins} ${servers(sids)} ${pluralForm(sids, "votes", "vote")} ${vote}, as before.`;
-    const compared = `Compared with ${own} first ${pluralForm(sids, "vote", "votes")}, ${received.vote}`;
+    const first = `the first ${pluralForm(sids, "vote", "votes")} of ${servers(sids)}`;
     return wins
-      ? `${joins} ${compared} wins${sign}.`
-      : `${joins} ${compared} loses${sign}: ${servers(sids)} ${pluralForm(sids, "votes", "vote")} ${vote}.`;
+      ? `${joins} The received vote ${received.vote} beats ${first}${sign}.`
+      : `${joins} The received vote ${received.vote} loses to ${first}${sign}, so ${servers(sids)} ${pluralForm(sids, "votes", "vote")} ${vote}.`;
   },
   olderElection: (sids: readonly number[], from: readonly number[], epoch: number, answered: boolean) =>
-    `${servers(sids)} ${pluralForm(sids, "does", "do")} not count the ${pluralForm(from, "vote", "votes")} that ${servers(from)} sent in the older election epoch ${epoch}${answered ? `, but ${pluralForm(sids, "answers with its own vote", "answer with their own votes")}` : ""}.`,
+    `${servers(sids)} ${pluralForm(sids, "does", "do")} not count the ${pluralForm(from, "vote", "votes")} that ${servers(from)} sent in an older election (election epoch ${epoch}).${answered ? ` ${servers(sids)} ${pluralForm(sids, "replies with its own vote", "reply with their own votes")}.` : ""}`,
   notCounted: (
     sids: readonly number[],
     from: readonly number[],
@@ -371,11 +378,11 @@ export const en = {
     answered: boolean,
   ) => {
     const why = {
-      observer: pluralForm(from, "an observer", "observers"),
+      observer: "observers have no vote",
       member: "the sender or the receiver is not a voting member",
-      "zxid-unknown": "a zxid is unknown",
+      "zxid-unknown": "one of the zxids is unknown",
     };
-    return `${servers(sids)} ${pluralForm(sids, "does", "do")} not count the ${pluralForm(from, "vote", "votes")} of ${servers(from)} (${why[reason]})${answered ? `, but ${pluralForm(sids, "answers", "answer")}` : ""}.`;
+    return `${servers(sids)} ${pluralForm(sids, "does", "do")} not count the ${pluralForm(from, "vote", "votes")} of ${servers(from)}, because ${why[reason]}.${answered ? ` ${servers(sids)} still ${pluralForm(sids, "replies", "reply")}.` : ""}`;
   },
   reported: (
     sids: readonly number[],
@@ -399,39 +406,43 @@ export const en = {
   reached: (sids: readonly number[], vote: string, support: Support) =>
     `${servers(sids)} ${pluralForm(sids, "counts", "count")} ${votes(support)} for ${vote}${support.guessed ? "" : ": a quorum"}.`,
   waitBroken: (sids: readonly number[], vote: string, better: string, waited: number) =>
-    `${servers(sids)} had a quorum for ${vote}, but the better vote ${better} arrived ${waited} ms into the wait. This is why servers wait before they decide.`,
+    `${servers(sids)} had a quorum for ${vote}, but the better vote ${better} arrived ${waited} ms later, during the wait. This is why servers wait before they decide.`,
 
   waited: (sids: readonly number[], waits: readonly number[]) => {
     const [first = 0, ...rest] = waits;
     const doubled = rest.every((ms, at) => ms === 2 * (waits[at] ?? 0));
     const longest = Math.max(first, maxOf(rest));
-    const twice = rest.length === 1 ? `then for ${longest} ms` : `then twice as long each time, up to ${longest} ms`;
-    const more = doubled ? twice : `then ${rest.length} more times, up to ${longest} ms`;
-    const wait = rest.length === 0 ? `for ${first} ms` : `for ${first} ms, ${more}`;
-    return `${servers(sids)} ${pluralForm(sids, "receives", "receive")} no new votes ${wait}, and ${pluralForm(sids, "tries", "try")} to reach the others again${rest.length === 0 ? "" : " after each timeout"}.`;
+    const once = `${servers(sids)} ${pluralForm(sids, "receives", "receive")} no new votes for ${first} ms, and ${pluralForm(sids, "tries", "try")} to reach the others again.`;
+    if (rest.length === 0) return once;
+    if (rest.length === 1) return `${once} This happens again after another ${rest[0]} ms.`;
+    return doubled
+      ? `${once} This repeats, and the wait doubles each time, up to ${longest} ms.`
+      : `${once} This happens ${rest.length} more times, with waits of up to ${longest} ms.`;
   },
   counted: (sids: readonly number[], vote: string, support: Support, supporters: readonly number[]) => {
     if (support.have < support.need || support.guessed) return countedShort(sids, vote, support, supporters);
     const same = sids.length === supporters.length && sids.every((sid, at) => sid === supporters[at]);
     if (same)
-      return `${servers(sids)} ${pluralForm(sids, "votes", sids.length === 2 ? "both vote" : "all vote")} ${vote}: ${formatSupport(support)}, a quorum.`;
-    return `${servers(sids)} ${pluralForm(sids, "counts", "count")} ${votes(support)} for ${vote}, from ${servers(supporters)}. That is a quorum.`;
+      return `${servers(sids)} ${pluralForm(sids, "votes", sids.length === 2 ? "both vote" : "all vote")} ${vote}. That is a quorum (${formatSupport(support)}).`;
+    return `${servers(sids)} ${pluralForm(sids, "counts", "count")} the ${pluralForm(supporters, "vote", "votes")} of ${servers(supporters)} for ${vote}. That is a quorum (${formatSupport(support)}).`;
   },
   /** Lists all servers that cast a vote. Used if no single server counted all of them. */
   voted: (voters: readonly number[], vote: string, voted: Support) =>
-    `${servers(voters)} vote ${vote}: ${formatSupport(voted)}${voted.guessed ? "" : `; ${voted.need} were enough`}.`,
+    `${servers(voters)} vote ${vote}. That is ${votes(voted)}${voted.guessed ? "" : `, and a quorum is ${voted.need}`}.`,
   /** States whose votes each server had counted when it reached a quorum and stopped counting. */
   stopped: (counts: readonly { readonly sids: readonly number[]; readonly supporters: readonly number[] }[]) => {
-    const [first, ...rest] = counts.map(({ sids, supporters }) => ({ sids, at: servers(supporters) }));
-    if (!first) return "";
-    const others = rest.map(({ sids, at }) => `; ${servers(sids)} after those of ${at}`);
-    return `${servers(first.sids)} ${pluralForm(first.sids, "stops", "stop")} counting after the votes of ${first.at}${others.join("")}.`;
+    if (counts.length === 0) return "";
+    const each = counts.map(
+      ({ sids, supporters }) =>
+        `${servers(sids)} ${pluralForm(sids, "counts", "count")} the votes of ${servers(supporters)}.`,
+    );
+    return `A server stops counting once it has a quorum. ${each.join(" ")}`;
   },
   countedEach: (sids: readonly number[], vote: string, least: Support) =>
     `${servers(sids)} each count at least ${votes(least)} for ${vote}. That is a quorum.`,
   /** A note that is printed after the votes that an observer has received. */
   toldObserver:
-    "A server answers an observer with its stored vote (currentVote). This can differ from the vote that it proposes while it is LOOKING.",
+    "A server replies to an observer with its stored vote (currentVote). While the server is LOOKING, the stored vote can differ from the vote that the server proposes.",
   /** Adds "Election epoch N:" before a sentence. Used in sections that cover several elections. */
   inElection: (epoch: number, text: string) => `Election epoch ${epoch}: ${text}`,
   /**
@@ -439,26 +450,28 @@ export const en = {
    * if other servers waited for a different time.
    */
   waitsOut: (sids: readonly number[], ms: Span, isNamed: boolean) =>
-    `${isNamed ? `${servers(sids)} ${pluralForm(sids, "waits", "wait")}` : pluralForm(sids, "It waits", "Each waits")} ${span(ms)} ms in case a better vote is still on its way; none arrives.`,
+    `${isNamed ? `${servers(sids)} ${pluralForm(sids, "waits", "wait")}` : pluralForm(sids, "It waits", "Each waits")} ${span(ms)} ms in case a better vote is still on its way. None arrives.`,
   joins: (sids: readonly number[], leader: number, reporters: readonly number[], isQuorum: boolean) => {
     const joins = `${servers(sids)} ${pluralForm(sids, "joins", "join")} leader S${leader}`;
-    if (reporters.length === 0) return `${joins}; the trace does not show who reported it.`;
-    if (!isQuorum)
-      return `${joins} because ${servers(reporters)} ${pluralForm(reporters, "reports", "report")} it as the leader, but that is not a quorum of the known members.`;
-    const among = reporters.includes(leader) ? " that includes the leader itself" : "";
-    return `${joins}: ${servers(reporters)} ${pluralForm(reporters, "reports", "report")} it as the leader. That is a quorum${among}, so there is no new election.`;
+    if (reporters.length === 0)
+      return `${joins}. The trace does not show which servers reported S${leader} as the leader.`;
+    const because = `${joins}, because ${servers(reporters)} ${pluralForm(reporters, "reports", "report")} that S${leader} is the leader.`;
+    if (!isQuorum) return `${because} But that is not a quorum of the known members.`;
+    return reporters.includes(leader)
+      ? `${because} That is a quorum, and it includes the leader, so there is no new election.`
+      : `${because} That is a quorum, so there is no new election.`;
   },
   wouldHaveWon: (sid: number, vote: string, leader: number, elected: string) =>
-    `S${sid}'s own vote ${vote} was not counted in time, although it beats ${elected}, the vote that elected S${leader}.`,
+    `S${sid}'s own vote ${vote} is better than ${elected}, the vote that elected S${leader}. But S${sid}'s vote was not counted in time.`,
   short: (sids: readonly number[], vote: string, support: Support, groups: readonly GroupSupport[] | undefined) =>
-    `${vote} has ${votes(support)}${groupsText(groups)}, ${missing(support)}: ${servers(sids)} ${pluralForm(sids, "stays", "stay")} LOOKING.`,
+    `Candidate ${vote} has ${votes(support)}, but a quorum is ${support.need}.${groupsText(groups, "the candidate has")} So ${servers(sids)} ${pluralForm(sids, "stays", "stay")} LOOKING.`,
   pending: (vote: string, support: Support) =>
     support.guessed
-      ? `${vote} has ${votes(support)}; the logs do not show how many are needed.`
-      : `${vote} has ${votes(support)}, a quorum; the wait for a better vote is not over.`,
+      ? `Candidate ${vote} has ${votes(support)}. The logs do not show how many votes are needed.`
+      : `Candidate ${vote} has a quorum (${votes(support)}), but the wait for a better vote is not over.`,
   tooFew: ({ have, need, unit }: Support) =>
     unit === "votes"
-      ? `With ${have} voting ${pluralForm(have, "server", "servers")} up, no candidate can get ${need} votes.`
+      ? `With ${have} voting ${pluralForm(have, "server", "servers")} up, no candidate can get the ${need} votes that it needs.`
       : `The servers that are up have a majority in ${have} ${pluralForm(have, "group", "groups")}, but ${need} groups are needed.`,
 
   loss: lossText,
@@ -467,7 +480,7 @@ export const en = {
   unknown: {
     cut: frame.cut,
     silent: (sids: readonly number[]) =>
-      `The logs show no events of ${servers(sids)}, only what other servers received.`,
+      `The logs contain no events from ${servers(sids)}. They show only what the other servers received.`,
     "no-sends": "The logs do not show sent votes, so lost votes cannot be seen.",
     condensed: (servers: number) =>
       `With ${servers} servers, individual notifications are left out. Use --json to see them all.`,
@@ -478,21 +491,21 @@ export const en = {
     ["FastLeaderElection.sendNotifications", "puts one message (ToSend) for each voting member into sendqueue"],
     [
       "Messenger.WorkerSender",
-      "passes the message to QuorumCnxManager.toSend; a message that a server sends to itself goes directly into recvQueue",
+      "passes the message to QuorumCnxManager.toSend. A message that a server sends to itself goes directly into recvQueue",
     ],
-    ["queueSendMap", "keeps one unsent message for each server; a newer one replaces it"],
+    ["queueSendMap", "keeps one unsent message for each server. A newer message replaces the unsent one"],
     [
       "QuorumCnxManager.SendWorker",
-      "writes the message to the connection, which the server with the higher sid opened. On a new connection with an empty queue, it resends the last message (lastMessageSent)",
+      "writes the message to the connection between the two servers. The server with the higher sid opens that connection. If the connection is new and the queue is empty, SendWorker resends the last message (lastMessageSent)",
     ],
     ["QuorumCnxManager.RecvWorker", "reads the message on the receiving server and puts it into recvQueue"],
     [
       "Messenger.WorkerReceiver",
-      "while the server is LOOKING, puts the message into recvqueue, and replies if it is from an older election. After the server has decided, replies to senders that are LOOKING. A message from an observer only gets a reply",
+      "puts the message into recvqueue if this server is LOOKING. It also replies if the message is from an older election. If this server has already decided, it replies to senders that are LOOKING. A message from an observer gets a reply, but is not queued",
     ],
     [
       "FastLeaderElection.lookForLeader",
-      "compares the vote with its own (totalOrderPredicate), then checks for a quorum with the quorum verifier",
+      "compares the received vote with the server's own vote (totalOrderPredicate), then checks for a quorum with the quorum verifier",
     ],
   ] as readonly (readonly [string, string])[],
 };

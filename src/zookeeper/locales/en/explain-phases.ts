@@ -1,11 +1,10 @@
-import { pluralForm, servers } from "../../../locales/en/grammar.ts";
+import { plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import type { Support } from "../../../trace/cluster/quorum.ts";
 
+/** Says whether some servers are a quorum, as a sentence without its final full stop. */
 function quorum({ have, need, of: total, unit }: Support): string {
-  const groups = unit === "groups" ? " groups" : "";
-  return have >= need
-    ? `${have} of ${total}${groups}, a quorum`
-    : `${have} of ${total}${groups}, and ${need} are needed`;
+  const share = `${have} of ${plural(total, unit === "groups" ? "group" : "voting server")}`;
+  return have >= need ? `That is a quorum (${share})` : `That is ${share}, but a quorum is ${need}`;
 }
 
 /** A set of transactions, formatted for a sentence. */
@@ -19,15 +18,21 @@ function zxidsText({ count, zxids }: ZxidListText): string {
   return count <= 2 ? zxids.join(" and ") : `${zxids[0]} to ${zxids.at(-1)}`;
 }
 
-/** Names transactions, such as "transactions 1:9 and 1:10" or "transactions 1:9 to 1:508 (500)". */
+/** Names transactions, such as "transactions 1:9 and 1:10" or "transactions 1:9 to 1:508 (500 in total)". */
 function transactions(txns: ZxidListText): string {
-  const many = txns.count > 2 ? ` (${txns.count})` : "";
+  const many = txns.count > 2 ? ` (${txns.count} in total)` : "";
   return `${pluralForm(txns.count, "transaction", "transactions")} ${zxidsText(txns)}${many}`;
 }
 
 const Transactions = (txns: ZxidListText) => `T${transactions(txns).slice(1)}`;
 const it = ({ count }: ZxidListText) => pluralForm(count, "it", "them");
 const was = ({ count }: ZxidListText) => pluralForm(count, "was", "were");
+const is = ({ count }: ZxidListText) => pluralForm(count, "is", "are");
+const theTransactions = ({ count }: ZxidListText) => pluralForm(count, "the transaction", "the transactions");
+
+/** Reports committed transactions that are lost because the disks of the servers in `wiped` were replaced. */
+const lostWithDisks = (txns: ZxidListText, wiped: readonly number[]) =>
+  `${Transactions(txns)} ${was(txns)} committed, but ${is(txns)} lost. ${servers(wiped)} had ${it(txns)}, but ${pluralForm(wiped, "its disk was replaced by an empty one", "their disks were replaced by empty ones")}.`;
 
 /** How a group of learners is synchronized, with the zxids formatted for a sentence. */
 export interface SyncDescription {
@@ -56,13 +61,20 @@ export interface Electors {
   readonly both: readonly number[];
 }
 
+/** Says which of the servers that elected the leader had some transactions. `what` names the transactions. */
+function votersHad(what: string, { leader, voters, both }: Electors): string {
+  return both.length === voters.length
+    ? `All servers that elected S${leader} (${servers(voters)}) had ${what}.`
+    : `S${leader} was elected by ${servers(voters)}. Of these, ${servers(both)} had ${what}.`;
+}
+
 /** The full explanation's messages about the phases after an election, in English. */
 export const zab = {
   /** Explains the new epoch when a server had already accepted a higher epoch than the one in the winning vote. */
   epochSkipped: (epoch: number, highest: readonly number[], highestEpoch: number) =>
-    `The new epoch is ${epoch}: ${servers(highest)} had already accepted epoch ${highestEpoch}, and no epoch is proposed twice.`,
+    `The new epoch is ${epoch}, because ${servers(highest)} had already accepted epoch ${highestEpoch}. An epoch is never proposed twice.`,
   epochRaised: (epoch: number, responders: readonly number[], highestEpoch: number) =>
-    `The highest epoch that ${servers(responders)} had accepted was ${highestEpoch}, so the new one is ${epoch}.`,
+    `The highest epoch that ${servers(responders)} had accepted was ${highestEpoch}, so the new epoch is ${epoch}.`,
   proposesEpoch: (
     leader: number,
     epoch: number,
@@ -70,15 +82,15 @@ export const zab = {
     highestEpoch: number,
     accepted: readonly number[],
   ) =>
-    `S${leader} proposes epoch ${epoch}, because the highest epoch that ${servers(responders)} had accepted was ${highestEpoch}. ${
+    `The highest epoch that ${servers(responders)} had accepted was ${highestEpoch}, so S${leader} proposes epoch ${epoch}. ${
       accepted.length === 0
-        ? "No other server has accepted it yet."
-        : `${servers(accepted)} ${pluralForm(accepted, "accepts", "accept")} it, but S${leader} has no acknowledgement from a quorum yet.`
+        ? "No other server has accepted the new epoch yet."
+        : `${servers(accepted)} ${pluralForm(accepted, "accepts", "accept")} the new epoch, but S${leader} has not yet received acknowledgements from a quorum.`
     }`,
   refused: (leader: number, from: number, ahead: readonly [string, string] | undefined) =>
-    `S${leader} rejects S${from}, because S${from} has a newer epoch or newer data${ahead ? ` (${ahead[0]} > ${ahead[1]})` : ""}: a leader must have everything that its followers have.`,
+    `S${leader} rejects S${from}, because S${from} has a newer epoch or newer data${ahead ? ` (${ahead[0]} > ${ahead[1]})` : ""}. A leader must have everything that its followers have.`,
   acceptedAhead: (sids: readonly number[], leader: number) =>
-    `${servers(sids)} ${pluralForm(sids, "has", "have")} accepted a higher epoch (acceptedEpoch) than that of leader S${leader}, so ${pluralForm(sids, "it is", "they are")} rejected repeatedly for as long as S${leader} leads.`,
+    `${servers(sids)} ${pluralForm(sids, "has", "have")} already accepted an epoch (acceptedEpoch) that is higher than the epoch of leader S${leader}. As long as S${leader} leads, every attempt of ${servers(sids)} to join is rejected.`,
   epochSign: (epoch: number) => `epoch ${epoch}`,
   zxidSign: (zxid: string) => `zxid ${zxid}`,
 
@@ -89,53 +101,54 @@ export const zab = {
       : "",
   /** Describes a TRUNC, and the transactions that are sent after it, if any. */
   truncated: ({ sids, leader, discarded, inTree, received, to }: SyncDescription) => {
-    const end = to === undefined ? "" : ` to ${to}`;
+    const end = to === undefined ? "" : ` back to zxid ${to}`;
     const cuts = `${pluralForm(sids, "truncates its log", "truncate their logs")}${end} (TRUNC)`;
     const gets = received ? `, and ${pluralForm(sids, "gets", "get")} ${transactions(received)} instead` : "";
     const keeps = inTree
-      ? ` But ${pluralForm(sids, "it keeps", "they keep")} ${transactions(inTree)} in ${pluralForm(sids, "its data tree", "their data trees")} permanently. A TRUNC truncates only the log and then reloads the last snapshot, which contains ${it(inTree)} (ZOOKEEPER-1549).`
+      ? ` But ${pluralForm(sids, "it keeps", "they keep")} ${transactions(inTree)} in ${pluralForm(sids, "its data tree", "their data trees")} permanently. TRUNC shortens only the log. The server then reloads its last snapshot, which still contains ${theTransactions(inTree)} (ZOOKEEPER-1549).`
       : "";
     return discarded
-      ? `${servers(sids)} ${pluralForm(sids, "has", "have")} ${transactions(discarded)}, which leader S${leader} never had, and ${cuts}${gets}.${keeps}`
+      ? `${servers(sids)} ${pluralForm(sids, "has", "have")} ${transactions(discarded)}, which leader S${leader} never had. So ${servers(sids)} ${cuts}${gets}.${keeps}`
       : `${servers(sids)} ${cuts}${gets}, to match leader S${leader}.${keeps}`;
   },
   /** Describes a SNAP, and why a DIFF or TRUNC was not possible. */
   snapshot: ({ sids, leader, from, to, discarded, inTree }: SyncDescription, why: string | undefined) => {
-    const last = `The last zxid of ${servers(sids)}${from === undefined ? "" : `, ${from},`}`;
+    const last = `The last zxid of ${servers(sids)}${from === undefined ? "" : ` (${from})`}`;
     const reasons: Record<string, string> = {
-      "too-far": `${last} is older than the transactions that leader S${leader} can still send one by one`,
+      "too-far": `${last} is too old: leader S${leader} can send only more recent transactions one by one`,
       "other-epoch": `${last} is not in the log of leader S${leader}. S${leader} has already written in a later epoch and cannot use TRUNC`,
-      unknown: `${last} is not a zxid from which leader S${leader} can continue the log`,
+      unknown: `${last} is unusable: leader S${leader} cannot continue the log from that zxid`,
     };
     const reason = why === undefined ? undefined : reasons[why];
-    const receives = `${pluralForm(sids, "receives", "receive")} leader S${leader}'s snapshot${to === undefined ? "" : `, up to ${to}`} (SNAP)`;
-    const drops = discarded ? ` This discards ${transactions(discarded)}, which S${leader} never had.` : "";
+    const receives = `${pluralForm(sids, "receives", "receive")} leader S${leader}'s snapshot${to === undefined ? "" : `, up to zxid ${to}`} (SNAP)`;
+    const drops = discarded ? ` This discards ${transactions(discarded)}, which leader S${leader} never had.` : "";
     const comes = inTree
-      ? ` The snapshot contains ${transactions(inTree)}, which S${leader} once truncated from its log but kept in its data tree.`
+      ? ` The snapshot contains ${transactions(inTree)}. Earlier, S${leader} truncated ${it(inTree)} from its log, but kept ${it(inTree)} in its data tree.`
       : "";
     return reason === undefined
       ? `${servers(sids)} ${receives}.${drops}${comes}`
-      : `${reason}, so ${servers(sids)} ${receives}.${drops}${comes}`;
+      : `${reason}. So ${servers(sids)} ${receives}.${drops}${comes}`;
   },
   snapshotZxid: (sids: readonly number[], zxid: string, epoch: number) =>
-    `${zxid} marks the start of epoch ${epoch} and is not a transaction; ${servers(sids)} will vote with this zxid.`,
-  notWritten: (sids: readonly number[]) => `${pluralForm(sids, "It has", "They have")} not written this to disk yet.`,
+    `The zxid ${zxid} marks the start of epoch ${epoch} and is not a transaction. ${servers(sids)} will vote with this zxid.`,
+  notWritten: (sids: readonly number[]) =>
+    `${servers(sids)} ${pluralForm(sids, "has", "have")} not written these changes to disk yet.`,
 
   notEstablished: (leader: number, epoch: number, sids: readonly number[], support: Support) =>
     support.have >= support.need
-      ? `${servers(sids)} ${pluralForm(sids, "has", "have")} written epoch ${epoch} to disk (${quorum(support)}), but S${leader} has no acknowledgement from a quorum yet, so the epoch does not begin.`
-      : `Only ${servers(sids)} ${pluralForm(sids, "has", "have")} written epoch ${epoch} to disk (${quorum(support)}), so the epoch does not begin.`,
-  establishedLater: (leader: number, epoch: number) => `A quorum has answered S${leader}: epoch ${epoch} begins.`,
+      ? `${servers(sids)} ${pluralForm(sids, "has", "have")} written epoch ${epoch} to disk. ${quorum(support)}. But S${leader} has not yet received acknowledgements from a quorum, so the epoch does not begin.`
+      : `Only ${servers(sids)} ${pluralForm(sids, "has", "have")} written epoch ${epoch} to disk. ${quorum(support)}. So the epoch does not begin.`,
+  establishedLater: (leader: number, epoch: number) =>
+    `A quorum has now answered leader S${leader}, so epoch ${epoch} begins.`,
 
   logged: (txns: ZxidListText, leader: number, sids: readonly number[], support: Support) => {
-    const verb = txns.count === 1 ? "is" : "are";
     const enough = support.have >= support.need;
     return enough
-      ? `${Transactions(txns)} ${verb} logged on ${servers(sids)}: ${quorum(support)}. But leader S${leader} does not know that and has not committed ${it(txns)}.`
-      : `${Transactions(txns)} ${verb} logged only on ${servers(sids)}: ${quorum(support)}. Nothing is committed.`;
+      ? `${Transactions(txns)} ${is(txns)} logged on ${servers(sids)}. ${quorum(support)}. But leader S${leader} does not know this, and has not committed ${theTransactions(txns)}.`
+      : `${Transactions(txns)} ${is(txns)} logged only on ${servers(sids)}. ${quorum(support)}. Nothing is committed.`;
   },
-  survived: (txns: ZxidListText, { leader, sids, voters, both }: Electors) =>
-    `${Transactions(txns)} ${was(txns)} not committed, but ${servers(sids)} had ${it(txns)}. Among the servers that elected S${leader} (${servers(voters)}), ${servers(both)} had ${it(txns)}. The highest zxid wins, so S${leader} has ${it(txns)} too, and commits ${it(txns)} when it starts to serve.`,
+  survived: (txns: ZxidListText, electors: Electors) =>
+    `${Transactions(txns)} ${was(txns)} logged on ${servers(electors.sids)}, but not committed. ${votersHad(theTransactions(txns), electors)} The highest zxid wins the election, so S${electors.leader} has ${it(txns)} too. S${electors.leader} commits ${theTransactions(txns)} when it starts to serve clients.`,
   /**
    * Explains why the new leader lacks some transactions. `doubt` is true if they may have been committed before the
    * trace begins.
@@ -143,21 +156,21 @@ export const zab = {
   lost: (txns: ZxidListText, { leader, sids, voters, both }: Electors, doubt: boolean) =>
     both.length === 0
       ? `${Transactions(txns)} ${was(txns)} only on ${servers(sids)}, not on any server that elected S${leader} (${servers(voters)}). ${doubt ? `${pluralForm(txns.count, "It", "They")} may still have been committed before the trace begins.` : `${pluralForm(txns.count, "It was", "They were")} not committed, so no committed transaction is lost.`}`
-      : `${Transactions(txns)} ${was(txns)} on ${servers(sids)}, but the votes of ${servers(both)} still lost, because the epoch is compared before the zxid. S${leader} begins without ${it(txns)}.`,
+      : `${Transactions(txns)} ${was(txns)} on ${servers(sids)}. But ${servers(both)} still lost the election, because the epoch is compared before the zxid. Leader S${leader} starts without ${theTransactions(txns)}.`,
   /**
    * Reports committed transactions that are lost because the disks of the servers in `wiped` were replaced by empty
    * ones.
    */
   committedLost: (txns: ZxidListText, leader: number, wiped: readonly number[]) =>
-    `${Transactions(txns)} ${was(txns)} committed, and ${pluralForm(txns.count, "is", "are")} lost: the disks of ${servers(wiped)}, which had ${it(txns)}, were replaced by empty ones, and S${leader} begins without ${it(txns)}. Committed transactions are safe only as long as a majority keeps its disks.`,
-  kept: (zxid: string, { leader, sids, voters, both }: Electors) =>
-    `Nothing committed is lost: a quorum (${servers(sids)}) had logged everything up to ${zxid}, and any two quorums share a server. ${both.length === voters.length ? `All servers that elected S${leader} had these transactions` : `Among the servers that elected S${leader} (${servers(voters)}), ${servers(both)} had these transactions`}. A server of the same epoch that lacks them has a lower zxid and cannot win.`,
+    `${lostWithDisks(txns, wiped)} Leader S${leader} starts without ${theTransactions(txns)}. Committed transactions are safe only as long as a majority of the servers keep their disks.`,
+  kept: (zxid: string, electors: Electors) =>
+    `Nothing committed is lost. A quorum (${servers(electors.sids)}) had logged all transactions up to zxid ${zxid}, and any two quorums share a server. ${votersHad("these transactions", electors)} Within one epoch, a server without these transactions has a lower zxid and cannot win.`,
   undone: (txns: ZxidListText, { leader, sids, voters, both }: Electors) =>
-    `${Transactions(txns)} ${was(txns)} logged by ${servers(sids)} and committed, but ${pluralForm(txns.count, "is", "are")} lost. S${leader} does not have ${it(txns)}, but has a newer epoch, which is compared before the zxid.${both.length === 0 ? "" : ` Among its voters (${servers(voters)}), ${servers(both)} had ${it(txns)}.`} If a server crashes after writing its currentEpoch but before writing the leader's transactions, it appears more up to date than it is. ZooKeeper up to 3.8.4 and 3.9.1 writes in that order; later releases write the transactions first (ZOOKEEPER-4643).`,
+    `${Transactions(txns)} ${was(txns)} logged by ${servers(sids)} and committed, but ${is(txns)} lost. S${leader} won without ${theTransactions(txns)}, because S${leader} has a newer epoch, and the epoch is compared before the zxid.${both.length === 0 ? "" : ` ${votersHad(theTransactions(txns), { leader, sids, voters, both })}`} In ZooKeeper up to 3.8.4 and 3.9.1, a server writes its currentEpoch first, and then the leader's transactions. If it crashes between these two writes, it appears more up to date than it is. Later releases write the transactions first (ZOOKEEPER-4643).`,
   keptAgain: (zxid: string, { leader, both }: Electors) =>
-    `Everything committed, up to ${zxid}, is kept: it was on ${servers(both)}, which voted for S${leader}.`,
+    `All committed transactions (up to zxid ${zxid}) are kept, because ${servers(both)} had them and voted for S${leader}.`,
   snapshotVotes: (sids: readonly number[], zxid: string, leader: number, epoch: number) =>
-    `${servers(sids)} ${pluralForm(sids, "votes", "vote")} with ${zxid} because ${pluralForm(sids, "it", "they")} received a snapshot from leader S${leader}. This zxid marks the start of epoch ${epoch} and is not a transaction. A server that was synchronized by DIFF kept the zxid of its last transaction.`,
+    `${servers(sids)} ${pluralForm(sids, "votes", "vote")} with zxid ${zxid} because ${pluralForm(sids, "it", "they")} received a snapshot from leader S${leader}. This zxid marks the start of epoch ${epoch} and is not a transaction. In contrast, a server that was synchronized by DIFF kept the zxid of its last transaction.`,
 
   fates: {
     lost: (
@@ -170,27 +183,30 @@ export const zab = {
       /** True if the transactions may have been committed before the trace begins. */
       doubt: boolean,
     ) => {
-      const is = txns.count === 1 ? "is" : "are";
-      const only = `${Transactions(txns)}, which only ${servers(sids)} had logged, ${is} ${doubt ? "lost, and may have been committed before" : "never committed"}`;
+      const logged = `${Transactions(txns)} ${was(txns)} logged only on ${servers(sids)}`;
+      const only = doubt
+        ? `${logged}, and ${is(txns)} lost. ${pluralForm(txns.count, "It", "They")} may have been committed before the trace begins.`
+        : `${logged}, and ${is(txns)} never committed.`;
+      const without = `${only} Leader S${leader} started without ${theTransactions(txns)}.`;
       if (inTree.length > 0)
-        return `${only}: ${servers(inTree)} ${pluralForm(inTree, "has", "have")} truncated ${it(txns)} from the log, but ${pluralForm(inTree, "keeps", "keep")} ${it(txns)} in the data tree.`;
-      if (left.length > 0 && dropped.length === 0) return `${only}: leader S${leader} began without ${it(txns)}.`;
+        return `${only} ${servers(inTree)} ${pluralForm(inTree, "has", "have")} truncated ${theTransactions(txns)} from the log, but ${pluralForm(inTree, "keeps", "keep")} ${it(txns)} in the data tree.`;
+      if (left.length > 0 && dropped.length === 0) return without;
       if (left.length > 0)
-        return `${only}: ${servers(dropped)} ${pluralForm(dropped, "has", "have")} dropped ${it(txns)}, ${servers(left)} still ${pluralForm(left, "has", "have")} ${it(txns)}.`;
-      if (doubt) return `${only}: leader S${leader} began without ${it(txns)}.`;
-      return `${only}, and dropped when ${pluralForm(dropped, "it follows", "they follow")} the new leader.`;
+        return `${only} ${servers(dropped)} ${pluralForm(dropped, "has", "have")} dropped ${theTransactions(txns)}, but ${servers(left)} still ${pluralForm(left, "has", "have")} ${it(txns)}.`;
+      if (doubt) return without;
+      const holders = dropped.length > 0 ? dropped : sids;
+      return `${only} ${pluralForm(txns.count, "It is", "They are")} dropped when ${servers(holders)} ${pluralForm(holders, "follows", "follow")} the new leader.`;
     },
     survived: (txns: ZxidListText, leader: number, sids: readonly number[]) =>
-      `${Transactions(txns)}, logged by ${servers(sids)} but not committed, ${pluralForm(txns.count, "survives", "survive")}: leader S${leader} had ${it(txns)} and commits ${it(txns)}.`,
+      `${Transactions(txns)} ${was(txns)} logged on ${servers(sids)}, but not committed. The new leader, S${leader}, has ${theTransactions(txns)} and commits ${it(txns)}.`,
     undone: (txns: ZxidListText, leader: number, sids: readonly number[]) =>
-      `${Transactions(txns)}, committed on ${servers(sids)}, ${pluralForm(txns.count, "is", "are")} lost: leader S${leader} won with a newer epoch and began without ${it(txns)}.`,
+      `${Transactions(txns)} ${was(txns)} committed on ${servers(sids)}, but ${is(txns)} lost. Leader S${leader} won with a newer epoch, and started without ${theTransactions(txns)}.`,
     open: (txns: ZxidListText, sids: readonly number[], support: Support) =>
-      `${Transactions(txns)} ${pluralForm(txns.count, "is", "are")} logged only on ${servers(sids)}: ${quorum(support)}${support.have >= support.need ? ", but not committed yet" : ""}.`,
-    committedLost: (txns: ZxidListText, wiped: readonly number[]) =>
-      `${Transactions(txns)} ${was(txns)} committed, and ${pluralForm(txns.count, "is", "are")} lost: the disks of ${servers(wiped)}, which had ${it(txns)}, were replaced by empty ones.`,
-    kept: (zxid: string) => `Everything that was committed, up to ${zxid}, is kept.`,
+      `${Transactions(txns)} ${is(txns)} logged only on ${servers(sids)}. ${quorum(support)}${support.have >= support.need ? `, but ${theTransactions(txns)} ${is(txns)} not committed yet` : ""}.`,
+    committedLost: lostWithDisks,
+    kept: (zxid: string) => `All committed transactions (up to zxid ${zxid}) are kept.`,
     snapshot: (sids: readonly number[], zxid: string) =>
-      `No transaction has zxid ${zxid}: ${servers(sids)} got it with a snapshot when ${pluralForm(sids, "it", "they")} joined.`,
+      `No transaction has zxid ${zxid}. ${servers(sids)} received this zxid with a snapshot when ${pluralForm(sids, "it", "they")} joined.`,
   },
 };
 

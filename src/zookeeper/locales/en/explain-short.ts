@@ -43,15 +43,15 @@ function describeLooking({ sids, from, reason, leader }: Claim<"looking">): stri
     case "leader-silent":
       return `${act(sids, "hears", "hear")} nothing from ${whom} for syncLimit ticks and ${become}.`;
     case "leader-unreachable":
-      return `${shortServers(sids)} cannot connect to ${whom} as a leader and ${become} again.`;
+      return `${shortServers(sids)} cannot connect to ${pluralForm(sids, "its", "their")} chosen leader${leader === undefined ? "" : `, S${leader},`} and ${become} again.`;
     case "quorum-lost":
       return `${act(sids, "loses its", "lose their")} quorum of followers and ${become}.`;
     case "quorum-never":
-      return `${act(sids, "gets", "get")} no quorum of followers within initLimit ticks, never ${pluralForm(sids, "serves", "serve")}, and ${become}.`;
+      return `${act(sids, "does", "do")} not get a quorum of followers within initLimit ticks, and ${become} without serving clients.`;
     case "sync-timeout":
       return `${shortServers(sids)} cannot synchronize with ${whom} in time and ${become}.`;
     case "leader-behind":
-      return `${act(sids, "has", "have")} a newer epoch or newer data than ${whom}, cannot follow it, and ${become} again.`;
+      return `${act(sids, "has", "have")} a newer epoch or newer data than ${whom}, cannot follow that server, and ${become} again.`;
     case "zxid-rollover":
       return `${act(sids, "has", "have")} used up the zxid counter and ${become} to start a new epoch.`;
     default:
@@ -85,7 +85,7 @@ function describeLoss(
     case "sid":
       return `same zxid, lower sid${compared}`;
     case "late": {
-      if (isEarly) return `voted before the winner was LOOKING, and the election ended without ${their} vote`;
+      if (isEarly) return `voted too early, before the winner was LOOKING, so ${their} vote was not counted`;
       if (latency)
         return `had a better vote, but the vote took ${formatSpan(latency, " to ")} ms and arrived after the election`;
       const field = better && { peerEpoch: "higher epoch", zxid: "higher zxid", sid: "same zxid, higher sid" }[better];
@@ -94,19 +94,19 @@ function describeLoss(
     case "back":
       return "down during the election, and came back later";
     case "partition":
-      return `cut off: the others could not hear ${them}`;
+      return `cut off: ${their} votes could not reach the other servers`;
     case "side":
       return `${their} side of the network has only ${side ? votesOf(side) : "a minority"}`;
     case "link":
       return `${their} messages to the leader did not arrive`;
     case "pause":
-      return `paused: the others could not hear ${them}`;
+      return `paused: the other servers got no votes from ${them}`;
     case "loss":
       return `${their} votes were lost in the network`;
     case "away":
-      return "not LOOKING at that time, but already following a leader";
+      return "already following a leader during the election, so not LOOKING";
     case "silent":
-      return `silent: the others heard nothing from ${them}`;
+      return `silent: the other servers received nothing from ${them}`;
     case "led":
       return "still LEADING at that time, so not part of this election";
     case "leading":
@@ -132,22 +132,24 @@ export const en = {
   leads: ({ leader, voters, support, hasQuorum, isContested }: Claim<"leads">) => {
     const who = shortServers(voters);
     const count = support.guessed ? "" : ` (${formatSupport(support)})`;
-    if (!hasQuorum) return `S${leader} was elected by ${who}${count}, but no quorum follows it, so it does not serve.`;
+    if (!hasQuorum)
+      return `S${leader} was elected by ${who}${count}, but no quorum follows it, so it does not serve clients.`;
     if (isContested) return `S${leader} was elected by ${who}${count}.`;
     return `S${leader} leads: ${voters.length === 1 ? "it voted for itself" : `${who} voted for it`}${count}.`;
   },
   wonBy: ({ vote, by, tied, isAllTied }: Claim<"won-by">, zxid: string) => {
-    if (by === "peerEpoch") return `Among them, it had the highest epoch (${vote.peerEpoch}).`;
-    if (by === "zxid") return `Among them, it had the highest zxid (${zxid}).`;
-    if (!isAllTied) return `${shortServers(tied)} tied on the highest zxid (${zxid}), so the higher sid won.`;
-    return `${vote.zxid === 0n ? "They had no data" : `They had the same zxid (${zxid})`}, so the highest sid among them won.`;
+    if (by === "peerEpoch") return `Among these servers, S${vote.leader} had the highest epoch (${vote.peerEpoch}).`;
+    if (by === "zxid") return `Among these servers, S${vote.leader} had the highest zxid (${zxid}).`;
+    if (!isAllTied)
+      return `${shortServers(tied)} ${tied.length === 2 ? "both" : "all"} had the highest zxid (${zxid}), so the ${tied.length === 2 ? "higher" : "highest"} sid won.`;
+    return `${vote.zxid === 0n ? "These servers had no data" : `These servers had the same zxid (${zxid})`}, so the highest sid among them won.`;
   },
   leadsUnelected: ({ leader, how, hasQuorum }: Claim<"leads-unelected">) => {
-    if (!hasQuorum) return `S${leader} is LEADING, but no quorum follows it, so it does not serve.`;
+    if (!hasQuorum) return `S${leader} is LEADING, but no quorum follows it, so it does not serve clients.`;
     return {
       returned: `S${leader} leads: it learned that the other servers were already following it.`,
       "from-start": `S${leader} was the leader at the start, and still is.`,
-      "from-log-start": `S${leader} leads when this part of the logs begins, and no election follows.`,
+      "from-log-start": `S${leader} already leads at the start of this part of the logs. No election follows.`,
       "took-over": `S${leader} leads: it took over when the members changed, without an election.`,
       unseen: `S${leader} leads. The trace does not show how it was elected.`,
     }[how];
@@ -157,7 +159,7 @@ export const en = {
       ? `For ${duration(ms)}${isTotal ? " in total" : ""}, ${shortServers(sids)} were LEADING at the same time.`
       : `${shortServers(sids)} are LEADING at the same time when the trace ends.`,
   leaderUnknown: {
-    cut: "No server leads where the trace is cut off.",
+    cut: "The trace is incomplete, and there is no leader at its end.",
     open: "The logs end before a leader is elected.",
     "no-votes": "These logs contain no votes, and they do not show which server leads.",
     "not-shown": "These logs do not show which server leads.",
@@ -166,18 +168,18 @@ export const en = {
     if (claim.why === "other") return "There is no leader.";
     const { have, need, of: total, unit } = claim.support;
     if (claim.why === "split")
-      return `There is no leader: the best vote has ${votesOf(claim.support)}, but a quorum is ${need}.`;
+      return `There is no leader: the best candidate has ${votesOf(claim.support)}, but a quorum is ${need}.`;
     if (unit === "groups")
-      return `There is no leader: a quorum is ${need} of ${total} groups, but only ${have} of them can reach a majority.`;
+      return `There is no leader: a quorum is ${need} of ${total} groups, but the running servers have a majority in ${have === 0 ? "no group" : `only ${plural(have, "group")}`}.`;
     if (have === 0)
       return `There is no leader: ${total === 1 ? "the only voting server is" : "all voting servers are"} down.`;
     return `There is no leader: a quorum is ${need} of ${total} votes, and only ${plural(have, "voter is", "voters are")} up.`;
   },
   whyMajority:
-    "A minority cannot tell whether the other servers are down or only cut off. If both sides continued, they could accept different writes. Only one side can have more than half.",
+    "A minority cannot tell whether the other servers are down or only cut off. If both sides of a network split kept working, they could accept different writes. Only one side can have a majority.",
   undecided: ({ candidate, support, isOverdue }: Claim<"undecided">) =>
     isOverdue
-      ? `There is no leader: S${candidate} has ${votesOf(support)}, but no server accepts it as the leader. The quorum may use groups or weights, so pass zoo.cfg with the logs.`
+      ? `There is no leader: S${candidate} has ${votesOf(support)}, but no server accepts it as the leader. The ensemble may count votes by groups or weights. To check, pass zoo.cfg together with the logs.`
       : `There is no leader yet: S${candidate} has ${votesOf(support)}, and the logs end during the wait for a better vote.`,
   lastSeen: ({ sids, state }: Claim<"last-seen">) =>
     state === "DOWN" ? `${act(sids, "stops", "stop")}.` : `${act(sids, "is", "are")} ${state}.`,
@@ -231,24 +233,25 @@ export const en = {
       peerEpoch: "higher epoch",
       zxid: "higher zxid",
       sid: "same zxid, higher sid",
-      restart: "a newer election discards earlier votes",
+      restart: "votes from an older election no longer count",
     };
     return `${subject}${pluralForm(sids, "changes its vote", "change their votes")} to ${vote}: ${why[rule]}${numbers ? ` (${numbers})` : ""}.`;
   },
   electionNumber: "The election number (electionEpoch, n.round in logs) does not decide who wins.",
   votesChanged: (sids: readonly number[]) => `${act(sids, "changes its vote", "change their votes")}.`,
   waitBroken: ({ sid, candidate, ms }: Claim<"wait-broken">) =>
-    `S${sid} counts a quorum for S${candidate}, but a better vote arrives ${duration(ms)} later, before it decides.`,
+    `S${sid} counts a quorum for S${candidate}. But ${duration(ms)} later, before S${sid} decides, a better vote arrives.`,
   waited: ({ sid, ms }: Claim<"waited">) =>
     `S${sid} has had a quorum for ${duration(ms)}, and no better vote has arrived.`,
   waitedLonger: ({ sid, ms }: Claim<"waited">, finalizeWait: number) =>
-    `S${sid} has a quorum, and no better vote arrives. Each message restarts its ${duration(finalizeWait)} wait, so it waits ${duration(ms)}.`,
+    `S${sid} has a quorum and waits for a better vote, but none arrives. Each incoming message restarts the ${duration(finalizeWait)} timer, so the wait takes ${duration(ms)}.`,
   elected: ({ leader, via, voters, support, outdated, followers }: Claim<"elected">) => {
     const how =
       via === "quorum"
         ? `S${leader} is elected ${voters.length > 1 ? `by ${shortServers(voters)}` : "by its own vote"}${support.guessed ? "" : ` (${formatSupport(support)})`} and becomes LEADING.`
         : `S${leader} learns that a quorum has already chosen it, and becomes LEADING.`;
-    const stale = outdated.length > 0 ? ` But ${act(outdated, "has", "have")} already stopped supporting it.` : "";
+    const stale =
+      outdated.length > 0 ? ` But ${act(outdated, "has", "have")} already stopped supporting S${leader}.` : "";
     return `${how}${stale}${followers.length > 0 ? ` ${act(followers, "is", "are")} FOLLOWING it.` : ""}`;
   },
   follows: ({ sids, leader, leaderState, observes, isCounted }: Claim<"follows">) => {
@@ -259,8 +262,8 @@ export const en = {
   joins: ({ sids, leader, observes }: Claim<"joins">) =>
     `${act(sids, "learns", "learn")} that S${leader} is the leader and ${pluralForm(sids, "becomes", "become")} ${observes ? "OBSERVING" : "FOLLOWING"}.`,
   whyJoins: "A leader with a quorum is not replaced, even by a better vote.",
-  serves: ({ leader }: Claim<"serves">) => `S${leader} has synchronized a quorum and serves clients.`,
-  noServiceBefore: (ms: number) => `No leader served for the first ${duration(ms)}.`,
+  serves: ({ leader }: Claim<"serves">) => `S${leader} has synchronized with a quorum and now serves clients.`,
+  noServiceBefore: (ms: number) => `No leader served clients for the first ${duration(ms)}.`,
   outage: (outage: Outage, timeout: SyncTimeout | undefined) => `${capitalize(service.outage(outage, timeout))}.`,
   /** Describes an outage without an election: the paused leader resumed before its followers timed out. */
   resumedInTime: (outage: Outage, { syncLimit, tickTime }: SyncTimeout) =>
@@ -274,15 +277,15 @@ export const en = {
   whyTwoLeaders: (isLog: boolean): string =>
     isLog
       ? "If all servers have the same member list and unique ids, only one leader can have a quorum of followers and commit writes. Run zk-elect diagnose to check."
-      : "Only one leader can have a quorum of followers and commit writes. One without a quorum gives up after initLimit ticks, or after syncLimit ticks if it has served.",
+      : "Only one leader can have a quorum of followers and commit writes. A leader without a quorum gives up after initLimit ticks, or after syncLimit ticks if it was already serving clients.",
   noQuorum: ({ sids, support }: Claim<"no-quorum">) =>
-    `${act(sids, "stays", "stay")} LOOKING: ${support.guessed ? `the best vote has only ${votesOf(support)}` : `${votesOf(support)} ${pluralForm(support.have, "is", "are")} not a quorum`}.`,
+    `${act(sids, "stays", "stay")} LOOKING: ${support.guessed ? `the best candidate has only ${votesOf(support)}` : `${votesOf(support)} ${pluralForm(support.have, "is", "are")} not a quorum`}.`,
   down: ({ sids, reason, wasLeading }: Claim<"down">) => {
     const verb = reason === "crash" ? act(sids, "goes down", "go down") : act(sids, "exits", "exit");
     return `${wasLeading ? "Leader " : ""}${verb}.`;
   },
   seen: ({ sids, state }: Claim<"seen">) =>
-    `${act(sids, "is", "are")} ${state}. The logs do not show how this came about.`,
+    `${act(sids, "is", "are")} ${state}. The logs do not show how ${pluralForm(sids, "it", "they")} reached this state.`,
   members: (sids: readonly number[]) => `The members change to ${shortServers(sids)}.`,
   takesOver: (leader: number) => `S${leader} takes over as the leader, without an election.`,
   repeats: (ms: number) => `Without intervention, this repeats forever, every ${duration(ms)}.`,

@@ -27,16 +27,16 @@ export const en = {
     "second-to-start": {
       claim: "The second server to start usually leads.",
       truth:
-        "Once a majority is up, the server in it with the newest write leads. On a tie, the highest id wins. If servers start in id order, S2 wins among three servers, but S3 wins among five.",
+        "Once a majority is up, the running server with the newest write leads. On a tie, the highest id wins. If servers start in id order, S2 wins among three servers, but S3 wins among five.",
     },
     "half-survives": {
       claim: "ZooKeeper works as long as half of the servers are up.",
-      truth: "It needs more than half. Two of four servers cannot elect a leader.",
+      truth: "ZooKeeper needs more than half of its servers. Two of four servers cannot elect a leader.",
     },
     "two-at-least": {
       claim: "An ensemble needs at least two servers.",
       truth:
-        "One server is enough: it elects itself or, by default, runs without an election. Two are no safer than one, because a majority of two is two.",
+        "One server is enough: by default it runs without an election, or else it elects itself. Two servers are no safer than one, because both must be up for a majority.",
     },
     "last-one-goes-on": {
       claim: "When the others have failed, the last server keeps serving.",
@@ -54,7 +54,7 @@ export const en = {
     "only-one-elected": {
       claim: "The election guarantees that only one server becomes LEADING.",
       truth:
-        "If messages are slow, two servers can become LEADING. Each sees a majority for itself, but one of the two relies on a vote that has since changed.",
+        "If messages are slow, two servers can become LEADING. Each of them counts a majority for itself, but one of them counts a vote that has since changed.",
     },
     "majority-ends-it": {
       claim: "The election is over as soon as one server has more than half of the votes.",
@@ -67,7 +67,8 @@ export const en = {
     },
     "late-vote-loses": {
       claim: "A server that starts late is outvoted by the others.",
-      truth: "Its vote is not counted at all. The others tell it who leads, and it follows.",
+      truth:
+        "A late server's vote is not counted at all. The other servers report who leads, and the late server follows that leader.",
     },
     "held-vote-stays": {
       claim: "A server that joins a newer election starts from its current vote.",
@@ -77,12 +78,12 @@ export const en = {
     "round-is-epoch": {
       claim: "The election round (n.round in logs) is the leader's epoch.",
       truth:
-        "The election round and the leader's epoch are different numbers. The round increases when a server starts an election, and the epoch when a leader has gathered its followers.",
+        "The election round and the leader's epoch are different numbers. The round increases when a server starts an election. The epoch increases when a leader has gathered its followers.",
     },
     "vote-has-two-rounds": {
       claim: "A vote contains the sender's round and the proposed server's round.",
       truth:
-        "The second number is not a round. It is the peerEpoch, which shows how recent the proposed server's data is.",
+        "A vote contains only the sender's round. The other number is the peerEpoch, which shows how recent the proposed server's data is.",
     },
     "zxid-is-checked": {
       claim: "A vote is valid if its zxid is valid.",
@@ -96,7 +97,7 @@ export const en = {
     },
     "logs-stay-apart": {
       claim: "When an old leader returns, its log stays different forever.",
-      truth: "It discards the writes that only it has, and copies the new leader's writes.",
+      truth: "The old leader discards the writes that only it has, and copies the new leader's writes.",
     },
     "both-leaders-commit": {
       claim: "If two servers are LEADING, both can commit writes.",
@@ -110,11 +111,11 @@ export const en = {
     },
     "client-port": {
       claim: "cnxnFactory.start() opens the network for the election.",
-      truth: "That call opens the client port. Votes use separate connections (QuorumCnxManager).",
+      truth: "cnxnFactory.start() opens the client port. Votes use separate connections (QuorumCnxManager).",
     },
     "votes-by-nio": {
       claim: "Servers send votes to each other with NIO.",
-      truth: "They use blocking sockets, with two threads per connection. NIO is for clients.",
+      truth: "Servers send votes over blocking sockets, with two threads per connection. NIO is used for clients.",
     },
     "read-only": {
       claim: "During an election, servers answer reads.",
@@ -127,12 +128,13 @@ export const en = {
     },
     "server-leads": {
       claim: "A leader runs new LeaderZooKeeperServer().lead().",
-      truth: "LeaderZooKeeperServer has no such method. makeLeader() wraps it in a Leader, which has lead().",
+      truth:
+        "LeaderZooKeeperServer has no lead() method. makeLeader() wraps the server in a Leader object, and Leader has lead().",
     },
     "one-election-only": {
       claim: "lookForLeader compares every vote that it receives.",
       truth:
-        "It first checks the vote's election epoch. A vote from an older election is ignored, and a vote from a newer one restarts the election.",
+        "lookForLeader first checks the vote's election epoch. A vote from an older election is ignored, and a vote from a newer one restarts the election.",
     },
     "id-in-zoo-cfg": {
       claim: "A server reads its id from zoo.cfg.",
@@ -140,7 +142,8 @@ export const en = {
     },
     paxos: {
       claim: "Zab and Raft are variants of Paxos.",
-      truth: "They solve the same problem in their own ways: both first elect a leader, which then orders all writes.",
+      truth:
+        "Zab and Raft solve the same problem as Paxos in their own ways: both first elect a leader, which then orders all writes.",
     },
     "fast-paxos": {
       claim: "ZooKeeper elects with basic Paxos or, by default, with fast Paxos.",
@@ -159,7 +162,7 @@ export const en = {
     "kafka-no-herd": {
       claim: "Kafka's controller election has no herd effect.",
       truth:
-        "With ZooKeeper, all brokers watch /controller, and all race for it when it is deleted. But there is only one such znode, not one per partition. KRaft has none.",
+        "With ZooKeeper, all brokers watch the znode /controller, and all try to create it when it is deleted. But there is only one such znode, not one per partition. KRaft uses no znodes.",
     },
     "kafka-no-split-brain": {
       claim: "Kafka never has two controllers.",

@@ -40,8 +40,8 @@ export const en = {
    */
   newEpoch: (epoch: number, sids: readonly number[], highest: number | undefined) =>
     highest === undefined
-      ? `epoch ${epoch}: the first epoch, because none is given for the quorum (${serverCell(sids)})`
-      : `epoch ${epoch}: highest acceptedEpoch of a quorum (${serverCell(sids)}) is ${highest}, plus 1`,
+      ? `epoch ${epoch}, because the scenario gives no epoch for the quorum (${serverCell(sids)})`
+      : `epoch ${epoch}, because the quorum (${serverCell(sids)}) had accepted up to epoch ${highest}`,
   noEpoch: (leader: number) => `leader S${leader}: no quorum accepts a new epoch`,
   inOffice: (leader: number, epoch: number | undefined) =>
     epoch === undefined
@@ -69,8 +69,8 @@ export const en = {
   ahead: (count: number | undefined) => `${writes(count)} the leader lacks`,
   diverged: (count: number | undefined) => `${writes(count)} in conflict with leader`,
   otherEpoch: (count: number | undefined) =>
-    `${writes(count)} the leader lacks; the leader has written in a later epoch`,
-  tooFar: "too far behind the leader's recent transactions",
+    `has ${writes(count)} that the leader lacks, and the leader has written in a later epoch`,
+  tooFar: "too far behind to get transactions one by one",
   /** The reason for SNAP when the leader has no recent transactions to send. `zxid` is the leader's last zxid. */
   keepsNone: (zxid: string) => `the leader (zxid ${zxid}) has no recent transactions to send`,
   unknown: "history unknown",
@@ -103,10 +103,10 @@ export const en = {
   carriedOn: (zxids: string, count: number, leader: number) =>
     `${zxids} ${are(count)} committed now: leader S${leader} has ${pluralForm(count, "it", "them")} in its history.`,
   lost: (zxids: string, count: number, leader: number, on: readonly number[]) =>
-    `${zxids} ${are(count)} lost: leader S${leader} serves without ${pluralForm(count, "it", "them")}${on.length === 0 ? "" : `; only ${servers(on)} still ${pluralForm(on, "has", "have")} ${pluralForm(count, "it", "them")}`}.`,
+    `${zxids} ${are(count)} lost: leader S${leader} serves without ${pluralForm(count, "it", "them")}${on.length === 0 ? "" : `. Only ${servers(on)} still ${pluralForm(on, "has", "have")} ${pluralForm(count, "it", "them")}`}.`,
   /** States that transactions are lost although they had been committed. */
   undone: (zxids: string, count: number, leader: number, on: readonly number[]) =>
-    `${zxids} ${pluralForm(count, "was", "were")} committed but ${are(count)} lost: leader S${leader} serves without ${pluralForm(count, "it", "them")}${on.length === 0 ? "" : `; only ${servers(on)} still ${pluralForm(on, "has", "have")} ${pluralForm(count, "it", "them")}`}.`,
+    `${zxids} ${pluralForm(count, "was", "were")} committed but ${are(count)} lost: leader S${leader} serves without ${pluralForm(count, "it", "them")}${on.length === 0 ? "" : `. Only ${servers(on)} still ${pluralForm(on, "has", "have")} ${pluralForm(count, "it", "them")}`}.`,
   drops: (sids: readonly number[], zxids: string, mode: string | undefined) =>
     `${servers(sids)} ${pluralForm(sids, "drops", "drop")} ${zxids}${mode === undefined ? "" : ` (${mode})`}.`,
   /** Marks a zxid that TRUNC removes from the log but leaves in the data tree. */
@@ -116,9 +116,9 @@ export const en = {
   sendsSnapshot: (leader: number, sids: readonly number[]) =>
     `Leader S${leader} sends its snapshot to ${servers(sids)} (SNAP).`,
   onlyLoggedBy: (count: number, sids: readonly number[], support: Support) =>
-    `${capitalize(transactions(count))} ${are(count)} logged only on ${servers(sids)}: ${formatSupport(support)}, ${needed(support)}; nothing is committed.`,
+    `${capitalize(transactions(count))} ${are(count)} logged only on ${servers(sids)} (${formatSupport(support)}). A quorum is ${support.need}${groups(support)}, so nothing is committed.`,
   unheardBy: (count: number, sids: readonly number[], support: Support, leader: number) =>
-    `${capitalize(transactions(count))} ${are(count)} logged by a quorum, ${servers(sids)} (${formatSupport(support)}), but leader S${leader} does not know yet; nothing is committed.`,
+    `${capitalize(transactions(count))} ${are(count)} logged on ${servers(sids)} (${formatSupport(support)}). That is a quorum, but leader S${leader} does not know this yet, so nothing is committed.`,
   /** Summarizes all proposed transactions: how many were committed, and which were lost or are still uncommitted. */
   fates: (
     proposed: number,

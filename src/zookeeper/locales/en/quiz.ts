@@ -35,8 +35,8 @@ export const en = {
 
   vote: (sid: number, holds: string, election: number | undefined, hasQuorum: boolean, heard: readonly HeardText[]) => {
     const where = election === undefined ? "" : `, in election ${election}`;
-    const already = hasQuorum ? ", which has a majority, and is waiting for a better vote" : "";
-    return `S${sid} votes ${holds}${where}${already}. Then it receives ${heardTexts(heard)}. What is its vote now?`;
+    const already = hasQuorum ? ` That vote has a majority, and S${sid} is waiting for a better one.` : "";
+    return `S${sid} votes ${holds}${where}.${already} Then it receives ${heardTexts(heard)}. What is its vote now?`;
   },
   /**
    * Asks which server leads in the end. `votes` lists the initial votes if the election table has no room for them, and
@@ -51,7 +51,7 @@ export const en = {
   decision: (sid: number, { have, of: total, unit }: Support) =>
     `S${sid} has the votes of ${have} of ${total} ${unit === "votes" ? "servers" : "groups"}. When does it become the leader?`,
   epoch: (leader: number, accepted: number) =>
-    `S${leader} is elected. The newest epoch that it or its followers know is ${accepted}. Which epoch starts now?`,
+    `S${leader} is elected. The newest epoch known to S${leader} or its followers is ${accepted}. Which epoch starts now?`,
   clock: (
     sid: number,
     was: number,
@@ -60,13 +60,13 @@ export const en = {
   ) =>
     `S${sid} was in election ${was} (n.round in logs) and then became LOOKING. Since then it has ${newer ? `received a vote from S${newer.sid}, which is in election ${newer.electionEpoch}` : `changed its vote ${times(changes)}`}. Which election is S${sid} in now?`,
   data: (sid: number, leader: number, own: string, leaders: string) =>
-    `S${sid} starts following S${leader}. The last write is ${own} on S${sid} and ${leaders} on S${leader}. What happens to S${sid}'s data?`,
+    `S${sid} starts following S${leader}. S${sid}'s last write has zxid ${own}, and S${leader}'s has zxid ${leaders}. What happens to S${sid}'s data?`,
   lastWrite: (
     failed: number,
     leader: number,
     writes: readonly { readonly sids: readonly number[]; readonly zxid: string }[],
   ) =>
-    `When leader S${failed} failed, the last write was ${list(writes.map(({ sids, zxid }) => `${zxid} on ${servers(sids)}`))}. What is the last write once S${leader} leads?`,
+    `When leader S${failed} failed, the last write (zxid) was ${list(writes.map(({ sids, zxid }) => `${zxid} on ${servers(sids)}`))}. What is the last write once S${leader} leads?`,
 
   nobody: "nobody",
   moment: (moment: DecisionTiming, total: number, waitMs: number) =>
@@ -113,19 +113,19 @@ export const en = {
     elected: (winner: string) => `${winner} is the best vote among the LOOKING servers`,
     enough: (leader: number) => `more than half of the servers end up voting for S${leader}`,
     unheard: (leader: number, sids: readonly number[]) =>
-      `S${leader} has enough votes; the better ${pluralForm(sids, "vote", "votes")} of ${servers(sids)} ${pluralForm(sids, "does", "do")} not arrive in time`,
+      `S${leader} has enough votes, and the better ${pluralForm(sids, "vote", "votes")} of ${servers(sids)} ${pluralForm(sids, "does", "do")} not arrive in time`,
     needed: (need: number, total: number) =>
       `a majority of ${total} servers is ${need}, no matter how many servers are up`,
     decision: (waitMs: number) =>
-      `it has enough votes, but waits ${duration(waitMs)} because a better vote may be on its way`,
-    epoch: (accepted: number) => `the new epoch is the newest epoch that any of them knows (${accepted}) plus one`,
+      `the server has enough votes, but waits ${duration(waitMs)} because a better vote may be on its way`,
+    epoch: (accepted: number) => `the new epoch is the newest known epoch (${accepted}) plus one`,
     clock: (newer: boolean): string =>
       newer
         ? "a server that receives a vote from a newer election joins that election"
-        : "the number increases by one when a server becomes LOOKING, not when it changes its vote",
+        : "the election number increases by one when a server becomes LOOKING, not when it changes its vote",
     data: (fate: LearnerDataOutcome, leader: number) =>
       fate === "drops"
-        ? `only the log of leader S${leader} counts, so a follower discards the writes that only it has`
+        ? `a follower must match the log of leader S${leader}, so it discards the writes that S${leader} lacks`
         : fate === "copies"
           ? `S${leader} can no longer send all the missing writes one by one`
           : `S${leader} sends its followers the writes that they lack`,
@@ -151,11 +151,11 @@ export const en = {
       "A leader that has lost its majority keeps running for a while, but it cannot confirm writes and must step down.",
     "epoch-stays": "Each new leader starts a new epoch, so that its writes are newer than all earlier writes.",
     "epoch-is-clock": "That is the number of the election (n.round in logs), which is not the same as the epoch.",
-    "epoch-per-vote": "The number does not increase with each vote, only when a server becomes LOOKING.",
-    "clock-stays": "A server that becomes LOOKING starts a new election, so the number increases.",
+    "epoch-per-vote": "The election number increases only when a server becomes LOOKING, not with each vote.",
+    "clock-stays": "A server that becomes LOOKING starts a new election, so the election number increases.",
     "clock-counts-up":
-      "The number first increases by one, but then the server joins the newest election that it learns of.",
-    "learner-keeps": "Every log is made to match the leader's log, so that servers never disagree.",
+      "The election number first increases by one, but then the server joins the newest election that it learns of.",
+    "learner-keeps": "Every follower changes its log to match the leader's log, so that servers never disagree.",
     "learner-gives":
       "A leader never copies writes from other servers. Writes that only the joining server has are discarded.",
     "all-copied": "The leader sends a snapshot only if it can no longer send the missing writes one by one.",
@@ -173,7 +173,7 @@ export const en = {
    * @param other another server, used in the syntax examples
    */
   open: (sid: number, other: number) =>
-    `Your turn: which single change makes S${sid} the leader? For example, ${other}.zxid=5 sets the last write of S${other}, ${other}.epoch=2 sets its epoch, and start=1+2,3 sets the start order. You can also type ${other}.up or ${other}.down.`,
+    `Your turn: which single change makes S${sid} the leader? For example, type ${other}.zxid=5 to set S${other}'s last write, or ${other}.epoch=2 to set its epoch. You can also type ${other}.up, ${other}.down, or a start order such as start=1+2,3.`,
   openPrompt: "Your change? (Enter: show an answer, q: stop) ",
   openRight: (sid: number, change: string) => `Right: with ${change}, S${sid} leads.`,
   openWrong: (change: string, leader: number | null) =>

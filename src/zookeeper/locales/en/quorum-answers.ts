@@ -31,14 +31,14 @@ export const en = {
     if (isSought) {
       return {
         answer: `You need ${servers} servers to survive ${plural(mayFail, "failure")}`,
-        why: `That is 2 × ${mayFail} + 1, so that more than half (${needed}) are still up.`,
+        why: `That is 2 × ${mayFail} + 1 servers. After ${plural(mayFail, "failure")}, ${needed} ${pluralForm(needed, "is", "are")} still up, which is more than half.`,
       };
     }
     if (servers === 1) return { answer: "A single server works", why: "If it fails, there is no service." };
     if (servers === 2) {
       return {
         answer: "Two servers work only while both are up",
-        why: "A majority of two is two, so two servers are no safer than one. Three survive one failure.",
+        why: "A majority needs both servers, so two servers are no safer than one. Three servers survive one failure.",
       };
     }
     const fewer =
@@ -52,8 +52,8 @@ export const en = {
 
 function afterFailures({ servers, needed, mayFail }: QuorumCounts, failed: number): QuorumAnswer {
   const up = servers - failed;
-  const left = up === 0 ? "None is left" : `${up} ${pluralForm(up, "is", "are")} left`;
-  const why = `${left}, and ${needed} ${pluralForm(needed, "is", "are")} needed: more than half of ${servers}.`;
+  const left = up === 0 ? "No server is left" : `${plural(up, "server is", "servers are")} left`;
+  const why = `${left}, and a leader needs ${needed} (more than half of ${servers}).`;
   return failed <= mayFail
     ? { answer: `With ${failed} of ${plural(servers, "server")} down, the others keep working`, why }
     : { answer: `With ${failed} of ${plural(servers, "server")} down, there is no leader and no service`, why };

@@ -8,14 +8,14 @@ export const en = {
     "It adopts any better vote: higher epoch, then higher zxid, then higher sid.",
     "A server that gets the votes of more than half of all servers is the leader.",
     "It stays the leader until it fails or loses its majority.",
-    "A server that starts later follows it, even with a higher zxid or sid.",
+    "A server that starts later follows the leader, even if it has a better vote.",
   ],
   asked: "Common questions",
   questions: {
     majority: {
       question: "Why more than half?",
       answer:
-        "A server cannot know whether the others are dead or only cut off. If both sides of a split kept working, they could accept conflicting writes. Only one side can have more than half.",
+        "A server cannot know whether the others are dead or only cut off. If both sides of a split kept working, they could accept conflicting writes. Only one side can have a majority.",
     },
     odd: {
       question: "Why an odd number?",
@@ -30,22 +30,22 @@ export const en = {
     service: {
       question: "When is the service available?",
       answer:
-        "While a leader has a majority. If a follower fails, nothing changes. If the leader fails, the others elect a new one. With half or fewer left, clients cannot write. So 3 servers survive one failure, and 5 survive two.",
+        "While a leader has a majority. If a follower fails, nothing changes. If the leader fails, the others elect a new one. If half or more are down, clients cannot write. So 3 servers survive one failure, and 5 survive two.",
     },
     winner: {
       question: "Why this leader, and not another?",
       answer:
-        "It had the newest write among the servers that voted or, on a tie, the highest id. Servers that start later follow it. To see why S4 lost, for example, run zk-elect explain --why-not 4.",
+        "Among the servers that voted, the leader had the newest write. On a tie, the highest id won. Servers that start later follow the leader. To see why S4 lost, for example, run zk-elect explain --why-not 4.",
     },
     when: {
       question: "When is there an election?",
       answer:
-        "When servers start and there is no leader yet, and when the leader fails or loses its majority. No other failure starts an election.",
+        "There is an election when servers start and have no leader yet. There is also one when the leader fails or loses its majority. No other failure starts an election.",
     },
     duration: {
       question: "How long does an election take?",
       answer:
-        "A little over 200 ms, which is how long a server waits for a better vote. But the failure must be detected first: at once if the process dies, or after syncLimit ticks if it is only silent. Without a majority, the election never ends.",
+        "A little over 200 ms, which is how long a server waits for a better vote. But first the followers must detect the failure. They do so at once if the leader's process dies, or after syncLimit ticks if the leader is only silent. Without a majority, the election never ends.",
     },
     "why-leader": {
       question: "Why is there a leader?",
@@ -60,27 +60,27 @@ export const en = {
     kept: {
       question: "What does a new leader keep?",
       answer:
-        "Every write in its own log, whether confirmed to clients or not. It sends these writes to the followers, and only followers discard writes.",
+        "It keeps every write in its own log, confirmed to clients or not. It sends these writes to the followers, and only followers discard writes.",
     },
     disks: {
       question: "Can a confirmed write be lost?",
       answer:
-        "A crash does not lose it, because the next leader has it. (Before 3.8.5 and 3.9.2, a crash at a rare moment can lose it.) Replacing a disk can lose it: a server with an empty disk may vote for a server that lacks the write. So replace one disk at a time, with all other servers up, and let that server catch up.",
+        "Not in a crash, because the next leader has the write. (Versions before 3.8.5 and 3.9.2 have a rare exception.) It can be lost if you replace a disk: a server with an empty disk may vote for a server that lacks the write. So replace one disk at a time, with all other servers up, and let that server catch up.",
     },
     "first-start": {
       question: "Does the first election differ from later elections?",
       answer:
-        "The rules are the same. At the first start there are no writes, so as soon as a majority is up, the highest id in it wins. In later elections the newest write wins, and the id only breaks ties.",
+        "The rules are the same. At the first start there are no writes, so the running server with the highest id wins as soon as a majority is up. In later elections the newest write wins, and the id only breaks ties.",
     },
     "epoch-change": {
       question: "When does the epoch change?",
       answer:
-        "With each new leader, before it serves clients. The leader collects the last accepted epoch from a majority of the servers, and adds 1 to the highest. Votes and writes do not change the epoch.",
+        "The epoch changes with each new leader, before that leader serves clients. The leader collects the last accepted epoch from a majority of the servers, and adds 1 to the highest. Votes and writes do not change the epoch.",
     },
     tie: {
       question: "What happens in a tie?",
       answer:
-        "A tie cannot last. No two servers have the same id, so one of any two votes is better, and servers change to it. There is no leader only if the network splits the servers so that no side has a majority.",
+        "A tie cannot last. No two servers have the same id, so one of any two votes is better, and servers adopt the better vote. The votes stay split only if the network is split and no side has a majority.",
     },
     during: {
       question: "What if a server fails during the election?",
@@ -110,12 +110,12 @@ export const en = {
     "zab-paxos": {
       question: "How do Zab and Paxos differ?",
       answer:
-        "Paxos lets servers agree on one value, which any of them may propose. Zab first elects a leader, and all servers apply its writes in its order, so a write is never applied before one that it depends on.",
+        "Paxos lets servers agree on one value, which any of them may propose. Zab first elects a leader, and all servers apply writes in the leader's order. So a write is never applied before an earlier write that it depends on.",
     },
     older: {
       question: "Can a server with older data lead?",
       answer:
-        "Yes, if the servers with newer data do not vote, because they are down or start too late. It can also win if the newer data is left over from an older epoch. No confirmed write is lost this way: a majority has that write, and a leader cannot be elected without one of those servers.",
+        "Yes, if the servers with newer data do not vote, because they are down or start too late. A server with older data can also win if the newer data is left over from an older epoch. No confirmed write is lost this way: a majority has that write, and a leader cannot be elected without one of those servers.",
     },
     choose: {
       question: "Can I choose the leader?",
@@ -140,7 +140,7 @@ export const en = {
     "two-sites": {
       question: "How are servers spread over data centres?",
       answer:
-        "Make sure that no data centre has half of the servers or more. That needs three data centres. With two, one of them has at least half, and if it fails, the other cannot elect a leader.",
+        "Make sure that no data centre has half of the servers or more. That needs three data centres. With only two data centres, one of them has at least half of the servers. If that one fails, the other cannot elect a leader.",
     },
     grow: {
       question: "How are servers added?",
@@ -155,7 +155,7 @@ export const en = {
     "same-id": {
       question: "What if two servers have the same id?",
       answer:
-        "Usually the second server cannot take part. It tries to listen on the address that server.N in zoo.cfg gives for that id, which belongs to the first server. If both can listen, the others treat them as one server with one vote, and each new connection from one closes the other's. So each myid file must contain the number from that server's own server.N line.",
+        "Usually the second server cannot take part. It looks up its id in zoo.cfg (server.N) and tries to listen on that address, but the address belongs to the first server. If both servers can listen, the others treat them as one server with one vote. Whenever one of the two connects, the connection of the other is closed. So each myid file must contain the number from that server's own server.N line.",
     },
   },
   epochs: {
@@ -209,13 +209,13 @@ export const en = {
         },
         "same-election": {
           term: "same",
-          text: "the server adopts a better vote and sends it to all voters; every vote is stored in recvset",
+          text: "if the received vote is better, the server adopts it and sends it to all voters. Every vote is stored in recvset",
         },
         "newer-election": {
           term: "newer",
-          text: "the server adopts the newer election epoch and clears recvset. It compares the vote with its own initial vote, and sends the better one to all voters",
+          text: "the server adopts the newer election epoch and clears recvset. It compares the received vote with its own initial vote, and sends the better one to all voters",
         },
-        "older-election": { term: "older", text: "the server ignores the vote and replies with its own" },
+        "older-election": { term: "older", text: "the server ignores the received vote and replies with its own vote" },
         notTimeout: {
           term: "notTimeout",
           text: "after 200 ms without a notification, the server resends its vote or reconnects. The wait then doubles, up to 60 s",
@@ -227,11 +227,11 @@ export const en = {
       rules: {
         majority: {
           term: "quorum",
-          text: "more than half of the configured voters, running or not, have the same vote in the same election; observers are not voters",
+          text: "more than half of the voters have the same vote in the same election. The total includes voters that are down, but not observers",
         },
         groups: {
           term: "with groups",
-          text: "more than half of the weight in more than half of the groups",
+          text: "a quorum needs more than half of the groups. A group counts if more than half of its weight agrees",
         },
         finalizeWait: {
           term: "finalizeWait",
@@ -247,7 +247,7 @@ export const en = {
         },
         "late-server": {
           term: "late server",
-          text: "it gets replies from the servers that have decided. It joins once a quorum names the same leader and that leader reports LEADING",
+          text: "the servers that have decided reply to the late server. It joins once a quorum names the same leader and that leader reports LEADING",
         },
       },
     },
@@ -278,7 +278,7 @@ export const en = {
     },
     "clock-decides": {
       claim: "The logical clock decides who wins.",
-      truth: "It only identifies the election. peerEpoch, zxid and sid decide who wins.",
+      truth: "The clock only identifies the election. peerEpoch, zxid and sid decide who wins.",
     },
     "zxid-and-sid-only": {
       claim: "Only zxid and sid count.",
@@ -287,7 +287,7 @@ export const en = {
     "epoch-per-vote": {
       claim: "The epoch rises with each vote.",
       truth:
-        "Changing a vote does not change the electionEpoch, and each vote carries the peerEpoch of the server that it proposes. A new epoch starts only after a leader is elected.",
+        "Changing a vote does not change the electionEpoch. The peerEpoch in a vote is simply the epoch of the proposed server. A new epoch starts only after a leader is elected.",
     },
     "largest-sid": {
       claim: "The largest sid always wins.",
@@ -295,7 +295,7 @@ export const en = {
     },
     "late-takeover": {
       claim: "A late server with a larger zxid takes over.",
-      truth: "It follows the current leader, and discards the writes that the leader lacks.",
+      truth: "The late server follows the leader, and discards writes that the leader lacks.",
     },
     "even-number": {
       claim: "An even number of servers cannot elect a leader.",

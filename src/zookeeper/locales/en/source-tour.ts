@@ -14,7 +14,7 @@ export const en = {
   steps: {
     main: "the entry point; its argument is the path of zoo.cfg",
     initializeAndRun:
-      "reads zoo.cfg and the myid file. It continues if args.length == 1 && config.isDistributed(), which means more than one voter. Otherwise it starts a standalone server, which holds no election",
+      "reads zoo.cfg and the myid file. It continues if args.length == 1 && config.isDistributed(), that is, if zoo.cfg lists more than one voter. Otherwise it starts a standalone server, which holds no election",
     runFromConfig: "creates the QuorumPeer, passes it the settings from zoo.cfg, and calls quorumPeer.start()",
     loadDataBase: "reads the snapshot and the log, so the server knows its last write (zxid) and its epochs",
     startServerCnxnFactory: "opens the client port (cnxnFactory.start()); votes do not use this port",
@@ -24,28 +24,28 @@ export const en = {
       "runs once, not at each election. It opens the election port (QuorumCnxManager.Listener) and starts the two threads of FastLeaderElection (Messenger: WorkerSender, WorkerReceiver)",
     superStart: "starts the QuorumPeer thread, which calls run()",
     looking:
-      "setCurrentVote(makeLEStrategy().lookForLeader()). If -Dreadonlymode.enabled=true is set, a ReadOnlyZooKeeperServer serves reads in the meantime, after at least 2 s",
-    following: "makeFollower(), then followLeader() until the server loses its leader",
+      "runs the election: setCurrentVote(makeLEStrategy().lookForLeader()). With -Dreadonlymode.enabled=true, a ReadOnlyZooKeeperServer serves reads during the election, but only after at least 2 s",
+    following: "calls makeFollower(), then runs followLeader() until the server loses its leader",
     leading:
-      "makeLeader() with a LeaderZooKeeperServer, then Leader.lead() until too few servers follow, then setLeader(null)",
-    observing: "makeObserver(), then observeLeader(); for a server that does not vote",
+      "calls makeLeader() with a LeaderZooKeeperServer, and runs Leader.lead() until too few servers follow. Then it calls setLeader(null)",
+    observing: "calls makeObserver(), then observeLeader(). Only a server that does not vote runs this",
   } satisfies Record<TourStepId, string>,
 
   /** The branches of the loop in lookForLeader. */
   branches: {
     begin: "increments logicalclock, votes for itself (updateProposal) and notifies every voter (sendNotifications)",
     timeout:
-      "if nothing arrived for notTimeout ms, resends its vote, or reconnects if nothing was delivered (haveDelivered), and doubles the wait",
+      "if nothing arrived for notTimeout ms, resends its vote and doubles the wait. If its earlier messages were not delivered (haveDelivered), it reconnects instead of resending",
     invalid: "ignores the vote unless both the sender and the proposed leader are voters (validVoter)",
     newer:
-      "a vote from a newer election: adopts its number, clears recvset, and sends the better of that vote and its own initial vote",
-    older: "a vote from an older election: ignored here; WorkerReceiver replies to the sender",
-    better: "a better vote (totalOrderPredicate): adopts it and notifies every voter",
+      "a vote from a newer election: the server joins that election and clears recvset. It compares the vote with its own initial vote, and sends the better one",
+    older: "a vote from an older election: the loop ignores it, and WorkerReceiver replies to the sender",
+    better: "a better vote (totalOrderPredicate): the server adopts it and notifies every voter",
     count: "stores the vote in recvset and counts it (getVoteTracker), whether or not it was adopted",
-    wait: "once there is a quorum (hasAllQuorums), waits 200 ms (finalizeWait) for a better vote, and drops all other votes",
+    wait: "once there is a quorum (hasAllQuorums), waits 200 ms (finalizeWait) for a better vote. Votes that are not better are dropped",
     decide: "if no better vote arrived, becomes LEADING if its vote is for itself, otherwise FOLLOWING (setPeerState)",
     report:
-      "a notification from a server that has decided: stored in recvset or outofelection. The server joins once a majority names the same leader and that leader reports LEADING (checkLeader)",
+      "stores a notification from a server that has already decided in recvset or outofelection. This server joins once a majority names the same leader and that leader reports LEADING (checkLeader)",
   } satisfies Record<JavaBranch, string>,
 };
 

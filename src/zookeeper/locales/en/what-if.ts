@@ -109,24 +109,24 @@ function placeText({ step, afterMs, round }: PlaceText): string {
 const noChange: Record<NoChange, string> = {
   log: "Unknown: an election from real logs cannot be rerun with changes.",
   "no-election": "No change helps: no leader was elected, so there was no election to win.",
-  "cut-off": "No change helps: the other servers cannot receive its vote, whatever values it has.",
-  "no-quorum": "No change helps: its vote would be the best, but it cannot get a quorum.",
-  limit: "No change helps: the winner's values are already the highest possible.",
+  "cut-off": "No change helps: the other servers cannot receive this server's vote, however good the vote is.",
+  "no-quorum": "No change helps: this server would have the best vote, but it cannot get a quorum.",
+  limit: "No change helps: the winner's epoch and zxid are already the highest possible.",
   "not-found":
-    "No change was found that makes it win. The search tried changing its values, its role, whether it is up, and the start order.",
+    "No change was found that makes this server win. The search tried changing the server's values, its role, whether it is up, and the start order.",
 };
 
 /** The messages of `--what-if` and `--why-not`, in English. */
 export const en = {
-  began: (sid: number, vote: string) => `S${sid} started with ${vote}.`,
-  had: (sid: number, vote: string) => `S${sid} had ${vote}.`,
+  began: (sid: number, vote: string) => `S${sid} started with the vote ${vote}.`,
+  had: (sid: number, vote: string) => `S${sid} had the vote ${vote}.`,
   leads: (sid: number) => `S${sid} did win.`,
   lostTo: (leader: number, round: number | undefined, loss: string) =>
     `It lost to S${leader}${round === undefined ? "" : ` in round ${round}`}: ${loss}.`,
   lost: (loss: string) => `It did not win. ${capitalize(loss)}.`,
   wasDown: "It was down.",
   cameBack: (leader: number) =>
-    `It was down when S${leader} was elected. When it came back, S${leader} was already the leader, and a leader stays until it fails or loses its majority.`,
+    `It was down when S${leader} was elected. When it came back, S${leader} was already the leader. A leader keeps its role until it fails or loses its majority.`,
 
   smallest: "Smallest change",
   changes: (changes: readonly ChangeText[]) => `It wins if ${list(changes.map(changeText))}.`,
@@ -142,18 +142,19 @@ export const en = {
   outcome: (changes: string, before: number | null, after: number | null) => {
     if (before === after)
       return `With ${changes}, ${after === null ? "there is still no leader" : `S${after} still leads`}.`;
-    if (before === null) return `With ${changes}, S${after} leads; originally, nobody does.`;
-    return `With ${changes}, ${leads(after)}${after === null ? `; originally, S${before} does` : ` instead of S${before}`}.`;
+    if (before === null) return `With ${changes}, S${after} leads. Without the change, there is no leader.`;
+    return `With ${changes}, ${leads(after)}${after === null ? `. Without the change, S${before} leads` : ` instead of S${before}`}.`;
   },
   /** Messages for two runs that have the same leader but differ in other ways. */
   differences: {
     all: (texts: readonly string[]) => `What changes: ${texts.join("; ")}.`,
-    votes: (is: string, was: string) => `votes ${is}, not ${was}`,
-    by: (is: string, was: string) => `decided by ${is}, not ${was}`,
+    votes: (is: string, was: string) => `the votes are ${is} instead of ${was}`,
+    by: (is: string, was: string) => `the election is decided by ${is} instead of ${was}`,
     state: (sids: readonly number[], is: ServerState, was: ServerState) =>
-      `${servers(sids)} ${pluralForm(sids, "ends", "end")} ${is}, not ${was}`,
-    rounds: (is: string, was: string) => `${is} ${is === "1" ? "round" : "rounds"}, not ${was}`,
-    ms: (is: string, was: string) => `${is} ms to elect, not ${was}`,
+      `${servers(sids)} ${pluralForm(sids, "ends", "end")} as ${is} instead of ${was}`,
+    rounds: (is: string, was: string) =>
+      `the election takes ${is} ${is === "1" ? "round" : "rounds"} instead of ${was}`,
+    ms: (is: string, was: string) => `the election takes ${is} ms instead of ${was} ms`,
     noWrites: "No write is lost or left uncommitted.",
   },
   columns: {
@@ -172,9 +173,9 @@ export const en = {
   },
   by: { only: "no other candidate", office: "initial leader", told: "still followed" },
   parting: (place: PlaceText, sid: number, original: ActionText, changed: ActionText) =>
-    `The runs first differ${placeText(place)}: S${sid} ${actionText(original)}; with the change it ${actionText(changed)}.`,
+    `The runs first differ${placeText(place)}. In the original run, S${sid} ${actionText(original)}. With the change, it ${actionText(changed)}.`,
   otherLeader: (original: number | null, changed: number | null) =>
-    `Every server votes and decides the same way, but ${leads(original)} originally, and ${leads(changed)} with the change.`,
+    `Every server votes and decides the same way in both runs. But ${leads(original)} in the original run, and ${leads(changed)} with the change.`,
   same: "The runs do not differ: every server votes and decides as before.",
 };
 

@@ -30,7 +30,7 @@ function groupsText(groups: readonly GroupSupport[] | undefined): string {
 
 function judged({ vote, by, sign, to }: ComparedVote): string {
   const loses = to ? `${vote} 输给 ${to}` : `${vote} 落败`;
-  if (by === "weight") return `${loses}，权重为 0`;
+  if (by === "weight") return `${loses}，因为它推举的服务器权重为 0`;
   return sign === "" ? loses : `${loses}，${sign}`;
 }
 
@@ -300,7 +300,7 @@ export const zhCN: ExplainMessages = {
   stopped: (counts) =>
     `${counts.map(({ sids, supporters }) => `${servers(sids)} 计到 ${servers(supporters)} 的选票`).join("，")}，就不再计票。`,
   countedEach: (sids, vote, least) => `${servers(sids)} 各自统计到 ${vote} 至少获得 ${votes(least)}，过半。`,
-  toldObserver: "服务器回复观察者时，用的是当前的选票，而不是 LOOKING 期间提议的选票。",
+  toldObserver: "服务器回复观察者时，用的是保存的选票（currentVote），它可能与 LOOKING 期间提议的选票不同。",
   inElection: (epoch, text) => `选举轮次 ${epoch}：${text}`,
   waitsOut: (sids, ms, isNamed) =>
     `${isNamed ? `${servers(sids)} ` : ""}${sids.length === 1 ? "再等" : "各等"} ${formatSpan(ms, " 至 ")} ms，以防更优的选票还在路上；没有收到更优的选票。`,

@@ -148,7 +148,7 @@ export const zhCN: ShortExplanationMessages = {
     const { have, need, of, unit } = claim.support;
     if (claim.why === "split")
       return `没有 Leader：得票最多的只有 ${votesOf(claim.support)}，过半需要 ${need} ${unit === "votes" ? "票" : "组"}。`;
-    if (unit === "groups") return `没有 Leader：${of} 组中需要 ${need} 组，而只有 ${have} 组能达成一致。`;
+    if (unit === "groups") return `没有 Leader：${of} 组中需要 ${need} 组，而在线的服务器只在 ${have} 组中过半。`;
     if (have === 0) return "没有 Leader：有投票权的服务器都已宕机。";
     return `没有 Leader：${of} 票中需要 ${need} 票，而只有 ${have} 台有投票权的服务器在线。`;
   },

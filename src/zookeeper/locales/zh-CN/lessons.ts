@@ -10,7 +10,7 @@ export const zhCN: LessonMessages = {
   more: (command) => `查看细节：${command}`,
   next: (command) => `下一课：${command}`,
   end: (command) => `这是最后一课。更多题目，每次不同：${command}`,
-  prompt: (number) => `（回车：第 ${number} 课，其他数字：那一课，q：结束）`,
+  prompt: (number) => `学哪一课？（回车：第 ${number} 课，q：结束）`,
   unknown: (of) => `请输入 1 到 ${of} 的数字。`,
   notSaved: "无法保存学习进度",
 

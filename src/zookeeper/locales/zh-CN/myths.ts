@@ -29,7 +29,7 @@ export const zhCN: MythMessages = {
     },
     "two-at-least": {
       claim: "集群至少需要两台服务器。",
-      truth: "一台就够：它选出自己，默认则不经选举直接工作。两台并不比一台安全：两台的过半是两台。",
+      truth: "一台就够：它选出自己，默认则不经选举直接工作。两台并不比一台安全：两台都在运行才能过半。",
     },
     "last-one-goes-on": {
       claim: "其他服务器都宕机时，剩下的一台继续服务。",
@@ -70,7 +70,7 @@ export const zhCN: MythMessages = {
     },
     "vote-has-two-rounds": {
       claim: "选票里有发送者的轮次，还有被推举者的轮次。",
-      truth: "后者是 peerEpoch：被推举者的数据有多新，不是轮次。",
+      truth: "选票里只有发送者的轮次。另一个数是 peerEpoch，表示被推举者的数据有多新。",
     },
     "zxid-is-checked": {
       claim: "zxid 有效，选票就有效。",

@@ -11,7 +11,7 @@ export const zhCN: RulesMessages = {
     "收到更优的选票就改投：依次比较 epoch、zxid 和 sid，大的胜出。",
     "得票过半的服务器成为 Leader；过半按全部服务器计算。",
     "它一直是 Leader，直到宕机，或不再有过半的服务器跟随。",
-    "后启动的服务器跟随它，即使自己的 zxid 或 sid 更大。",
+    "后启动的服务器跟随它，即使自己的选票更优。",
   ],
   asked: "常见问题",
   questions: {

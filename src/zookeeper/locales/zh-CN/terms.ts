@@ -60,7 +60,7 @@ export const zhCN: GlossaryMessages = {
     weight: {
       what: "服务器的一票在组内算多少；没有设置时为 1",
       names: ["权重"],
-      not: "更容易当选：只有权重为 0 的不能当选",
+      not: "选举的优先级：权重大并不更容易当选，但权重为 0 的不能当选",
     },
     groups: {
       label: "分组",
@@ -171,7 +171,7 @@ export const zhCN: GlossaryMessages = {
       names: ["快速选举"],
       found: ["选举算法"],
       what: "ZooKeeper 选举的实现；electionAlg=3，默认值",
-      not: "几种之一：0、1、2 已经去掉，从 3.6.0 起会报错",
+      not: "多种可选算法之一：算法 0、1、2 已经移除，从 3.6.0 起会报错",
     },
 
     Messenger: {
@@ -256,7 +256,7 @@ export const zhCN: GlossaryMessages = {
     "two-phase-commit": {
       label: "两阶段提交",
       what: "复制写入的方式：Leader 发起提案，各服务器记录并确认，Leader 再提交",
-      not: "数据库的那种：没有服务器能拒绝，过半就够",
+      not: "数据库的两阶段提交：没有服务器能拒绝，过半就够",
     },
     tickTime: {
       found: ["心跳", "超时"],
@@ -327,7 +327,7 @@ export const zhCN: GlossaryMessages = {
     ISR: {
       names: ["同步副本"],
       what: "Kafka 分区中跟得上 Leader 的副本，包括 Leader 自己。Leader 宕机时，控制器按副本的分配顺序，选第一个存活且在 ISR 中的接替。名单在 ZooKeeper 里；用 KRaft 时，在控制器自己的日志里",
-      not: "过半：可能只剩一个",
+      not: "一定过半：ISR 可能只剩一个副本",
     },
     KRaft: {
       what: "不用 ZooKeeper 的 Kafka：几台服务器是控制器，用 Raft 以过半的选票选出其中一个，由它为各分区选 Leader。3.3 起可用于生产，4.0 起只有这一种",
@@ -356,7 +356,7 @@ export const zhCN: GlossaryMessages = {
     },
     minimum_master_nodes: {
       what: "Elasticsearch 6 及以前，要有多少个可当选的节点互相可见，才能选 master",
-      not: "本身就安全：少于过半时，可能出现两个 master",
+      not: "取任何值都安全：不过半时，可能出现两个 master",
     },
   },
 };

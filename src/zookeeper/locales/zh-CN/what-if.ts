@@ -82,11 +82,11 @@ function placeText({ step, afterMs, round }: PlaceText): string {
 
 const noChange: Record<NoChange, string> = {
   log: "真实服务器的过程无法重新运行，因此无从得知。",
-  "no-election": "没有：没有举行选举，也就无从当选。",
-  "cut-off": "没有：它自己的数值再怎么变，别人也收不到它的选票。",
-  "no-quorum": "没有：它的选票会是最优的，但得不到过半支持。",
-  limit: "没有：当选者的数值已经是最大的了。",
-  "not-found": "在它的数值、角色、在线与否和启动顺序中都没有找到。",
+  "no-election": "怎么改都不能当选：没有举行选举，也就无从当选。",
+  "cut-off": "怎么改都不能当选：它自己的数值再怎么变，别人也收不到它的选票。",
+  "no-quorum": "怎么改都不能当选：它的选票会是最优的，但得不到过半支持。",
+  limit: "怎么改都不能当选：当选者的 epoch 和 zxid 已经是最大值。",
+  "not-found": "没有找到能让它当选的改动。已经尝试改变它的数值、角色、是否在线，以及启动顺序。",
 };
 
 /** The messages of `--what-if` and `--why-not`, in simplified Chinese. */
