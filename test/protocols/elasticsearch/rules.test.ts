@@ -199,7 +199,7 @@ describe("a scenario", () => {
   test.each([
     ["{ minimumMasterNodes: 0 }", "elasticsearch.minimumMasterNodes: expected an integer from 1"],
     ["{ order: zxid }", "elasticsearch.order: expected id or version"],
-    ["{ pingTimeout: 0 }", "elasticsearch.pingTimeout: expected milliseconds"],
+    ["{ pingTimeout: 0 }", "elasticsearch.pingTimeout: expected a time in milliseconds"],
     ["{ minimumMasterNode: 1 }", "elasticsearch: unknown field"],
     ["{ faultDetection: { retries: 0 } }", "elasticsearch.faultDetection.retries: expected an integer from 1"],
   ])("with %s is rejected", async (part, problem) => {

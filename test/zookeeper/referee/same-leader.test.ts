@@ -15,9 +15,10 @@ function readVerdict(text: string): Verdict {
   const [first = ""] = text.split(/\n\n|\n\d+ servers?\b|\nWhat happened/);
   const line = first.replace(/\s+/g, " ");
   if (/no quorum (follows|is following)|no leader|nobody leads/i.test(line)) return "none";
-  const named = /S(\d+) (?:leads|was the leader|(?:is|becomes|stays) (?:and stays )?the leader|is elected again)/.exec(
-    line,
-  );
+  const named =
+    /S(\d+) (?:(?:already )?leads|was the leader|(?:is|becomes|stays) (?:and stays )?the leader|is elected again)/.exec(
+      line,
+    );
   if (named) return Number(named[1]);
   if (/unknown|do not show|logs end before|at the same time/i.test(line)) return "unknown";
   throw new Error(`no verdict in: ${line}`);
