@@ -15,11 +15,11 @@ import { maxConfig, maxHeadLines } from "../src/diagnose/input/peek-file-start.t
 import { maxLength as maxExportBytes } from "../src/logs/exports/json-document.ts";
 import { maxServersPerLog } from "../src/logs/identity/which-server-wrote-line.ts";
 import { maxRun } from "../src/logs/model/shorten-repeated-characters.ts";
-import { maxReversed } from "../src/logs/repair/repair-log.ts";
+import { maxReversedBytes } from "../src/logs/repair/repair-log.ts";
 import { maxLineBytes } from "../src/logs/scan/line-scanner.ts";
 import { readAheadPerLog, totalReadAhead } from "../src/logs/timeline/timeline.ts";
 import { maxAliases } from "../src/parsers/yaml.ts";
-import { maxName, maxPartitions } from "../src/protocols/kafka-controller/formats/scenario-options.ts";
+import { maxNameLength, maxPartitions } from "../src/protocols/kafka-controller/formats/scenario-options.ts";
 import { maxTimeout } from "../src/protocols/raft/formats/scenario-options.ts";
 import { maxLength as maxServerList } from "../src/scenario/importers/list/server-list.ts";
 import { maxLength as maxVoteList } from "../src/scenario/importers/list/vote-list.ts";
@@ -43,7 +43,7 @@ const enforced: Record<string, readonly (number | bigint)[]> = {
   "memory that `--states` asks for": [maxSearchBytes],
   steps: [scenario.maxSteps],
   "links in one list (`slow`, `cut`)": [scenario.maxLinks],
-  "transactions in one server's `log`": [scenario.maxLog],
+  "transactions in one server's `log`": [scenario.maxLogEntries],
   "sid or group number": [scenario.maxSid],
   zxid: [maxZxid],
   epoch: [maxEpoch],
@@ -53,7 +53,7 @@ const enforced: Record<string, readonly (number | bigint)[]> = {
   "`weight`, `commitLogCount`, or transactions in one `write`": [scenario.maxCount],
   "Raft's election timeout or heartbeat": [maxTimeout],
   "Kafka partitions": [maxPartitions],
-  "length of a Kafka partition's name": [maxName],
+  "length of a Kafka partition's name": [maxNameLength],
   length: [maxLength],
   "nesting of JSON": [maxDepth],
   "nesting of one line": [maxDepth],
@@ -76,7 +76,7 @@ const enforced: Record<string, readonly (number | bigint)[]> = {
   "length of a word or of a run of spaces (quotes, commas and semicolons end a word)": [maxRun],
   "text searched for commands, answers and configurations next to a log": [maxHeadLines, maxConfig],
   "size of an export that is one JSON or YAML document, or one table": [maxExportBytes],
-  "size of a log with the newest line first": [maxReversed],
+  "size of a log with the newest line first": [maxReversedBytes],
   "servers told apart in one file": [maxServersPerLog],
   "election lines read ahead to find members and clock skew": [readAheadPerLog, totalReadAhead],
   "size of a configuration file": [maxConfig],

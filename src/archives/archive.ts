@@ -20,7 +20,7 @@ export interface ArchiveEntry {
   /** The reason why the archived file cannot be read, such as encryption. Absent if it is readable. */
   readonly fault?: ErrorCode;
   /** True if the archive is truncated in the middle of this file. */
-  readonly isCut?: boolean;
+  readonly isTruncated?: boolean;
 }
 
 /** The files in the readable part of an archive. */
@@ -70,9 +70,9 @@ export class Archive {
       if (parts.length === 0 || parts.length > maxPathDepth || parts.includes("__MACOSX")) continue;
       for (let depth = 0; depth < parts.length; depth++) {
         const folder = parts.slice(0, depth).join("/");
-        const inIt = this.#folders.get(folder) ?? new Map<string, Kind>();
-        this.#folders.set(folder, inIt);
-        inIt.set(parts[depth] as string, depth === parts.length - 1 ? "file" : "directory");
+        const children = this.#folders.get(folder) ?? new Map<string, Kind>();
+        this.#folders.set(folder, children);
+        children.set(parts[depth] as string, depth === parts.length - 1 ? "file" : "directory");
       }
       this.#files.set(parts.join("/"), file);
     }
@@ -83,8 +83,8 @@ export class Archive {
   }
 
   /** The paths of the files that are incomplete because the archive is truncated. */
-  get cut(): string[] {
-    return this.paths.filter((path) => this.#files.get(path)?.isCut);
+  get truncatedPaths(): string[] {
+    return this.paths.filter((path) => this.#files.get(path)?.isTruncated);
   }
 
   lengthOf(path: string): number {
@@ -124,24 +124,24 @@ export class Archive {
   /**
    * Streams a file's bytes, decompressing them if they are gzip.
    *
-   * @param shown the path to show in messages
+   * @param displayPath the path to show in messages
    * @throws {BrokenArchiveError} if the file is truncated, after yielding the readable part
    */
-  async *read(path: string, shown: string): AsyncGenerator<Uint8Array> {
+  async *read(path: string, displayPath: string): AsyncGenerator<Uint8Array> {
     const file = this.#files.get(path);
     if (!file) return;
-    if (file.fault) throw new InputError([{ file: shown, fault: file.fault }]);
+    if (file.fault) throw new InputError([{ file: displayPath, fault: file.fault }]);
     let isFirst = true;
-    const bytes = decompressWithLimit(bytesOf(file), shown, ["unpacksToMore", this.command]);
+    const bytes = decompressWithLimit(bytesOf(file), displayPath, ["unpacksToMore", this.command]);
     try {
       for await (const chunk of withMinFirstChunk(bytes, 512)) {
         // A nested archive cannot be read until the user unpacks the outer one.
         if (isFirst && detectCompression(chunk))
-          throw new InputError([{ file: shown, fault: ["innerArchive", this.command] }]);
+          throw new InputError([{ file: displayPath, fault: ["innerArchive", this.command] }]);
         isFirst = false;
         yield chunk;
       }
-      if (file.isCut) throw new BrokenArchiveError();
+      if (file.isTruncated) throw new BrokenArchiveError();
     } catch (error) {
       throw error instanceof BrokenArchiveError ? new BrokenArchiveError(this.#isBroken) : error;
     }

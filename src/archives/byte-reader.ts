@@ -26,14 +26,14 @@ export class BufferedReader {
 
   /** Returns the bytes between the offsets `from` and `to`, or fewer if the source ends. */
   async part(from: number, to: number): Promise<Buffer> {
-    return (await this.behind(from, to - from)).subarray(0, to - from);
+    return (await this.readAtLeast(from, to - from)).subarray(0, to - from);
   }
 
-  /** Returns `least` or more bytes, starting at offset `from`. Returns fewer only if the source ends. */
-  async behind(from: number, least: number): Promise<Buffer> {
-    const end = Math.min(from + least, this.#raw.length ?? Number.POSITIVE_INFINITY);
+  /** Returns `minBytes` or more bytes, starting at offset `from`. Returns fewer only if the source ends. */
+  async readAtLeast(from: number, minBytes: number): Promise<Buffer> {
+    const end = Math.min(from + minBytes, this.#raw.length ?? Number.POSITIVE_INFINITY);
     if (from < this.#from || end > this.#from + this.#bytes.length) {
-      this.#bytes = await readByteRange(this.#raw, from, from + Math.max(least, blockBytes));
+      this.#bytes = await readByteRange(this.#raw, from, from + Math.max(minBytes, blockBytes));
       this.#from = from;
     }
     return this.#bytes.subarray(from - this.#from);
@@ -122,18 +122,18 @@ const maxSuspendedReaders = 8;
  * restarting it for every range is slow. So each read continues where an earlier read stopped, if possible.
  */
 export class RestartableReader {
-  readonly #begin: () => AsyncIterable<Uint8Array>;
+  readonly #startDecompressing: () => AsyncIterable<Uint8Array>;
   /** The open readers from earlier calls of `part`, sorted by their position in the data. */
   #suspended: SequentialReader[] = [];
 
   constructor(raw: ByteSource, unpack: (packed: AsyncIterable<Uint8Array>) => AsyncIterable<Uint8Array>) {
-    this.#begin = () => unpack(readInBlocks(raw));
+    this.#startDecompressing = () => unpack(readInBlocks(raw));
   }
 
   async *part(from: number, to: number): AsyncGenerator<Uint8Array> {
     const nearest = this.#suspended.findLast(({ at }) => at <= from);
     this.#suspended = this.#suspended.filter((bytes) => bytes !== nearest);
-    const bytes = nearest ?? new SequentialReader(this.#begin());
+    const bytes = nearest ?? new SequentialReader(this.#startDecompressing());
     await bytes.skip(from - bytes.at);
     yield* bytes.next(to - bytes.at);
     const stopped = [...this.#suspended, bytes].sort((a, b) => a.at - b.at);

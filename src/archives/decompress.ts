@@ -63,11 +63,11 @@ function wrapZlibStream(gunzip: ReturnType<typeof createGunzip>): Gunzip {
   let broken = false;
   // Ends the wait for the current write to zlib. The error handler must call it, because zlib does not call back after
   // a failed write.
-  let goOn = () => {};
+  let resolveWrite = () => {};
   gunzip.on("data", (bytes: Buffer) => out.push(bytes));
   gunzip.on("error", () => {
     broken = true;
-    goOn();
+    resolveWrite();
   });
   function* take(): Generator<Uint8Array> {
     yield* out;
@@ -78,7 +78,7 @@ function wrapZlibStream(gunzip: ReturnType<typeof createGunzip>): Gunzip {
     async *unpack(chunk) {
       for (let at = 0; at < chunk.length; at += inputChunkBytes) {
         await new Promise<void>((done) => {
-          goOn = done;
+          resolveWrite = done;
           gunzip.write(chunk.subarray(at, at + inputChunkBytes), () => done());
         });
         yield* take();

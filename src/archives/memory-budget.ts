@@ -14,15 +14,15 @@ export class MemoryBudget {
   readonly #limit: number;
   #bytes = 0;
 
-  constructor(most = maxBytes) {
-    this.#limit = most;
+  constructor(limit = maxBytes) {
+    this.#limit = limit;
   }
 
   /**
    * Whether whole files may still be kept in memory. Once 75% of the budget is used, only the first bytes of each file
    * are kept.
    */
-  get isWide(): boolean {
+  get hasRoomForWholeFiles(): boolean {
     return this.#bytes < this.#limit * 0.75;
   }
 

@@ -20,15 +20,15 @@ export async function openArchive(
   file: string,
   source: ByteSource | AsyncIterable<Uint8Array>,
   kind: ArchiveKind,
-  room: MemoryBudget,
+  budget: MemoryBudget,
   outerCommand?: string,
 ): Promise<{ readonly contents: Archive; readonly isBroken: boolean }> {
   const commandWith = (tool: string) => outerCommand ?? formatUnpackCommand(tool, file);
   const command = commandWith(commands[kind]);
   const { files, isBroken } =
     kind === "zip"
-      ? await readZipEntries(file, "part" in source ? source : await bufferInMemory(file, source), commandWith, room)
-      : await readTarEntries(file, source, kind, command, room);
+      ? await readZipEntries(file, "part" in source ? source : await bufferInMemory(file, source), commandWith, budget)
+      : await readTarEntries(file, source, kind, command, budget);
   if (isBroken && files.length === 0) throw new InputError([{ file, fault: ["brokenArchive"] }]);
   return { contents: new Archive(files, command, isBroken), isBroken };
 }

@@ -17,8 +17,8 @@ const blockBytes = 512;
 
 interface Changes {
   /** The length in bytes of the messages ("tar: Removing leading …") that tar printed before the archive's data. */
-  readonly said: number;
-  readonly hasReturns: boolean;
+  readonly messageBytes: number;
+  readonly hasCarriageReturns: boolean;
 }
 
 /**
@@ -29,39 +29,40 @@ interface Changes {
  */
 export function detectTtyChanges(head: Uint8Array, length: number): Changes | undefined {
   const text = Buffer.from(head).toString("latin1");
-  const said = messages.exec(text)?.[0].length ?? 0;
-  const bytes = head.subarray(said);
+  const messageBytes = messages.exec(text)?.[0].length ?? 0;
+  const bytes = head.subarray(messageBytes);
   const isTar = looksLikeTar(bytes);
   if (!isTar && !isCompressed(bytes)) return undefined;
-  const lines = text.slice(said).split("\n");
+  const lines = text.slice(messageBytes).split("\n");
   // CR LF in an uncompressed tar may just come from Windows text files. So also require a wrong length: an intact tar
   // is a multiple of 512 bytes.
-  const isOdd = !isTar || (length - said) % blockBytes !== 0;
-  const hasReturns = isOdd && lines.length > minDamagedLines && lines.slice(0, -1).every((line) => line.endsWith("\r"));
-  return said > 0 || hasReturns ? { said, hasReturns } : undefined;
+  const mayBeDamaged = !isTar || (length - messageBytes) % blockBytes !== 0;
+  const hasCarriageReturns =
+    mayBeDamaged && lines.length > minDamagedLines && lines.slice(0, -1).every((line) => line.endsWith("\r"));
+  return messageBytes > 0 || hasCarriageReturns ? { messageBytes, hasCarriageReturns } : undefined;
 }
 
 /** Restores the original bytes of an archive that a terminal has changed. */
 export async function* undoTtyChanges(
   chunks: AsyncIterable<Uint8Array>,
-  { said, hasReturns }: Changes,
+  { messageBytes, hasCarriageReturns }: Changes,
 ): AsyncGenerator<Uint8Array> {
-  let left = said;
+  let left = messageBytes;
   let isReturn = false;
   for await (const chunk of chunks) {
     const bytes = chunk.subarray(left);
     left = Math.max(0, left - chunk.length);
-    if (!hasReturns) {
+    if (!hasCarriageReturns) {
       yield bytes;
       continue;
     }
-    const before = new Uint8Array(bytes.length + 1);
+    const restored = new Uint8Array(bytes.length + 1);
     let length = 0;
     for (const byte of bytes) {
-      if (isReturn && byte !== lineFeed) before[length++] = carriageReturn;
+      if (isReturn && byte !== lineFeed) restored[length++] = carriageReturn;
       isReturn = byte === carriageReturn;
-      if (!isReturn) before[length++] = byte;
+      if (!isReturn) restored[length++] = byte;
     }
-    yield before.subarray(0, length);
+    yield restored.subarray(0, length);
   }
 }

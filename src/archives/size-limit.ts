@@ -36,10 +36,10 @@ export async function* decompressWithLimit(
   unpack: typeof decompress = decompress,
 ): AsyncGenerator<Uint8Array> {
   const input = new RestartableInput(packed, unpack !== decompress);
-  let made = 0;
+  let unpackedBytes = 0;
   const count = (chunk: Uint8Array) => {
-    made += chunk.length;
-    if (exceedsSizeLimit(made, input.taken)) throw new InputError([{ file, fault }]);
+    unpackedBytes += chunk.length;
+    if (exceedsSizeLimit(unpackedBytes, input.bytesFed)) throw new InputError([{ file, fault }]);
   };
   // Output waits here while the file looks like a decompression bomb. The caller then wastes no time parsing a file
   // that will be rejected.
@@ -48,21 +48,21 @@ export async function* decompressWithLimit(
   let isDiscarding = false;
   try {
     try {
-      for await (const chunk of unpack(input.steps())) {
+      for await (const chunk of unpack(input.blocks())) {
         count(chunk);
         if (isDiscarding) {
-          if (input.taken > decidingBytes) break;
+          if (input.bytesFed > decidingBytes) break;
           continue;
         }
         held.push(chunk);
-        const isDecided = input.isPacked === false || input.taken > decidingBytes;
-        if (isDecided) input.forget();
+        const isDecided = input.isPacked === false || input.bytesFed > decidingBytes;
+        if (isDecided) input.disableRestart();
         // Yield the waiting output unless the file looks like a decompression bomb. The newest `stepBytes` of input are
         // not counted, because they may not be decompressed yet.
-        if (isDecided || made <= unbufferedBytes || made <= (input.taken - stepBytes) * maxRatio) {
-          delivered = made;
+        if (isDecided || unpackedBytes <= unbufferedBytes || unpackedBytes <= (input.bytesFed - stepBytes) * maxRatio) {
+          delivered = unpackedBytes;
           yield* held.splice(0);
-        } else if (made - delivered > maxHeldBytes) {
+        } else if (unpackedBytes - delivered > maxHeldBytes) {
           isDiscarding = true;
           held.length = 0;
         }
@@ -78,11 +78,11 @@ export async function* decompressWithLimit(
     if (!isDiscarding) return;
     // Second pass: output was discarded because the file looked like a decompression bomb. It is harmless so far, so
     // decompress it again.
-    made = 0;
-    for await (const chunk of unpack(input.steps())) {
-      input.forget();
+    unpackedBytes = 0;
+    for await (const chunk of unpack(input.blocks())) {
+      input.disableRestart();
       count(chunk);
-      if (made > delivered) yield chunk.subarray(Math.max(0, chunk.length - (made - delivered)));
+      if (unpackedBytes > delivered) yield chunk.subarray(Math.max(0, chunk.length - (unpackedBytes - delivered)));
     }
   } finally {
     await input.close();
@@ -95,7 +95,7 @@ export async function* decompressWithLimit(
  */
 class RestartableInput {
   /** The number of compressed bytes fed to the decompressor since decompression last started. */
-  taken = 0;
+  bytesFed = 0;
   /** Whether the input is compressed. Undefined until its first bytes have arrived. */
   isPacked: boolean | undefined;
   readonly #chunks: AsyncIterator<Uint8Array>;
@@ -110,11 +110,11 @@ class RestartableInput {
     this.isPacked = isKnownPacked || undefined;
   }
 
-  /** Yields the input in small blocks. Each call starts again at the first byte, until `forget` is called. */
-  async *steps(): AsyncGenerator<Uint8Array> {
-    this.taken = 0;
+  /** Yields the input in small blocks. Each call starts again at the first byte, until `disableRestart` is called. */
+  async *blocks(): AsyncGenerator<Uint8Array> {
+    this.bytesFed = 0;
     for (const step of [...this.#kept]) {
-      this.taken += step.length;
+      this.bytesFed += step.length;
       yield step;
     }
     if (this.#failure) throw this.#failure;
@@ -124,13 +124,13 @@ class RestartableInput {
       const step = this.isPacked ? this.#rest.subarray(0, stepBytes) : this.#rest;
       this.#rest = this.#rest.subarray(step.length);
       if (this.isPacked !== false && this.#isKeeping) this.#kept.push(new Uint8Array(step));
-      this.taken += step.length;
+      this.bytesFed += step.length;
       yield step;
     }
   }
 
   /** Discards the input blocks kept for restarting decompression, and stops keeping new ones. */
-  forget(): void {
+  disableRestart(): void {
     this.#isKeeping = false;
     this.#kept.length = 0;
   }

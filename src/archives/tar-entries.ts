@@ -13,7 +13,7 @@ import { exceedsSizeLimit } from "./unpack-limit.ts";
 /**
  * Lists the files of a tar archive, with functions that read each file's contents.
  *
- * @param room the memory budget for caching files. A compressed or piped archive can be read only in order, but callers
+ * @param budget the memory budget for caching files. A compressed or piped archive can be read only in order, but callers
  * read several logs at once.
  */
 export async function readTarEntries(
@@ -21,14 +21,14 @@ export async function readTarEntries(
   source: ByteSource | AsyncIterable<Uint8Array>,
   kind: "tar" | "tar.gz",
   command: string,
-  room: MemoryBudget,
+  budget: MemoryBudget,
 ): Promise<ArchiveListing> {
   const unpack = (packed: AsyncIterable<Uint8Array>) =>
     kind === "tar" ? packed : decompressWithLimit(packed, file, ["unpacksToMore", command]);
   const isPipe = !("part" in source);
   const parts = isPipe ? undefined : kind === "tar" ? source : new RestartableReader(source, unpack);
   const bytes = new SequentialReader(isPipe ? unpack(source) : parts === source ? source : unpack(source.part(0)));
-  const members = readTarMembers(bytes, (name, length) => bufferFile(name, length, bytes, room, parts !== source));
+  const members = readTarMembers(bytes, (name, length) => bufferFile(name, length, bytes, budget, parts !== source));
   const files: ArchiveEntry[] = [];
   const byName = new Map<string, ArchiveEntry>();
   const add = (stored: ArchiveEntry) => {
@@ -41,7 +41,7 @@ export async function readTarEntries(
     if (next.done) {
       // If the archive is truncated or damaged, mark its last file as possibly incomplete.
       const last = next.value ? undefined : files.pop();
-      return { files: last ? [...files, { ...last, isCut: true }] : files, isBroken: !next.value };
+      return { files: last ? [...files, { ...last, isTruncated: true }] : files, isBroken: !next.value };
     }
     if ("target" in next.value) {
       const target = byName.get(keyOf(next.value.target));
@@ -56,11 +56,11 @@ export async function readTarEntries(
       add({ ...target, name: next.value.name });
       continue;
     }
-    const { name, from, length, isCut, taken } = next.value;
+    const { name, from, length, isCut: isTruncated, taken } = next.value;
     add({
       name,
       length,
-      isCut,
+      isTruncated,
       head: () => inflateRawSync(taken.head),
       async *rest() {
         for (const part of taken.more) yield inflateRawSync(part);
@@ -93,25 +93,25 @@ const partBytes = 1 << 20;
 /**
  * Reads the start of an archived file and keeps it in memory, compressed.
  *
- * @param isAll if true, also keeps the rest of a file that may be a log, as far as the memory budget allows
+ * @param keepsWholeLog if true, also keeps the rest of a file that may be a log, as far as the memory budget allows
  */
 async function bufferFile(
   name: Uint8Array,
-  all: number,
+  fileLength: number,
   bytes: SequentialReader,
-  room: MemoryBudget,
-  isAll: boolean,
+  budget: MemoryBudget,
+  keepsWholeLog: boolean,
 ): Promise<BufferedFile> {
-  const begin = await bytes.take(Math.min(all, headLengthFor(name)));
-  const isGzip = looksLikeGzip(begin);
-  const packed = (part: Uint8Array) => room.keep(deflateRawSync(part, { level: isGzip ? 0 : 1 }));
-  const head = begin.length > 0 ? packed(begin) : emptyDeflated;
+  const firstBytes = await bytes.take(Math.min(fileLength, headLengthFor(name)));
+  const isGzip = looksLikeGzip(firstBytes);
+  const packed = (part: Uint8Array) => budget.keep(deflateRawSync(part, { level: isGzip ? 0 : 1 }));
+  const head = firstBytes.length > 0 ? packed(firstBytes) : emptyDeflated;
   if (head.length === 0) return { head: emptyDeflated, more: [], length: 0 };
   const more: Uint8Array[] = [];
-  let { length } = begin;
-  const isLog = isAll && (isGzip || looksLikeText(begin) || begin.every((byte) => byte === 0));
-  while (isLog && length < all && room.isWide) {
-    const part = await bytes.take(Math.min(all - length, partBytes));
+  let { length } = firstBytes;
+  const isLog = keepsWholeLog && (isGzip || looksLikeText(firstBytes) || firstBytes.every((byte) => byte === 0));
+  while (isLog && length < fileLength && budget.hasRoomForWholeFiles) {
+    const part = await bytes.take(Math.min(fileLength - length, partBytes));
     if (part.length === 0) break;
     more.push(packed(part));
     length += part.length;

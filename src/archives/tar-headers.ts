@@ -43,21 +43,21 @@ export async function* readTarMembers<Taken>(
   take: (name: Uint8Array, length: number) => Promise<Taken>,
 ): AsyncGenerator<TarMember<Taken> | TarLink, boolean> {
   try {
-    let said: ExtendedHeader = {};
+    let extended: ExtendedHeader = {};
     /**
      * The number of data bytes that may follow a link or directory header. Some tar programs write these bytes, and
      * others only declare the size.
      */
-    let unsure = 0;
+    let optionalDataBytes = 0;
     for (;;) {
       const header = await bytes.take(blockBytes);
       if (header.length < blockBytes) return header.length === 0 && bytes.at > 0 && !bytes.isBroken;
       if (header.every((byte) => byte === 0)) return true;
-      const maybe = unsure;
-      unsure = 0;
+      const previousOptionalBytes = optionalDataBytes;
+      optionalDataBytes = 0;
       if (!isHeader(header)) {
-        if (maybe === 0) return false;
-        await bytes.skip(maybe + padding(maybe) - blockBytes);
+        if (previousOptionalBytes === 0) return false;
+        await bytes.skip(previousOptionalBytes + padding(previousOptionalBytes) - blockBytes);
         continue;
       }
       const type = String.fromCharCode(header[156] ?? 0);
@@ -66,8 +66,8 @@ export async function* readTarMembers<Taken>(
         if (stored > maxHeaderBytes) return false;
         const text = await bytes.take(stored);
         await bytes.skip(padding(stored));
-        if (type === "x") said = { ...said, ...parsePaxRecords(text) };
-        else said = { ...said, [type === "L" ? "name" : "target"]: untilZero(text) };
+        if (type === "x") extended = { ...extended, ...parsePaxRecords(text) };
+        else extended = { ...extended, [type === "L" ? "name" : "target"]: untilZero(text) };
         continue;
       }
       if (type === "g") {
@@ -77,17 +77,17 @@ export async function* readTarMembers<Taken>(
       // A GNU sparse file (a file with holes) can have extra header blocks. Skip them.
       let hasMore = type === "S" && header[482] === 1;
       while (hasMore) hasMore = (await bytes.take(blockBytes))[504] === 1;
-      const length = said.length ?? stored;
-      const name = said.name ?? parseName(header);
-      const { isMapped } = said;
-      if (type === "1") yield { name, target: said.target ?? untilZero(header.subarray(157, 257)) };
-      said = {};
+      const length = extended.length ?? stored;
+      const name = extended.name ?? parseName(header);
+      const { hasSparseMap } = extended;
+      if (type === "1") yield { name, target: extended.target ?? untilZero(header.subarray(157, 257)) };
+      extended = {};
       // Links (types 1 and 2), devices, directories and FIFOs should have no data. But some tar programs declare a
       // size, and a few also write the data.
-      unsure = /[1-6]/.test(type) ? length : 0;
-      if (unsure > 0) continue;
+      optionalDataBytes = /[1-6]/.test(type) ? length : 0;
+      if (optionalDataBytes > 0) continue;
       const end = bytes.at + length;
-      if (isMapped) await skipMap(bytes);
+      if (hasSparseMap) await skipMap(bytes);
       const from = bytes.at;
       if (/[0\0S7]/.test(type) && name.at(-1) !== slash) {
         const taken = await take(name, end - from);
@@ -110,7 +110,7 @@ interface ExtendedHeader {
   readonly target?: Uint8Array;
   readonly length?: number;
   /** True for a sparse file (a file with holes) whose data starts with a list of its non-empty regions. */
-  readonly isMapped?: boolean;
+  readonly hasSparseMap?: boolean;
 }
 
 const slash = 0x2f;
@@ -118,21 +118,21 @@ const latin = new TextDecoder("latin1");
 
 /** Parses pax records such as `27 path=zk1/zookeeper.log`, each of which starts with its length. */
 function parsePaxRecords(text: Uint8Array): ExtendedHeader {
-  const said: { -readonly [Key in keyof ExtendedHeader]: ExtendedHeader[Key] } = {};
+  const extended: { -readonly [Key in keyof ExtendedHeader]: ExtendedHeader[Key] } = {};
   for (let at = 0; at < text.length; ) {
     const [all = "", digits, key] = /^(\d{1,7}) ([^=]+)=/.exec(latin.decode(text.subarray(at, at + 200))) ?? [];
     const length = Number(digits);
     if (!(length > all.length)) break;
     const value = text.subarray(at + all.length, at + length - 1);
-    if (key === "path") said.name ??= value;
-    if (key === "GNU.sparse.name") said.name = value;
-    if (key === "linkpath") said.target = value;
-    if (key === "size") said.length = Number(latin.decode(value));
-    if (key === "GNU.sparse.major") said.isMapped = latin.decode(value) === "1";
+    if (key === "path") extended.name ??= value;
+    if (key === "GNU.sparse.name") extended.name = value;
+    if (key === "linkpath") extended.target = value;
+    if (key === "size") extended.length = Number(latin.decode(value));
+    if (key === "GNU.sparse.major") extended.hasSparseMap = latin.decode(value) === "1";
     at += length;
   }
-  if (said.length !== undefined && !Number.isSafeInteger(said.length)) delete said.length;
-  return said;
+  if (extended.length !== undefined && !Number.isSafeInteger(extended.length)) delete extended.length;
+  return extended;
 }
 
 /**
@@ -174,8 +174,8 @@ function isHeader(header: Uint8Array): boolean {
     sum += counted;
     signed += counted > 127 ? counted - 256 : counted;
   }
-  const said = parseNumber(header, 148, 8);
-  return said > 0 && (said === sum || said === signed);
+  const storedChecksum = parseNumber(header, 148, 8);
+  return storedChecksum > 0 && (storedChecksum === sum || storedChecksum === signed);
 }
 
 /** Parses a numeric header field: octal digits, or base 256 for large values. */

@@ -9,9 +9,9 @@ export const alwaysAllowedBytes = 256 << 20;
 export const maxRatio = 250;
 
 /**
- * Returns true if a file looks like a decompression bomb. `made` is its unpacked size and `packed` is its compressed
+ * Returns true if a file looks like a decompression bomb. `unpackedBytes` is its unpacked size and `packedBytes` is its compressed
  * size, in bytes.
  */
-export function exceedsSizeLimit(made: number, packed: number): boolean {
-  return made > alwaysAllowedBytes && made > packed * maxRatio;
+export function exceedsSizeLimit(unpackedBytes: number, packedBytes: number): boolean {
+  return unpackedBytes > alwaysAllowedBytes && unpackedBytes > packedBytes * maxRatio;
 }

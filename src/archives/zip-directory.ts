@@ -33,7 +33,7 @@ const zip64Marker = 0xffffffff;
 /** Returns the regular files in a zip archive, and whether the archive is complete. */
 export async function readZipDirectory(
   raw: ByteSource,
-  near: BufferedReader,
+  reader: BufferedReader,
 ): Promise<{ readonly members: readonly ZipMember[]; readonly isWhole: boolean }> {
   const { length = 0 } = raw;
   const from = Math.max(0, length - longestComment - endBytes - locatorBytes);
@@ -43,7 +43,7 @@ export async function readZipDirectory(
     const list = await readCentralDirectory(raw, tail, from, at);
     if (list) return { members: parseCentralDirectory(list.bytes, list.shift), isWhole: true };
   }
-  return { members: await scanLocalHeaders(near, length), isWhole: false };
+  return { members: await scanLocalHeaders(reader, length), isWhole: false };
 }
 
 /**
@@ -58,10 +58,10 @@ async function readCentralDirectory(raw: ByteSource, tail: Buffer, from: number,
   if (locator >= 0 && tail.readUInt32LE(locator) === signature.locator) {
     // Try two places for the Zip64 end record: the offset stored in the archive, then just before the Zip64 locator.
     // The stored offset is wrong if other data precedes the archive.
-    for (const place of [long(tail, locator + 8), from + locator - end64Bytes]) {
-      const longer = await readByteRange(raw, place, place + end64Bytes);
-      if (longer.length < end64Bytes || longer.readUInt32LE(0) !== signature.end64) continue;
-      [size, start, end] = [long(longer, 40), long(longer, 48), place];
+    for (const place of [readUint64(tail, locator + 8), from + locator - end64Bytes]) {
+      const zip64Record = await readByteRange(raw, place, place + end64Bytes);
+      if (zip64Record.length < end64Bytes || zip64Record.readUInt32LE(0) !== signature.end64) continue;
+      [size, start, end] = [readUint64(zip64Record, 40), readUint64(zip64Record, 48), place];
       break;
     }
   }
@@ -75,21 +75,21 @@ function parseCentralDirectory(list: Buffer, shift: number): ZipMember[] {
   const members: ZipMember[] = [];
   for (let at = 0; at + 46 <= list.length && list.readUInt32LE(at) === signature.listed; ) {
     const nameEnd = at + 46 + list.readUInt16LE(at + 28);
-    const moreEnd = nameEnd + list.readUInt16LE(at + 30);
+    const extraEnd = nameEnd + list.readUInt16LE(at + 30);
     const [madeBy, mode] = [list.readUInt8(at + 5), list.readUInt16LE(at + 40)];
     const isLink = madeBy === 3 && (mode & 0xf000) === 0xa000;
-    const more = list.subarray(nameEnd, moreEnd);
-    const said = {
+    const extraFields = list.subarray(nameEnd, extraEnd);
+    const headerSizes = {
       length: list.readUInt32LE(at + 24),
       packed: list.readUInt32LE(at + 20),
       at: list.readUInt32LE(at + 42),
     };
-    const { name = list.subarray(at + 46, nameEnd), ...long } = parseExtraFields(more, said);
+    const { name = list.subarray(at + 46, nameEnd), ...long } = parseExtraFields(extraFields, headerSizes);
     const flags = list.readUInt16LE(at + 8);
-    const sizes = { ...said, ...long };
+    const sizes = { ...headerSizes, ...long };
     const how = { method: list.readUInt16LE(at + 10), isEncrypted: (flags & 1) === 1, isCut: false };
     if (!isLink && !isFolder(name)) members.push({ ...sizes, ...how, name, at: sizes.at + shift });
-    at = moreEnd + list.readUInt16LE(at + 32);
+    at = extraEnd + list.readUInt16LE(at + 32);
   }
   return members;
 }
@@ -97,39 +97,40 @@ function parseCentralDirectory(list: Buffer, shift: number): ZipMember[] {
 type Sizes = Pick<ZipMember, "length" | "packed" | "at">;
 
 /** Parses the optional fields of a zip header: 64-bit sizes and offsets (Zip64), and the file name in UTF-8. */
-function parseExtraFields(more: Buffer, said: Sizes): Partial<Sizes> & { name?: Buffer } {
+function parseExtraFields(extraFields: Buffer, headerSizes: Sizes): Partial<Sizes> & { name?: Buffer } {
   const found: { -readonly [Key in keyof Sizes]?: number } & { name?: Buffer } = {};
-  for (let at = 0; at + 4 <= more.length; ) {
-    const field = more.subarray(at + 4, at + 4 + more.readUInt16LE(at + 2));
-    const kind = more.readUInt16LE(at);
+  for (let at = 0; at + 4 <= extraFields.length; ) {
+    const field = extraFields.subarray(at + 4, at + 4 + extraFields.readUInt16LE(at + 2));
+    const kind = extraFields.readUInt16LE(at);
     if (kind === 0x7075 && field.length > 5) found.name = field.subarray(5);
-    const wide = (["length", "packed", "at"] as const).filter((key) => said[key] === zip64Marker);
+    const wide = (["length", "packed", "at"] as const).filter((key) => headerSizes[key] === zip64Marker);
     if (kind === 1)
-      for (const [place, key] of wide.entries()) if (place * 8 + 8 <= field.length) found[key] = long(field, place * 8);
+      for (const [place, key] of wide.entries())
+        if (place * 8 + 8 <= field.length) found[key] = readUint64(field, place * 8);
     at += 4 + field.length;
   }
   return found;
 }
 
 /** Lists the files of a zip archive whose index is missing, by reading the header before each file. */
-async function scanLocalHeaders(near: BufferedReader, end: number): Promise<ZipMember[]> {
+async function scanLocalHeaders(reader: BufferedReader, end: number): Promise<ZipMember[]> {
   const members: ZipMember[] = [];
   // `zip -s` writes a 4-byte marker before the first file.
-  const first = (await signatureAt(near, 0)) === signature.member ? 0 : 4;
-  for (let at = first; (await signatureAt(near, at)) === signature.member && at + 30 <= end; ) {
-    const header = await near.part(at, at + 30);
+  const first = (await signatureAt(reader, 0)) === signature.member ? 0 : 4;
+  for (let at = first; (await signatureAt(reader, at)) === signature.member && at + 30 <= end; ) {
+    const header = await reader.part(at, at + 30);
     const [flags, method] = [header.readUInt16LE(6), header.readUInt16LE(8)];
     const nameEnd = at + 30 + header.readUInt16LE(26);
     const start = nameEnd + header.readUInt16LE(28);
-    const name = new Uint8Array(await near.part(at + 30, nameEnd));
-    const said = { length: header.readUInt32LE(22), packed: header.readUInt32LE(18), at: 0 };
-    const sizes = { ...said, ...parseExtraFields(await near.part(nameEnd, start), said) };
+    const name = new Uint8Array(await reader.part(at + 30, nameEnd));
+    const headerSizes = { length: header.readUInt32LE(22), packed: header.readUInt32LE(18), at: 0 };
+    const sizes = { ...headerSizes, ...parseExtraFields(await reader.part(nameEnd, start), headerSizes) };
     // If the archive was written to a pipe, a file's sizes come after its data instead of in its header.
-    const isLater = (flags & 8) !== 0 && sizes.packed === 0;
-    const { length, packed } = isLater ? await findDataDescriptor(near, start, end) : sizes;
+    const hasDataDescriptor = (flags & 8) !== 0 && sizes.packed === 0;
+    const { length, packed } = hasDataDescriptor ? await findDataDescriptor(reader, start, end) : sizes;
     const place = { at, length, packed: Math.min(packed, Math.max(0, end - start)), isCut: start + packed > end };
     if (!isFolder(name) && name.length > 0) members.push({ name, ...place, method, isEncrypted: (flags & 1) === 1 });
-    at = await nextHeaderOffset(near, start + packed);
+    at = await nextHeaderOffset(reader, start + packed);
   }
   return members;
 }
@@ -144,8 +145,8 @@ const descriptorLengths = [16, 24, 12, 20];
  * Returns the offset of the next zip header. `end` is where a file's data ends; a record with the file's sizes may
  * follow there.
  */
-async function nextHeaderOffset(near: BufferedReader, end: number): Promise<number> {
-  for (const gap of descriptorLengths) if (isHeader(await signatureAt(near, end + gap))) return end + gap;
+async function nextHeaderOffset(reader: BufferedReader, end: number): Promise<number> {
+  for (const gap of descriptorLengths) if (isHeader(await signatureAt(reader, end + gap))) return end + gap;
   return end;
 }
 
@@ -154,33 +155,35 @@ async function nextHeaderOffset(near: BufferedReader, end: number): Promise<numb
  * function searches for that header.
  */
 async function findDataDescriptor(
-  near: BufferedReader,
+  reader: BufferedReader,
   start: number,
   end: number,
 ): Promise<Pick<Sizes, "length" | "packed">> {
   for (let from = start; from + 4 <= end; ) {
-    const bytes = await near.behind(from, 4);
+    const bytes = await reader.readAtLeast(from, 4);
     for (let at = bytes.indexOf("PK"); at >= 0 && at + 4 <= bytes.length; at = bytes.indexOf("PK", at + 1)) {
-      const sizes = isHeader(bytes.readUInt32LE(at)) ? await sizesBefore(near, start, from + at) : undefined;
+      const sizes = isHeader(bytes.readUInt32LE(at)) ? await sizesBefore(reader, start, from + at) : undefined;
       if (sizes) return sizes;
     }
     from += bytes.length - 3;
   }
-  return (await sizesBefore(near, start, end)) ?? { packed: Number.POSITIVE_INFINITY, length: end - start };
+  return (await sizesBefore(reader, start, end)) ?? { packed: Number.POSITIVE_INFINITY, length: end - start };
 }
 
-async function sizesBefore(near: BufferedReader, start: number, next: number) {
+async function sizesBefore(reader: BufferedReader, start: number, next: number) {
   for (const gap of descriptorLengths) {
     const isLong = gap >= 20;
-    const sizes = await near.part(next - (isLong ? 16 : 8), next);
-    const [packed, length] = isLong ? [long(sizes, 0), long(sizes, 8)] : [sizes.readUInt32LE(0), sizes.readUInt32LE(4)];
+    const sizes = await reader.part(next - (isLong ? 16 : 8), next);
+    const [packed, length] = isLong
+      ? [readUint64(sizes, 0), readUint64(sizes, 8)]
+      : [sizes.readUInt32LE(0), sizes.readUInt32LE(4)];
     if (start + packed + gap === next) return { packed, length };
   }
   return undefined;
 }
 
-async function signatureAt(near: BufferedReader, at: number): Promise<number> {
-  const bytes = await near.part(at, at + 4);
+async function signatureAt(reader: BufferedReader, at: number): Promise<number> {
+  const bytes = await reader.part(at, at + 4);
   return bytes.length === 4 ? bytes.readUInt32LE(0) : 0;
 }
 
@@ -192,8 +195,8 @@ function isHeader(found: number): boolean {
  * Returns the offset of a zipped file's data, which follows the file's header. Returns undefined if that header is
  * missing.
  */
-export async function findDataOffset(near: BufferedReader, { at }: ZipMember): Promise<number | undefined> {
-  const header = await near.part(at, at + 30);
+export async function findDataOffset(reader: BufferedReader, { at }: ZipMember): Promise<number | undefined> {
+  const header = await reader.part(at, at + 30);
   if (header.length < 30 || header.readUInt32LE(0) !== signature.member) return undefined;
   return at + 30 + header.readUInt16LE(26) + header.readUInt16LE(28);
 }
@@ -202,6 +205,6 @@ function isFolder(name: Uint8Array): boolean {
   return name.at(-1) === 0x2f || name.at(-1) === 0x5c;
 }
 
-function long(bytes: Buffer, at: number): number {
+function readUint64(bytes: Buffer, at: number): number {
   return bytes.readUInt32LE(at) + bytes.readUInt32LE(at + 4) * 2 ** 32;
 }

@@ -29,29 +29,31 @@ export async function readZipEntries(
   file: string,
   raw: ByteSource,
   commandWith: (tool: string) => string,
-  room: MemoryBudget,
+  budget: MemoryBudget,
 ): Promise<ArchiveListing> {
-  const near = new BufferedReader(raw);
-  const { members, isWhole } = await readZipDirectory(raw, near);
+  const reader = new BufferedReader(raw);
+  const { members, isWhole } = await readZipDirectory(raw, reader);
   const command = commandWith(members.every(({ method }) => unzipMethods.includes(method)) ? "unzip" : "7z x");
-  const tooMuch: ErrorCode = ["unpacksToMore", command];
-  const all = members.reduce((sum, { length }) => sum + length, 0);
+  const tooLargeError: ErrorCode = ["unpacksToMore", command];
+  const totalBytes = members.reduce((sum, { length }) => sum + length, 0);
   // Check the total size of all files, because in a zip bomb many files can share the same compressed data.
-  if (exceedsSizeLimit(all, raw.length ?? 0)) throw new InputError([{ file, fault: tooMuch }]);
+  if (exceedsSizeLimit(totalBytes, raw.length ?? 0)) throw new InputError([{ file, fault: tooLargeError }]);
   if (members.length > 0 && members.every(({ isEncrypted }) => isEncrypted))
     throw new InputError([{ file, fault: ["encrypted", command] }]);
   const files: ArchiveEntry[] = [];
   for (const member of members) {
-    const { name, length, packed, method, isCut } = member;
-    const from = await findDataOffset(near, member);
+    const { name, length, packed, method, isCut: isTruncated } = member;
+    const from = await findDataOffset(reader, member);
     const fault = faultOf(member, command);
     const isWanted = !fault && from !== undefined && headLengthFor(name) > 0;
-    const begin = room.keep(isWanted ? await near.part(from, from + Math.min(packed, headBytes)) : new Uint8Array(0));
+    const begin = budget.keep(
+      isWanted ? await reader.part(from, from + Math.min(packed, headBytes)) : new Uint8Array(0),
+    );
     let packedInHead = begin.length;
     files.push({
       name,
       length,
-      isCut,
+      isTruncated,
       ...(fault && { fault }),
       head() {
         if (method !== 8) return begin;
@@ -63,7 +65,10 @@ export async function readZipEntries(
         if (skipped > 0 && packedInHead === packed) return;
         if (from === undefined) throw new BrokenArchiveError();
         const bytes = raw.part(from, from + packed);
-        yield* skipBytes(skipped, method === 8 ? decompressWithLimit(bytes, file, tooMuch, inflateRawStream) : bytes);
+        yield* skipBytes(
+          skipped,
+          method === 8 ? decompressWithLimit(bytes, file, tooLargeError, inflateRawStream) : bytes,
+        );
       },
     });
   }

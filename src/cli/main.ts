@@ -48,11 +48,15 @@ const nullSink: Sink = { write: () => {}, isTTY: false, columns: undefined };
 /**
  * Runs the program and returns its exit code (see `exitCode`). All input and output goes through the given platform.
  *
- * @param words the arguments, without the interpreter and the script
+ * @param args the arguments, without the interpreter and the script
  */
-export async function main(words: readonly string[], world: Platform): Promise<number> {
-  const { argv, isQuiet, env } = moveCommandFirst(words);
-  const io = protectInputs({ ...world, env: { ...world.env, ...env }, notes: isQuiet ? nullSink : world.stderr });
+export async function main(args: readonly string[], platform: Platform): Promise<number> {
+  const { argv, isQuiet, env } = moveCommandFirst(args);
+  const io = protectInputs({
+    ...platform,
+    env: { ...platform.env, ...env },
+    notes: isQuiet ? nullSink : platform.stderr,
+  });
   let code = 0;
   const program = new Command("zk-elect")
     .version(manifest.version, "-V, --version")

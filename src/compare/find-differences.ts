@@ -166,10 +166,12 @@ function compareWrites(rows: readonly Row[]): Difference[] {
 }
 
 function findRandomOutcomes(rows: readonly Row[]): Difference[] {
-  const divided = rows.flatMap(({ protocol, runs }) => (runs && runs.leaders.length > 1 ? [{ protocol, runs }] : []));
-  const [first] = divided;
+  const withSeveralWinners = rows.flatMap(({ protocol, runs }) =>
+    runs && runs.leaders.length > 1 ? [{ protocol, runs }] : [],
+  );
+  const [first] = withSeveralWinners;
   if (!first) return [];
-  const protocols = divided.map(({ protocol, runs: { leaders } }) => ({ protocol, leaders }));
+  const protocols = withSeveralWinners.map(({ protocol, runs: { leaders } }) => ({ protocol, leaders }));
   return [{ kind: "chance", count: first.runs.count, protocols }];
 }
 
@@ -197,11 +199,13 @@ function isEligibleListComplete({ leader, eligible, runs }: Row): boolean {
 const singleZnodeProtocols = ["znode-race", "kafka-controller"];
 
 function compareWatches(rows: readonly Row[]): Difference[] {
-  const inLine = rows.find(({ protocol }) => protocol === "curator");
-  const few = inLine?.watches ?? 0;
-  const herds = rows.filter(({ protocol, watches }) => singleZnodeProtocols.includes(protocol) && (watches ?? 0) > few);
-  if (!inLine || few === 0 || herds.length === 0) return [];
-  const groups = groupRows([inLine, ...herds], (row) => row.watches ?? 0).sort((a, b) => b.is - a.is);
+  const curator = rows.find(({ protocol }) => protocol === "curator");
+  const curatorWatches = curator?.watches ?? 0;
+  const herds = rows.filter(
+    ({ protocol, watches }) => singleZnodeProtocols.includes(protocol) && (watches ?? 0) > curatorWatches,
+  );
+  if (!curator || curatorWatches === 0 || herds.length === 0) return [];
+  const groups = groupRows([curator, ...herds], (row) => row.watches ?? 0).sort((a, b) => b.is - a.is);
   return [{ kind: "watches", groups }];
 }
 

@@ -41,11 +41,11 @@ export class LeadershipTimes {
   readonly #clock = new ActiveTimeClock();
   #withoutMs = 0;
   #lostMs = 0;
-  #led: boolean;
+  #hasHadLeader: boolean;
   #twoMs = 0;
   #twoUntil: TwoLeadersUntil = null;
   /** Whether there have been several leaders ever since the current scenario step began. */
-  #twoBefore = false;
+  #hasTwoSinceStepStart = false;
   /** Number of the current scenario step, starting at 1. */
   #step = 0;
   #vacant = false;
@@ -53,7 +53,7 @@ export class LeadershipTimes {
   /** @param leader the initial leader, or null if there is none */
   constructor(leader: number | null) {
     this.#tracker = new LeadershipTracker(leader === null ? [] : [leader]);
-    this.#led = leader !== null;
+    this.#hasHadLeader = leader !== null;
   }
 
   /** Whether there has been any moment without a leader since measuring started. */
@@ -67,16 +67,16 @@ export class LeadershipTimes {
   }
 
   add(event: AnyEvent): void {
-    this.#pass(this.#clock.add(event));
-    if (event.type === "step") this.#stepped(event as StepEvent);
+    this.#addElapsed(this.#clock.add(event));
+    if (event.type === "step") this.#onStep(event as StepEvent);
     else if (event.type !== "state") return;
     this.#tracker.add(event);
-    this.#look();
+    this.#updateFlags();
   }
 
   /** Returns the measured times. `t` is the time at which the trace ends. */
   finish(t: number): MeasuredTimes {
-    this.#pass(this.#clock.to(t));
+    this.#addElapsed(this.#clock.advanceTo(t));
     return {
       withoutMs: this.#withoutMs,
       lostMs: this.#lostMs,
@@ -89,25 +89,25 @@ export class LeadershipTimes {
    * Updates the flags after the set of leaders may have changed. If a period with two leaders has just ended, records
    * the scenario step.
    */
-  #look(): void {
+  #updateFlags(): void {
     if (this.#tracker.isVacant) this.#vacant = true;
-    if (this.#tracker.count > 0) this.#led = true;
-    if (this.#tracker.count > 1 || !this.#twoBefore) return;
-    this.#twoBefore = false;
+    if (this.#tracker.count > 0) this.#hasHadLeader = true;
+    if (this.#tracker.count > 1 || !this.#hasTwoSinceStepStart) return;
+    this.#hasTwoSinceStepStart = false;
     this.#twoUntil = this.#step;
   }
 
-  #stepped({ index }: StepEvent): void {
+  #onStep({ index }: StepEvent): void {
     this.#step = index + 1;
-    this.#twoBefore = this.#tracker.count > 1;
+    this.#hasTwoSinceStepStart = this.#tracker.count > 1;
   }
 
   /** Counts `ms` of elapsed time, if there is currently no leader or more than one. */
-  #pass(ms: number): void {
+  #addElapsed(ms: number): void {
     if (ms === 0) return;
     if (this.#tracker.isVacant) {
       this.#withoutMs += ms;
-      if (this.#led) this.#lostMs += ms;
+      if (this.#hasHadLeader) this.#lostMs += ms;
     }
     if (this.#tracker.count > 1) this.#twoMs += ms;
   }

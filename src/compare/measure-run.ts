@@ -30,24 +30,24 @@ export class RunMeter {
   /** Whether a crashed or paused server's session expired during the current period without a leader. */
   #expired = false;
   /** The servers that are currently down or paused. */
-  readonly #gone = new Set<number>();
+  readonly #downOrPaused = new Set<number>();
   /** Whether there has been a leader at any time. */
-  #led: boolean;
+  #hasHadLeader: boolean;
   #lostLeader = false;
   /** The servers that could be elected when the current scenario step began. Undefined if there was a leader then. */
-  #ready: readonly number[] | undefined;
+  #eligibleAtStepStart: readonly number[] | undefined;
   /** The servers that could be elected the last time there was no leader. */
   #eligible: readonly number[] | undefined;
   /** Whether there is currently no leader. */
   #isVacant: boolean;
   /** The most recent leader, unless it has stepped down. Crashing or being paused does not count as stepping down. */
-  #holding: number | null;
+  #lastLeader: number | null;
 
   /** @param leader the initial leader, or null if there is none */
   constructor(leader: number | null) {
     this.#times = new LeadershipTimes(leader);
-    this.#holding = leader;
-    this.#led = leader !== null;
+    this.#lastLeader = leader;
+    this.#hasHadLeader = leader !== null;
     this.#beganVacant = leader === null;
     this.#isVacant = leader === null;
   }
@@ -56,7 +56,7 @@ export class RunMeter {
    * Records which servers could be elected. Called at the start of a scenario step if the protocol reports no leader.
    */
   vacant(eligible: readonly number[]): void {
-    this.#ready = eligible;
+    this.#eligibleAtStepStart = eligible;
     // A paused or unreachable leader still counts as leader until it steps down or another is elected.
     if (this.#isVacant) this.#eligible = eligible;
   }
@@ -70,60 +70,61 @@ export class RunMeter {
       const { from, to } = event as MessageEvent;
       this.#messages++;
       if (from === "zookeeper" || to === "zookeeper") this.#service = true;
-    } else if (event.type === "state") this.#became(event as RoleEvent);
-    else if (event.type === "step") this.#stepped(event as StepEvent);
+    } else if (event.type === "state") this.#onStateChange(event as RoleEvent);
+    else if (event.type === "step") this.#onStep(event as StepEvent);
     else if (event.type === "session" && "change" in event && event.change === "expired" && "sid" in event) {
-      this.#expires(event.sid as number);
+      this.#onSessionExpired(event.sid as number);
     }
   }
 
-  #became({ sid, from, to }: RoleEvent): void {
-    if (to === "DOWN") this.#gone.add(sid);
-    else this.#gone.delete(sid);
-    if (from === "LEADING" && to !== "LEADING") this.#lost(sid);
-    if (to === "LEADING") this.#elected(sid);
-    else if (from === "LEADING" && to !== "DOWN" && sid === this.#holding) this.#holding = null;
+  #onStateChange({ sid, from, to }: RoleEvent): void {
+    if (to === "DOWN") this.#downOrPaused.add(sid);
+    else this.#downOrPaused.delete(sid);
+    if (from === "LEADING" && to !== "LEADING") this.#onLeaderLost(sid);
+    if (to === "LEADING") this.#onElected(sid);
+    else if (from === "LEADING" && to !== "DOWN" && sid === this.#lastLeader) this.#lastLeader = null;
   }
 
-  #lost(sid: number): void {
+  #onLeaderLost(sid: number): void {
     this.#lostLeader = true;
-    if (sid !== this.#holding) return;
+    if (sid !== this.#lastLeader) return;
     this.#isVacant = true;
-    this.#eligible = this.#ready;
+    this.#eligible = this.#eligibleAtStepStart;
   }
 
-  #elected(sid: number): void {
-    if (this.#led && sid !== this.#holding) this.#lostLeader = true;
-    if (this.#isVacant || sid !== this.#holding) this.#eligible = this.#ready;
+  #onElected(sid: number): void {
+    if (this.#hasHadLeader && sid !== this.#lastLeader) this.#lostLeader = true;
+    if (this.#isVacant || sid !== this.#lastLeader) this.#eligible = this.#eligibleAtStepStart;
     this.#isVacant = false;
     if (this.#expired) this.#waitedForSession = true;
     this.#expired = false;
-    this.#led = true;
-    this.#holding = sid;
+    this.#hasHadLeader = true;
+    this.#lastLeader = sid;
   }
 
-  #stepped({ action: { pause, resume } }: StepEvent): void {
-    this.#ready = undefined;
-    if (Array.isArray(pause)) for (const sid of pause) this.#gone.add(sid);
-    if (Array.isArray(resume)) for (const sid of resume) this.#gone.delete(sid);
+  #onStep({ action: { pause, resume } }: StepEvent): void {
+    this.#eligibleAtStepStart = undefined;
+    if (Array.isArray(pause)) for (const sid of pause) this.#downOrPaused.add(sid);
+    if (Array.isArray(resume)) for (const sid of resume) this.#downOrPaused.delete(sid);
   }
 
   /** Called when the session of server `sid` expires. Records whether the election had to wait for that. */
-  #expires(sid: number): void {
+  #onSessionExpired(sid: number): void {
     if (this.#times.leaders.length > 0) return;
-    if (sid === this.#holding) this.#waitedForSession = true;
-    else this.#expired = this.#gone.has(sid);
+    if (sid === this.#lastLeader) this.#waitedForSession = true;
+    else this.#expired = this.#downOrPaused.has(sid);
   }
 
-  finish({ leader, t, servers, messages = this.#messages }: RunResult, account: ProtocolMeasurements): Run {
+  finish({ leader, t, servers, messages = this.#messages }: RunResult, measurements: ProtocolMeasurements): Run {
     const { withoutMs, lostMs, twoMs, twoUntil } = this.#times.finish(t);
     const { leaders: leading, vacant } = this.#times;
-    const { watches, attempts, write } = account;
-    const { withoutServiceMs = leading.length === 0 ? null : lostMs, withoutServiceUntil = null } = account;
+    const { watches, attempts, write } = measurements;
+    const { withoutServiceMs = leading.length === 0 ? null : lostMs, withoutServiceUntil = null } = measurements;
     return {
       leader,
       leading,
-      eligible: this.#lostLeader || (this.#beganVacant && vacant) ? this.#eligibleOf(leader, account.eligible) : null,
+      eligible:
+        this.#lostLeader || (this.#beganVacant && vacant) ? this.#eligibleOf(leader, measurements.eligible) : null,
       messages,
       watches,
       attempts,

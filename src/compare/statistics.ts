@@ -20,11 +20,11 @@ const maxBuckets = 10;
  */
 export function buildHistogram(values: readonly number[]): Bucket[] {
   if (values.length === 0) return [];
-  const least = values.reduce((a, b) => Math.min(a, b));
-  const most = values.reduce((a, b) => Math.max(a, b));
-  const width = widthFor(least, most);
-  const first = Math.floor(least / width);
-  const counts = new Array<number>(Math.floor(most / width) - first + 1).fill(0);
+  const min = values.reduce((a, b) => Math.min(a, b));
+  const max = values.reduce((a, b) => Math.max(a, b));
+  const width = widthFor(min, max);
+  const first = Math.floor(min / width);
+  const counts = new Array<number>(Math.floor(max / width) - first + 1).fill(0);
   for (const value of values) {
     const at = Math.floor(value / width) - first;
     counts[at] = (counts[at] ?? 0) + 1;
@@ -32,11 +32,11 @@ export function buildHistogram(values: readonly number[]): Bucket[] {
   return counts.map((runs, at) => ({ fromMs: (first + at) * width, toMs: (first + at + 1) * width, runs }));
 }
 
-function widthFor(least: number, most: number): number {
+function widthFor(min: number, max: number): number {
   for (let power = 1; ; power *= 10) {
     for (const factor of [1, 2, 5]) {
       const width = factor * power;
-      if (Math.floor(most / width) - Math.floor(least / width) < maxBuckets) return width;
+      if (Math.floor(max / width) - Math.floor(min / width) < maxBuckets) return width;
     }
   }
 }

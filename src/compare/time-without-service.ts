@@ -42,11 +42,11 @@ export function measureTimeWithoutService(
     if (wasServed && !served) total += passed;
     if (event.type === "step") step++;
     if (event.type === "settled") isStuck = wasServed && !served;
-    const isNews = reachability.add(event);
-    if (event.type === "state") became(event as RoleEvent);
+    const hasChanged = reachability.add(event);
+    if (event.type === "state") onStateChange(event as RoleEvent);
     else if (needs.begins?.(event) && "sid" in event && leading.has(event.sid as number)) {
       serving.add(event.sid as number);
-    } else if (!isNews) continue;
+    } else if (!hasChanged) continue;
     served = isServed();
     wasServed ||= served;
     if (served && isStuck) until = step;
@@ -54,7 +54,7 @@ export function measureTimeWithoutService(
   }
   return { withoutServiceMs: served ? total : null, withoutServiceUntil: served ? until : null };
 
-  function became({ sid, to }: RoleEvent): void {
+  function onStateChange({ sid, to }: RoleEvent): void {
     if (to !== "LEADING") {
       leading.delete(sid);
       serving.delete(sid);

@@ -45,10 +45,10 @@ export function findHostPortConnections(
     return outer === undefined ? [] : [[Number(outer), Number(inner)] as const];
   });
   return settings.flatMap(({ value, line }) =>
-    findPortsOfHost(value, name).flatMap((called): HostPortConnection[] => {
-      const port = pairs.find(([outer]) => outer === called)?.[1];
-      const isInner = pairs.some(([, inner]) => inner === called);
-      return port === undefined || isInner ? [] : [{ address: `${name}:${called}`, port, line }];
+    findPortsOfHost(value, name).flatMap((usedPort): HostPortConnection[] => {
+      const port = pairs.find(([outer]) => outer === usedPort)?.[1];
+      const isInner = pairs.some(([, inner]) => inner === usedPort);
+      return port === undefined || isInner ? [] : [{ address: `${name}:${usedPort}`, port, line }];
     }),
   );
 }

@@ -140,8 +140,9 @@ function buildServer(service: ComposeService): ContainerServer {
   const server = buildContainerServer(label, imageOf(service), variables, findOutsideSources(service));
   const hasList = server.settings.some(({ key }) => key.startsWith("server."));
   // An unknown shell variable supplies the server id or server list, so the settings cannot be checked.
-  const isHidden = !hasList && hasPlaceholder(variables.get(...serverListVariables, ...serverIdVariables)?.value ?? "");
-  if (isHidden) return { ...server, settings: [], myid: undefined, ignored: [] };
+  const hasUnknownValue =
+    !hasList && hasPlaceholder(variables.get(...serverListVariables, ...serverIdVariables)?.value ?? "");
+  if (hasUnknownValue) return { ...server, settings: [], myid: undefined, ignored: [] };
   return mountsMyid(service) ? { ...server, myid: undefined } : server;
 }
 

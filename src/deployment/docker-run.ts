@@ -22,13 +22,13 @@ const inspectionCommand = /^(?:.*\/)?(?:(?:ba|a|da|z)?sh|cat|ls|env|id|echo|prin
  */
 export function parseDockerRunCommands(text: string): ComposeServer[] {
   const lines = splitLines(text);
-  const isJoined = /\b(?:docker|podman) network connect\b/.test(text);
+  const hasNetworkConnect = /\b(?:docker|podman) network connect\b/.test(text);
   const isEnsemble = /^[^\S\n]*server\.\d+ *=/m.test(text);
   const servers = lines.flatMap((line, at) => {
     if (!/\b(?:docker|podman) (?:container )?run\b/.test(line)) return [];
     let to = at;
     while (/\\\s*$/.test(lines[to] ?? "") && to + 1 < lines.length) to++;
-    return unrollLoop(lines, at, to).flatMap((own) => parseCommand(own, at + 1, isJoined) ?? []);
+    return unrollLoop(lines, at, to).flatMap((own) => parseCommand(own, at + 1, hasNetworkConnect) ?? []);
   });
   const found = isEnsemble ? servers : markUnlisted(servers);
   return found.flatMap(({ isMounted, isSet, top, ...server }) =>
@@ -41,11 +41,11 @@ export function parseDockerRunCommands(text: string): ComposeServer[] {
  * numbered names.
  */
 function markUnlisted(servers: readonly StartedContainer[]): StartedContainer[] {
-  const bare = servers.filter(
+  const withoutList = servers.filter(
     ({ setup, ignored, isMounted }) => setup && !setup.isListSet && !isMounted && !ignored[0],
   );
-  const numbers = new Set(bare.flatMap(({ setup, myid }) => (setup?.isIdSet && myid ? [myid.text] : [])));
-  const names = bare.map(({ name }) => name);
+  const numbers = new Set(withoutList.flatMap(({ setup, myid }) => (setup?.isIdSet && myid ? [myid.text] : [])));
+  const names = withoutList.map(({ name }) => name);
   const isEnsemble = numbers.size > 1 || looksLikeEnsemble(names, []);
   return servers.map((server) =>
     isEnsemble && names.includes(server.name) ? { ...server, unlisted: server.top } : server,
@@ -70,9 +70,13 @@ interface Word {
  * ZooKeeper's settings.
  *
  * @param first the number of the first line
- * @param isJoined whether `docker network connect` adds containers to a network later
+ * @param hasNetworkConnect whether `docker network connect` adds containers to a network later
  */
-function parseCommand(lines: readonly string[], first: number, isJoined: boolean): StartedContainer | undefined {
+function parseCommand(
+  lines: readonly string[],
+  first: number,
+  hasNetworkConnect: boolean,
+): StartedContainer | undefined {
   const words = lines.flatMap((line, at) => splitShellWords(line).map((text): Word => ({ text, line: first + at })));
   const begin = words.findIndex(({ text }) => text === "run") + 1;
   const variables = new Map<string, Variable>();
@@ -82,10 +86,10 @@ function parseCommand(lines: readonly string[], first: number, isJoined: boolean
   const volumes: string[] = [];
   const outside: Unevaluated[] = [];
   // Whether all of the container's ports are reachable: all are published, or the container has its own IP address.
-  let isOpen = false;
+  let areAllPortsOpen = false;
   let isMounted = false;
   let isScripted = false;
-  let isLinked = isJoined;
+  let isLinked = hasNetworkConnect;
   let at = begin;
   for (; at < words.length && words[at]?.text.startsWith("-"); at++) {
     const { text, line } = words[at] as Word;
@@ -99,7 +103,7 @@ function parseCommand(lines: readonly string[], first: number, isJoined: boolean
     if (option === "--env-file") outside.push({ kind: "file", name: value });
     isScripted ||= option === "--entrypoint";
     if (option === "-p" || option === "--publish") ports.push(value);
-    isOpen ||= /^(?:-[dhitP]*P[dhitP]*|--publish-all|--ip)$/.test(option);
+    areAllPortsOpen ||= /^(?:-[dhitP]*P[dhitP]*|--publish-all|--ip)$/.test(option);
     const [, key, content] = /^(\w+)(?:=(.*))?$/s.exec(value) ?? [];
     // With `-e NAME` and no value, the value comes from the shell, so store a placeholder.
     if ((option === "-e" || option === "--env") && key !== undefined)
@@ -108,14 +112,18 @@ function parseCommand(lines: readonly string[], first: number, isJoined: boolean
   const image = words[at];
   if (inspectionCommand.test(words[at + 1]?.text ?? "")) return undefined;
   const isSet = [...serverIdVariables, ...serverListVariables].some((one) => variables.has(one));
-  const isOurs = isSet || variablesOfImage(image?.text ?? "") !== undefined;
-  if (!image || !isOurs || [...variables].some(([key, { value }]) => key.startsWith("ZOO") && value.startsWith("$")))
+  const isZooKeeper = isSet || variablesOfImage(image?.text ?? "") !== undefined;
+  if (
+    !image ||
+    !isZooKeeper ||
+    [...variables].some(([key, { value }]) => key.startsWith("ZOO") && value.startsWith("$"))
+  )
     return undefined;
   const version = parseImageVersion(image.text, () => image.line);
   // Docker's default network does not resolve container names.
-  const isNameless = (network === "" || network === "bridge") && !isLinked;
-  const neighbours = network === "host" ? undefined : isNameless ? [] : "untold";
-  const published = neighbours && !isOpen ? parsePublishedPorts(ports) : undefined;
+  const hasNoDns = (network === "" || network === "bridge") && !isLinked;
+  const neighbours = network === "host" ? undefined : hasNoDns ? [] : "untold";
+  const published = neighbours && !areAllPortsOpen ? parsePublishedPorts(ports) : undefined;
   if (isScripted) outside.push({ kind: "script", name: name || image.text });
   if (suppliesConfig(volumes)) outside.push({ kind: "config", name: name || image.text });
   const server = buildContainerServer(name, image.text, new Variables(variables, first), outside);

@@ -88,29 +88,29 @@ export function buildContainerServer(
 ): ContainerServer {
   const known = findImageProfile(image ?? "");
   const profile = known ?? guessProfile(given);
-  const isForeign = image !== undefined && !known;
+  const isUnknownImage = image !== undefined && !known;
   const { variables, files } = resolveValueFiles(given, profile);
   const { id: idVariable, list: listVariable } = profile.variables;
   const list = variables.get(...(known ? [listVariable] : serverListVariables));
-  const format = isForeign && profile !== confluentImage ? undefined : profile.listFormat;
+  const format = isUnknownImage && profile !== confluentImage ? undefined : profile.listFormat;
   const { entries, problem } = parseServerList(list?.value ?? "", format);
   // Ignore a server list that looks malformed if the image is unknown, because that image may have its own format.
-  const isReadable = !isForeign || !entries.some(isMalformed);
+  const isReadable = !isUnknownImage || !entries.some(isMalformed);
   const lines = list && isReadable ? entries.map((entry) => ({ ...entry, line: list.line, column: 1 })) : [];
 
   // Report missing or ignored variables only for a known image without mounted files or start commands.
-  const isClosed = known !== undefined && outside.length === 0;
+  const isFullyKnown = known !== undefined && outside.length === 0;
   const isAsWritten = known !== undefined && outside.every(({ kind }) => kind === "file");
-  const ignored = isClosed && idVariable ? findIgnoredVariables(profile, variables) : [];
+  const ignored = isFullyKnown && idVariable ? findIgnoredVariables(profile, variables) : [];
   const id = variables.get(...(known ? [idVariable] : serverIdVariables));
-  const hasDefaultId = isClosed && lines.length > 0 && !profile.requiresIdAndPort;
+  const hasDefaultId = isFullyKnown && lines.length > 0 && !profile.requiresIdAndPort;
   const myid = id?.value ? id : hasDefaultId ? { value: "1", line: ignored[0]?.line ?? variables.top } : undefined;
   return {
     name,
     settings: [
       { key: "dataDir", value: profile.dataDir, line: variables.top, column: 1 },
       ...readSettings(profile, variables, outside.length === 0).map((one) =>
-        isForeign ? { ...one, isAssumed: true } : one,
+        isUnknownImage ? { ...one, isAssumed: true } : one,
       ),
       ...lines,
     ],
@@ -118,11 +118,11 @@ export function buildContainerServer(
     ignored,
     badVariables: [
       ...(isAsWritten && list && problem ? [{ name: listVariable, problem, line: list.line }] : []),
-      ...(isClosed ? findMissingVariables(profile, variables, ignored) : []),
+      ...(isFullyKnown ? findMissingVariables(profile, variables, ignored) : []),
     ],
     setup: known && describeSetup(known, (variable) => variables.get(variable)?.value),
     unevaluated: [
-      ...(isForeign ? [{ kind: "image", name: image || name } as const] : []),
+      ...(isUnknownImage ? [{ kind: "image", name: image || name } as const] : []),
       ...outside,
       ...files,
       ...findUnknownValues(profile, given),

@@ -156,7 +156,7 @@ function readWorkload(object: KubernetesObject): KubernetesWorkloads {
  * Matches the pod fields whose value is never a number, such as `metadata.name`. Labels do not match, because a label
  * may hold the pod's ordinal.
  */
-const wordFields = /^(?:metadata\.(?:name|namespace|uid)|status\.\w+|spec\.\w+)$/;
+const nonNumericFields = /^(?:metadata\.(?:name|namespace|uid)|status\.\w+|spec\.\w+)$/;
 
 /**
  * Finds a server id variable that takes its value from a non-numeric pod field, such as `metadata.name`. Containers
@@ -174,7 +174,9 @@ function findNonNumericId(object: KubernetesObject): StatefulSet["wrongId"] {
       const path = String(fieldsOf(fieldsOf(valueFrom)["fieldRef"])["fieldPath"]);
       const own = ["spec", "template", "spec", "containers", index, "env", at, "valueFrom", "fieldRef"];
       const text = path === "metadata.name" ? `${nameOf(object.fields["metadata"]).name}-0` : path;
-      return name === id && wordFields.test(path) ? [{ field: path, text, line: object.lineOf(own, "fieldPath") }] : [];
+      return name === id && nonNumericFields.test(path)
+        ? [{ field: path, text, line: object.lineOf(own, "fieldPath") }]
+        : [];
     });
   });
   return found[0];

@@ -30,8 +30,8 @@ interface ServerList {
  */
 export function parseServerList(list: string, format: ImageProfile["listFormat"]): ServerList {
   const entries = splitList(list, format).map(dropUnknownClientPort);
-  const isHidden = entries.some(({ key, value }) => hasPlaceholder(key + value) && !isComplete({ key, value }));
-  if (isHidden || list.includes("{{")) return { entries: [], problem: undefined };
+  const hasUnknownValue = entries.some(({ key, value }) => hasPlaceholder(key + value) && !isComplete({ key, value }));
+  if (hasUnknownValue || list.includes("{{")) return { entries: [], problem: undefined };
   const problem = findListProblem(list, entries, format);
   // Bitnami's image runs standalone, and writes no `server.N` line, if its list has only one server.
   const isStandalone = format === "addresses" && entries.length === 1 && isComplete(entries[0]) && !problem;

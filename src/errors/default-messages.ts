@@ -6,8 +6,8 @@ let formatter = (fault: ErrorCode): string => JSON.stringify(fault);
  * Sets the function that turns an error code into `Error.message`. The library sets English messages. The default is
  * the code as JSON, which is enough for the CLI because it translates each error itself.
  */
-export function setErrorFormatter(wording: (fault: ErrorCode) => string): void {
-  formatter = wording;
+export function setErrorFormatter(format: (fault: ErrorCode) => string): void {
+  formatter = format;
 }
 
 export function defaultErrorMessage(fault: ErrorCode): string {

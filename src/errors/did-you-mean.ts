@@ -50,7 +50,7 @@ const synonyms: Readonly<Record<string, string>> = {
 /** Maps systems that are not simulated to the protocol they use for elections. */
 const protocolOfSystem: Readonly<Record<string, string>> = { kraft: "raft", etcd: "raft", consul: "raft" };
 
-const shortNames: Readonly<Record<string, string>> = {
+const protocolAbbreviations: Readonly<Record<string, string>> = {
   zk: "zookeeper",
   zab: "zookeeper",
   kafka: "kafka-controller",
@@ -61,7 +61,7 @@ const shortNames: Readonly<Record<string, string>> = {
 /** Resolves an abbreviation or a system's name to a protocol name. Other words are returned unchanged. */
 export function resolveProtocolAlias(word: string): string {
   const name = word.trim().toLowerCase();
-  return protocolOfSystem[name] ?? shortNames[name] ?? word;
+  return protocolOfSystem[name] ?? protocolAbbreviations[name] ?? word;
 }
 
 /** Builds the error for an unknown name. It suggests similar names, or lists the known ones if none is similar. */

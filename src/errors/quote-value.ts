@@ -3,8 +3,8 @@ import { maskSecrets } from "../text/mask-secrets.ts";
 import type { SidSummary } from "./error-codes.ts";
 import type { MessagePart } from "./error-message-fragments.ts";
 
-const maxQuoted = 60;
-const maxShown = 20;
+const maxQuotedLength = 60;
+const maxShownSids = 20;
 
 /** Describes a value for an error message. A list or an object is described by its type, not its content. */
 export function describeValue(value: unknown): MessagePart {
@@ -41,7 +41,7 @@ export function escapeJsonForTerminal(json: string): string {
 
 function shorten(written: string): string {
   const text = maskSecrets(written);
-  return text.length > maxQuoted ? `${text.slice(0, maxQuoted)}…` : text;
+  return text.length > maxQuotedLength ? `${text.slice(0, maxQuotedLength)}…` : text;
 }
 
 /** Shortens sorted server ids for a message: to a range if they are consecutive, otherwise to the first few. */
@@ -50,7 +50,7 @@ export function summarizeSids(sids: readonly number[]): SidSummary {
   if (first !== undefined && last !== undefined && sids.length > 2 && last - first === sids.length - 1) {
     return { from: first, to: last };
   }
-  return { first: sids.slice(0, maxShown), more: sids.length > maxShown };
+  return { first: sids.slice(0, maxShownSids), more: sids.length > maxShownSids };
 }
 
 /** Removes `type` and `version` from a JSON document, because the older `--json` output does not have these fields. */

@@ -11,13 +11,13 @@ export function summarizeErrors(faults: readonly LocatedError[]): readonly Locat
   const kinds = faults.map(kindOf);
   const counts = new Map<string, number>();
   for (const kind of kinds) if (kind !== undefined) counts.set(kind, (counts.get(kind) ?? 0) + 1);
-  const told = new Map<string, number>();
+  const seenCounts = new Map<string, number>();
   return faults.flatMap((fault, at): LocatedError[] => {
     const kind = kinds[at];
     const count = kind === undefined ? 0 : (counts.get(kind) ?? 0);
     if (kind === undefined || count <= maxListedFiles) return [fault];
-    const number = (told.get(kind) ?? 0) + 1;
-    told.set(kind, number);
+    const number = (seenCounts.get(kind) ?? 0) + 1;
+    seenCounts.set(kind, number);
     if (number > sampleSize) return [];
     return number < sampleSize ? [fault] : [fault, { fault: ["moreFiles", String(count - sampleSize)] }];
   });

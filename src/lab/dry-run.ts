@@ -32,7 +32,7 @@ export function checkLabRun(
 ): LabProblem | undefined {
   const untimed = { ...cluster, steps: cluster.steps.map(({ action }) => ({ action })) };
   const settled = simulateEachStep(untimed);
-  const staged = simulateEachStep({ ...untimed, servers });
+  const withLabZxids = simulateEachStep({ ...untimed, servers });
   const paused = new Set<number>();
   let partition: Partition;
   let lastTimed: LabProblem | undefined;
@@ -49,9 +49,9 @@ export function checkLabRun(
       if (forMs < (settled[index]?.t ?? 0) - (settled[index - 1]?.t ?? 0)) return lastTimed;
     }
     if (rolesOf(settled[index]) !== rolesOf(expected[index])) return lastTimed;
-    if (rolesOf(staged[index]) !== rolesOf(expected[index])) return { step, kind: "zxids-change-result" };
+    if (rolesOf(withLabZxids[index]) !== rolesOf(expected[index])) return { step, kind: "zxids-change-result" };
     const started = cluster.servers.filter(({ sid }) => isMeantToRun(cluster, sid, index) && !paused.has(sid));
-    if (!isSettled(cluster, started, staged[index], partition)) return { step, kind: "never-settles" };
+    if (!isSettled(cluster, started, withLabZxids[index], partition)) return { step, kind: "never-settles" };
   }
   return undefined;
 }

@@ -78,12 +78,12 @@ export function planPrelude(cluster: Cluster, leader: Server): { prelude: Prelud
     count: counter - (counters[index - 1] ?? 0),
     reach: running.filter((server) => counterFor(server) >= counter).map(({ sid }) => sid),
   }));
-  const before = epoch - 1;
+  const previousEpoch = epoch - 1;
   const diskOf = (sid: number): Disk => {
     return {
-      currentEpoch: before,
-      acceptedEpoch: before,
-      snapshot: makeZxid(before, sid === leader.sid ? 1 : 0),
+      currentEpoch: previousEpoch,
+      acceptedEpoch: previousEpoch,
+      snapshot: makeZxid(previousEpoch, sid === leader.sid ? 1 : 0),
       log: [],
     };
   };

@@ -74,13 +74,13 @@ function isEmpty({ zxid, acceptedEpoch }: History): boolean {
 }
 
 /** The maximum length of a generated transaction log, in transactions. Older ones count as part of the snapshot. */
-const maxLogged = 10_000;
+const maxLoggedTransactions = 10_000;
 
 function toDisk({ currentEpoch, acceptedEpoch, snapshot, log: runs }: History): Disk {
   const log: bigint[] = [];
   for (const { first, last } of runs.toReversed()) {
-    for (let zxid = last; zxid >= first && log.length <= maxLogged; zxid--) log.push(zxid);
+    for (let zxid = last; zxid >= first && log.length <= maxLoggedTransactions; zxid--) log.push(zxid);
   }
-  const omitted = log.length > maxLogged ? (log.pop() ?? 0n) : 0n;
+  const omitted = log.length > maxLoggedTransactions ? (log.pop() ?? 0n) : 0n;
   return { currentEpoch, acceptedEpoch, snapshot: omitted > snapshot ? omitted : snapshot, log: log.reverse() };
 }

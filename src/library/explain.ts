@@ -81,7 +81,7 @@ export async function explain(subject: Subject, options: ExplainOptions = {}): P
   const { text } = await explainSource(sourceOf(subject, options), wanted, {
     style: () => style,
     argumentsFor: clusterToArguments,
-    runsAgain: () => {},
+    reportTruncatedTrace: () => {},
   });
   return text;
 }

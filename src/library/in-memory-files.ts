@@ -44,7 +44,7 @@ async function* chunksOf(content: Content): AsyncGenerator<Uint8Array> {
 /**
  * Gzip data is decompressed in pieces of this many bytes. Small pieces limit memory use, because data can expand a lot.
  */
-const stepBytes = 16 << 10;
+const gunzipChunkBytes = 16 << 10;
 
 /**
  * Decompresses gzip data up to the first damaged part. It does not use node:zlib, because the library also runs in
@@ -60,8 +60,8 @@ async function* gunzip(
   const writer = writable.getWriter();
   let [packed, unpacked] = [0, 0];
   const write = async (chunk: Uint8Array) => {
-    for (let at = 0; at < chunk.length; at += stepBytes) {
-      const step = new Uint8Array(chunk.subarray(at, at + stepBytes));
+    for (let at = 0; at < chunk.length; at += gunzipChunkBytes) {
+      const step = new Uint8Array(chunk.subarray(at, at + gunzipChunkBytes));
       packed += step.length;
       await writer.write(step);
     }

@@ -32,7 +32,7 @@ export async function traceLogs(files: Files, { all, election, zone = 0 }: Trace
   const known = { members: [], timing: {}, zone };
   const sources = Object.keys(files).map((file) => openFile(file, files, () => {}));
   const logs = await openLogs(sources, known, { warn: () => {} });
-  if (logs.logged.size === 0 || logs.alone.length > 0) {
+  if (logs.logged.size === 0 || logs.standaloneRecords.length > 0) {
     throw new InputError(logs.known.files.map((file) => ({ file, fault: ["notServerLog"] })));
   }
   const lines: TraceLine[] = [];

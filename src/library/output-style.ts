@@ -11,9 +11,9 @@ import type { TextOptions } from "./options.ts";
  * @throws InputError if the language is not supported
  */
 export function createStyle({ language, width, ascii }: TextOptions): Style {
-  const spoken = language === undefined ? undefined : parseLanguageName(String(language));
-  if (language !== undefined && !spoken) {
+  const parsedLanguage = language === undefined ? undefined : parseLanguageName(String(language));
+  if (language !== undefined && !parsedLanguage) {
     throw new InputError([{ path: "language", fault: ["unknownOf", "language", quote(String(language)), languages] }]);
   }
-  return plainStyle(spoken, width, ascii);
+  return plainStyle(parsedLanguage, width, ascii);
 }

@@ -123,6 +123,9 @@ function omitUndefined(value: unknown, levels: number): unknown {
 function isCluster(scenario: Scenario): scenario is Cluster {
   if (!isMapping(scenario) || !Array.isArray(scenario.servers) || !Array.isArray(scenario.steps)) return false;
   const [server] = scenario.servers as readonly Partial<Server>[];
-  const isRead = typeof server?.zxid === "bigint" && server.electionEpoch !== undefined && server.role !== undefined;
-  return isRead && scenario.steps.every((step) => typeof step === "object" && step !== null && "action" in step);
+  const hasServerDefaults =
+    typeof server?.zxid === "bigint" && server.electionEpoch !== undefined && server.role !== undefined;
+  return (
+    hasServerDefaults && scenario.steps.every((step) => typeof step === "object" && step !== null && "action" in step)
+  );
 }

@@ -22,7 +22,7 @@ const verdictByNote: Partial<Record<StatusNote["kind"], "problems" | "undecided"
 export function assessEnsemble(view: EnsembleView): StatusDocument {
   const { reports, leader } = view;
   const conflicts = findConflicts(view);
-  const notes = [...conflicts, ...findProblems(view, conflicts.length > 0), ...findLimits(view)];
+  const notes = [...conflicts, ...findProblems(view, conflicts.length > 0), ...findHints(view)];
   const isLoneAddress = view.areVotersAssumed && view.voters === 1;
   const canCount = leader !== undefined && conflicts.length === 0 && !isLoneAddress;
   return {
@@ -64,7 +64,7 @@ function findConflicts(view: EnsembleView): StatusNote[] {
   const leaders = reports.filter(({ state }) => state === "LEADING");
   const standalone = reports.filter(({ state }) => state === "STANDALONE");
   const duplicates = serving.filter((one) => serving.some((other) => other !== one && isSameSid(one, other)));
-  const strays = leader ? serving.filter((report) => followsAnotherLeader(report, leader)) : [];
+  const followersOfOtherLeader = leader ? serving.filter((report) => followsAnotherLeader(report, leader)) : [];
   const notes: StatusNote[] = [];
   if (leaders.some((one) => leaders.some((other) => other !== one && !isSameSid(one, other)))) {
     notes.push({ kind: "several-leaders", addresses: addressesOf(leaders) });
@@ -72,7 +72,8 @@ function findConflicts(view: EnsembleView): StatusNote[] {
   if (standalone.length > 0 && Math.max(reports.length, membership?.members.length ?? 0) > 1) {
     notes.push({ kind: "standalone", addresses: addressesOf(standalone) });
   }
-  if (strays.length > 0) notes.push({ kind: "other-leader", addresses: addressesOf(strays) });
+  if (followersOfOtherLeader.length > 0)
+    notes.push({ kind: "other-leader", addresses: addressesOf(followersOfOtherLeader) });
   if (duplicates.length > 0) notes.push({ kind: "duplicate-sid", addresses: addressesOf(duplicates) });
   if (doMembersDiffer(reports)) notes.push({ kind: "members-differ" });
   else if (duplicates.length === 0 && !fitsMembership(view)) notes.push({ kind: "members-mismatch" });
@@ -120,7 +121,7 @@ function findProblems(view: EnsembleView, hasConflicts: boolean): StatusNote[] {
 }
 
 /** Returns notes that help to read the status but report no problem, such as "some sids are unknown". */
-function findLimits({ reports, leader, followers, membership, notAsked }: EnsembleView): StatusNote[] {
+function findHints({ reports, leader, followers, membership, notAsked }: EnsembleView): StatusNote[] {
   const notes: StatusNote[] = [];
   const withoutSid = reports.filter((report) => isServing(report) && report.sid === undefined);
   const leaderZxid = leader?.zxid ?? 0n;

@@ -39,10 +39,15 @@ export function takeSnapshot(view: EnsembleView): Snapshot | undefined {
   return { servers, leader: leaderSid, epoch: epochOf(leader.zxid), hasRealSids, timing: membership?.timing };
 }
 
-type Listed = Omit<SnapshotServer, "zxid">;
+type ServerWithoutZxid = Omit<SnapshotServer, "zxid">;
 
 /** Pairs each member with its report. A member that was not asked is assumed to be up. */
-function matchMembers({ reports, membership, notAsked, unmatched = [] }: EnsembleView): Listed[] | undefined {
+function matchMembers({
+  reports,
+  membership,
+  notAsked,
+  unmatched = [],
+}: EnsembleView): ServerWithoutZxid[] | undefined {
   // Some members without an answer are down, and others were never queried. Give up, because it is unknown which are
   // which.
   if (notAsked > 0 && notAsked < unmatched.length) return undefined;
@@ -59,7 +64,7 @@ function matchMembers({ reports, membership, notAsked, unmatched = [] }: Ensembl
 }
 
 /** Treats the queried servers as the whole ensemble. If their sids are unknown, they are numbered from 1. */
-function listGivenServers(view: EnsembleView): Listed[] | undefined {
+function listGivenServers(view: EnsembleView): ServerWithoutZxid[] | undefined {
   const { reports, voters } = view;
   const givenVoters = reports.filter(({ state }) => state !== "OBSERVING").length;
   if (givenVoters !== voters || isHierarchical(view)) return undefined;

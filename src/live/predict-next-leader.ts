@@ -12,12 +12,12 @@ export function predictNextLeader(view: EnsembleView): Prediction {
   const snapshot = takeSnapshot(view);
   const winner = snapshot && simulateCrash(snapshot);
   const doubts = findDoubts(view);
-  const nobody = { address: null, sid: null, candidates: [], decidedBy: null, doubts };
-  if (!snapshot || winner === undefined) return { outcome: "unknown", ...nobody };
+  const noWinner = { address: null, sid: null, candidates: [], decidedBy: null, doubts };
+  if (!snapshot || winner === undefined) return { outcome: "unknown", ...noWinner };
   const elected = snapshot.servers.find(({ sid }) => sid === winner);
   // Uncertain zxids and sids only affect who wins. Leave these doubts out if there is no quorum, because nobody wins.
-  const ofQuorum = doubts.filter((doubt) => doubt !== "writes" && doubt !== "sids");
-  if (!elected) return { outcome: "no-quorum", ...nobody, doubts: ofQuorum };
+  const quorumDoubts = doubts.filter((doubt) => doubt !== "writes" && doubt !== "sids");
+  if (!elected) return { outcome: "no-quorum", ...noWinner, doubts: quorumDoubts };
 
   const best = snapshot.servers.filter(
     (server) =>
@@ -29,7 +29,7 @@ export function predictNextLeader(view: EnsembleView): Prediction {
   );
   const candidates = best.flatMap(({ report }) => report?.target.address ?? []);
   const decidedBy = best.length > 1 ? "sid" : "zxid";
-  if (decidedBy === "sid" && !snapshot.hasRealSids) return { outcome: "tie", ...nobody, candidates, decidedBy };
+  if (decidedBy === "sid" && !snapshot.hasRealSids) return { outcome: "tie", ...noWinner, candidates, decidedBy };
   return {
     outcome: "elected",
     address: elected.report?.target.address ?? null,

@@ -89,7 +89,7 @@ async function addDetails(report: ServerReport, send: Send): Promise<ServerRepor
     const reply = await ask(target, command, send);
     return "text" in reply && (reply.httpStatus ?? 200) === 200 ? reply.text : "";
   };
-  const [conf, view, leader, mntr, again] = await Promise.all([
+  const [conf, view, leader, mntr, secondReport] = await Promise.all([
     read(target.admin ? "configuration" : "conf"),
     target.admin ? read("voting_view") : "",
     target.admin ? read("leader") : "",
@@ -100,7 +100,7 @@ async function addDetails(report: ServerReport, send: Send): Promise<ServerRepor
   return {
     ...report,
     sid: parseOwnSid(conf) ?? report.sid,
-    isBusy: report.isBusy === true || again.isBusy === true || again.zxid !== report.zxid,
+    isBusy: report.isBusy === true || secondReport.isBusy === true || secondReport.zxid !== report.zxid,
     isConfRefused: parseServerMode(conf) === "refused",
     membership: target.admin ? parseVotingView(view) : parseConfMembership(conf),
     leaderSid: parseResponse(leader).leader,

@@ -3,6 +3,6 @@ import { en } from "./en/errors.ts";
 import { type ErrorMessages, formatByCode } from "./shared/error-catalog.ts";
 
 /** Formats an error code as a message, in English unless another catalogue is given. */
-export function formatErrorCode(fault: ErrorCode, problems: ErrorMessages = en): string {
-  return formatByCode(problems, fault);
+export function formatErrorCode(fault: ErrorCode, messages: ErrorMessages = en): string {
+  return formatByCode(messages, fault);
 }

@@ -60,22 +60,22 @@ export function sharedMessagesOf(language: Language): en.SharedMessages {
 /**
  * Creates a function that returns the messages for a language, or for its fallback if there is no translation.
  *
- * @param words one module per language; English is required
+ * @param modules one module per language; English is required
  */
 export function createMessageLookup<Texts>(
-  words: { readonly en: MessageModule<Texts> } & { readonly [Code in Language]?: MessageModule<Texts> },
+  modules: { readonly en: MessageModule<Texts> } & { readonly [Code in Language]?: MessageModule<Texts> },
 ): (language: Language) => Texts {
-  return (language) => resolveMessages(language, (code) => words[code], words.en);
+  return (language) => resolveMessages(language, (code) => modules[code], modules.en);
 }
 
 function resolveMessages<Texts>(
   language: Language,
-  wordsIn: (code: Language) => MessageModule<Texts> | undefined,
+  moduleOf: (code: Language) => MessageModule<Texts> | undefined,
   english: MessageModule<Texts>,
 ): Texts {
   const { fallback, script } = languageTable[language];
-  const own = wordsIn(language);
+  const own = moduleOf(language);
   if (own) return own.texts;
   if (fallback === undefined) return english.texts;
-  return (script && wordsIn(fallback)?.[script]) ?? resolveMessages(fallback, wordsIn, english);
+  return (script && moduleOf(fallback)?.[script]) ?? resolveMessages(fallback, moduleOf, english);
 }

@@ -11,7 +11,7 @@ import { actionsFor, type InsertedStep } from "./scenario-edits/edit-types.ts";
  * An action that is waiting for the user to click servers: the other end of a link to `cut`, or one side of a network
  * `split`.
  */
-export interface Picking {
+export interface PendingSelection {
   readonly kind: "cut" | "split";
   /** The servers clicked so far, as column indexes in the election table. */
   readonly columns: readonly number[];
@@ -36,7 +36,7 @@ export function toInsertedStep(
 }
 
 /** Checks whether the user may click a server. To cut a link, the two clicked servers must still be connected. */
-export function canPick(picking: Picking | undefined, column: number, { network }: Scene): boolean {
+export function canPick(picking: PendingSelection | undefined, column: number, { network }: Scene): boolean {
   const [first] = picking?.kind === "cut" ? picking.columns : [];
   if (first === undefined) return true;
   return first !== column && (isLinked(network, first, column) || isLinked(network, column, first));
@@ -46,10 +46,10 @@ interface Props {
   readonly columns: readonly string[];
   readonly scene: Scene;
   readonly selected: number | undefined;
-  readonly picking: Picking | undefined;
+  readonly picking: PendingSelection | undefined;
   readonly messages: PageMessages;
   readonly notice: string | undefined;
-  readonly onPicking: (picking: Picking | undefined) => void;
+  readonly onPicking: (picking: PendingSelection | undefined) => void;
   readonly onChange: (step: InsertedStep | undefined) => void;
   readonly onUndo: (() => void) | undefined;
 }
@@ -74,7 +74,7 @@ export function ActionBar({ columns, scene, selected, picking, messages, notice,
     );
   }
   const picked = selected === undefined ? [] : [selected];
-  const cut: Picking = { kind: "cut", columns: picked };
+  const cut: PendingSelection = { kind: "cut", columns: picked };
   const presence = scene.presence?.[selected ?? -1];
   return (
     <div class="actions">

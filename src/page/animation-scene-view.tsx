@@ -5,11 +5,11 @@
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { Animation, Scene } from "../render/animation/animation.ts";
 import type { PageMessages } from "../render/animation/page-data.ts";
-import { ActionBar, canPick, type Picking, sidOf, toInsertedStep } from "./action-bar.tsx";
+import { ActionBar, canPick, type PendingSelection, sidOf, toInsertedStep } from "./action-bar.tsx";
 import { createSceneQuestion } from "./animation-quiz-question.ts";
 import { ClusterView } from "./cluster/cluster-view.tsx";
 import { VoteMeter } from "./cluster/vote-progress-bars.tsx";
-import { BoardView } from "./election-table-view.tsx";
+import { ElectionTableView } from "./election-table-view.tsx";
 import { prefersReducedMotion, useKeys } from "./hooks.ts";
 import type { Change } from "./scenario-edits/edit-types.ts";
 import { ServerDetails } from "./server-details.tsx";
@@ -45,7 +45,7 @@ export function Stage({ animation, index, messages, isPlaying, server, notice, .
   const [askedAt, setAskedAt] = useState<Scene | undefined>(undefined);
   /** Whether the user's last quiz answer was right, and the scene in which to say so. */
   const [verdict, setVerdict] = useState<{ readonly at: Scene | undefined; readonly isRight: boolean }>();
-  const [picking, setPicking] = useState<Picking | undefined>(undefined);
+  const [picking, setPicking] = useState<PendingSelection | undefined>(undefined);
   const playButton = useRef<HTMLButtonElement>(null);
   const scene = scenes[index] as Scene;
   const shown = useArrivalDelay(scene, scenes[index - 1]);
@@ -149,7 +149,7 @@ export function Stage({ animation, index, messages, isPlaying, server, notice, .
           )}
         </section>
         <section class="panel board-panel" aria-label={messages.board}>
-          <BoardView animation={animation} rowCount={shown.rowCount} messages={messages} />
+          <ElectionTableView animation={animation} rowCount={shown.rowCount} messages={messages} />
           <ServerDetails
             {...{ animation, scene, selected, messages }}
             onZxid={on.onChange && ((name, zxid) => change({ kind: "zxid", sid: sidOf(name), zxid }))}

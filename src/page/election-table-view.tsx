@@ -20,7 +20,7 @@ interface Props {
   readonly messages: PageMessages;
 }
 
-export function BoardView({ animation, rowCount, messages }: Props) {
+export function ElectionTableView({ animation, rowCount, messages }: Props) {
   const [scroller, size] = useSize();
   const { columns } = animation;
   const first = Math.max(0, rowCount - Math.max(minRows, Math.floor(maxCells / columns.length)));
@@ -44,7 +44,7 @@ export function BoardView({ animation, rowCount, messages }: Props) {
           ))}
       </div>
       <div class="screen-reader-only">
-        <BoardTable
+        <HtmlElectionTable
           caption={messages.board}
           columns={columns}
           rows={rows.map((row) => ({ label: labelWithCount(row), cells: row.cells.map(({ text }) => text) }))}
@@ -60,7 +60,7 @@ interface Table {
   readonly rows: readonly { readonly label: string; readonly cells: readonly string[] }[];
 }
 
-export function BoardTable({ caption, columns, rows }: Table) {
+export function HtmlElectionTable({ caption, columns, rows }: Table) {
   return (
     <table>
       {caption !== undefined && <caption>{caption}</caption>}

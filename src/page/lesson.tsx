@@ -1,7 +1,7 @@
 /** The components for a lesson's text, shown before its animation, and its questions, shown afterwards. */
 import { useState } from "preact/hooks";
 import type { PageLesson, PageMessages, PageQuestion } from "../render/animation/page-data.ts";
-import { BoardTable } from "./election-table-view.tsx";
+import { HtmlElectionTable } from "./election-table-view.tsx";
 import { useKeys } from "./hooks.ts";
 
 interface Props {
@@ -63,19 +63,19 @@ export function Questions({ lesson: { questions }, messages, onBack, onNext }: Q
   );
 }
 
-interface Asked {
+interface QuestionProps {
   readonly question: PageQuestion;
   readonly given: number | undefined;
   readonly onAnswer: (choice: number) => void;
 }
 
-function Question({ question: { above, board, text, choices }, given, onAnswer }: Asked) {
+function Question({ question: { above, board, text, choices }, given, onAnswer }: QuestionProps) {
   return (
     <section>
       {board && (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users need the focus to scroll a wide table
         <div class="table-scroller" tabIndex={0}>
-          <BoardTable {...board} />
+          <HtmlElectionTable {...board} />
         </div>
       )}
       {above.map((line) => (

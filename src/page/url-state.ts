@@ -29,14 +29,21 @@ export function formatAddress(address: Address): string {
 
 /**
  * Chooses the page's language, in this order:
- * 1. the language in the URL (`named`)
- * 2. the language that the page was generated in (`written`), unless it is English
+ * 1. the language in the URL (`urlLanguage`)
+ * 2. the language that the page was generated in (`pageLanguage`), unless it is English
  * 3. the browser's preferred languages
  */
-export function chooseLanguage(named: string | undefined, written: string, preferred: readonly string[]): string {
+export function chooseLanguage(
+  urlLanguage: string | undefined,
+  pageLanguage: string,
+  browserLanguages: readonly string[],
+): string {
   const fromTag = (tag = "") => {
     if (/^zh\b/i.test(tag)) return /\b(Hant|TW|HK|MO)\b/i.test(tag) && !/Hans/i.test(tag) ? "zh-TW" : "zh-CN";
     return /^en\b/i.test(tag) ? "en" : undefined;
   };
-  return [named, ...(written === "en" ? preferred : [written])].map(fromTag).find(Boolean) ?? written;
+  return (
+    [urlLanguage, ...(pageLanguage === "en" ? browserLanguages : [pageLanguage])].map(fromTag).find(Boolean) ??
+    pageLanguage
+  );
 }

@@ -1,7 +1,7 @@
 /** Converts the tables of an HTML page to tab-separated text. */
 
-const rows = /<tr\b[^>]*>([\s\S]*?)(?=<\/?(?:tr|table|tbody|thead|tfoot)\b|$)/gi;
-const cells = /<t[dh]\b[^>]*>([\s\S]*?)(?=<\/?t[dhr]\b|$)/gi;
+const rowPattern = /<tr\b[^>]*>([\s\S]*?)(?=<\/?(?:tr|table|tbody|thead|tfoot)\b|$)/gi;
+const cellPattern = /<t[dh]\b[^>]*>([\s\S]*?)(?=<\/?t[dhr]\b|$)/gi;
 const entities: Readonly<Record<string, string>> = {
   nbsp: " ",
   amp: "&",
@@ -20,15 +20,17 @@ export function htmlTablesToText(text: string): string | undefined {
   if (!/<t[dh]\b/i.test(text) || !/^\s*</.test(text)) return undefined;
   const lines: string[] = [];
   let [read, line] = [0, 0];
-  for (const { 1: row = "", index } of text.matchAll(rows)) {
+  for (const { 1: row = "", index } of text.matchAll(rowPattern)) {
     line += text.slice(read, index).split("\n").length - 1;
     read = index;
-    lines[Math.max(line, lines.length)] = [...row.matchAll(cells)].map(([, cell = ""]) => plain(cell)).join("\t");
+    lines[Math.max(line, lines.length)] = [...row.matchAll(cellPattern)]
+      .map(([, cell = ""]) => htmlToPlainText(cell))
+      .join("\t");
   }
   return Array.from(lines, (line = "") => line).join("\n");
 }
 
-function plain(cell: string): string {
+function htmlToPlainText(cell: string): string {
   return cell
     .replace(/<(?:script|style)\b[\s\S]*?<\/(?:script|style)>|<[^>]*>/gi, " ")
     .replace(/&#(x?)([\da-f]{1,6});/gi, (_, x: string, code: string) => {

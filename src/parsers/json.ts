@@ -89,7 +89,7 @@ export class JsonSyntaxError extends Error {
 }
 
 /** Matches whitespace and comments. Comments are accepted because many editors allow them in JSON. */
-const blank = /(?:[ \t\r\n]|\/\/[^\n]*|\/\*[\s\S]*?\*\/)*/y;
+const whitespaceOrComments = /(?:[ \t\r\n]|\/\/[^\n]*|\/\*[\s\S]*?\*\/)*/y;
 const stringToken = /"(?:(?:[^"\\\p{Cc}]|[\x7f-\x9f])+|\\["\\/bfnrt]|\\u[0-9a-fA-F]{4})*"/uy;
 const numberToken = /-?(?:0|[1-9][0-9]*)(?:\.[0-9]+)?(?:[eE][-+]?[0-9]+)?/y;
 const wordToken = /true|false|null/y;
@@ -103,13 +103,13 @@ const anyToken = /"[^"\n]*"?|[\w.+-]+|\S|$/uy;
 export function readJson(text: string): ParsedJson {
   const reader = new JsonReader(text);
   const data = reader.document();
-  const { places, repeated, bigints } = reader;
-  return { data, repeated, bigints, offset: (path, key) => places.nearestOffset(path, key) };
+  const { offsets, repeated, bigints } = reader;
+  return { data, repeated, bigints, offset: (path, key) => offsets.nearestOffset(path, key) };
 }
 
 /** A recursive descent JSON parser. `at` is the current offset in the text. */
 class JsonReader {
-  places = new ValueOffsets();
+  offsets = new ValueOffsets();
   readonly repeated: ParsedJson["repeated"] = [];
   readonly bigints: ParsedJson["bigints"] = [];
   private readonly text: string;
@@ -121,12 +121,12 @@ class JsonReader {
   }
 
   document(): unknown {
-    this.match(blank);
+    this.match(whitespaceOrComments);
     const isObject = this.text[this.at] === "{";
-    const root = this.places.open(this.at);
+    const root = this.offsets.open(this.at);
     const data = this.value();
-    this.places.close(root);
-    this.match(blank);
+    this.offsets.close(root);
+    this.match(whitespaceOrComments);
     if (this.at === this.text.length) return data;
     return isObject && /[{,]/.test(this.text[this.at] ?? "") ? this.objects() : this.fail(["end"]);
   }
@@ -134,29 +134,29 @@ class JsonReader {
   /** Parses several JSON objects in a row, as in JSON Lines, and returns them as an array. */
   private objects(): unknown[] {
     for (const found of [this.repeated, this.bigints]) found.length = 0;
-    this.places = new ValueOffsets();
-    const root = this.places.open(0);
+    this.offsets = new ValueOffsets();
+    const root = this.offsets.open(0);
     this.at = 0;
-    this.match(blank);
+    this.match(whitespaceOrComments);
     const objects: unknown[] = [];
     while (this.at < this.text.length) {
       if (this.text[this.at] !== "{") this.fail(["end"]);
       objects.push(this.child(objects.length));
-      this.match(blank);
+      this.match(whitespaceOrComments);
       if (this.text[this.at] === ",") this.at += 1;
-      this.match(blank);
+      this.match(whitespaceOrComments);
     }
-    this.places.close(root);
+    this.offsets.close(root);
     return objects;
   }
 
   /** Reads a field's value or a list item. `key` is the offset of the field name. */
   private child(name: string | number, key?: number): unknown {
-    const place = this.places.open(this.at, name, key);
+    const place = this.offsets.open(this.at, name, key);
     this.path.push(name);
     const value = this.value();
     this.path.pop();
-    this.places.close(place);
+    this.offsets.close(place);
     return value;
   }
 
@@ -181,9 +181,9 @@ class JsonReader {
       const offset = this.at;
       const key = this.text[this.at] === '"' ? this.string() : this.fail(["fieldName"]);
       if (Object.hasOwn(object, key)) this.repeated.push({ path: [...this.path], key, offset });
-      this.match(blank);
+      this.match(whitespaceOrComments);
       this.expect(":");
-      this.match(blank);
+      this.match(whitespaceOrComments);
       object[key] = this.child(key, offset);
     });
     return object;
@@ -199,17 +199,17 @@ class JsonReader {
   /** Parses the comma-separated items of an object or array, including its brackets. Calls `item` for each one. */
   private items(close: "}" | "]", item: () => void): void {
     this.at += 1;
-    this.match(blank);
+    this.match(whitespaceOrComments);
     if (this.text[this.at] === close) {
       this.at += 1;
       return;
     }
     for (;;) {
       item();
-      this.match(blank);
+      this.match(whitespaceOrComments);
       if (this.text[this.at] !== ",") break;
       this.at += 1;
-      this.match(blank);
+      this.match(whitespaceOrComments);
       // Allow a trailing comma.
       if (this.text[this.at] === close) break;
     }

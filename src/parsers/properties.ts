@@ -16,29 +16,31 @@ const whitespace = { any: "\\s", java: " \\t\\f" } as const;
 /**
  * Returns every `key=value` pair in file order, including repeated keys.
  *
- * @param blank "java" to treat whitespace exactly as a ZooKeeper server does
+ * @param whitespaceKind "java" to treat whitespace exactly as a ZooKeeper server does
  */
-export function readProperties(text: string, blank: keyof typeof whitespace = "any"): Property[] {
-  const space = whitespace[blank];
-  const [empty, front, back] = [`^[${space}]*(?:[#!]|$)`, `^[${space}]*`, `(?<![${space}])[${space}]+$`].map(
-    (part) => new RegExp(part),
-  );
+export function readProperties(text: string, whitespaceKind: keyof typeof whitespace = "any"): Property[] {
+  const space = whitespace[whitespaceKind];
+  const [emptyOrComment, leadingSpace, trailingSpace] = [
+    `^[${space}]*(?:[#!]|$)`,
+    `^[${space}]*`,
+    `(?<![${space}])[${space}]+$`,
+  ].map((part) => new RegExp(part));
   const pair = new RegExp(`^((?:\\\\.|[^\\\\=:${space}])*)[${space}]*[=:]?[${space}]*(.*)$`);
   const properties: Property[] = [];
   const lines = splitLines(text);
   for (let index = 0; index < lines.length; index++) {
     const line = index + 1;
     let logical = lines[index] ?? "";
-    if (empty?.test(logical)) continue;
+    if (emptyOrComment?.test(logical)) continue;
     while (/(?<!\\)(?:\\\\)*\\$/.test(logical) && index + 1 < lines.length) {
       index += 1;
-      logical = logical.slice(0, -1) + (lines[index] ?? "").replace(front ?? "", "");
+      logical = logical.slice(0, -1) + (lines[index] ?? "").replace(leadingSpace ?? "", "");
     }
-    const content = logical.replace(front ?? "", "");
-    const [, key = "", value = ""] = pair.exec(content.replace(back ?? "", "")) ?? [];
+    const content = logical.replace(leadingSpace ?? "", "");
+    const [, key = "", value = ""] = pair.exec(content.replace(trailingSpace ?? "", "")) ?? [];
     properties.push({
-      key: unescaped(key),
-      value: unescaped(value),
+      key: decodeEscapes(key),
+      value: decodeEscapes(value),
       line,
       column: logical.length - content.length + 1,
     });
@@ -46,7 +48,7 @@ export function readProperties(text: string, blank: keyof typeof whitespace = "a
   return properties;
 }
 
-function unescaped(text: string): string {
+function decodeEscapes(text: string): string {
   return text.replace(/\\(?:u([0-9a-fA-F]{4})|(.))/g, (_, code: string | undefined, char: string) => {
     if (code !== undefined) return String.fromCharCode(Number.parseInt(code, 16));
     return { t: "\t", n: "\n", r: "\r", f: "\f" }[char] ?? char;

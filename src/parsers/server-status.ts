@@ -17,7 +17,7 @@ const refused = /^(\w{4}) is not executed because it is not in the whitelist/;
  * Pairs of a server state and the pattern that detects it in a status response. For "role", the state is the word that
  * the pattern captures, such as "leader".
  */
-const modes: readonly (readonly [ServerMode | "role", RegExp])[] = [
+const modePatterns: readonly (readonly [ServerMode | "role", RegExp])[] = [
   ["not-serving", /This ZooKeeper instance is not currently serving requests/],
   ["role", new RegExp(`^(?:Mode ?: ?|zk_server_state\\s+)${roles}\\b|"server_state" ?: ?"${roles}"`)],
   ["leader", /"is_leader" ?: ?true/],
@@ -31,7 +31,7 @@ const modes: readonly (readonly [ServerMode | "role", RegExp])[] = [
  * no state.
  */
 export function parseServerMode(line: string): ServerMode | undefined {
-  for (const [mode, pattern] of modes) {
+  for (const [mode, pattern] of modePatterns) {
     const match = pattern.exec(line);
     if (match) return mode === "role" ? ((match[1] ?? match[2]) as ServerRole) : mode;
   }
@@ -56,7 +56,7 @@ export interface StatusFields {
   refusedCommand?: string;
 }
 
-const counts = [
+const numberPatterns = [
   ["nodes", /^Node count: (\d+)|^zk_znode_count\s+(\d+)|"(?:node|znode)_count" ?: ?(\d+)/],
   ["synced", /^zk_synced_followers\s+(\d+)|"synced_followers" ?: ?(\d+)/],
   ["voters", /^zk_quorum_size\s+(\d+)|"quorum_size" ?: ?(\d+)/],
@@ -69,7 +69,7 @@ export function parseStatusFields(line: string): StatusFields {
   const fields: StatusFields = {};
   const zxid = /^Zxid: (0x[0-9a-f]+)|"last_processed_zxid" ?: ?(\d{1,20})/.exec(line);
   if (zxid) fields.zxid = BigInt((zxid[1] ?? zxid[2]) as string);
-  for (const [name, pattern] of counts) {
+  for (const [name, pattern] of numberPatterns) {
     const match = pattern.exec(line);
     if (match) fields[name] = Number(match[1] ?? match[2] ?? match[3]);
   }

@@ -11,30 +11,34 @@ const loop = /\bfor (\w+) in ([^;]+?) *(?:; *do\b.*)?$/;
  * `for` loop, returns one copy of the command per iteration.
  */
 export function unrollLoop(lines: readonly string[], from: number, to: number): string[][] {
-  const own = lines.slice(from, to + 1);
-  if (!own.some((line) => line.includes("$"))) return [own];
+  const commandLines = lines.slice(from, to + 1);
+  if (!commandLines.some((line) => line.includes("$"))) return [commandLines];
   const above = lines.slice(0, from);
-  const set = above.flatMap((line): [string, string][] => {
+  const assignments = above.flatMap((line): [string, string][] => {
     const [, name, ...values] = assignment.exec(line) ?? [];
     return name === undefined ? [] : [[name, values.find((value) => value !== undefined) ?? ""]];
   });
-  const ended = above.findLastIndex((line) => /^\s*done\b|; *done\b/.test(line));
-  const around = [...above.slice(ended + 1), own[0] ?? ""].map((line) => loop.exec(line));
-  const [, name = "", list = ""] = around.findLast((found) => found !== null) ?? [];
+  const lastDoneIndex = above.findLastIndex((line) => /^\s*done\b|; *done\b/.test(line));
+  const loopMatches = [...above.slice(lastDoneIndex + 1), commandLines[0] ?? ""].map((line) => loop.exec(line));
+  const [, name = "", list = ""] = loopMatches.findLast((found) => found !== null) ?? [];
   const items = name === "" ? [] : expandLoopItems(list.trim());
-  const turns = items.length === 0 ? [set] : items.map((item) => [...set, [name, item] as [string, string]]);
-  return turns.map((values) => own.map((line) => expandLine(line.replace(/; *done\b.*$/, ""), values)));
+  const iterations =
+    items.length === 0 ? [assignments] : items.map((item) => [...assignments, [name, item] as [string, string]]);
+  return iterations.map((values) => commandLines.map((line) => expandLine(line.replace(/; *done\b.*$/, ""), values)));
 }
 
 function expandLine(line: string, values: readonly (readonly [string, string])[]): string {
   // If a shell variable is assigned several times, the last value wins.
   const known = new Map(values);
-  const named = expandVariables(line, known);
-  return named.replace(/\$\(\( *(\w+) *([+-]) *(\w+) *\)\)/g, (written, one: string, sign: string, other: string) => {
-    const [left, right] = [one, other].map((word) => Number(known.get(word) ?? word));
-    const sum = (left ?? 0) + (sign === "+" ? 1 : -1) * (right ?? 0);
-    return Number.isInteger(sum) ? String(sum) : written;
-  });
+  const expanded = expandVariables(line, known);
+  return expanded.replace(
+    /\$\(\( *(\w+) *([+-]) *(\w+) *\)\)/g,
+    (written, one: string, sign: string, other: string) => {
+      const [left, right] = [one, other].map((word) => Number(known.get(word) ?? word));
+      const sum = (left ?? 0) + (sign === "+" ? 1 : -1) * (right ?? 0);
+      return Number.isInteger(sum) ? String(sum) : written;
+    },
+  );
 }
 
 /**

@@ -49,15 +49,15 @@ const borderLine = /^[\s|+:=\-\u2500-\u257f]*$/;
 /** Matches a header row in Jira or Confluence markup: `||sid||zxid||`. */
 const wikiHeader = /^\s*\|\|(?:[^|]+\|\|)+\s*$/;
 
-export function parseRow(written: string, number: number, { pattern, isFrame }: Separator): Row {
-  if (borderLine.test(written)) return { cells: [], line: number, isSeparated: false };
-  const line = wikiHeader.test(written) ? written.replaceAll("||", " |") : written;
+export function parseRow(rawLine: string, lineNumber: number, { pattern, isFrame }: Separator): Row {
+  if (borderLine.test(rawLine)) return { cells: [], line: lineNumber, isSeparated: false };
+  const line = wikiHeader.test(rawLine) ? rawLine.replaceAll("||", " |") : rawLine;
   const cells: Cell[] = [];
   let begin = 0;
   const add = (end: number) => {
     const cell = line.slice(begin, end);
     const indent = cell.length - cell.trimStart().length;
-    cells.push({ text: stripCellMarkup(cell.trim()), line: number, column: begin + indent + 1 });
+    cells.push({ text: stripCellMarkup(cell.trim()), line: lineNumber, column: begin + indent + 1 });
   };
   // Split the line at each separator, except inside a quoted cell.
   for (const { 0: part, index } of line.matchAll(new RegExp(`"(?:[^"]|"")*"|${pattern.source}`, "gu"))) {
@@ -69,7 +69,7 @@ export function parseRow(written: string, number: number, { pattern, isFrame }: 
   const isSeparated = cells.length > 1;
   if (isFrame && cells[0]?.text === "") cells.shift();
   while (cells.at(-1)?.text === "") cells.pop();
-  return { cells, line: number, isSeparated };
+  return { cells, line: lineNumber, isSeparated };
 }
 
 /**

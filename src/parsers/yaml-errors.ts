@@ -84,10 +84,10 @@ export function translateYamlError(error: YAMLError, text: string): YamlProblem 
       return { offset: nextField(text, offset), fault: ["yamlComma"] };
     case "MULTILINE_IMPLICIT_KEY":
       if (isAfterField) return { offset: nextField(text, offset), fault: ["yamlComma"] };
-      return noField(offset, line);
+      return expectedFieldProblem(offset, line);
     case "MISSING_CHAR":
       if (/quote/.test(error.message)) return { offset: quoteBefore(text, offset), fault: ["yamlQuote"] };
-      if (/map values/.test(error.message)) return noField(offset, line);
+      if (/map values/.test(error.message)) return expectedFieldProblem(offset, line);
       return { offset, fault: /indicator/.test(error.message) ? ["yamlIndent"] : ["yamlComma"] };
     case "BAD_INDENT":
     case "BLOCK_AS_IMPLICIT_KEY": {
@@ -104,7 +104,7 @@ export function translateYamlError(error: YAMLError, text: string): YamlProblem 
 }
 
 /** Returns the error for a line that should be `field: value` but is not. */
-function noField(offset: number, line: string): YamlProblem {
+function expectedFieldProblem(offset: number, line: string): YamlProblem {
   return { offset, fault: ["expected", ["field", "leader: 3"], ["written", quote(line.trim())]] };
 }
 

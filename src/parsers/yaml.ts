@@ -24,7 +24,7 @@ type Yaml = typeof import("./yaml-parser.ts");
 export const maxAliases = 1000;
 
 export async function readYaml(text: string): Promise<ParsedYaml> {
-  const deep = tooDeep(text);
+  const deep = findTooDeepOffset(text);
   if (deep !== undefined) return failed({ offset: deep, fault: ["deepYaml", maxDepth] });
   const yaml = await import("./yaml-parser.ts");
   const document = yaml.parseDocument(text, {
@@ -63,13 +63,13 @@ function repeatedFields(yaml: Yaml, node: unknown): YamlProblem[] {
   if (!yaml.isMap(node)) return [];
   const names = new Set<string>();
   return node.items.flatMap(({ key, value }) => {
-    const within = repeatedFields(yaml, value);
+    const nestedProblems = repeatedFields(yaml, value);
     const name = yaml.isScalar(key) ? String(key.value) : "";
     if (!names.has(name) || name === "<<") {
       names.add(name);
-      return within;
+      return nestedProblems;
     }
-    return [{ offset: start(yaml, key) ?? 0, fault: ["givenTwice", quote(name)] }, ...within];
+    return [{ offset: startOffsetOf(yaml, key) ?? 0, fault: ["givenTwice", quote(name)] }, ...nestedProblems];
   });
 }
 
@@ -77,10 +77,10 @@ function repeatedFields(yaml: Yaml, node: unknown): YamlProblem[] {
  * Returns the offset where a YAML text is first nested deeper than `maxDepth`, or undefined. Counts brackets, list
  * dashes and indentation, even inside quotes.
  */
-function tooDeep(text: string): number | undefined {
+function findTooDeepOffset(text: string): number | undefined {
   const dashes = text.search(new RegExp(`(?:[-?:][ \\t]+){${maxDepth + 1}}`));
   if (dashes !== -1) return dashes;
-  const indented = tooIndented(text);
+  const indented = findTooIndentedOffset(text);
   if (indented !== undefined) return indented;
   let depth = 0;
   for (let offset = 0; offset < text.length; offset++) {
@@ -93,12 +93,12 @@ function tooDeep(text: string): number | undefined {
 }
 
 /** Returns the offset of the first line that is more than `maxDepth` indentation levels deep. */
-function tooIndented(text: string): number | undefined {
-  const above: number[] = [];
+function findTooIndentedOffset(text: string): number | undefined {
+  const openIndents: number[] = [];
   for (const { 0: line, index } of text.matchAll(/^ *(?=\S)/gm)) {
-    while ((above.at(-1) ?? -1) >= line.length) above.pop();
-    above.push(line.length);
-    if (above.length > maxDepth) return index + line.length;
+    while ((openIndents.at(-1) ?? -1) >= line.length) openIndents.pop();
+    openIndents.push(line.length);
+    if (openIndents.length > maxDepth) return index + line.length;
   }
   return undefined;
 }
@@ -130,17 +130,17 @@ function toPlainData(value: unknown, copies = new Map<object, unknown>()): unkno
 
 function nearestOffset(yaml: Yaml, document: Document, path: Path, key?: string): number {
   let node: unknown = document.contents;
-  let offset = start(yaml, node) ?? 0;
+  let offset = startOffsetOf(yaml, node) ?? 0;
   for (const part of path) {
     node = child(yaml, document, node, part)?.value;
-    const found = start(yaml, node);
+    const found = startOffsetOf(yaml, node);
     if (found === undefined) return offset;
     offset = found;
   }
-  return (key === undefined ? undefined : start(yaml, child(yaml, document, node, key)?.key)) ?? offset;
+  return (key === undefined ? undefined : startOffsetOf(yaml, child(yaml, document, node, key)?.key)) ?? offset;
 }
 
-function start(yaml: Yaml, node: unknown): number | undefined {
+function startOffsetOf(yaml: Yaml, node: unknown): number | undefined {
   return yaml.isNode(node) ? node.range?.[0] : undefined;
 }
 

@@ -17,7 +17,7 @@ export function blocksToText(blocks: readonly Block[], style: Style): string {
     if (previous && gapBefore(block, previous)) parts.push("");
     if (block.kind === "entry") {
       if (previous?.kind !== "entry") labelWidth = widestLabel(blocks, at);
-      parts.push(block.step === undefined ? entryText(block, labelWidth, style) : stepText(block, style));
+      parts.push(block.step === undefined ? entryText(block, labelWidth, style) : numberedItemText(block, style));
     } else parts.push(blockText(block, style));
     previous = block;
   }
@@ -65,7 +65,7 @@ function entryText({ label, text, note, whole }: Entry, labelWidth: number, { ch
   return [start + first, ...rest.map((line) => hang + line), ...notes].join("\n");
 }
 
-function stepText({ step, text }: Entry, { width }: Style): string {
+function numberedItemText({ step, text }: Entry, { width }: Style): string {
   const marker = `${indent}${indent}${step}. `;
   return marker + wrap(text, width - marker.length).join(`\n${" ".repeat(marker.length)}`);
 }
@@ -120,7 +120,7 @@ function tableText(whole: Table, style: TableStyle): string {
     style: { head: [], border: [], "padding-left": 1, "padding-right": 1 },
     chars: borderCharactersFor(style.ascii),
   });
-  const item = flexible === undefined ? 0 : itemWidth(table, flexible);
+  const item = flexible === undefined ? 0 : longestLineWidth(table, flexible);
   for (const row of table.rows) {
     cliTable.push(
       row.map((cell, column) => {
@@ -203,8 +203,8 @@ function flexibleColumnWidth(table: Table, column: number, room: number, natural
   if (room < natural) {
     return Math.max(Math.min(room, brokenWidth(table, column)), minFlexible, minColumnWidth(table, column, false));
   }
-  const most = Math.max(1, ...table.rows.map((row) => row[column]?.length ?? 0));
-  const perLine = Math.min(most, Math.floor((room + gap.length) / (natural + gap.length)));
+  const maxLines = Math.max(1, ...table.rows.map((row) => row[column]?.length ?? 0));
+  const perLine = Math.min(maxLines, Math.floor((room + gap.length) / (natural + gap.length)));
   return Math.max(natural, perLine * (natural + gap.length) - gap.length);
 }
 
@@ -223,18 +223,18 @@ const indent = "  ";
 const gap = "   ";
 
 /** Returns the width of the longest line in a column. */
-function itemWidth(table: Table, column: number): number {
+function longestLineWidth(table: Table, column: number): number {
   return Math.max(0, ...table.rows.flatMap((row) => (row[column] ?? []).map((line) => widthOf(line.text))));
 }
 
 /** Renders a table cell. Its lines are placed side by side if `width` allows, and wrapped if they are too long. */
-function packCell(cell: Cell, item: number, width: number, style: TableStyle): string {
-  if (item > width) return cell.map((line) => wrapLine(line, width, style)).join("\n");
-  const perLine = Math.max(1, Math.floor((width + gap.length) / (item + gap.length)));
+function packCell(cell: Cell, lineWidth: number, width: number, style: TableStyle): string {
+  if (lineWidth > width) return cell.map((line) => wrapLine(line, width, style)).join("\n");
+  const perLine = Math.max(1, Math.floor((width + gap.length) / (lineWidth + gap.length)));
   const lines: string[] = [];
   for (let at = 0; at < cell.length; at += perLine) {
     const items = cell.slice(at, at + perLine).map((line, place, all) => {
-      const padding = place < all.length - 1 ? " ".repeat(item - widthOf(line.text)) : "";
+      const padding = place < all.length - 1 ? " ".repeat(lineWidth - widthOf(line.text)) : "";
       return colourLine(line, line.text, style) + padding;
     });
     lines.push(items.join(gap));

@@ -19,7 +19,7 @@ const minLabelWidth = 12;
 const margin = 2;
 
 /** One possible layout of an election table: its cell texts and the gap between its columns. */
-interface Candidate {
+interface TableLayout {
   readonly board: Board;
   readonly gap: 1 | 2;
   /** An extra legend for abbreviated cells. */
@@ -42,9 +42,9 @@ export function boardToText(board: Board, join: HeaderJoiner, style: TextStyle):
   const shared = mergeEqualColumns(whole, join, false);
   // First try the layouts that show whole votes: `(1, 8)` or `(1,8)`.
   const complete = [...withGapVariants(whole), ...withGapVariants(shortenCells(whole, "tight"), tight)];
-  const best = shortestOf(complete, style);
+  const best = drawShortestLayout(complete, style);
   if (best) return best;
-  const candidates: Candidate[] = [
+  const candidates: TableLayout[] = [
     ...(narrow === undefined ? [] : withGapVariants(shortenCells(whole, "narrow"), narrow)),
     ...withGapVariants(shortenCells(board, "short"), short),
     { board: neighbours, gap: margin },
@@ -58,11 +58,11 @@ export function boardToText(board: Board, join: HeaderJoiner, style: TextStyle):
     { board: shortenCells(shared, "short"), gap: margin, legend: short },
   ];
   const fitting = candidates.find((candidate) => requiredWidth(candidate) <= style.width);
-  if (fitting) return drawCandidate(fitting, style);
+  if (fitting) return drawLayout(fitting, style);
   const wide = candidates.at(-1)?.board ?? board;
   // Wrap the column headings. The heading of a merged column lists many servers, and can be wider than the terminal.
   const maxHeadWidth = Math.max(minLabelWidth, style.width - requiredLabelWidth(wide) - margin - countWidth(wide));
-  const part = (from: number, to: number): Candidate => ({
+  const part = (from: number, to: number): TableLayout => ({
     board: sliceColumns(wide, from, to),
     gap: margin,
     maxHeadWidth,
@@ -71,7 +71,7 @@ export function boardToText(board: Board, join: HeaderJoiner, style: TextStyle):
   for (let from = 0; from < wide.columns.length; ) {
     let to = from + 1;
     while (to < wide.columns.length && requiredWidth(part(from, to + 1)) <= style.width) to++;
-    parts.push(from > 0 ? [""] : [], drawCandidate(part(from, to), style));
+    parts.push(from > 0 ? [""] : [], drawLayout(part(from, to), style));
     from = to;
   }
   return parts.flat();
@@ -81,10 +81,10 @@ export function boardToText(board: Board, join: HeaderJoiner, style: TextStyle):
  * Draws the layout that fits the terminal in the fewest lines. Abbreviated cells are used only if they save more than
  * two lines.
  */
-function shortestOf(candidates: readonly Candidate[], style: TextStyle): string[] | undefined {
+function drawShortestLayout(candidates: readonly TableLayout[], style: TextStyle): string[] | undefined {
   let best: { readonly lines: string[]; readonly cost: number } | undefined;
   for (const candidate of candidates.filter((one) => requiredWidth(one) <= style.width)) {
-    const drawn = drawCandidate(candidate, style);
+    const drawn = drawLayout(candidate, style);
     const cost = drawn.length + (candidate.board === candidates[0]?.board ? 0 : 2);
     if (!best || cost < best.cost) best = { lines: drawn, cost };
   }
@@ -94,7 +94,7 @@ function shortestOf(candidates: readonly Candidate[], style: TextStyle): string[
 /**
  * Returns up to two layouts of a table: with two spaces between columns, and with one space if the cells stay readable.
  */
-function withGapVariants(board: Board, legend?: string): Candidate[] {
+function withGapVariants(board: Board, legend?: string): TableLayout[] {
   const widths = columnWidths({ board, gap: margin });
   const hasRoom = board.rows.every(({ cells }) =>
     cells.every(({ text, tight, changed }, at) => {
@@ -107,11 +107,11 @@ function withGapVariants(board: Board, legend?: string): Candidate[] {
   return [{ board, gap: margin, legend }, ...(hasRoom ? [{ board, gap: 1, legend } as const] : [])];
 }
 
-function headLines({ board, maxHeadWidth }: Candidate): string[][] {
+function headLines({ board, maxHeadWidth }: TableLayout): string[][] {
   return board.columns.map((head) => (maxHeadWidth === undefined ? [head] : wrapCell(head, maxHeadWidth)));
 }
 
-function columnWidths(candidate: Candidate): number[] {
+function columnWidths(candidate: TableLayout): number[] {
   return headLines(candidate).map((head, column) =>
     maxOf([...head, ...candidate.board.rows.map(({ cells }) => cells[column]?.text ?? "")].map(widthOf)),
   );
@@ -123,12 +123,12 @@ function countWidth({ counts, rows }: Board, gap = margin): number {
 }
 
 /** Returns the width of everything except the label column. */
-function bodyWidth(candidate: Candidate): number {
+function bodyWidth(candidate: TableLayout): number {
   const { board, gap } = candidate;
   return columnWidths(candidate).reduce((sum, width) => sum + width + gap, 0) + countWidth(board, gap);
 }
 
-function requiredWidth(candidate: Candidate): number {
+function requiredWidth(candidate: TableLayout): number {
   return requiredLabelWidth(candidate.board) + bodyWidth(candidate);
 }
 
@@ -148,7 +148,7 @@ function indentOf({ within }: BoardRow): string {
   return within ? "   " : " ";
 }
 
-function drawCandidate(candidate: Candidate, { chalk, width }: TextStyle): string[] {
+function drawLayout(candidate: TableLayout, { chalk, width }: TextStyle): string[] {
   const { board, gap, legend } = candidate;
   const widths = columnWidths(candidate);
   // Keep the row labels at least `minLabelWidth` wide, even if the line then overflows.

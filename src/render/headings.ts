@@ -11,21 +11,21 @@ export function buildTitleBlock({ cluster }: Header, messages: TableMessages, si
   const voters = cluster.servers.filter((server) => server.role === "participant");
   const observers = cluster.servers.filter(({ role, member }) => role === "observer" && member !== false).length;
   const ensemble = messages.ensemble(voters.length, observers, supportOf(cluster, []));
-  const office = cluster.leader == null ? [] : [messages.inOffice(cluster.leader)];
-  return buildClusterTitleBlock(cluster, [ensemble, ...office], messages, signs);
+  const initialLeaderNote = cluster.leader == null ? [] : [messages.inOffice(cluster.leader)];
+  return buildClusterTitleBlock(cluster, [ensemble, ...initialLeaderNote], messages, signs);
 }
 
 /**
- * Builds a scenario's title, with the strings in `said` as a subtitle. If the scenario has no title, the subtitle takes
+ * Builds a scenario's title, with the strings in `subtitleParts` as a subtitle. If the scenario has no title, the subtitle takes
  * its place.
  */
 export function buildClusterTitleBlock(
   cluster: TraceCluster,
-  said: readonly string[],
+  subtitleParts: readonly string[],
   messages: TableMessages,
   signs: Symbols,
 ): Block {
-  const note = said.join(` ${signs.dot} `);
+  const note = subtitleParts.join(` ${signs.dot} `);
   const title = localizeText(cluster.title, messages.language);
   return title === undefined ? { kind: "title", text: note } : { kind: "title", text: sanitize(title), note };
 }

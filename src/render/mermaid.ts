@@ -145,7 +145,7 @@ function renderRow(board: Board, at: number, arrows: readonly Arrow[], omitted: 
   const changes = row.cells.flatMap((cell, lane) => {
     if (isSameState(cell, above[lane]) || (at === 0 && cell.shape === "off")) return [];
     const why = row.taken?.find(({ to }) => to === lane)?.why;
-    const isResult = arrows.length > 0 && !causes.includes(cell.shape);
+    const isResult = arrows.length > 0 && !causeShapes.includes(cell.shape);
     return [{ name: board.columns[lane] ?? "", text: why ? `${cell.text} [${why}]` : cell.text, isResult }];
   });
   const describe = (isResult: boolean) =>
@@ -173,7 +173,7 @@ function isSameState({ text, shape }: BoardCell, above: BoardCell | undefined): 
 }
 
 /** The cell states that cause messages, such as a crash or a new vote. They are shown before a row's arrows. */
-const causes: readonly BoardCell["shape"][] = ["down", "off", "vote"];
+const causeShapes: readonly BoardCell["shape"][] = ["down", "off", "vote"];
 
 /** Returns the cells of the previous row, skipping rows without cells. */
 function cellsAbove(rows: readonly BoardRow[], at: number): readonly BoardCell[] {

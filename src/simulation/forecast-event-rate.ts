@@ -23,7 +23,7 @@ export class WaitForecast {
   readonly #limit: number;
   readonly #warmUpEndMs: number;
   /** The time and event count at the cluster's last state change. The event rate is measured from there. */
-  #sinceNews: Sample | undefined;
+  #sinceLastChange: Sample | undefined;
   /**
    * The time and event count at the end of a fixed warm-up. The event rate is also measured from there, because some
    * clusters never stop changing. An example is one that keeps losing its leader.
@@ -41,14 +41,14 @@ export class WaitForecast {
   /**
    * Records the event count at virtual time `nowMs`. Returns true if it will probably exceed the limit during the wait.
    *
-   * @param lastNewsMs the time of the cluster's last state change; heartbeats do not count
+   * @param lastChangeMs the time of the cluster's last state change; heartbeats do not count
    */
-  exceedsLimit(nowMs: number, count: number, lastNewsMs: number): boolean {
-    if (!this.#sinceNews || this.#sinceNews.startMs < lastNewsMs)
-      this.#sinceNews = { startMs: nowMs, startCount: count };
+  exceedsLimit(nowMs: number, count: number, lastChangeMs: number): boolean {
+    if (!this.#sinceLastChange || this.#sinceLastChange.startMs < lastChangeMs)
+      this.#sinceLastChange = { startMs: nowMs, startCount: count };
     if (nowMs >= this.#warmUpEndMs) this.#sinceWarmUp ??= { startMs: nowMs, startCount: count };
     return (
-      this.#predictsExcess(this.#sinceNews, this.#quietMs, nowMs, count) ||
+      this.#predictsExcess(this.#sinceLastChange, this.#quietMs, nowMs, count) ||
       this.#predictsExcess(this.#sinceWarmUp, quietPeriodsBeforeSampling * this.#quietMs, nowMs, count)
     );
   }

@@ -19,7 +19,7 @@ export class Links {
   readonly #network: Network;
   /** The links that are cut by a `cut` step and not yet healed. */
   readonly #cut: readonly LinkEnds[];
-  readonly #known = new Map<End, Map<End, Link>>();
+  readonly #cache = new Map<End, Map<End, Link>>();
 
   private constructor(network: Network, cut: readonly LinkEnds[]) {
     this.#network = network;
@@ -28,8 +28,8 @@ export class Links {
 
   /** Creates the per-link network conditions of a scenario. Returns null if the scenario has no slow or cut link. */
   static of({ network, steps }: Cluster): Links | null {
-    const isNamed = network.slow || network.cut || steps.some(({ action }) => action.kind === "cut");
-    return isNamed ? new Links(network, []) : null;
+    const hasLinkSettings = network.slow || network.cut || steps.some(({ action }) => action.kind === "cut");
+    return hasLinkSettings ? new Links(network, []) : null;
   }
 
   /** Returns a copy in which `links` are also cut. */
@@ -56,18 +56,18 @@ export class Links {
   }
 
   #link(from: End, to: End): Link {
-    const links = this.#known.get(from) ?? new Map<End, Link>();
+    const links = this.#cache.get(from) ?? new Map<End, Link>();
     const link = links.get(to) ?? this.#find(from, to);
-    this.#known.set(from, links.set(to, link));
+    this.#cache.set(from, links.set(to, link));
     return link;
   }
 
   #find(from: End, to: End): Link {
     const { latency, loss, slow = [], cut = [] } = this.#network;
-    const joins = (link: LinkEnds) => (link.from ?? from) === from && (link.to ?? to) === to;
-    const own: SlowLink = Object.assign({}, ...slow.filter(joins));
+    const matchesLink = (link: LinkEnds) => (link.from ?? from) === from && (link.to ?? to) === to;
+    const own: SlowLink = Object.assign({}, ...slow.filter(matchesLink));
     // A link that loses every message behaves like a cut link.
-    const carries = own.loss !== 1 && !cut.some(joins) && !this.#cut.some(joins);
+    const carries = own.loss !== 1 && !cut.some(matchesLink) && !this.#cut.some(matchesLink);
     return { conditions: { latency: own.latency ?? latency, loss: own.loss ?? loss }, carries };
   }
 }

@@ -19,7 +19,7 @@ export class Channel {
   }
 
   /** True if every message on this channel has the same latency. */
-  get isSteady(): boolean {
+  get hasConstantLatency(): boolean {
     const { min, max } = this.#conditions.latency;
     return min === max;
   }
@@ -71,14 +71,14 @@ export class Channels<Process> {
   readonly #random: () => number;
   readonly #bySender = new Map<Process, Map<Process, Channel>>();
   /** With constant latency and no loss, no message can overtake another, so all links share this one channel. */
-  readonly #only: Channel | undefined;
+  readonly #sharedChannel: Channel | undefined;
 
   /** @param conditionsOf per-link conditions; if omitted, all links are the same */
   constructor(conditions: ChannelConditions, random: () => number, conditionsOf?: ChannelConditionsLookup<Process>) {
     this.#conditionsOf = conditionsOf ?? (() => conditions);
     this.#random = random;
     const only = new Channel(conditions, random);
-    if (!conditionsOf && only.isSteady && conditions.loss === 0) this.#only = only;
+    if (!conditionsOf && only.hasConstantLatency && conditions.loss === 0) this.#sharedChannel = only;
   }
 
   /** Creates a new channel with no messages in flight. */
@@ -88,7 +88,7 @@ export class Channels<Process> {
 
   /** Returns the channel from one process to another, creating it if necessary. */
   between(from: Process, to: Process): Channel {
-    if (this.#only) return this.#only;
+    if (this.#sharedChannel) return this.#sharedChannel;
     const channels = this.#bySender.get(from) ?? new Map<Process, Channel>();
     const channel = channels.get(to) ?? this.open(from, to);
     this.#bySender.set(from, channels.set(to, channel));

@@ -15,20 +15,20 @@ export async function* decodeStream(chunks: AsyncIterable<Uint8Array>): AsyncGen
   let decoder: InstanceType<typeof TextDecoder> | undefined;
   let isFirst = true;
   /** The first bytes of a character that was cut in two at the end of the previous chunk. */
-  let open: Uint8Array = new Uint8Array(0);
+  let incompleteChar: Uint8Array = new Uint8Array(0);
   for await (const chunk of withMinFirstChunk(chunks, 2)) {
-    const wide = isFirst ? detectUtf16(chunk) : undefined;
-    if (wide) decoder = new TextDecoder(wide);
+    const utf16 = isFirst ? detectUtf16(chunk) : undefined;
+    if (utf16) decoder = new TextDecoder(utf16);
     isFirst = false;
     if (!decoder) {
       try {
         const text = strict.decode(chunk, { stream: true });
-        const latest = concatBytes(open, chunk);
-        open = latest.subarray(incompleteCharOffset(latest));
+        const latest = concatBytes(incompleteChar, chunk);
+        incompleteChar = latest.subarray(incompleteCharOffset(latest));
         yield text;
         continue;
       } catch {
-        const bytes = concatBytes(open, chunk);
+        const bytes = concatBytes(incompleteChar, chunk);
         decoder = new TextDecoder(detectChineseEncoding(bytes) ?? "utf-8");
         yield decoder.decode(bytes, { stream: true });
         continue;
@@ -36,15 +36,15 @@ export async function* decodeStream(chunks: AsyncIterable<Uint8Array>): AsyncGen
     }
     yield decoder.decode(chunk, { stream: true });
   }
-  const rest = decoder ? decoder.decode() : new TextDecoder().decode(open);
+  const rest = decoder ? decoder.decode() : new TextDecoder().decode(incompleteChar);
   if (rest !== "") yield rest;
 }
 
 /** Decodes part of a file, detecting the encoding like {@link decodeStream}. */
 export function decodeBytes(bytes: Uint8Array): string {
   const text = new TextDecoder(detectUtf16(bytes) ?? "utf-8").decode(bytes);
-  const narrow = text.includes("\ufffd") ? detectChineseEncoding(bytes) : undefined;
-  return narrow ? new TextDecoder(narrow).decode(bytes) : text;
+  const chineseEncoding = text.includes("\ufffd") ? detectChineseEncoding(bytes) : undefined;
+  return chineseEncoding ? new TextDecoder(chineseEncoding).decode(bytes) : text;
 }
 
 /** Detects UTF-16 by its byte order mark or by alternating zero bytes. Returns undefined for other encodings. */
@@ -57,9 +57,9 @@ export function detectUtf16(bytes: Uint8Array): "utf-16le" | "utf-16be" | undefi
   for (const [at, byte] of head.entries()) if (byte === 0) zeros[at % 2] = (zeros[at % 2] ?? 0) + 1;
   const [even = 0, odd = 0] = zeros;
   // UTF-16 is recognised by its zero bytes. 1 byte in 20 is enough, because Chinese characters rarely contain one.
-  const many = Math.max(1, head.length / 20);
-  if (odd >= many && odd > 4 * even) return "utf-16le";
-  return even >= many && even > 4 * odd ? "utf-16be" : undefined;
+  const minZeros = Math.max(1, head.length / 20);
+  if (odd >= minZeros && odd > 4 * even) return "utf-16le";
+  return even >= minZeros && even > 4 * odd ? "utf-16be" : undefined;
 }
 
 /** Guesses whether the bytes are Chinese text in GBK or Big5. Returns undefined if neither fits. */
@@ -126,8 +126,8 @@ function concatBytes(a: Uint8Array, b: Uint8Array): Uint8Array {
 /** Checks whether a chunk has line breaks and few control bytes. */
 export function looksLikeText(chunk: Uint8Array): boolean {
   if (!chunk.includes(10)) return false;
-  const some = chunk.subarray(-4096);
-  const others = some.filter((byte) => byte < 32 && byte !== 27 && (byte < 9 || byte > 13));
+  const sample = chunk.subarray(-4096);
+  const controlBytes = sample.filter((byte) => byte < 32 && byte !== 27 && (byte < 9 || byte > 13));
   // Also accept a chunk whose only control bytes are zeros, as in UTF-16 text.
-  return others.length * 20 < some.length || others.every((byte) => byte === 0);
+  return controlBytes.length * 20 < sample.length || controlBytes.every((byte) => byte === 0);
 }

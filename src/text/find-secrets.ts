@@ -125,15 +125,15 @@ function valueOfKey(text: string, key: string, start: number): Span | undefined 
   // Find where the value starts: after `=` or `:`, or after a space for command-line options and Java properties.
   const from = after(separator) ?? (isOption || (beginsLine && /\w[._]\w/.test(key)) ? after(spaces) : undefined);
   if (from === undefined || matchAt(javaException, text, from)) return undefined;
-  const sign = text.slice(end, from);
+  const separatorText = text.slice(end, from);
   const isPathOrHost = before.endsWith("/") || (matchAt(port, text, end) && !passwordKey.test(key.slice(-lookBehind)));
-  if (sign.startsWith(":") && isPathOrHost) return undefined;
+  if (separatorText.startsWith(":") && isPathOrHost) return undefined;
 
-  if (beginsLine) return blockValue(text, from, sign.includes(":") ? prefix.length : Number.POSITIVE_INFINITY);
+  if (beginsLine) return blockValue(text, from, separatorText.includes(":") ? prefix.length : Number.POSITIVE_INFINITY);
   // If a quote opens before the key, as in `-e "KEY=two words"`, the value extends to the matching closing quote.
-  const enclosing = /^\\?["']/.test(sign) ? undefined : closingQuotes[/\\?["']$/.exec(before)?.[0] ?? ""];
+  const enclosing = /^\\?["']/.test(separatorText) ? undefined : closingQuotes[/\\?["']$/.exec(before)?.[0] ?? ""];
   const isShellWord = isOption || /(?:^|\s)(?:-e|--env|--set)[ =]$/.test(before);
-  const unquotedEnd = isInBraces && sign.includes(":") ? nextField : nextSetting;
+  const unquotedEnd = isInBraces && separatorText.includes(":") ? nextField : nextSetting;
   return inlineValue(text, from, enclosing ?? (isShellWord ? wordEnd : unquotedEnd));
 }
 

@@ -67,8 +67,8 @@ function stripLinePrefixes(coloured: string): string {
   const begin = Number(numbered.exec(first)?.[1] ?? Number.NaN);
   // A single line may just be a sentence that starts with a number. So require several lines, or a separator as in
   // `1:`.
-  const isSure = lines.length > 1 || /^\s*\d+[:\t|│]/.test(first);
-  const isNumbered = isSure && lines.every((line, at) => Number(numbered.exec(line)?.[1]) >= begin + at);
+  const mayBeNumbered = lines.length > 1 || /^\s*\d+[:\t|│]/.test(first);
+  const isNumbered = mayBeNumbered && lines.every((line, at) => Number(numbered.exec(line)?.[1]) >= begin + at);
   const isText = /^[^\S\n]*[\p{L}{["'#<-]/u.test(first.replace(numbered, ""));
   return isNumbered && isText ? mapLinesKeepingLength(text, (line) => line.replace(numbered, "")) : text;
 }

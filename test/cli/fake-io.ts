@@ -95,10 +95,10 @@ export function fakeIo(world: World = {}, ran: Ran = { code: -1, out: "", err: "
         ran.err += text;
       },
     },
-    stdinBegins: async () => (world.stdin === "" ? "end" : "text"),
+    waitForStdin: async () => (world.stdin === "" ? "end" : "text"),
     elapsedMs: () => 0,
-    recall: () => (typeof ran.files[stateFile] === "string" ? ran.files[stateFile] : undefined),
-    remember: (text) => {
+    loadState: () => (typeof ran.files[stateFile] === "string" ? ran.files[stateFile] : undefined),
+    saveState: (text) => {
       if (world.createError) return false;
       ran.files[stateFile] = text;
       return true;

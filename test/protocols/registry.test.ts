@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { protocols } from "../../src/app/protocols/registry.ts";
 
 test("command names are unique across protocols, so one scenario can use several protocols' commands", () => {
-  const commands = Object.values(protocols).flatMap(({ part }) => Object.keys(part.commands ?? {}));
+  const commands = Object.values(protocols).flatMap(({ extension: part }) => Object.keys(part.commands ?? {}));
   expect(commands.length).toBeGreaterThan(0);
   expect(new Set(commands).size).toBe(commands.length);
 });

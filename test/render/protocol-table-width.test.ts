@@ -114,7 +114,7 @@ function tablesOf(trace: ProtocolTrace, { presenter }: ProtocolModule, language:
     messages,
     words,
     signs,
-    office: presenter.leaderTitle(language),
+    leaderTitle: presenter.leaderTitle(language),
   });
   return linesOf(blocks, messages);
 }

@@ -114,17 +114,17 @@ describe("outages", () => {
   });
 
   test("an outage lasts until the end if no quorum is left", async () => {
-    const { outages, isLost, isServed } = await trackerOf([{ fail: [3, 4, 5] }]);
+    const { outages, isInOutage: isLost, isServed } = await trackerOf([{ fail: [3, 4, 5] }]);
     expect({ outages, isLost, isServed }).toEqual({ outages: [], isLost: true, isServed: false });
   });
 });
 
 test("there is no outage if no leader has ever served", async () => {
   const started = { leader: undefined, steps: undefined };
-  const { outages, isLost, isServed } = await trackerOf([], started);
+  const { outages, isInOutage: isLost, isServed } = await trackerOf([], started);
   expect({ outages, isLost, isServed }).toEqual({ outages: [], isLost: false, isServed: true });
   const elected = await trackerOf([{ fail: [5] }, { fail: [4] }], { until: "elected" });
-  expect([elected.outages, elected.isLost]).toEqual([[], false]);
+  expect([elected.outages, elected.isInOutage]).toEqual([[], false]);
 });
 
 test("follower failures that leave a quorum cause no outage", async () => {

@@ -204,7 +204,7 @@ describe("server status", () => {
 
 test("follow tracks per-server data from protocol-specific events", () => {
   const events = [state(0, 1, "LOOKING"), { type: "log", t: 1, sid: 1, end: 5 }, { type: "log", t: 2, sid: 2, end: 3 }];
-  const ends = new TraceView(traced(1, events)).follow(
+  const ends = new TraceView(traced(1, events)).trackPerServer(
     new Map([
       [1, { end: 0 }],
       [2, { end: 1 }],

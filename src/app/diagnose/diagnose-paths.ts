@@ -23,11 +23,11 @@ export interface DiagnosisInputs {
 /** Opens the archives among the paths and lists every file that may be useful for a diagnosis. */
 export async function findDiagnosisInputs(
   paths: readonly string[],
-  given: Io,
+  baseIo: Io,
   listener: LogListener,
 ): Promise<DiagnosisInputs> {
   let isCut = false;
-  const io = await mountArchives(paths, given, (warning) => {
+  const io = await mountArchives(paths, baseIo, (warning) => {
     isCut ||= warning.kind === "broken-archive";
     listener.warn(warning);
   });

@@ -22,7 +22,7 @@ import type { LogSource } from "../../logs/read/read-log.ts";
 import { isBefore, type TimeArgument } from "../../logs/time/time-argument.ts";
 import type { Zone } from "../../logs/time/zone.ts";
 import { maskSecretsIn } from "../../text/mask-secrets.ts";
-import { ReplayTally } from "../../zookeeper/log-replay/replay-counters.ts";
+import { ReplayCounters } from "../../zookeeper/log-replay/replay-counters.ts";
 import { openEnsembles } from "../logs/open-logs.ts";
 import { readElections } from "../logs/read-elections.ts";
 
@@ -76,11 +76,11 @@ export async function diagnose(
   files: readonly string[],
   open: (file: string, warn: (warning: LogWarning) => void) => LogSource,
   zone: Zone,
-  notes: DiagnosisListener,
-  choice: DiagnosisFilter = {},
+  listener: DiagnosisListener,
+  filter: DiagnosisFilter = {},
 ): Promise<DiagnosisResult> {
-  const { diagnosis, others, faults } = await diagnoseFiles(files, open, zone, notes, choice);
-  const refused = [...(choice.absent ?? []), ...faults];
+  const { diagnosis, others, faults } = await diagnoseFiles(files, open, zone, listener, filter);
+  const refused = [...(filter.absent ?? []), ...faults];
   if (hasNoDiagnosableInput(diagnosis)) {
     const reasons = [...refused, ...others];
     throw new InputError(reasons.length > 0 ? reasons : files.map((file) => ({ file, fault: ["notLog"] })));
@@ -128,27 +128,27 @@ async function diagnoseFiles(
       diagnosers[at] = diagnoser;
       for (const { file, inputs } of inputFiles)
         if ((findClosestGroup(file, groups) ?? at) === at) for (const input of inputs) addInput(diagnoser, file, input);
-      if (among) diagnoser.given.keepConfigsOf(among);
+      if (among) diagnoser.given.dropOtherEnsembles(among);
       configured[at] = separateEnsembles(diagnoser.given);
-      return { members: diagnoser.given.configured, timing: {} };
+      return { members: diagnoser.given.configuredMembers, timing: {} };
     },
     { patterns, keepsUnnamed: true, pods, warn },
   );
-  const isOver = ({ ms }: { readonly ms: number }) => since !== undefined && isBefore(ms, since, zone);
-  const isLater = (ms: number) => until !== undefined && !isBefore(ms, until, zone);
+  const isBeforeSince = ({ ms }: { readonly ms: number }) => since !== undefined && isBefore(ms, since, zone);
+  const isAfterUntil = (ms: number) => until !== undefined && !isBefore(ms, until, zone);
   const isReported = ({ kind, last }: Finding, lasts: () => boolean) =>
-    !ignored.has(kind) && (!(last?.ms && isOver({ ms: last.ms })) || lasts());
-  const chosen = new PeriodCheck((ms) => !isOver({ ms }) && !isLater(ms));
+    !ignored.has(kind) && (!(last?.ms && isBeforeSince({ ms: last.ms })) || lasts());
+  const periodCheck = new PeriodCheck((ms) => !isBeforeSince({ ms }) && !isAfterUntil(ms));
   const diagnoses: Diagnosis[] = [];
   for (const [at, logs] of ensembles.entries()) {
     const diagnoser = diagnosers[at] as Collector;
     const { skew } = logs.known;
     const own = new Set(logs.known.files);
-    const tally = new ReplayTally(({ start, end }) => !(end && isOver(end)) && !isLater(start.ms));
+    const tally = new ReplayCounters(({ start, end }) => !(end && isBeforeSince(end)) && !isAfterUntil(start.ms));
     await readElections(logs, tally, ({ record, claimant }) => {
       const shown = correctSkew(record, skew);
-      chosen.add(shown);
-      if (!isLater(shown.ms)) diagnoser.add(shown, claimant > 0);
+      periodCheck.add(shown);
+      if (!isAfterUntil(shown.ms)) diagnoser.add(shown, claimant > 0);
     });
     for (const [sid, ms] of logs.timeline.clocksApart) notes.skew(sid, ms, Math.min(...logs.logged));
     for (const { source, tail } of sources.filter(({ source }) => own.has(source.file))) {
@@ -174,18 +174,18 @@ async function diagnoseFiles(
     const logged = findEnsembleOfLogs(configured[at] ?? [], ownLogs);
     if (logged) diagnoser.given.addAll(logged.store);
     configured[at] = configured[at]?.filter((one) => one !== logged) ?? [];
-    chosen.end(diagnoser.endMs);
+    periodCheck.end(diagnoser.endMs);
     diagnoses.push(diagnoser.diagnose(tally.elections, isReported));
   }
-  chosen.check();
+  periodCheck.check();
   const groups = hasStream ? undefined : findMixedEnsembles(diagnoses, files);
   if (groups) {
     // The files belong to several ensembles, so diagnose each ensemble separately.
     const silent = { warn: () => {}, skew: () => {} };
-    const again = groups.map((group) =>
+    const pendingResults = groups.map((group) =>
       diagnoseFiles(group, open, zone, silent, { ignored, since, until, guessed, isCut }),
     );
-    const each = (await Promise.all(again)).map(({ diagnosis }) => diagnosis);
+    const each = (await Promise.all(pendingResults)).map(({ diagnosis }) => diagnosis);
     return { diagnosis: combineEnsembles(each, groups), others, faults };
   }
   const logFiles = ensembles.map(({ known }) => known.files);
@@ -207,7 +207,7 @@ async function diagnoseFiles(
     };
   // Some files, such as saved `kubectl` output, are useful only together with a log. If the input has nothing else,
   // report each of them as an error.
-  const idle =
+  const uselessAlone =
     others.length === 0 && hasNoDiagnosableInput(diagnosis) ? new Set(inputFiles.map(({ file }) => file)) : [];
   const faultOf = (file: string): ErrorCode => {
     const inputs = inputFiles.findLast((one) => one.file === file)?.inputs;
@@ -215,8 +215,8 @@ async function diagnoseFiles(
     return name === undefined ? ["notLog"] : ["unfilledVariable", name];
   };
   return {
-    diagnosis: doubtIfFilesUnread(diagnosis, others),
-    others: [...others, ...Array.from(idle, (file) => ({ file, fault: faultOf(file) }))],
+    diagnosis: downgradeIfFilesUnread(diagnosis, others),
+    others: [...others, ...Array.from(uselessAlone, (file) => ({ file, fault: faultOf(file) }))],
     faults,
   };
 }
@@ -257,7 +257,7 @@ async function readScenario(text: string, file: string): Promise<unknown> {
  * Changes a "healthy" verdict to "undecided" if some input files were not understood. A verdict that is based on logs
  * or status output stays unchanged.
  */
-function doubtIfFilesUnread(diagnosis: Diagnosis, others: readonly LocatedError[]): Diagnosis {
+function downgradeIfFilesUnread(diagnosis: Diagnosis, others: readonly LocatedError[]): Diagnosis {
   const { logs, answers } = diagnosis.looked;
   const files = others.filter(({ fault: [kind] }) => kind !== "emptyFile").map(({ file = "" }) => file);
   if (diagnosis.verdict.kind !== "healthy" || logs + answers > 0 || files.length === 0) return diagnosis;
@@ -294,24 +294,24 @@ function findMixedEnsembles([first, ...more]: readonly Diagnosis[], files: reado
 
 /** Checks that the logs overlap the period selected by `--since` and `--until`. */
 class PeriodCheck {
-  readonly #isIn: (ms: number) => boolean;
-  #isAny = false;
+  readonly #isInPeriod: (ms: number) => boolean;
+  #hasLineInPeriod = false;
   #first: LogRecord | undefined;
   #last: LogRecord | undefined;
 
   constructor(isIn: (ms: number) => boolean) {
-    this.#isIn = isIn;
+    this.#isInPeriod = isIn;
   }
 
   add(record: LogRecord): void {
-    this.#isAny ||= this.#isIn(record.ms);
+    this.#hasLineInPeriod ||= this.#isInPeriod(record.ms);
     if (record.ms < (this.#first?.ms ?? Number.POSITIVE_INFINITY)) this.#first = record;
     if (record.ms >= (this.#last?.ms ?? Number.NEGATIVE_INFINITY)) this.#last = record;
   }
 
   /** Records the time at which the logs end. `ms` is not finite if no line was read. */
   end(ms: number): void {
-    this.#isAny ||= Number.isFinite(ms) && this.#isIn(ms);
+    this.#hasLineInPeriod ||= Number.isFinite(ms) && this.#isInPeriod(ms);
   }
 
   /**
@@ -319,7 +319,7 @@ class PeriodCheck {
    * would be reported as healthy.
    */
   check(): void {
-    if (this.#isAny || !this.#first || !this.#last) return;
+    if (this.#hasLineInPeriod || !this.#first || !this.#last) return;
     throw new InputError([{ fault: ["noLinesThen", this.#first.at, this.#last.at] }]);
   }
 }

@@ -26,8 +26,10 @@ export function findArchiveCandidates(names: readonly string[], io: Io) {
 
 function candidatesFor(name: string, io: Io): string[] {
   if (name === "-") return io.stdinIsPiped ? [name] : [];
-  const above = [stripTrailingSlash(name), ...parentFoldersOf(name)].find((folder) => existsAs("file", folder, io));
-  if (above !== undefined) return [above];
+  const enclosingFile = [stripTrailingSlash(name), ...parentFoldersOf(name)].find((folder) =>
+    existsAs("file", folder, io),
+  );
+  if (enclosingFile !== undefined) return [enclosingFile];
   try {
     const path = toForwardSlashes(name, io);
     if (io.find(path) === "file") return [path];
@@ -86,8 +88,8 @@ export async function sniffArchive(
     for await (const head of withMinFirstChunk(raw.part(0, sniffBytes), sniffBytes)) {
       const changes = detectTtyChanges(head, raw.length);
       if (!changes) return { kind: await archiveKindOf(head), raw, io };
-      for await (const before of withMinFirstChunk(undoTtyChanges(raw.part(0, sniffBytes), changes), sniffBytes))
-        return { kind: await archiveKindOf(before), raw: undoTtyChanges(raw.part(0), changes), io };
+      for await (const repairedHead of withMinFirstChunk(undoTtyChanges(raw.part(0, sniffBytes), changes), sniffBytes))
+        return { kind: await archiveKindOf(repairedHead), raw: undoTtyChanges(raw.part(0), changes), io };
     }
     return { kind: undefined, raw, io };
   }
@@ -95,15 +97,15 @@ export async function sniffArchive(
   const kind = await archiveKindOf(head);
   if (kind) return { kind, raw: all, io };
   const bytes = () => guardAgainstBinary(gunzipBounded(file, all));
-  const text = () => decodeStream(gunzipBounded(file, withoutPauses(all)));
-  const again =
+  const text = () => decodeStream(gunzipBounded(file, dropEmptyChunks(all)));
+  const replayingReaders =
     file === "-"
       ? { stdinBytes: bytes, stdin: text }
       : {
           readBytes: (other: string) => (other === file ? bytes() : io.readBytes(other)),
           read: (other: string) => (other === file ? text() : io.read(other)),
         };
-  return { kind, raw, io: { ...io, ...again } };
+  return { kind, raw, io: { ...io, ...replayingReaders } };
 }
 
 /**
@@ -131,6 +133,6 @@ async function peekStream(chunks: AsyncIterable<Uint8Array>) {
   return { head, all: all() };
 }
 
-async function* withoutPauses(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+async function* dropEmptyChunks(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   for await (const chunk of chunks) if (chunk.length > 0) yield chunk;
 }

@@ -35,7 +35,7 @@ export class ArchiveDuplicateFinder {
       if (isLog(path, beginning)) {
         const begin = beginning();
         this.#logs.push({ path, begin: begin.slice(0, logPrefixLength) });
-        this.#servers.add(serverOf(begin));
+        this.#servers.add(findMyid(begin));
       } else if (isConfig(path, beginning)) {
         const sid = sidFromName(path, false);
         this.#configs.set(sid, [...(this.#configs.get(sid) ?? []), beginning()]);
@@ -52,20 +52,20 @@ export class ArchiveDuplicateFinder {
    *
    * @returns `older`: the skipped configurations that differ from the ordinary file; `copies`: the other skipped files
    */
-  repeatedIn(file: string, contents: Archive): { readonly copies: string[]; readonly older: string[] } {
+  findDuplicates(file: string, contents: Archive): { readonly copies: string[]; readonly older: string[] } {
     const copies: string[] = [];
     const older: string[] = [];
-    let hasOthers = false;
+    let hasOtherServers = false;
     const configs: string[] = [];
     for (const path of contents.paths) {
       const beginning = () => contents.beginning(path);
       if (isLog(path, beginning)) {
         const begin = beginning();
         if (this.#hasLog(begin, contents.lengthOf(path))) copies.push(path);
-        else if (isServerLog(begin)) hasOthers ||= !this.#servers.has(serverOf(begin) ?? "");
+        else if (isServerLog(begin)) hasOtherServers ||= !this.#servers.has(findMyid(begin) ?? "");
       } else if (isConfig(path, beginning)) configs.push(path);
     }
-    for (const path of hasOthers ? [] : configs) {
+    for (const path of hasOtherServers ? [] : configs) {
       const texts = this.#configs.get(sidFromName(`${file}/${path}`, false));
       if (texts) (texts.includes(contents.beginning(path)) ? copies : older).push(path);
     }
@@ -94,6 +94,6 @@ function isConfig(path: string, beginning: () => string): boolean {
   return isConfigName(path) && !isSampleName(path) && looksLikeConfig(beginning());
 }
 
-function serverOf(begin: string): string | undefined {
+function findMyid(begin: string): string | undefined {
   return /\bmyid[:=] ?(\d+)/.exec(begin)?.[1];
 }

@@ -24,7 +24,7 @@ function systemReason(error: unknown): MessagePart {
 export function systemErrorReason(error: unknown): MessagePart | undefined {
   if (!(error instanceof Error && "syscall" in error && "code" in error)) return undefined;
   const code = String(error.code);
-  if (isNamed(code)) return [code];
+  if (hasTranslation(code)) return [code];
   // Extract the description from a message such as "ETXTBSY: text file is busy, open '…'".
   return ["system", /^\w+: ([^,]+),/.exec(error.message)?.[1] ?? error.message];
 }
@@ -32,6 +32,6 @@ export function systemErrorReason(error: unknown): MessagePart | undefined {
 type SystemCode = Extract<MessagePart[0], `E${Uppercase<string>}`>;
 
 /** Returns whether a system error code has a translated message. */
-function isNamed(code: string): code is SystemCode {
+function hasTranslation(code: string): code is SystemCode {
   return /^E[A-Z]+$/.test(code) && Object.hasOwn(phrases, code);
 }

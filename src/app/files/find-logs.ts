@@ -128,16 +128,16 @@ function filesOf(named: string, io: Io, isCompanion: CompanionFileFilter): strin
     let hasLog = false;
     const all = findFilesRecursively(arg, io, (name, path) => {
       const beginning = () => io.beginning(path);
-      const isOne = isLog(path, beginning);
-      hasLog ||= isOne;
-      return isOne || io.archive?.(path) === "closed" || isPackedLogs(name) || isCompanion(name, beginning);
+      const isLogFile = isLog(path, beginning);
+      hasLog ||= isLogFile;
+      return isLogFile || io.archive?.(path) === "closed" || isPackedLogs(name) || isCompanion(name, beginning);
     });
     const inUse = all.filter((file) => !isSampleName(file));
-    const taken = inUse.length > 0 ? inUse : all;
-    if (hasLog) return taken;
+    const selected = inUse.length > 0 ? inUse : all;
+    if (hasLog) return selected;
     // The directory has no log file. Also include text files, exports and unsupported archives, because they may
     // contain logs.
-    const known = new Set(taken);
+    const known = new Set(selected);
     return findFilesRecursively(
       arg,
       io,
@@ -165,8 +165,8 @@ function findSimilarName(file: string, io: Io): string | undefined {
   const parent = folder === "" ? "." : folder.replace(/(?<=.)\/$/, "");
   if (io.find(parent) !== "directory") return undefined;
   // Do not suggest zk2.log for zk1.log: a name that differs only in digits belongs to another server.
-  const alike = (other: string) => other.replace(/\d/g, "") === name.replace(/\d/g, "");
-  const names = entries(parent, io).flatMap((entry) => (alike(entry.name) ? [] : entry.name));
+  const differsOnlyInDigits = (other: string) => other.replace(/\d/g, "") === name.replace(/\d/g, "");
+  const names = entries(parent, io).flatMap((entry) => (differsOnlyInDigits(entry.name) ? [] : entry.name));
   const near = findClosestWord(name, names);
   return near === undefined ? undefined : quote(`${folder}${near}`);
 }
@@ -191,16 +191,16 @@ function expandGlob(directory: string, [segment = "", ...rest]: readonly string[
     if (rest.length === 0) return io.find(path) === "file" || io.archive?.(path) === "open" ? [path] : [];
     return io.find(path) === "directory" ? expandGlob(path, rest, io) : [];
   }
-  const among = entries(directory === "" ? "." : directory, io);
+  const children = entries(directory === "" ? "." : directory, io);
   if (segment === "**") {
-    const deeper = among.filter(({ kind }) => kind === "directory");
+    const deeper = children.filter(({ kind }) => kind === "directory");
     const here = rest.length > 0 ? expandGlob(directory, rest, io) : expandGlob(directory, ["*"], io);
     return [...here, ...deeper.flatMap(({ name }) => expandGlob(joinPath(directory, name), ["**", ...rest], io))];
   }
   const fits = globToRegExp(segment);
-  const isWanted = ({ name, kind }: (typeof among)[number]) =>
+  const isWanted = ({ name, kind }: (typeof children)[number]) =>
     rest.length > 0 ? kind === "directory" : kind === "file" || io.archive?.(joinPath(directory, name)) === "open";
-  return among
+  return children
     .filter((entry) => fits.test(entry.name) && isWanted(entry))
     .flatMap(({ name }) =>
       rest.length > 0 ? expandGlob(joinPath(directory, name), rest, io) : [joinPath(directory, name)],
@@ -221,9 +221,9 @@ function joinPath(directory: string, name: string): string {
   return directory === "" || directory.endsWith("/") ? `${directory}${name}` : `${directory}/${name}`;
 }
 
-function withFileError<T>(file: string, look: () => T): T {
+function withFileError<T>(file: string, action: () => T): T {
   try {
-    return look();
+    return action();
   } catch (error) {
     throw fileError(file, error);
   }

@@ -47,13 +47,13 @@ export interface Platform {
    * Waits until standard input has data ("text") or ends ("end"). Gives up after `ms` ("silent"), because a parent
    * process may leave an unused pipe open. If another process is known to write to the pipe, there is no timeout.
    */
-  stdinBegins(ms: number): Promise<"text" | "end" | "silent">;
+  waitForStdin(ms: number): Promise<"text" | "end" | "silent">;
   /** Returns the time since the program started, in ms. */
   elapsedMs(): number;
-  /** Returns the lesson progress that `remember` saved in an earlier run, or undefined if it cannot be read. */
-  recall(): string | undefined;
+  /** Returns the lesson progress that `saveState` saved in an earlier run, or undefined if it cannot be read. */
+  loadState(): string | undefined;
   /** Saves the user's lesson progress for later runs. Returns true on success. */
-  remember(text: string): boolean;
+  saveState(text: string): boolean;
   /** Returns a new random seed from 0 to 2^32-1, for random quizzes. */
   seed(): number;
   /** The command that runs this program: `zk-elect`, or `node bin/zk-elect.cjs` in a git checkout. */

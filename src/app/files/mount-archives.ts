@@ -34,32 +34,32 @@ type Archives = Map<string, Archive | InputError | "file">;
  *
  * @param warn called for a damaged archive, whose intact part can still be read
  */
-export async function mountArchives(names: readonly string[], given: Io, warn: Warn): Promise<Io> {
+export async function mountArchives(names: readonly string[], baseIo: Io, warn: Warn): Promise<Io> {
   const archives: Archives = new Map();
-  const room = new MemoryBudget();
-  let io = given;
+  const budget = new MemoryBudget();
+  let io = baseIo;
   let duplicates: ArchiveDuplicateFinder | undefined;
-  const { named, found } = findArchiveCandidates(names, given);
+  const { named, found } = findArchiveCandidates(names, baseIo);
   for (const file of new Set([...named, ...found])) {
     try {
-      const split = findSplitArchive(file, given);
-      if (split && !named.has(file) && existsAs("file", split.whole, given)) continue;
+      const split = findSplitArchive(file, baseIo);
+      if (split && !named.has(file) && existsAs("file", split.whole, baseIo)) continue;
       if (split) throw new InputError([{ file, fault: ["archivePart", split.command] }]);
-      const begin = await sniffArchive(file, io);
-      io = begin.io;
-      if (begin.kind) {
+      const sniffed = await sniffArchive(file, io);
+      io = sniffed.io;
+      if (sniffed.kind) {
         const { openArchive } = await import("../../archives/open-archive.ts");
-        const { contents, isBroken } = await openArchive(file, begin.raw, begin.kind, room);
+        const { contents, isBroken } = await openArchive(file, sniffed.raw, sniffed.kind, budget);
         if (!names.includes(file) && isDistribution(contents)) continue;
         if (isBroken) handleBrokenArchive(file, contents, warn);
         if (!named.has(file)) {
-          duplicates ??= new ArchiveDuplicateFinder(names, given);
-          const { copies, older } = duplicates.repeatedIn(file, contents);
+          duplicates ??= new ArchiveDuplicateFinder(names, baseIo);
+          const { copies, older } = duplicates.findDuplicates(file, contents);
           if (older.length > 0) warn({ file, kind: "older-config", args: [older.length] });
           contents.remove([...copies, ...older]);
         }
         archives.set(file, contents);
-        await mountNestedArchives(file, contents, archives, room, warn);
+        await mountNestedArchives(file, contents, archives, budget, warn);
       } else if (isArchiveName(file)) archives.set(file, "file");
     } catch (error) {
       archives.set(file, error instanceof InputError ? error : fileError(file, error));
@@ -70,21 +70,27 @@ export async function mountArchives(names: readonly string[], given: Io, warn: W
 
 /** Opens the archives inside an archive, such as zk1.tgz in logs.zip. Only one level of nesting is supported. */
 async function mountNestedArchives(
-  outer: string,
-  outside: Archive,
+  outerPath: string,
+  outerArchive: Archive,
   archives: Archives,
-  room: MemoryBudget,
+  budget: MemoryBudget,
   warn: Warn,
 ): Promise<void> {
   const { openArchive } = await import("../../archives/open-archive.ts");
-  for (const path of outside.paths.filter(isArchiveName)) {
-    const file = `${outer}/${path}`;
-    const kind = await archiveKindOf(outside.head(path));
+  for (const path of outerArchive.paths.filter(isArchiveName)) {
+    const file = `${outerPath}/${path}`;
+    const kind = await archiveKindOf(outerArchive.head(path));
     if (!kind) continue;
     try {
-      const { contents, isBroken } = await openArchive(file, outside.bytes(path), kind, room, outside.command);
+      const { contents, isBroken } = await openArchive(
+        file,
+        outerArchive.bytes(path),
+        kind,
+        budget,
+        outerArchive.command,
+      );
       if (isBroken) handleBrokenArchive(file, contents, warn);
-      if (isDistribution(contents)) outside.remove([path]);
+      if (isDistribution(contents)) outerArchive.remove([path]);
       else archives.set(file, contents);
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
@@ -95,7 +101,7 @@ async function mountNestedArchives(
 function handleBrokenArchive(file: string, contents: Archive, warn: Warn): void {
   warn({ file, kind: "broken-archive", args: [] });
   // Keep truncated logs, but drop other truncated files, because half a configuration is misleading.
-  contents.remove(contents.cut.filter((path) => !isLog(path, () => contents.beginning(path))));
+  contents.remove(contents.truncatedPaths.filter((path) => !isLog(path, () => contents.beginning(path))));
 }
 
 /**
@@ -112,7 +118,7 @@ function isDistribution(contents: Archive): boolean {
 /** Returns replacements for the file methods of `Io` that also work inside the archives. */
 function createArchiveIo(archives: Archives, io: Io): Partial<Io> {
   /** Splits a path into the archive that contains it and the path inside that archive. */
-  const placeOf = (path: string) => {
+  const locateInArchive = (path: string) => {
     const plain = stripTrailingSlash(path);
     const file = [plain, ...parentFoldersOf(plain)].find((folder) => archives.has(folder));
     const archive = file === undefined ? undefined : archives.get(file);
@@ -120,11 +126,11 @@ function createArchiveIo(archives: Archives, io: Io): Partial<Io> {
     return { file, archive, inner: plain.slice(file.length).replace(/^\/+/, "") };
   };
   const contentsAt = (path: string) => {
-    const place = placeOf(path);
+    const place = locateInArchive(path);
     return place && !(place.archive instanceof InputError) ? { ...place, archive: place.archive } : undefined;
   };
   const readBytes: Io["readBytes"] = (path) => {
-    const place = placeOf(path);
+    const place = locateInArchive(path);
     if (!place) return path === "-" ? io.stdinBytes() : io.readBytes(path);
     const { archive, inner } = place;
     return archive instanceof InputError ? throwOnRead(archive) : archive.read(inner, path);
@@ -159,7 +165,7 @@ function createArchiveIo(archives: Archives, io: Io): Partial<Io> {
     },
     readBytes,
     stdinBytes: () => readBytes("-"),
-    read: (path) => (placeOf(path) ? decodeStream(readBytes(path)) : io.read(path)),
+    read: (path) => (locateInArchive(path) ? decodeStream(readBytes(path)) : io.read(path)),
   };
 }
 

@@ -16,11 +16,11 @@ import { builtin, normalize } from "../protocols/scenarios.ts";
  * express the cluster, returns the scenario as a JSON string.
  */
 export function clusterToArguments(cluster: Cluster): readonly string[] | string {
-  const text = textOf(cluster);
-  const known = builtinScenarios().find(({ name }) => textOf(builtin(name)) === text);
+  const text = toComparableText(cluster);
+  const known = builtinScenarios().find(({ name }) => toComparableText(builtin(name)) === text);
   if (known) return [known.name];
   const flags = flagsFromCluster(cluster);
-  return flags && textOf(tryBuild(() => normalize(applyFlags(undefined, flags)))) === text
+  return flags && toComparableText(tryBuild(() => normalize(applyFlags(undefined, flags)))) === text
     ? flagsToArgv(flags, {})
     : text;
 }
@@ -37,7 +37,7 @@ function tryBuild(make: () => Cluster): Cluster | undefined {
 /**
  * Converts a cluster to a string, so that two clusters can be compared. `title`, `source` and `expect` are left out.
  */
-function textOf(cluster: Cluster | undefined): string {
+function toComparableText(cluster: Cluster | undefined): string {
   if (!cluster) return "";
   const { title, source, expect, ...rest } = cluster;
   return JSON.stringify(serializeCluster(rest));

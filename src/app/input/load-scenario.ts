@@ -58,7 +58,7 @@ export async function resolveInputName(
 ): Promise<string | undefined> {
   if (scenario !== undefined) return scenario;
   if (flags.servers !== undefined) return undefined;
-  const begins = io.stdinIsPiped ? await io.stdinBegins(pipeTimeoutMs) : "silent";
+  const begins = io.stdinIsPiped ? await io.waitForStdin(pipeTimeoutMs) : "silent";
   if (begins === "text" || (begins === "end" && needsPipe)) return "-";
   if (begins === "silent" && io.stdinIsPiped) notify({ kind: "silent-pipe", seconds: pipeTimeoutMs / 1000 });
   return describesCluster(flags) ? undefined : defaultScenario;
@@ -110,18 +110,18 @@ const scenarioErrors: readonly ErrorCode[0][] = [
 async function readInlineScenario(name: string): Promise<Description | undefined> {
   if (!/[\s,;:=(，；：（？。、]|\p{Script=Han}{4}/u.test(name)) return undefined;
   // Remove the file, line and column from error locations, because they are useless for a command-line argument.
-  const inArgument = <T extends InputLocation>({ file, line, column, ...others }: T) => others;
+  const withoutPosition = <T extends InputLocation>({ file, line, column, ...others }: T) => others;
   try {
     const description = await readDescription(name, "");
     const { data, faults, place } = description;
-    const isList = isMapping(data) && data["servers"] !== undefined;
-    return isList
-      ? { ...description, faults: faults.map(inArgument), place: (path, key) => inArgument(place(path, key)) }
+    const hasServers = isMapping(data) && data["servers"] !== undefined;
+    return hasServers
+      ? { ...description, faults: faults.map(withoutPosition), place: (path, key) => withoutPosition(place(path, key)) }
       : undefined;
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    const isAlmost = error.faults.some(({ fault: [kind] }) => scenarioErrors.includes(kind));
-    if (isAlmost) throw new InputError(error.faults.map(inArgument));
+    const isLikelyScenario = error.faults.some(({ fault: [kind] }) => scenarioErrors.includes(kind));
+    if (isLikelyScenario) throw new InputError(error.faults.map(withoutPosition));
     return undefined;
   }
 }

@@ -33,26 +33,29 @@ export async function findEnsembleConfig(
   context: Context,
 ): Promise<Ensemble> {
   const { io } = context;
-  const among = await configsIn(
+  const argumentConfigs = await readMemberLists(
     args.filter((arg) => isConfigFile(arg) && io.find(arg) === "file"),
     io,
   );
-  const configs = among.map(({ file }) => file);
+  const configs = argumentConfigs.map(({ file }) => file);
   if (config !== undefined) return { ...(await loadNamedConfig(config, zone, context)), configs };
-  return { ...(await findCommonConfig(args, among, zone, io)), configs };
+  return { ...(await findCommonConfig(args, argumentConfigs, zone, io)), configs };
 }
 
-type Configs = Awaited<ReturnType<typeof configsIn>>;
+type Configs = Awaited<ReturnType<typeof readMemberLists>>;
 
 async function findCommonConfig(
   args: readonly string[],
-  among: Configs,
+  argumentConfigs: Configs,
   zone: Zone,
   io: Io,
 ): Promise<Omit<Ensemble, "configs">> {
   const folders = args.filter((arg) => (arg !== "-" || io.archive?.(arg) === "open") && io.find(arg) === "directory");
   for (const folder of [undefined, ...folders]) {
-    const all = folder === undefined ? among : await configsIn(findFilesRecursively(folder, io, isOwnConfig), io);
+    const all =
+      folder === undefined
+        ? argumentConfigs
+        : await readMemberLists(findFilesRecursively(folder, io, isRealConfigName), io);
     const found = all.filter(({ members }) => members.length > 0);
     const [first] = found;
     if (!first) continue;
@@ -85,7 +88,7 @@ async function loadNamedConfig(config: string, zone: Zone, context: Context): Pr
 const maxLength = 1 << 20;
 
 /** Returns true if a file is named like a real configuration (zoo.cfg), not a sample (zoo_sample.cfg). */
-function isOwnConfig(name: string): boolean {
+function isRealConfigName(name: string): boolean {
   return isConfigFile(name) && !isSampleName(name);
 }
 
@@ -94,7 +97,7 @@ function isConfigFile(name: string): boolean {
 }
 
 /** Reads the ensemble's members from each file. Files that are not configurations are skipped. */
-async function configsIn(
+async function readMemberLists(
   files: readonly string[],
   io: Io,
 ): Promise<{ file: string; members: readonly ConfiguredMember[] }[]> {

@@ -27,7 +27,7 @@ export interface LogListener {
   warn(warning: LogWarning): void;
   notify(notice: LogNotice): void;
   /** Reports a file that cannot be read. The other files are still read. */
-  refuse(error: LocatedError): void;
+  reportError(error: LocatedError): void;
   /** Called after all log files have been read. */
   end(): void;
 }

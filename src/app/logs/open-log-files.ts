@@ -29,7 +29,7 @@ export async function mountLogArchives(
 interface OpenLogFiles {
   readonly logs: OpenLogs;
   /** True if some log files could not be read. The readable ones are still used. */
-  readonly isRefused: boolean;
+  readonly hasUnreadableFiles: boolean;
 }
 
 interface OpenLogOptions {
@@ -38,7 +38,7 @@ interface OpenLogOptions {
   readonly config?: string;
   readonly tz?: Zone;
   /** The bytes of the first log, if the caller has already started to read it. */
-  readonly begun?: LogSource["chunks"] | undefined;
+  readonly firstLogChunks?: LogSource["chunks"] | undefined;
 }
 
 /**
@@ -52,7 +52,7 @@ export async function openLogFiles(
   context: Context,
   listener: LogListener,
 ): Promise<OpenLogFiles> {
-  const { command, begun } = options;
+  const { command, firstLogChunks } = options;
   const { io } = context;
   const ensemble = await findEnsembleConfig(args, options, context);
   const { files: found, faults } = findLogsCollectingErrors(args, io);
@@ -62,36 +62,38 @@ export async function openLogFiles(
   const refused = new Set<string | undefined>();
   const refuse = (error: LocatedError) => {
     refused.add(error.file);
-    listener.refuse(error);
+    listener.reportError(error);
   };
   // Collect the warnings instead of printing them. They are discarded if the logs turn out to be from standalone
   // servers.
-  let early: LogWarning[] | undefined = [];
+  let pendingWarnings: LogWarning[] | undefined = [];
   const warn = (warning: LogWarning) => {
     if (refused.has(warning.file)) return;
-    if (early) early.push(warning);
+    if (pendingWarnings) pendingWarnings.push(warning);
     else listener.warn(warning);
   };
   const sources = files.map((file, at) => {
-    const source = begun && at === 0 ? { file, chunks: begun } : openLog(file, io, warn);
+    const source = firstLogChunks && at === 0 ? { file, chunks: firstLogChunks } : openLog(file, io, warn);
     return catchReadErrors(listener.watch(source), refuse);
   });
   for (const fault of summarizeErrors(faults)) refuse(fault);
   for (const { file } of faults) refused.add(file);
   const logs = await openLogs(sources, ensemble, { warn }, command);
-  const { known, logged, alone } = logs;
-  const isRefused = refused.size > 0;
-  if (alone.length > 0) return { logs, isRefused };
+  const { known, logged, standaloneRecords } = logs;
+  const hasUnreadableFiles = refused.size > 0;
+  if (standaloneRecords.length > 0) return { logs, hasUnreadableFiles };
   if (ensemble.notice) listener.notify(ensemble.notice);
-  const silent = files.filter((file) => !refused.has(file));
-  const isNothing = silent.length > 0 && logged.size === 0;
+  const readableFiles = files.filter((file) => !refused.has(file));
+  const hasNoServerLog = readableFiles.length > 0 && logged.size === 0;
   // Skip the warnings that would repeat an error. An unreadable file gets an error, and so does input without any
   // server log.
-  const said = early.filter(({ file, kind }) => !refused.has(file) && !(isNothing && kind === "nothing"));
-  for (const warning of said) listener.warn(warning);
-  early = undefined;
-  if (isNothing) {
-    throw new InputError(silent.map((file) => ({ file, fault: ["notServerLog"] })));
+  const warningsToReport = pendingWarnings.filter(
+    ({ file, kind }) => !refused.has(file) && !(hasNoServerLog && kind === "nothing"),
+  );
+  for (const warning of warningsToReport) listener.warn(warning);
+  pendingWarnings = undefined;
+  if (hasNoServerLog) {
+    throw new InputError(readableFiles.map((file) => ({ file, fault: ["notServerLog"] })));
   }
   const reference = Math.min(...logged);
   for (const [sid, ms] of logs.timeline.clocksApart) listener.notify({ kind: "clock-skew", sid, ms, reference });
@@ -100,7 +102,7 @@ export async function openLogFiles(
   if (known.members.some(({ inferred }) => inferred)) {
     listener.notify({ kind: "members-inferred", sids: known.members.map(({ sid }) => sid) });
   }
-  return { logs, isRefused };
+  return { logs, hasUnreadableFiles };
 }
 
 /** Wraps a log so that a read error goes to `refuse` instead of being thrown. The other logs can then still be read. */

@@ -45,7 +45,7 @@ export interface OpenLogs {
   /**
    * The log records in which servers report that they run standalone. Empty if any server takes part in an election.
    */
-  readonly alone: readonly LogRecord[];
+  readonly standaloneRecords: readonly LogRecord[];
 }
 
 type Reading = Pick<ReadOptions, "patterns" | "warn" | "pods"> & {
@@ -85,16 +85,16 @@ export async function openLogs(
  * Opens logs and groups them by ensemble.
  *
  * @param zone the time zone to assume for timestamps without a zone
- * @param knownOf returns the configuration of the ensemble whose log files are `groups[at]`. If there are several
+ * @param configurationOf returns the configuration of the ensemble whose log files are `groups[at]`. If there are several
  * ensembles, `among` has the first records of the logs.
  */
 export async function openEnsembles(
   sources: readonly LogSource[],
   zone: Zone,
-  knownOf: (
+  configurationOf: (
     at: number,
     groups: readonly (readonly string[])[],
-    among: EnsembleRecords | undefined,
+    firstRecords: EnsembleRecords | undefined,
   ) => Omit<KnownEnsemble, "zone">,
   reading: Reading,
 ): Promise<OpenLogs[]> {
@@ -121,18 +121,18 @@ export async function openEnsembles(
   const records = await timeline.open();
   // A single file is always treated as one ensemble.
   const groups = files.length > 1 ? groupRecordsByEnsemble(records) : undefined;
-  if (!groups) return [buildOpenLogs(timeline, records, files, knownOf(0, [files], undefined))];
-  const placeOf = (file: string) => {
+  if (!groups) return [buildOpenLogs(timeline, records, files, configurationOf(0, [files], undefined))];
+  const groupIndexOf = (file: string) => {
     const known = groups.findIndex((group) => group.includes(file));
     return known < 0 ? (findClosestGroup(file, groups) ?? 0) : known;
   };
-  const all = groups.map((_, at) => files.filter((file) => placeOf(file) === at));
+  const all = groups.map((_, at) => files.filter((file) => groupIndexOf(file) === at));
   return Promise.all(
     all.map(async (group, at) => {
-      const part = timeline.part(group.map((file) => files.indexOf(file)));
+      const part = timeline.subset(group.map((file) => files.indexOf(file)));
       const first = await part.open();
       const others = records.filter(({ file }) => !group.includes(file));
-      return buildOpenLogs(part, first, group, knownOf(at, all, { own: first, others }));
+      return buildOpenLogs(part, first, group, configurationOf(at, all, { own: first, others }));
     }),
   );
 }
@@ -153,8 +153,8 @@ function buildOpenLogs(
     skew: timeline.skew,
     timing,
   };
-  const alone = members.hasAny ? [] : records.filter(({ entry }) => isStandalone(entry));
-  return { timeline, known, waits: findElectionTimeouts(records), logged: members.logged, alone };
+  const standaloneRecords = members.hasAny ? [] : records.filter(({ entry }) => isStandalone(entry));
+  return { timeline, known, waits: findElectionTimeouts(records), logged: members.logged, standaloneRecords };
 }
 
 /** Drops the records whose server is unknown, and warns about them. Records about standalone mode are kept. */

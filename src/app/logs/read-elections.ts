@@ -17,36 +17,36 @@ import {
 } from "../../render/logs/election-list.ts";
 import type { TraceLine } from "../../trace/format/events.ts";
 import { ElectionFinder, type ElectionListener } from "../../zookeeper/log-replay/election-finder.ts";
-import { ReplayTally } from "../../zookeeper/log-replay/replay-counters.ts";
+import { ReplayCounters } from "../../zookeeper/log-replay/replay-counters.ts";
 import { AllElections, type ElectionFilter, SelectedElections } from "../../zookeeper/log-replay/selected-elections.ts";
 import type { Divergence } from "../../zookeeper/log-replay/server/log-vs-algorithm-mismatch.ts";
 import { LiveElections } from "../../zookeeper/log-replay/trace-latest-elections.ts";
 import { renderReplayJson, renderReplayText } from "../../zookeeper/views/common/replay-report.ts";
 import type { OpenLogs } from "./open-logs.ts";
 
-export type { ElectionFilter, ReplayTally };
+export type { ElectionFilter, ReplayCounters };
 
 /** Reads logs to the end and reports their elections to a listener. */
 export async function readElections(
   { timeline, known, waits, logged }: OpenLogs,
   listener: ElectionListener,
-  each: (timed: TimedRecord) => void = () => {},
-  paused: () => void = () => {},
+  onRecord: (timed: TimedRecord) => void = () => {},
+  onIdle: () => void = () => {},
 ): Promise<void> {
-  const writing = new Set(logged);
-  const elections = new ElectionFinder(known, writing, waits, listener);
+  const loggedSids = new Set(logged);
+  const elections = new ElectionFinder(known, loggedSids, waits, listener);
   const add = (records: readonly TimedRecord[]) => {
-    for (const timed of records) each(timed);
+    for (const timed of records) onRecord(timed);
     // Skip the records from unidentified servers (negative sid), because they cannot be assigned to an election.
     const named = records.filter(({ record }) => record.sid >= 0);
     // Record which servers have a log. If the input is still being written, a new server can appear at any time.
-    for (const { record } of named) writing.add(record.sid);
+    for (const { record } of named) loggedSids.add(record.sid);
     elections.add(named);
   };
   for await (const records of timeline.read()) {
     if (records.length === 0) {
       elections.pause();
-      paused();
+      onIdle();
     }
     add(records);
   }
@@ -67,7 +67,7 @@ export interface TracedElections {
  * @param wanted a filter, `all` to stream every election, or null for the last successful election and any later ones
  * @param line called with the header, each event and the result
  * @param check called with the election counts before the first line is emitted; may throw
- * @param paused called when piped input is idle, as with `tail -f`. If `wanted` is null, output then starts at the
+ * @param onIdle called when piped input is idle, as with `tail -f`. If `wanted` is null, output then starts at the
  * first pause.
  */
 export async function traceElections(
@@ -75,7 +75,7 @@ export async function traceElections(
   wanted: ElectionFilter | "all",
   line: (line: TraceLine) => void,
   check: (shown: number, elections: number) => void = () => {},
-  paused?: () => void,
+  onIdle?: () => void,
 ): Promise<TracedElections> {
   let divergences = 0;
   const diverged = ({ unknown }: Divergence) => {
@@ -83,13 +83,13 @@ export async function traceElections(
   };
   if (wanted === "all") {
     const all = new AllElections(logs.known, line, diverged);
-    await readElections(logs, all, undefined, paused);
+    await readElections(logs, all, undefined, onIdle);
     all.finish();
     return { elections: all.elections, shown: all.elections, divergences };
   }
-  if (wanted === null && paused) {
+  if (wanted === null && onIdle) {
     const live = new LiveElections(logs.known, line, diverged);
-    await readElections(logs, live, undefined, paused);
+    await readElections(logs, live, undefined, onIdle);
     live.finish();
     return { elections: live.elections, shown: live.shown, divergences };
   }
@@ -104,14 +104,14 @@ export async function traceElections(
 /**
  * Summarizes the selected elections and checks them against the election algorithm.
  *
- * @param told called as soon as each election ends, so that it can be printed at once
+ * @param onElection called as soon as each election ends, so that it can be printed at once
  */
 export async function tallyElections(
   logs: OpenLogs,
   wanted: ElectionFilter,
-  told: (election: ElectionSummary) => void = () => {},
-): Promise<ReplayTally> {
-  const tally = new ReplayTally(wanted ?? (() => true), told);
+  onElection: (election: ElectionSummary) => void = () => {},
+): Promise<ReplayCounters> {
+  const tally = new ReplayCounters(wanted ?? (() => true), onElection);
   await readElections(logs, tally);
   return tally;
 }
@@ -137,7 +137,7 @@ export function formatElectionRow(
  * @param width the terminal's width, if the output is a terminal
  */
 export function formatElections(
-  { elections }: ReplayTally,
+  { elections }: ReplayCounters,
   language: Language,
   format: "json" | "document" | "markdown" | "csv" | undefined,
   width?: number,
@@ -149,7 +149,7 @@ export function formatElections(
 
 /** Formats the result of `trace --replay`: the places where the logs disagree with the election algorithm. */
 export function formatDivergences(
-  tally: ReplayTally,
+  tally: ReplayCounters,
   language: Language,
   format: "json" | "document" | undefined,
 ): string {

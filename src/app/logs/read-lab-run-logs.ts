@@ -4,7 +4,7 @@ import type { Plan } from "../../lab/scenario-to-run-plan.ts";
 import type { LogWarning } from "../../logs/model/record.ts";
 import type { TraceLine } from "../../trace/format/events.ts";
 import { openLogs } from "./open-logs.ts";
-import { type ElectionFilter, type ReplayTally, tallyElections, traceElections } from "./read-elections.ts";
+import { type ElectionFilter, type ReplayCounters, tallyElections, traceElections } from "./read-elections.ts";
 
 interface LabLogs {
   /**
@@ -13,9 +13,9 @@ interface LabLogs {
    */
   readonly lines: readonly TraceLine[];
   /** True if the logs have only the setup election, which `lab` runs to create the scenario's initial leader. */
-  readonly isOnlyPrelude: boolean;
+  readonly hasOnlySetupElection: boolean;
   /** The result of checking all logged elections against the election algorithm. */
-  readonly tally: ReplayTally;
+  readonly tally: ReplayCounters;
 }
 
 export async function readLabLogs(
@@ -34,10 +34,10 @@ export async function readLabLogs(
   const isInScenario: ElectionFilter = ({ start }) =>
     logs.some(({ file, preludeLines }) => file === start.file && start.line > preludeLines);
   const lines: TraceLine[] = [];
-  const isOnlyPrelude = plan.prelude !== undefined && !tally.elections.some(isInScenario);
-  const wanted = plan.prelude && !isOnlyPrelude ? isInScenario : "all";
+  const hasOnlySetupElection = plan.prelude !== undefined && !tally.elections.some(isInScenario);
+  const wanted = plan.prelude && !hasOnlySetupElection ? isInScenario : "all";
   await traceElections(await open(() => {}), wanted, (line) => lines.push(line));
-  return { lines, isOnlyPrelude, tally };
+  return { lines, hasOnlySetupElection, tally };
 }
 
 async function* toChunks(text: string): AsyncGenerator<Uint8Array> {

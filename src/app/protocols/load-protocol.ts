@@ -13,5 +13,5 @@ export async function loadProtocol(name: string = zookeeper.name): Promise<Proto
   if (!registered)
     throw new RangeError(`no protocol ${name}; known: ${[zookeeper.name, ...Object.keys(protocols)].join(", ")}`);
   const { createActorService } = await import("../../protocols/shared/create-protocol-facade.ts");
-  return createActorService(registered.part, await registered.load());
+  return createActorService(registered.extension, await registered.load());
 }

@@ -1,5 +1,5 @@
 /**
- * The protocol registry. To add a protocol, add its folder and an entry here. In an entry, `part` defines the
+ * The protocol registry. To add a protocol, add its folder and an entry here. In an entry, `extension` defines the
  * protocol's settings in a scenario file, and `load` imports its code on demand.
  */
 
@@ -12,29 +12,32 @@ import { znodeRaceExtension } from "../../protocols/znode-race/formats/scenario-
 import type { ProtocolExtension, ProtocolExtensions } from "../../scenario/model/protocol-specific-fields.ts";
 
 interface Registered {
-  readonly part: ProtocolExtension<unknown>;
+  readonly extension: ProtocolExtension<unknown>;
   readonly load: () => Promise<ProtocolModule>;
 }
 
 /** Every protocol except ZooKeeper's own election, which is built in. */
 export const protocols: Readonly<Record<string, Registered>> = {
-  raft: { part: raftExtension, load: async () => (await import("../../protocols/raft/index.ts")).raft },
+  raft: { extension: raftExtension, load: async () => (await import("../../protocols/raft/index.ts")).raft },
   elasticsearch: {
-    part: elasticsearchExtension,
+    extension: elasticsearchExtension,
     load: async () => (await import("../../protocols/elasticsearch/index.ts")).elasticsearch,
   },
-  curator: { part: curatorExtension, load: async () => (await import("../../protocols/curator/index.ts")).curator },
+  curator: {
+    extension: curatorExtension,
+    load: async () => (await import("../../protocols/curator/index.ts")).curator,
+  },
   "znode-race": {
-    part: znodeRaceExtension,
+    extension: znodeRaceExtension,
     load: async () => (await import("../../protocols/znode-race/index.ts")).znodeRace,
   },
   "kafka-controller": {
-    part: kafkaControllerExtension,
+    extension: kafkaControllerExtension,
     load: async () => (await import("../../protocols/kafka-controller/index.ts")).kafkaController,
   },
 };
 
 /** For each protocol name, the definition of that protocol's settings in a scenario file. */
 export const protocolExtensions: ProtocolExtensions = Object.fromEntries(
-  Object.entries(protocols).map(([name, { part }]) => [name, part]),
+  Object.entries(protocols).map(([name, { extension }]) => [name, extension]),
 );

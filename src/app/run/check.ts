@@ -76,8 +76,8 @@ export function formatCheck(result: CheckResult, cluster: Cluster, format: strin
     return `${JSON.stringify(document, undefined, format === "json" && result.walks === undefined ? 2 : 0)}\n`;
   }
   const { latency, loss, slow } = cluster.network;
-  const hasOwnNetwork = loss > 0 || slow !== undefined || latency.max !== defaultNetwork.latency.max;
-  const look = style();
-  const scenario = { hasSeveralSteps: cluster.steps.length > 1, hasOwnNetwork };
-  return renderBlocks(renderCheckReport(result, scenario, look), format, look);
+  const hasNetworkSettings = loss > 0 || slow !== undefined || latency.max !== defaultNetwork.latency.max;
+  const resolvedStyle = style();
+  const scenario = { hasSeveralSteps: cluster.steps.length > 1, hasNetworkSettings };
+  return renderBlocks(renderCheckReport(result, scenario, resolvedStyle), format, resolvedStyle);
 }

@@ -8,20 +8,20 @@ import { simulateTrace } from "./simulate.ts";
 
 /** Returns all lines of the input's trace. If the input is a scenario rather than a trace, simulates it first. */
 export async function collectTrace(source: Source): Promise<readonly NumberedTraceLine<AnyLine>[]> {
-  const placed: NumberedTraceLine<AnyLine>[] = [];
+  const numberedLines: NumberedTraceLine<AnyLine>[] = [];
   if (source.kind === "trace") {
-    for await (const batch of source.lines) placed.push(...batch);
-    return placed;
+    for await (const batch of source.lines) numberedLines.push(...batch);
+    return numberedLines;
   }
   const { cluster } = source;
-  const add = (line: AnyLine) => placed.push({ line, place: placed.length + 1 });
+  const add = (line: AnyLine) => numberedLines.push({ line, place: numberedLines.length + 1 });
   simulateTrace(await loadProtocol(cluster.protocol), cluster, add, true);
-  return placed;
+  return numberedLines;
 }
 
 /** Splits trace lines into the header, the events and the result. The lines must include the header. */
-export function toWholeTrace(placed: readonly NumberedTraceLine<AnyLine>[]): WholeTrace {
-  const lines = placed.map(({ line }) => line);
+export function toWholeTrace(numberedLines: readonly NumberedTraceLine<AnyLine>[]): WholeTrace {
+  const lines = numberedLines.map(({ line }) => line);
   const events = lines.filter((line): line is AnyEvent => !isHeader(line) && !isResult(line));
   return { header: lines.find(isHeader) as Header, events, result: lines.find(isResult) as AnyResult | undefined };
 }

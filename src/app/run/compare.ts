@@ -33,30 +33,30 @@ export interface ComparedProtocol extends MeasuredRuns {
  * Loads the protocols in `names`, and skips those that cannot run the cluster.
  *
  * @param description the input that the cluster was built from
- * @param asked the protocols that must not be skipped
- * @param leftOut called for each skipped protocol, with the reasons
- * @throws InputError if a protocol's settings are invalid, or a protocol in `asked` cannot run the cluster
+ * @param required the protocols that must not be skipped
+ * @param onSkipped called for each skipped protocol, with the reasons
+ * @throws InputError if a protocol's settings are invalid, or a protocol in `required` cannot run the cluster
  */
 export async function loadComparedProtocols(
   names: readonly string[],
   cluster: Cluster,
   description: Description,
-  asked: ReadonlySet<string>,
-  leftOut: (name: string, faults: readonly LocatedError[]) => void,
+  required: ReadonlySet<string>,
+  onSkipped: (name: string, faults: readonly LocatedError[]) => void,
 ): Promise<ComparedProtocol[]> {
-  const systems: ComparedProtocol[] = [];
+  const protocols: ComparedProtocol[] = [];
   for (const name of names) {
     try {
       const own = switchProtocol(cluster, name);
       checkProtocolSupport(own, description);
       const { decides, measured } = await loadProtocol(name);
-      systems.push({ name, decides, ...measured(own) });
+      protocols.push({ name, decides, ...measured(own) });
     } catch (error) {
-      if (asked.has(name) || !(error instanceof InputError) || error.faults.some(isInputMistake)) throw error;
-      leftOut(name, error.faults);
+      if (required.has(name) || !(error instanceof InputError) || error.faults.some(isInputMistake)) throw error;
+      onSkipped(name, error.faults);
     }
   }
-  return systems;
+  return protocols;
 }
 
 /** Error codes which mean that a protocol cannot run the cluster. Any other code is a mistake in the input. */
@@ -73,7 +73,7 @@ function isInputMistake({ fault }: LocatedError): boolean {
  * @param progress called with the number of runs that a protocol has finished
  */
 export function compareProtocols(
-  systems: readonly ComparedProtocol[],
+  protocols: readonly ComparedProtocol[],
   cluster: Cluster,
   runs: number | undefined,
   progress: (system: string, done: number) => void = () => {},
@@ -81,14 +81,14 @@ export function compareProtocols(
   const { seed } = cluster.network;
   const count = runs ?? 1;
   const header = traceHeader(cluster);
-  const rows = systems.map((one) => rowOf(one, seed, runs, (done) => progress(one.name, done)));
+  const rows = protocols.map((one) => rowOf(one, seed, runs, (done) => progress(one.name, done)));
   const seeds = [seed, seedAfter(seed, count - 1)] as const;
   return { header, rows, differences: findDifferences(rows, header.cluster), count, seeds };
 }
 
 /** Adds an offset to a seed, wrapping around after the largest seed. */
-function seedAfter(seed: number, many: number): number {
-  return (seed + many) % (maxSeed + 1);
+function seedAfter(seed: number, offset: number): number {
+  return (seed + offset) % (maxSeed + 1);
 }
 
 function rowOf(
@@ -100,16 +100,16 @@ function rowOf(
   const first = run(seed);
   const row = { protocol: name, ...first.run };
   if (count === undefined) return row;
-  const gathering = new RunStatistics();
-  gathering.add(first.run);
+  const statistics = new RunStatistics();
+  statistics.add(first.run);
   // Repeat the run only if it used random numbers. Otherwise every seed gives the same result.
   if (first.drawn) {
     for (let at = 1; at < count; at++) {
-      gathering.add(run(seedAfter(seed, at), true).run);
+      statistics.add(run(seedAfter(seed, at), true).run);
       done(at + 1);
     }
   }
-  return { ...row, runs: gathering.finish(first.drawn) };
+  return { ...row, runs: statistics.finish(first.drawn) };
 }
 
 export function formatComparison(
@@ -118,17 +118,17 @@ export function formatComparison(
   format: "table" | "markdown" | "csv" | "json",
   style: () => Style,
 ): string {
-  const look = style();
-  const { language } = look.messages;
+  const resolvedStyle = style();
+  const { language } = resolvedStyle.messages;
   const decides = new Map(systems.map((one) => [one.name, one.decides(language)]));
   if (format === "json") return comparisonToJson(comparison, decides, language);
   if (format === "csv") return comparisonToCsv(comparison.rows, decides);
   const words = {
-    tables: look.messages,
+    tables: resolvedStyle.messages,
     compare: compareMessagesOf(language),
     decides,
-    signs: symbolsFor(look.ascii),
+    signs: symbolsFor(resolvedStyle.ascii),
   };
   const blocks = buildComparisonBlocks(comparison, words);
-  return renderBlocks(blocks, format, look);
+  return renderBlocks(blocks, format, resolvedStyle);
 }

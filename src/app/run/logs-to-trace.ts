@@ -53,16 +53,16 @@ export interface NoElection {
 /**
  * Returns the last election in the logs as a trace.
  *
- * @param begun the bytes of the first log, if the caller has already started to read it
+ * @param firstLogChunks the bytes of the first log, if the caller has already started to read it
  */
 export async function openLogsAsSource(
   names: readonly string[],
   context: LogContext,
-  begun?: LogSource["chunks"],
+  firstLogChunks?: LogSource["chunks"],
 ): Promise<{ readonly source: Source } | NoElection> {
   const listener = context.createLogListener();
-  const { logs } = await openLogFiles(names, { command: "explain", begun }, context, listener);
-  if (logs.alone.length > 0 || logs.logged.size === 0) return { standalone: logs.alone };
+  const { logs } = await openLogFiles(names, { command: "explain", firstLogChunks }, context, listener);
+  if (logs.standaloneRecords.length > 0 || logs.logged.size === 0) return { standalone: logs.standaloneRecords };
   const lines: AnyLine[] = [];
   const { shown, elections } = await traceElections(logs, null, (line) => lines.push(line));
   listener.end();

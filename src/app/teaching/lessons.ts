@@ -54,7 +54,7 @@ export async function buildLesson(number: number, format: "table" | "markdown", 
   const { title, lines } = lessonMessagesOf(language).lessons[id];
   const asked = await Promise.all(asks.map((ask) => questionsFor(ask, style)));
   const questions = asked.flat().map((question, at) => placeAnswer(question, answers[at]));
-  const board = await boardOf(shows, format, style);
+  const board = await renderElectionTable(shows, format, style);
   return { number, id, title, lines, shows, board, more, questions };
 }
 
@@ -94,7 +94,7 @@ async function questionsFor(ask: LessonQuiz, { messages, ascii }: Style): Promis
 }
 
 /** Renders the election table of a built-in scenario, as `simulate` prints it. */
-async function boardOf(name: string, format: "table" | "markdown", style: Style): Promise<string> {
+async function renderElectionTable(name: string, format: "table" | "markdown", style: Style): Promise<string> {
   const cluster = builtin(name);
   if (!cluster) throw new Error(`no scenario ${name}`);
   const system = await loadProtocol(cluster.protocol);

@@ -62,8 +62,8 @@ function pageQuestion(question: QuizQuestion, language: Language): PageQuestion 
     }),
     text: question.text,
     choices: question.choices.map(({ key, text }) => {
-      const [told] = texts.feedback(question, key, false);
-      return { text, isRight: key === question.answer, feedback: textOf(told).join("") };
+      const [feedbackBlock] = texts.feedback(question, key, false);
+      return { text, isRight: key === question.answer, feedback: textOf(feedbackBlock).join("") };
     }),
   };
 }

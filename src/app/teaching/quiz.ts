@@ -47,7 +47,7 @@ export interface Quiz {
  */
 export async function createQuiz(
   source: Source,
-  most: number,
+  maxQuestions: number,
   { language, ascii }: { readonly language: Language; readonly ascii: boolean },
   election: readonly string[] | undefined,
   { kinds, mistake, asked }: QuestionFilter = {},
@@ -61,7 +61,7 @@ export async function createQuiz(
       (kinds === undefined || kinds.includes(kind)) &&
       (mistake === undefined || choices.some((choice) => choice.mistake === mistake)),
   );
-  const rendered = renderQuestionTexts(view, selectQuestions(all, most, asked), words);
+  const rendered = renderQuestionTexts(view, selectQuestions(all, maxQuestions, asked), words);
   return {
     questions: rendered.map((question) => ({ ...question, election })),
     leader: view.trace.result?.leader ?? null,
@@ -74,7 +74,7 @@ const maxPerElection = 2;
 /** Yields an endless series of questions about random elections. The same seed gives the same series. */
 export async function* generateRandomQuiz(
   seed: number,
-  look: { readonly language: Language; readonly ascii: boolean },
+  display: { readonly language: Language; readonly ascii: boolean },
 ): AsyncGenerator<QuizQuestion> {
   const asked: QuestionCounts = new Map();
   for (let number = 0; ; number++) {
@@ -83,7 +83,7 @@ export async function* generateRandomQuiz(
     const quiz = await createQuiz(
       { kind: "cluster", cluster: normalize(applyFlags(undefined, flags)) },
       maxPerElection,
-      look,
+      display,
       flagsToArgv(flags, {}),
       {
         asked,

@@ -12,8 +12,8 @@ const distinctZxids = 3;
  */
 export function generateRandomElection(seed: number): ScenarioFlags {
   const next = createSeededRandom(seed);
-  const below = (limit: number) => Math.floor(next() * limit);
-  const among = <Item>(items: readonly Item[]) => items[below(items.length)] as Item;
+  const randomBelow = (limit: number) => Math.floor(next() * limit);
+  const pickOne = <Item>(items: readonly Item[]) => items[randomBelow(items.length)] as Item;
   const shuffled = (sids: readonly number[]) =>
     sids
       .map((sid) => ({ sid, at: next() }))
@@ -21,26 +21,26 @@ export function generateRandomElection(seed: number): ScenarioFlags {
       .map(({ sid }) => sid);
   const hasEpochs = next() < 0.2;
   // If the epochs differ, each vote also shows its epoch. Only four such votes fit on a terminal line.
-  const count = hasEpochs ? among([3, 4]) : among([3, 4, 5, 5, 5]);
+  const count = hasEpochs ? pickOne([3, 4]) : pickOne([3, 4, 5, 5, 5]);
   const sids = Array.from({ length: count }, (_, at) => at + 1);
-  const lowest = 5 + below(90);
-  const zxids = sids.map(() => lowest + below(distinctZxids));
+  const lowest = 5 + randomBelow(90);
+  const zxids = sids.map(() => lowest + randomBelow(distinctZxids));
   const servers = String(count);
   if (!hasEpochs && next() < 0.6) {
-    const leader = among(sids);
+    const leader = pickOne(sids);
     // Give the initial leader the newest zxid, as in a real ensemble.
     zxids[leader - 1] = lowest + distinctZxids - 1;
     const others = shuffled(sids.filter((sid) => sid !== leader));
-    const failed = [leader, ...others.slice(0, below(count > 3 ? 2 : 1))].sort((a, b) => a - b);
+    const failed = [leader, ...others.slice(0, randomBelow(count > 3 ? 2 : 1))].sort((a, b) => a - b);
     return {
       ...{ servers, zxid: zxids.join(), epoch: "1", leader: String(leader) },
       steps: [{ flag: "fail", text: failed.join() }],
     };
   }
-  const epoch = hasEpochs ? sids.map(() => 1 + below(2)).join() : "1";
+  const epoch = hasEpochs ? sids.map(() => 1 + randomBelow(2)).join() : "1";
   const order = shuffled(sids);
   const late = next() < 0.5 ? 1 : 0;
-  const together = order.slice(0, count - late - below(2)).sort((a, b) => a - b);
+  const together = order.slice(0, count - late - randomBelow(2)).sort((a, b) => a - b);
   const text = [together.join("+"), ...order.slice(count - late)].join();
   return { servers, zxid: zxids.join(), epoch, steps: [{ flag: "start", text }] };
 }

@@ -75,7 +75,7 @@ async function ask(
   { style }: Tools,
 ): Promise<unknown> {
   const source: Source = { kind: "cluster", cluster };
-  const tools = { style, argumentsFor: () => [], runsAgain: () => {} };
+  const tools = { style, argumentsFor: () => [], reportTruncatedTrace: () => {} };
   const { text } = await explain(source, { format: "json", ...asked }, tools);
   return JSON.parse(text);
 }

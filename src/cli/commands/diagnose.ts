@@ -60,7 +60,7 @@ async function run(paths: readonly string[], options: Options, context: CommandC
     until: parseTimeOption("until", options.until, options.tz),
   };
   const { diagnosis, others, faults: refused } = await diagnoseInputs(inputs, options.tz ?? 0, selection, notices);
-  for (const error of summarizeErrors([...refused, ...others])) notices.refuse(error);
+  for (const error of summarizeErrors([...refused, ...others])) notices.reportError(error);
   await writeOutput(io, options.output, (output) =>
     output.write(formatDiagnosis(diagnosis, options.format, () => resolveStyle(options, context))),
   );

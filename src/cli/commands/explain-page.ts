@@ -11,7 +11,7 @@ import { createPagePrinter } from "../terminal/trace-printer.ts";
 type Tools = Parameters<typeof explain>[2];
 
 /** A line width large enough that the explanation is never wrapped. In the HTML page, the browser wraps it. */
-const noWidth = 10_000;
+const unlimitedWidth = 10_000;
 
 /**
  * Renders an HTML page that animates the election, with the explanation below the animation. The page contains every
@@ -26,26 +26,26 @@ export async function renderExplanationPage(
   if (options.whatIf !== undefined) {
     throw new InputError([{ path: "--what-if", fault: ["goesNotWith", "--format html"] }]);
   }
-  const placed = await collectTrace(source);
-  const [first] = placed;
+  const numberedLines = await collectTrace(source);
+  const [first] = numberedLines;
   const header = first?.line as { readonly protocol?: string } | undefined;
   const system = await loadProtocol(header?.protocol);
   const why: Record<string, string> = {};
   let met = true;
   for (const language of languages) {
-    // The loop reads the input once per language. A trace can be read only once, so use the lines saved in `placed`.
-    const from: Source = source.kind === "cluster" ? source : { ...source, lines: once(placed) };
+    // The loop reads the input once per language. A trace can be read only once, so use the lines saved in `numberedLines`.
+    const from: Source = source.kind === "cluster" ? source : { ...source, lines: once(numberedLines) };
     const own = await explain(
       from,
       { ...options, format: "text" },
-      { ...tools, style: () => plainStyle(language, noWidth) },
+      { ...tools, style: () => plainStyle(language, unlimitedWidth) },
     );
     why[language] = own.text.trimEnd();
     met &&= own.met;
   }
   let text = "";
   const printer = await createPagePrinter(system, {}, { write: (html) => (text += html) }, context, { why });
-  for (const { line } of placed) printer.line(line);
+  for (const { line } of numberedLines) printer.line(line);
   return { text, met };
 }
 

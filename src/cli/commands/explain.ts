@@ -82,7 +82,7 @@ async function run(inputs: readonly string[], options: ExplainOptions, context: 
   const tools = {
     style: () => resolveStyle(options, context),
     argumentsFor: (cluster: Cluster) => words ?? clusterToArguments(cluster),
-    runsAgain: (line: number) => notify({ kind: "truncated-trace-rerun", line }),
+    reportTruncatedTrace: (line: number) => notify({ kind: "truncated-trace-rerun", line }),
   };
   const { text, met, outcome } =
     format === "html"

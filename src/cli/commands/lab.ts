@@ -119,15 +119,15 @@ async function printRun(plan: Plan, labRun: LabRun, options: LabOptions, context
   const { io, language } = context;
   const folder = options.keep?.replace(/\/*$/, "/") ?? "";
   const logs = labRun.logs.map((log) => ({ ...log, file: folder + log.file }));
-  const { lines, isOnlyPrelude, tally } = await readLabLogs(plan, logs, (warning) => notices.warn(warning));
+  const { lines, hasOnlySetupElection, tally } = await readLabLogs(plan, logs, (warning) => notices.warn(warning));
   const verdict = judgeRun(labRun.leaders, plan.simulatedLeaders, tally.divergences.length);
   const messages = labMessagesOf(language);
-  const intro = isOnlyPrelude && verdict.kind === "agreement" ? `${messages.onlyPrelude}\n` : "";
+  const intro = hasOnlySetupElection && verdict.kind === "agreement" ? `${messages.onlyPrelude}\n` : "";
   const report = intro + formatVerdict(verdict, formatDivergences(tally, language, undefined), messages);
-  const isBoard = options.format === "table";
+  const isTable = options.format === "table";
   // The report goes to standard error, so that standard output has only the trace. `--quiet` hides it if the real
   // servers matched the simulation.
-  if (!isBoard) (verdict.kind === "agreement" ? io.notes : io.stderr).write(report);
+  if (!isTable) (verdict.kind === "agreement" ? io.notes : io.stderr).write(report);
   // If the real servers contradict the simulation, say so on standard error too. The report below the table is easy to
   // miss with `| head` or `--output`.
   else if (verdict.kind === "contradiction" && !(io.stdout.isTTY && isStdout(options.output))) {
@@ -137,9 +137,9 @@ async function printRun(plan: Plan, labRun: LabRun, options: LabOptions, context
     const printer = await createTracePrinter(await loadProtocol(), options, output, context);
     // Omit the table if it would show only the setup election, which creates the scenario's initial leader. That
     // election uses different zxids than the scenario.
-    const isOmitted = isBoard && intro !== "";
+    const isOmitted = isTable && intro !== "";
     if (!isOmitted) for (const line of lines) printer.line(line);
-    if (isBoard) output.write(isOmitted ? report : `\n${report}`);
+    if (isTable) output.write(isOmitted ? report : `\n${report}`);
     // With `--stay`, print directly instead of through a pager. A pager would block this process, which forwards the
     // traffic between the running servers.
     if (options.stay) output.flush();

@@ -58,12 +58,12 @@ export const quizCommand: CommandDefinition<string | undefined, QuizOptions> = {
   run,
 };
 
-/** The questions of a quiz. `of` is the number of questions, or undefined for an endless quiz. */
+/** The questions of a quiz. `total` is the number of questions, or undefined for an endless quiz. */
 interface QuizPlan {
   readonly questions: AsyncIterable<QuizQuestion> | readonly QuizQuestion[];
-  readonly of: number | undefined;
+  readonly total: number | undefined;
   readonly cluster: Cluster | undefined;
-  readonly open: WhatIfQuestion | undefined;
+  readonly whatIf: WhatIfQuestion | undefined;
 }
 
 async function run(scenario: string | undefined, options: QuizOptions, context: CommandContext): Promise<number> {
@@ -82,11 +82,11 @@ async function run(scenario: string | undefined, options: QuizOptions, context: 
     await runSession(asked, { screen: new Screen(io, language), style, texts }, io);
     return exitCode.done;
   }
-  const questions = await firstOf(asked.questions, options.questions ?? asked.of ?? questionsPerSheet);
+  const questions = await firstOf(asked.questions, options.questions ?? asked.total ?? questionsPerSheet);
   const given = options.answers === undefined ? undefined : parseAnswers(options.answers, questions);
-  const blocks = () => (given ? texts.marked(questions, given) : texts.sheet(questions, asked.open));
+  const blocks = () => (given ? texts.marked(questions, given) : texts.sheet(questions, asked.whatIf));
   const { format } = options;
-  const text = format === "json" ? texts.json(questions, asked.open, given) : renderBlocks(blocks(), format, style);
+  const text = format === "json" ? texts.json(questions, asked.whatIf, given) : renderBlocks(blocks(), format, style);
   await writeOutput(io, options.output, (output) => output.write(text));
   const isRight = !given || questions.every(({ answer }, at) => given[at] === answer);
   return isRight ? exitCode.done : exitCode.negative;
@@ -105,13 +105,18 @@ async function quizOnOneElection(
   const { source, arguments: words } = named;
   const cluster = source.kind === "cluster" ? source.cluster : undefined;
   // Build the command-line arguments that rerun the scenario. They are undefined if the input is a trace.
-  const again = cluster && (words ?? clusterToArguments(cluster));
+  const rerunArguments = cluster && (words ?? clusterToArguments(cluster));
   const style = resolveStyle(options, context);
-  const look = { language: style.messages.language, ascii: style.ascii };
-  const most = options.questions ?? questionsPerElection;
-  const { questions, leader } = await createQuiz(source, most, look, typeof again === "string" ? undefined : again);
-  const open = cluster && (await createWhatIfQuestion(cluster, leader, { style: () => style }));
-  return { questions, of: questions.length, cluster, open };
+  const display = { language: style.messages.language, ascii: style.ascii };
+  const questionLimit = options.questions ?? questionsPerElection;
+  const { questions, leader } = await createQuiz(
+    source,
+    questionLimit,
+    display,
+    typeof rerunArguments === "string" ? undefined : rerunArguments,
+  );
+  const whatIf = cluster && (await createWhatIfQuestion(cluster, leader, { style: () => style }));
+  return { questions, total: questions.length, cluster, whatIf };
 }
 
 async function quizOnRandomElections(
@@ -126,7 +131,7 @@ async function quizOnRandomElections(
   const style = resolveStyle(options, context);
   const look = { language: style.messages.language, ascii: style.ascii };
   const questions = generateRandomQuiz(seed === undefined ? context.io.seed() : parseSeed(seed), look);
-  return { questions, of: options.questions, cluster: undefined, open: undefined };
+  return { questions, total: options.questions, cluster: undefined, whatIf: undefined };
 }
 
 function parseSeed(text: string): number {
@@ -136,11 +141,11 @@ function parseSeed(text: string): number {
   ]);
 }
 
-async function firstOf<Item>(items: AsyncIterable<Item> | Iterable<Item>, most: number): Promise<Item[]> {
+async function firstOf<Item>(items: AsyncIterable<Item> | Iterable<Item>, limit: number): Promise<Item[]> {
   const first: Item[] = [];
   for await (const item of items) {
     first.push(item);
-    if (first.length >= most) break;
+    if (first.length >= limit) break;
   }
   return first;
 }
@@ -174,19 +179,23 @@ function parseAnswers(text: string, questions: readonly QuizQuestion[]): (string
 /**
  * Runs an interactive quiz: the multiple-choice questions, and then a free-text question about changing the scenario.
  */
-async function runSession({ questions, of, cluster, open }: QuizPlan, session: PromptSession, io: Io): Promise<void> {
+async function runSession(
+  { questions, total, cluster, whatIf }: QuizPlan,
+  session: PromptSession,
+  io: Io,
+): Promise<void> {
   const { texts } = session;
-  const { right, asked, stopped } = await askQuestions(questions, of, session);
+  const { right, asked, stopped } = await askQuestions(questions, total, session);
   // Write the score directly to standard output, because `Screen` ignores output after the user has quit.
   const score: Block = { kind: "line", text: texts.words.score(right, asked), tone: "strong" };
   if (asked > 0) io.stdout.write(`\n${renderBlocks([score], "text", session.style)}`);
   else if (!stopped) await printBlocks(session, [{ kind: "line", text: texts.words.nothing }]);
   if (stopped || !cluster) return;
-  if (open) await askOpen(cluster, open, session, io);
+  if (whatIf) await askWhatIf(cluster, whatIf, session, io);
   await printBlocks(session, [{ kind: "line", text: texts.words.more, tone: "quiet" }]);
 }
 
-async function askOpen(cluster: Cluster, open: WhatIfQuestion, session: PromptSession, io: Io): Promise<void> {
+async function askWhatIf(cluster: Cluster, open: WhatIfQuestion, session: PromptSession, io: Io): Promise<void> {
   const { screen, style, texts } = session;
   const { words } = texts;
   await printBlocks(session, [{ kind: "line", text: words.open(open.sid, open.other), tone: "strong" }]);

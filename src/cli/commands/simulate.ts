@@ -46,7 +46,8 @@ async function run(scenario: string | undefined, options: SimulateOptions, conte
     // JSON output is printed event by event. All other formats keep the events in memory until the run ends.
     const keepsEvents = options.format !== "ndjson" && options.format !== "json";
     const last = simulateTrace(system, cluster, (line) => printer.line(line), keepsEvents);
-    if (isPlayed) await (await import("../terminal/step-through-table.ts")).playBoard(board.join(""), language, io);
+    if (isPlayed)
+      await (await import("../terminal/step-through-table.ts")).stepThroughTable(board.join(""), language, io);
     return last;
   });
   const isBare = scenario === undefined && flagsToArgv(flags, options).length === 0;

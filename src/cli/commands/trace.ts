@@ -8,7 +8,7 @@ import {
   formatDivergences,
   formatElectionRow,
   formatElections,
-  type ReplayTally,
+  type ReplayCounters,
   tallyElections,
   traceElections,
 } from "../../app/logs/read-elections.ts";
@@ -33,7 +33,7 @@ interface TraceOptions extends Omit<TraceOutputOptions, "format"> {
    */
   format: Format | "document";
   /** Whether the user chose the format explicitly. */
-  asked: boolean;
+  isFormatExplicit: boolean;
   list?: true;
   all?: true;
   replay?: true;
@@ -70,12 +70,13 @@ async function run(
 ): Promise<number> {
   const { io } = context;
   if (args.length === 0 && !io.stdinIsPiped) throw new InputError([{ fault: ["noLogs"] }]);
-  const asked = command.getOptionValueSource("format") !== "default";
+  const isFormatExplicit = command.getOptionValueSource("format") !== "default";
   // On a terminal, the default output is the election table. For piped input it is NDJSON, because the input may never
   // end.
-  const showsBoard = !asked && io.stdout.isTTY && isStdout(options.output) && args.length > 0 && !args.includes("-");
-  const format = showsBoard ? "table" : options.format;
-  return traceLogs(args.length === 0 ? ["-"] : args, { ...options, format, asked }, context);
+  const showsTable =
+    !isFormatExplicit && io.stdout.isTTY && isStdout(options.output) && args.length > 0 && !args.includes("-");
+  const format = showsTable ? "table" : options.format;
+  return traceLogs(args.length === 0 ? ["-"] : args, { ...options, format, isFormatExplicit }, context);
 }
 
 async function traceLogs(args: readonly string[], options: TraceOptions, context: CommandContext): Promise<number> {
@@ -89,10 +90,15 @@ async function traceLogs(args: readonly string[], options: TraceOptions, context
   checkConflicts(options);
   const io = await mountLogArchives(args, options.config, withLogNotices(context));
   const notices = new LogNotices(context);
-  const { logs, isRefused } = await openLogFiles(args, { ...options, command: "trace" }, { ...context, io }, notices);
-  if (logs.alone.length > 0) {
-    notices.printError(formatStandaloneNotice(logs.alone, context.language));
-    return isRefused ? exitCode.badInput : exitCode.negative;
+  const { logs, hasUnreadableFiles } = await openLogFiles(
+    args,
+    { ...options, command: "trace" },
+    { ...context, io },
+    notices,
+  );
+  if (logs.standaloneRecords.length > 0) {
+    notices.printError(formatStandaloneNotice(logs.standaloneRecords, context.language));
+    return hasUnreadableFiles ? exitCode.badInput : exitCode.negative;
   }
   if (logs.logged.size === 0) return exitCode.badInput;
   const print = options.replay ? printReplay : options.list ? printElectionList : printElectionTrace;
@@ -103,9 +109,10 @@ async function traceLogs(args: readonly string[], options: TraceOptions, context
     (output) => print({ logs, selection, wanted, options, output, notices }, context),
     () => notices.progress.end(),
   );
-  const isBare = io.stdout.isTTY && isStdout(options.output) && !options.asked && !options.list && !options.replay;
+  const isBare =
+    io.stdout.isTTY && isStdout(options.output) && !options.isFormatExplicit && !options.list && !options.replay;
   if (isBare) io.notes.write(noticeMessagesOf(context.language).afterTrace);
-  return isRefused ? exitCode.badInput : code;
+  return hasUnreadableFiles ? exitCode.badInput : code;
 }
 
 function checkConflicts({
@@ -116,21 +123,23 @@ function checkConflicts({
   since,
   until,
   format,
-  asked,
+  isFormatExplicit,
 }: TraceOptions): void {
-  const against = (option: string, others: Record<string, unknown>) =>
+  const findConflicts = (option: string, others: Record<string, unknown>) =>
     Object.entries(others).flatMap(([path, value]): LocatedError[] =>
       value === undefined || value === false ? [] : [{ path, fault: ["goesNotWith", option] }],
     );
-  const isData = !asked || format === "ndjson" || format === "json" || format === "document";
+  const isData = !isFormatExplicit || format === "ndjson" || format === "json" || format === "document";
   const isListed = isData || format === "table" || format === "markdown" || format === "csv";
-  const isAlone = format === "document" && !isList && !isReplay;
+  const lacksListOrReplay = format === "document" && !isList && !isReplay;
   const faults = [
-    ...(isAlone ? [{ path: "--format document", fault: ["goesOnlyWith", "--list"] } satisfies LocatedError] : []),
-    ...(isList ? against("--list", { "--replay": isReplay, "--format": !isListed }) : []),
-    ...(isReplay ? against("--replay", { "--format": !isData }) : []),
-    ...(all ? against("--all", { "--election": election, "--since": since, "--until": until }) : []),
-    ...(election === undefined ? [] : against("--election", { "--since": since, "--until": until })),
+    ...(lacksListOrReplay
+      ? [{ path: "--format document", fault: ["goesOnlyWith", "--list"] } satisfies LocatedError]
+      : []),
+    ...(isList ? findConflicts("--list", { "--replay": isReplay, "--format": !isListed }) : []),
+    ...(isReplay ? findConflicts("--replay", { "--format": !isData }) : []),
+    ...(all ? findConflicts("--all", { "--election": election, "--since": since, "--until": until }) : []),
+    ...(election === undefined ? [] : findConflicts("--election", { "--since": since, "--until": until })),
   ];
   if (faults.length > 0) throw new InputError(faults);
 }
@@ -203,15 +212,15 @@ async function printReplay(job: PrintJob, { language }: CommandContext): Promise
 }
 
 /** Returns the JSON format that was asked for, or undefined for text. */
-function dataFormat({ asked, format }: TraceOptions): "json" | "document" | undefined {
-  if (!asked || format === "table") return undefined;
+function dataFormat({ isFormatExplicit, format }: TraceOptions): "json" | "document" | undefined {
+  if (!isFormatExplicit || format === "table") return undefined;
   return format === "document" ? format : "json";
 }
 
 async function tallySelected(
   { logs, selection, wanted }: PrintJob,
   onElection?: Parameters<typeof tallyElections>[2],
-): Promise<ReplayTally> {
+): Promise<ReplayCounters> {
   const tally = await tallyElections(logs, wanted, onElection);
   checkElectionsFound(tally.elections.length, tally.all, selection, "--");
   return tally;

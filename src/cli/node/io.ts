@@ -17,11 +17,11 @@ export function createNodeIo(): Platform {
     stdout: createStdout(),
     stderr: ignoreWriteErrors(createSink(2, () => process.stderr)),
     stdinIsPiped: !isClosedOrNull(0) && !isTerminal(0),
-    stdinBegins,
+    waitForStdin: stdinBegins,
     elapsedMs: () => performance.now(),
     prepareHeapFor,
-    recall,
-    remember,
+    loadState: recall,
+    saveState: remember,
     seed: () => crypto.getRandomValues(new Uint32Array(1))[0] ?? 0,
     program: programName(process.argv[1] ?? ""),
     env: process.env,
@@ -42,19 +42,19 @@ export function createNodeIo(): Platform {
   };
 }
 
-function stdinBegins(ms: number): ReturnType<Platform["stdinBegins"]> {
+function stdinBegins(ms: number): ReturnType<Platform["waitForStdin"]> {
   const { stdin } = process;
-  return new Promise((tell) => {
-    const look = () => {
+  return new Promise((resolve) => {
+    const onReadable = () => {
       clearTimeout(timer);
-      tell(stdin.readableLength > 0 ? "text" : "end");
+      resolve(stdin.readableLength > 0 ? "text" : "end");
     };
     const timer = setTimeout(() => {
       if (hasPipeWriter()) return;
-      stdin.off("readable", look).destroy();
-      tell("silent");
+      stdin.off("readable", onReadable).destroy();
+      resolve("silent");
     }, ms);
-    stdin.once("readable", look);
+    stdin.once("readable", onReadable);
   });
 }
 

@@ -12,9 +12,9 @@ const writeModeMask = 0o3;
 export function hasPipeWriter(): boolean {
   const pipe = linkOf("self", "0");
   if (!pipe?.startsWith("pipe:")) return false;
-  const starters = new Set<string>();
-  for (let pid: string | undefined = String(process.pid); pid && pid !== "0"; pid = parentOf(pid)) starters.add(pid);
-  return entries("/proc").some((pid) => /^\d+$/.test(pid) && !starters.has(pid) && isWriterOf(pipe, pid));
+  const ancestors = new Set<string>();
+  for (let pid: string | undefined = String(process.pid); pid && pid !== "0"; pid = parentOf(pid)) ancestors.add(pid);
+  return entries("/proc").some((pid) => /^\d+$/.test(pid) && !ancestors.has(pid) && isWriterOf(pipe, pid));
 }
 
 function isWriterOf(pipe: string, pid: string): boolean {

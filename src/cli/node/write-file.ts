@@ -45,14 +45,14 @@ function createDirect(file: string): OutputFile {
  */
 function createAtomic(target: string, mode: number | undefined): OutputFile {
   const folder = path.dirname(target);
-  const gathered = openTemporary(folder);
-  fs.rmSync(gathered.name);
+  const temporary = openTemporary(folder);
+  fs.rmSync(temporary.name);
   return {
-    write: (text) => writeAll(gathered.fd, text),
+    write: (text) => writeAll(temporary.fd, text),
     commit: () => {
       const { fd, name } = openTemporary(folder);
       try {
-        copyAll(gathered.fd, fd);
+        copyAll(temporary.fd, fd);
         if (mode !== undefined) fs.fchmodSync(fd, mode);
         fs.closeSync(fd);
         fs.renameSync(name, target);
@@ -60,10 +60,10 @@ function createAtomic(target: string, mode: number | undefined): OutputFile {
         fs.rmSync(name, { force: true });
         throw error;
       } finally {
-        fs.closeSync(gathered.fd);
+        fs.closeSync(temporary.fd);
       }
     },
-    discard: () => fs.closeSync(gathered.fd),
+    discard: () => fs.closeSync(temporary.fd),
   };
 }
 

@@ -11,7 +11,7 @@ const none: LessonProgress = { at: 0, done: {} };
 
 /** Loads the saved progress. A missing or invalid file counts as no progress. */
 export function loadProgress(io: Io): LessonProgress {
-  const text = io.recall();
+  const text = io.loadState();
   if (text === undefined) return none;
   try {
     const { at, done } = JSON.parse(text) as { at?: unknown; done?: unknown };
@@ -28,5 +28,5 @@ function isCount(value: unknown): value is number {
 }
 
 export function saveProgress(progress: LessonProgress, io: Io): boolean {
-  return io.remember(`${JSON.stringify({ version: 1, ...progress })}\n`);
+  return io.saveState(`${JSON.stringify({ version: 1, ...progress })}\n`);
 }

@@ -75,7 +75,7 @@ export class LogNotices implements LogListener {
     this.#io.stderr.write(`zk-elect: ${text}\n`);
   }
 
-  refuse(error: LocatedError): void {
+  reportError(error: LocatedError): void {
     this.printError(formatLocatedError(error, this.#language));
   }
 

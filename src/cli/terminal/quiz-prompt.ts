@@ -27,23 +27,23 @@ export function printBlocks({ screen, style }: PromptSession, blocks: readonly B
 /**
  * Asks each question, and explains the right answer after each reply.
  *
- * @param of the number of questions, or undefined if they never end
+ * @param total the number of questions, or undefined if they never end
  */
 export async function askQuestions(
   questions: AsyncIterable<QuizQuestion> | Iterable<QuizQuestion>,
-  of: number | undefined,
+  total: number | undefined,
   session: PromptSession,
 ): Promise<Score> {
   const { screen, style, texts } = session;
   let [right, asked] = [0, 0];
   for await (const question of questions) {
-    const text = blocksToText(texts.question(question, asked + 1, of, right), style);
+    const text = blocksToText(texts.question(question, asked + 1, total, right), style);
     await screen.print(screen.isEmpty ? text : `\n${text}`);
     const key = await askForChoice(question, session);
     if (key === undefined) return { right, asked, stopped: true };
     asked++;
     if (key === question.answer) right++;
-    await printBlocks(session, texts.feedback(question, key === "" ? undefined : key, of === undefined));
+    await printBlocks(session, texts.feedback(question, key === "" ? undefined : key, total === undefined));
   }
   return { right, asked, stopped: false };
 }

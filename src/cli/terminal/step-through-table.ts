@@ -4,7 +4,7 @@ import type { Language } from "../../locales/languages.ts";
 import { Screen } from "./paged-screen.ts";
 
 /** The parts of a rendered election table. Each part ends with a newline. */
-interface BoardParts {
+interface TableParts {
   /** The first sentence, which names the winner. */
   readonly headline: string;
   readonly legend: string;
@@ -18,9 +18,9 @@ interface BoardParts {
  * Shows an election table one row at a time, and then the result. Enter shows the next row, a number jumps to that row,
  * and `q` quits. If `text` has no table, it is shown one screen at a time.
  */
-export async function playBoard(text: string, language: Language, io: Io): Promise<void> {
+export async function stepThroughTable(text: string, language: Language, io: Io): Promise<void> {
   const screen = new Screen(io, language);
-  const parts = splitBoard(text);
+  const parts = splitTable(text);
   if (!parts) return screen.printParagraphs(text);
   const total = parts.rows.length;
   for (let shown = 0; shown <= total; ) {
@@ -38,7 +38,7 @@ export async function playBoard(text: string, language: Language, io: Io): Promi
  * Renders the first `shown` rows of the election table. To fit the screen, it drops the legend, and then rows from the
  * top.
  */
-function renderFrame({ legend, columnHeadings, rows }: BoardParts, shown: number, screen: Screen): string {
+function renderFrame({ legend, columnHeadings, rows }: TableParts, shown: number, screen: Screen): string {
   // Keep one line free, because pressing Enter adds a line. Otherwise the top of the table would scroll away and could
   // not be erased.
   const fits = (frame: string) => screen.heightOf(frame) < screen.capacity;
@@ -52,7 +52,7 @@ function renderFrame({ legend, columnHeadings, rows }: BoardParts, shown: number
 const colourEscape = /\p{Cc}\[[\d;]*m/gu;
 
 /** Splits a rendered election table into its parts. Returns undefined if the text has no such table. */
-function splitBoard(text: string): BoardParts | undefined {
+function splitTable(text: string): TableParts | undefined {
   const lines = text.split(/(?<=\n)/);
   const plain = lines.map((line) => line.replace(colourEscape, "").trimEnd());
   // Find the line of column headings (S1, S2, …). Its indentation equals the width of the row labels.

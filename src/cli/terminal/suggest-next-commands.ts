@@ -38,9 +38,9 @@ export function summarizeEnding(
   { leader, servers }: Pick<AnyResult, "leader" | "servers">,
 ): ElectionEnding {
   const voters = new Set(members.filter(({ role }) => role !== "observer").map(({ sid }) => sid));
-  const able = servers.filter(({ sid }) => voters.has(sid) && sid !== leader);
+  const otherVoters = servers.filter(({ sid }) => voters.has(sid) && sid !== leader);
   const largest = (isDown: boolean) => {
-    const sids = able.filter(({ state }) => (state === "DOWN") === isDown).map(({ sid }) => sid);
+    const sids = otherVoters.filter(({ state }) => (state === "DOWN") === isDown).map(({ sid }) => sid);
     return sids.length === 0 ? undefined : Math.max(...sids);
   };
   const up = largest(false);
@@ -114,13 +114,13 @@ function printSuggestions(
   suggest: (words: readonly string[], texts: NoticeMessages["next"]) => readonly Suggestion[],
 ): void {
   if (!words || !io.stdout.isTTY || !isStdout(output)) return;
-  const spoken = lang === undefined ? [] : ["--lang", lang];
+  const languageArguments = lang === undefined ? [] : ["--lang", lang];
   const examples = suggest(words, noticeMessagesOf(language).next)
     .flatMap((one) => (one ? [one] : []))
     .slice(0, maxSuggestions)
     .map(
       ([command, note]): Example => [
-        formatShellCommand([...command, ...spoken]).replace(/^zk-elect/, () => io.program),
+        formatShellCommand([...command, ...languageArguments]).replace(/^zk-elect/, () => io.program),
         note,
       ],
     );

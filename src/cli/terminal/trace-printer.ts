@@ -35,7 +35,7 @@ export async function createTracePrinter(
     return format === "ndjson" ? { line: (line) => output.write(encodeLine(line)) } : jsonPrinter(output);
   }
   if (format === "html") return createPagePrinter(system, options, output, context);
-  if (isPicture(format)) checkPicture(format, options);
+  if (isPicture(format)) rejectTableOptions(format, options);
   const tables = await createTables(system, { ...options, format }, () => resolveStyle(options, context));
   return {
     line: (line) => {
@@ -56,7 +56,7 @@ export async function createPagePrinter(
   context: CommandContext,
   more: Pick<PageData, "why"> = {},
 ): Promise<TracePrinter> {
-  checkPicture("html", options);
+  rejectTableOptions("html", options);
   const page = await loadPageRenderer();
   const tables = await createTables(system, { format: "animation" }, () => plainStyle());
   let description: unknown;
@@ -73,7 +73,7 @@ export async function createPagePrinter(
 }
 
 /** Rejects the options that work only for text tables, such as `--messages`. Called for picture formats. */
-function checkPicture(format: string, { messages, rounds, server, phases }: Partial<TraceOutputOptions>): void {
+function rejectTableOptions(format: string, { messages, rounds, server, phases }: Partial<TraceOutputOptions>): void {
   const others = { "--messages": messages, "--rounds": rounds, "--server": server, "--phases": phases };
   const given = Object.entries(others).filter(([, value]) => value !== undefined);
   if (given.length === 0) return;

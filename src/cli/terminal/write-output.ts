@@ -13,42 +13,42 @@ export class Output {
   readonly #write: (text: string) => void;
   readonly #file: OutputFile | undefined;
   readonly #name: string | undefined;
-  #gathered = "";
+  #buffer = "";
   /** The terminal for the pager. Undefined if paging is off or some output has already been written. */
   #terminal: Terminal | undefined;
 
   /**
-   * Opens the output. `begins` is called before each write to standard output, for example to erase a progress line.
+   * Opens the output. `beforeWrite` is called before each write to standard output, for example to erase a progress line.
    */
-  constructor(io: Io, file: string | undefined, begins: () => void = () => undefined) {
+  constructor(io: Io, file: string | undefined, beforeWrite: () => void = () => undefined) {
     const isPaged = io.stdout.rows !== undefined && io.env["ZK_ELECT_PAGER"] !== "";
     this.#terminal = isStdout(file) && isPaged ? io.stdout : undefined;
     this.#name = isStdout(file) ? undefined : file;
     this.#file = isStdout(file) ? undefined : this.#guard(() => io.create(file));
     this.#write = (text) => {
-      if (!this.#file) begins();
+      if (!this.#file) beforeWrite();
       (this.#file ?? io.stdout).write(text);
     };
   }
 
   write(text: string): void {
-    this.#gathered += text;
-    if (this.#gathered.length < (this.#terminal ? maxPagedSize : chunkSize)) return;
+    this.#buffer += text;
+    if (this.#buffer.length < (this.#terminal ? maxPagedSize : chunkSize)) return;
     this.flush();
   }
 
   /** Writes the buffered text now. This disables the pager, because the output is being streamed. */
   flush(): void {
     this.#terminal = undefined;
-    const text = this.#gathered;
-    this.#gathered = "";
+    const text = this.#buffer;
+    this.#buffer = "";
     if (text !== "") this.#guard(() => this.#write(text));
   }
 
   /** Writes the remaining text, through the pager if it has more lines than the terminal. */
   async finish(): Promise<void> {
     const { rows = Number.POSITIVE_INFINITY, page } = this.#terminal ?? {};
-    if (this.#gathered.split("\n").length > rows && (await page?.(this.#gathered))) this.#gathered = "";
+    if (this.#buffer.split("\n").length > rows && (await page?.(this.#buffer))) this.#buffer = "";
     this.flush();
   }
 
@@ -75,15 +75,15 @@ export class Output {
 /**
  * Runs an action that writes output. An output file is kept only if the action succeeds.
  *
- * @param begins called before each write to standard output
+ * @param beforeWrite called before each write to standard output
  */
 export async function writeOutput<T>(
   io: Io,
   file: string | undefined,
   action: (output: Output) => T | Promise<T>,
-  begins?: () => void,
+  beforeWrite?: () => void,
 ): Promise<T> {
-  const output = new Output(io, file, begins);
+  const output = new Output(io, file, beforeWrite);
   let result: T;
   try {
     result = await action(output);

@@ -4,7 +4,7 @@ import type { ErrorCode } from "../../errors/error-codes.ts";
 /** Matches the "Did you mean …?" suffix of Commander's error messages. */
 const suggestion = String.raw`(?:\n\(Did you mean (?:one of )?(?<near>.*)\?\))?`;
 
-interface Named {
+interface MessageParts {
   /** The name of the option, command or argument in Commander's message. */
   name?: string;
   near?: string;
@@ -16,16 +16,16 @@ interface Named {
  * Converts Commander's errors to ours, keyed by Commander's error code. The details are parsed from the message,
  * because Commander does not expose them otherwise.
  */
-const errors: Record<string, { pattern: RegExp; fault: (named: Named) => ErrorCode }> = {
+const errors: Record<string, { pattern: RegExp; fault: (named: MessageParts) => ErrorCode }> = {
   "commander.unknownOption": {
     pattern: new RegExp(`'(?<name>.*)'${suggestion}$`, "s"),
     fault: ({ name, near }) =>
-      near ? ["unknownNear", "option", quoted(name), words(near)] : ["unknown", "option", quoted(name)],
+      near ? ["unknownNear", "option", quoted(name), splitSuggestions(near)] : ["unknown", "option", quoted(name)],
   },
   "commander.unknownCommand": {
     pattern: new RegExp(`'(?<name>.*)'${suggestion}$`, "s"),
     fault: ({ name, near }) =>
-      near ? ["unknownNear", "command", quoted(name), words(near)] : ["noCommand", quoted(name)],
+      near ? ["unknownNear", "command", quoted(name), splitSuggestions(near)] : ["noCommand", quoted(name)],
   },
   "commander.missingArgument": { pattern: /'(?<name>.*)'$/s, fault: ({ name }) => ["noArgument", quoted(name)] },
   "commander.optionMissingArgument": {
@@ -54,6 +54,6 @@ function quoted(name = ""): string {
   return `"${name}"`;
 }
 
-function words(near: string): string[] {
+function splitSuggestions(near: string): string[] {
   return near.split(", ");
 }

@@ -9,29 +9,29 @@ import { builtinScenarios } from "../../scenario/importers/builtin-scenarios.ts"
 
 /** Returns the sorted shell completions for the last, partly typed word. */
 export async function findCompletions(words: readonly string[], program: Command): Promise<string[]> {
-  const begun = words.at(-1) ?? "";
+  const partial = words.at(-1) ?? "";
   const before = words.slice(0, -1);
-  const found = await candidates(before, begun, program);
-  return found.filter((word) => word.startsWith(begun)).sort();
+  const found = await candidates(before, partial, program);
+  return found.filter((word) => word.startsWith(partial)).sort();
 }
 
-async function candidates(before: readonly string[], begun: string, program: Command): Promise<readonly string[]> {
+async function candidates(before: readonly string[], partial: string, program: Command): Promise<readonly string[]> {
   const names = program.commands.map((command) => command.name());
   const command = program.commands.find((one) => one.name() === before.find((word) => names.includes(word)));
   // Global options may come before the command. So until a command is typed, consider the options of all commands.
   const options = command?.options ?? [program, ...program.commands].flatMap((one) => one.options);
   const option = options.find((one) => [one.long, one.short].includes(before.at(-1)));
-  if (option && !option.isBoolean() && option.required) return valuesOf(option, begun);
-  const [prefix, long] = /^(--[^=]+)=/.exec(begun) ?? [];
+  if (option && !option.isBoolean() && option.required) return valuesOf(option, partial);
+  const [prefix, long] = /^(--[^=]+)=/.exec(partial) ?? [];
   if (prefix !== undefined) {
     const attached = options.find((one) => one.long === long);
-    const values = attached ? await valuesOf(attached, begun.slice(prefix.length)) : [];
+    const values = attached ? await valuesOf(attached, partial.slice(prefix.length)) : [];
     return values.map((value) => prefix + value);
   }
-  if (begun.startsWith("-")) return (command ?? program).options.flatMap(({ long }) => long ?? []);
+  if (partial.startsWith("-")) return (command ?? program).options.flatMap(({ long }) => long ?? []);
   if (!command || command.name() === "help") return names;
   const [argument] = command.registeredArguments;
-  const takes: Readonly<Record<string, () => readonly string[]>> = {
+  const valuesByArgument: Readonly<Record<string, () => readonly string[]>> = {
     scenario: () => builtinScenarios().map(({ name }) => name),
     shell: () => ["bash", "fish", "zsh"],
     term: () => termNames,
@@ -39,17 +39,17 @@ async function candidates(before: readonly string[], begun: string, program: Com
   };
   if (command.name() === "schema") return schemaNames;
   const isScenario = command.name() === "scenarios" || command.name() === "explain";
-  return takes[isScenario ? "scenario" : (argument?.name() ?? "")]?.() ?? [];
+  return valuesByArgument[isScenario ? "scenario" : (argument?.name() ?? "")]?.() ?? [];
 }
 
-async function valuesOf(option: Option, begun: string): Promise<readonly string[]> {
+async function valuesOf(option: Option, partial: string): Promise<readonly string[]> {
   switch (option.name()) {
     case "protocol":
       return comparableProtocolNames;
     case "protocols":
-      return completeListItem(comparableProtocolNames, begun);
+      return completeListItem(comparableProtocolNames, partial);
     case "ignore":
-      return completeListItem(findingKinds, begun);
+      return completeListItem(findingKinds, partial);
     case "set":
       return listSettingCompletions();
     default:
@@ -58,8 +58,8 @@ async function valuesOf(option: Option, begun: string): Promise<readonly string[
 }
 
 /** Completes the last item of a comma-separated list, leaving out the items that are already in it. */
-function completeListItem(names: readonly string[], begun: string): string[] {
-  const given = begun.split(",").slice(0, -1);
+function completeListItem(names: readonly string[], partial: string): string[] {
+  const given = partial.split(",").slice(0, -1);
   return names.filter((name) => !given.includes(name)).map((name) => [...given, name].join(","));
 }
 

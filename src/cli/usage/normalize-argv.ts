@@ -46,14 +46,14 @@ export function moveCommandFirst(typed: readonly string[]): {
 } {
   const words = joinColorValues(typed);
   const end = words.includes("--") ? words.indexOf("--") : words.length;
-  const spoken = words.filter((word, at) => at > end || !quietWords.includes(word));
-  const last = spoken.includes("--") ? spoken.indexOf("--") : spoken.length;
-  const read = spoken.map((word, at) =>
+  const withoutQuiet = words.filter((word, at) => at > end || !quietWords.includes(word));
+  const last = withoutQuiet.includes("--") ? withoutQuiet.indexOf("--") : withoutQuiet.length;
+  const translated = withoutQuiet.map((word, at) =>
     at < last ? translateGitStyleOption(word.replace(typographicDashes, "--")) : { words: [word] },
   );
-  const argv = read.flatMap(({ words }) => words);
-  const env: Io["env"] = Object.assign({}, ...read.map((one) => one.env));
-  const isQuiet = spoken.length < words.length;
+  const argv = translated.flatMap(({ words }) => words);
+  const env: Io["env"] = Object.assign({}, ...translated.map((one) => one.env));
+  const isQuiet = withoutQuiet.length < words.length;
   const [help = "", asked = "-", ...others] = argv;
   if (helpWords.includes(help) && !asked.startsWith("-")) return { argv: [asked, help, ...others], isQuiet, env };
   let length = 0;

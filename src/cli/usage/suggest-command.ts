@@ -16,12 +16,12 @@ import { addSuggestion } from "./suggest-option.ts";
 export async function addCommandSuggestion(error: unknown, argv: readonly string[], io: Io): Promise<unknown> {
   const end = argv.findIndex((word) => word.startsWith("-"));
   const words = end === -1 ? argv : argv.slice(0, end);
-  const known = addSuggestion(error, argv, io);
+  const withSuggestion = addSuggestion(error, argv, io);
   const isUnknown = error instanceof CommanderError && error.code === "commander.unknownCommand";
   // Keep a "did you mean" suggestion if the user typed only one or two words. Longer input is probably a question.
-  if (!isUnknown || (known !== error && words.length < 3)) return known;
+  if (!isUnknown || (withSuggestion !== error && words.length < 3)) return withSuggestion;
   const command = await findCommandFor(words, io);
-  if (!command) return known;
+  if (!command) return withSuggestion;
   return new InputError([{ fault: ["questionAsCommand", quote(words.join(" ")), formatShellCommand(command)] }]);
 }
 

@@ -70,11 +70,11 @@ const listOptions: readonly (readonly [option: RegExp, value: RegExp])[] = [
 /** Detects list values separated by spaces, as in `--fail 3 5`, and suggests the joined form. */
 function detectSeparatedValues(argv: readonly string[]): ErrorCode | undefined {
   for (const [at, option] of argv.entries()) {
-    const [, form] = listOptions.find(([name]) => name.test(option)) ?? [];
-    const behind = argv.slice(at + 1);
-    const end = behind.findIndex((word) => !form?.test(word));
-    const values = end === -1 ? behind : behind.slice(0, end);
-    if (!form || values.length < 2) continue;
+    const [, itemPattern] = listOptions.find(([name]) => name.test(option)) ?? [];
+    const following = argv.slice(at + 1);
+    const end = following.findIndex((word) => !itemPattern?.test(word));
+    const values = end === -1 ? following : following.slice(0, end);
+    if (!itemPattern || values.length < 2) continue;
     const joined = values.map((value) => value.replace(/,$/, "")).join(option === "--partition" ? "/" : ",");
     return ["valuesApart", `${option} ${joined}`];
   }

@@ -6,7 +6,7 @@ import type { FindingOf } from "../model/finding-helpers.ts";
 import type { FollowCause } from "../model/findings/replication.ts";
 
 /** The errors that followers see when their leader steps down or responds too slowly. */
-export const leaderGaveUp: ReadonlySet<FollowCause> = new Set<FollowCause>(["read-timeout", "closed"]);
+export const leaderLossErrors: ReadonlySet<FollowCause> = new Set<FollowCause>(["read-timeout", "closed"]);
 
 type WildcardFinding = FindingOf<"wildcard-address">;
 
@@ -14,7 +14,7 @@ type WildcardFinding = FindingOf<"wildcard-address">;
  * Returns whether a `wildcard-address` finding is only a suspicion. The logs show that peers never connect back to the
  * server, but no configuration confirms that the server uses 0.0.0.0.
  */
-export function isNotCalledBack(one: Finding): one is WildcardFinding {
+export function isSuspectedWildcard(one: Finding): one is WildcardFinding {
   return one.kind === "wildcard-address" && one.peer !== null && !one.proven;
 }
 
@@ -34,17 +34,17 @@ export function isBlockedByRefusedReconfig(sids: readonly number[], other: Findi
  * Returns whether the finding `other` says that a zoo.cfg has wrong addresses for `peers`. The file may belong to the
  * servers in `sids`, or to the peers themselves.
  */
-export function hasOtherAddress(sids: readonly number[], peers: readonly number[], other: Finding): boolean {
+export function hasWrongAddressFor(sids: readonly number[], peers: readonly number[], other: Finding): boolean {
   if (other.kind !== "members-differ" || other.how !== "address" || other.sids.length === 0) return false;
   const isOfAll = sids.every((sid) => other.sids.includes(sid)) && peers.every((peer) => other.ids.includes(peer));
-  return isOfAll || listenAtOtherAddress(peers, other);
+  return isOfAll || disagreeOnOwnAddress(peers, other);
 }
 
 /**
  * Returns whether, according to the finding `other`, each server in `sids` disagrees with its peers about its own
  * address.
  */
-export function listenAtOtherAddress(sids: readonly number[], other: Finding): boolean {
+export function disagreeOnOwnAddress(sids: readonly number[], other: Finding): boolean {
   if (other.kind !== "members-differ" || other.how !== "address") return false;
   return sids.length > 0 && sids.every((sid) => other.ids.includes(sid) && other.sids.includes(sid));
 }

@@ -20,7 +20,7 @@ export interface Refusal {
   readonly of: number | null;
   readonly by: number | null;
   /** The id of the server that logged the rejection. */
-  readonly teller: number;
+  readonly loggedBy: number;
   readonly to: number | null;
   readonly address: string;
   readonly said: string;
@@ -29,14 +29,14 @@ export interface Refusal {
 }
 
 export function findCertificateRefusals({ sid, tls }: ServerLog): Refusal[] {
-  return tls.all.flatMap(({ peer, address, said, seen, reason }): Refusal[] => {
-    const problem = classifyTlsError(said);
-    if (isKeyStoreError(said) || !isCertificateProblem(problem)) return [];
+  return tls.all.flatMap(({ peer, address, exceptionText, seen, reason }): Refusal[] => {
+    const problem = classifyTlsError(exceptionText);
+    if (isKeyStoreError(exceptionText) || !isCertificateProblem(problem)) return [];
     // A TLS "fatal alert" comes from the peer. It means that the peer rejected the certificate of the logging server.
-    const [of, by] = /fatal alert/i.test(said) ? [sid, peer] : [peer, sid];
+    const [of, by] = /fatal alert/i.test(exceptionText) ? [sid, peer] : [peer, sid];
     const to = address === "" ? null : peer;
     const reasons = reason ? [singleOccurrence(reason)] : [];
-    return [{ problem, of, by, teller: sid, to, address, said, seen, reasons }];
+    return [{ problem, of, by, loggedBy: sid, to, address, said: exceptionText, seen, reasons }];
   });
 }
 

@@ -40,10 +40,14 @@ function neverConnected({ trouble, hadSession, evidence }: ClientLogFinding, { t
  * Returns the servers' real client ports if the client was refused because it used a different port. Otherwise returns
  * an empty list.
  */
-export function findUnusedPorts({ servers, trouble }: ClientLogFinding, listens: readonly number[]): readonly number[] {
-  const called = servers.flatMap((one) => portOf(one) ?? []);
-  const isOther = trouble === "refused" && called.length > 0 && !called.some((port) => listens.includes(Number(port)));
-  return isOther ? listens : [];
+export function findUnusedPorts(
+  { servers, trouble }: ClientLogFinding,
+  serverPorts: readonly number[],
+): readonly number[] {
+  const triedPorts = servers.flatMap((one) => portOf(one) ?? []);
+  const isOther =
+    trouble === "refused" && triedPorts.length > 0 && !triedPorts.some((port) => serverPorts.includes(Number(port)));
+  return isOther ? serverPorts : [];
 }
 
 function isServed(facts: Facts): boolean {

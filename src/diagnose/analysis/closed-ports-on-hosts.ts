@@ -20,7 +20,7 @@ export function checkListeningPorts(facts: Facts): Finding[] {
   const { listings } = facts.machines;
   const isSeveral = facts.members.sids.length > 1 || new Set(listings.map(({ host }) => host)).size > 1;
   const reported = listings.flatMap((listing): Finding[] => {
-    const { host, listeners, shows, evidence } = listing;
+    const { host, listeners, coversPort, evidence } = listing;
     const sids = serversOnHost(host, facts);
     const hosts = unidentifiedHosts([{ host, sids }]);
     // Skip a host whose server works, and a host that is not in the server list.
@@ -56,12 +56,12 @@ export function checkListeningPorts(facts: Facts): Finding[] {
     }
     const clients = clientPorts(sids, facts);
     const isUp = listeners.some(({ port }) => clients.includes(port));
-    const away = (isUp ? elections : clients).filter(
-      (port) => shows(port) && !listeners.some((one) => one.port === port),
+    const closedPorts = (isUp ? elections : clients).filter(
+      (port) => coversPort(port) && !listeners.some((one) => one.port === port),
     );
-    if (own.length > 0 || away.length === 0 || (isUp && !isSeveral)) return [];
+    if (own.length > 0 || closedPorts.length === 0 || (isUp && !isSeveral)) return [];
     const lines = isUp ? rowsAt(listing, clients) : [evidence];
-    return [findingFromFiles("error", sids, lines, { kind: "not-listening", hosts, ports: away, isUp })];
+    return [findingFromFiles("error", sids, lines, { kind: "not-listening", hosts, ports: closedPorts, isUp })];
   });
   return reported;
 }
@@ -78,20 +78,25 @@ function findExternalAddresses(
   sids: readonly number[],
   { machines, logs }: Facts,
 ): string[] {
-  const places = own.map(({ address }) => address.replace(/^\[?::ffff:|\]$/g, ""));
-  if (places.some((place) => anyAddress.test(place))) return [];
-  const cards = machines.addresses.filter((one) => one.host === host && one.name === host);
-  const outer = cards.filter(({ isInner }) => !isInner).map(({ address }) => address);
-  if (outer.length > 0 && places.every((place) => cards.some((one) => one.isInner && one.address === place)))
+  const listenAddresses = own.map(({ address }) => address.replace(/^\[?::ffff:|\]$/g, ""));
+  if (listenAddresses.some((place) => anyAddress.test(place))) return [];
+  const interfaces = machines.addresses.filter((one) => one.host === host && one.name === host);
+  const outer = interfaces.filter(({ isOnLoopback }) => !isOnLoopback).map(({ address }) => address);
+  if (
+    outer.length > 0 &&
+    listenAddresses.every((place) => interfaces.some((one) => one.isOnLoopback && one.address === place))
+  )
     return [...new Set(outer)];
-  const called = logs.flatMap(({ unreachable }) =>
+  const triedAddresses = logs.flatMap(({ unreachable }) =>
     [...unreachable].flatMap(([sid, { address, cause }]) =>
       mayBeRefused(cause) && sids.includes(sid) ? (ipv4Of(address) ?? []) : [],
     ),
   );
   // The peers may have tried an old IP address. Report the problem only if the host still has that address.
-  const isOwn = called.every((address) => outer.includes(address));
-  return isOwn && !called.some((address) => places.includes(address)) ? [...new Set(called)] : [];
+  const hostHasAddresses = triedAddresses.every((address) => outer.includes(address));
+  return hostHasAddresses && !triedAddresses.some((address) => listenAddresses.includes(address))
+    ? [...new Set(triedAddresses)]
+    : [];
 }
 
 /**

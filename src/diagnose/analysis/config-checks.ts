@@ -92,8 +92,8 @@ export function settingsByHost(key: string, { configs, myids }: Facts) {
     const host = owner === undefined ? onlyHost(config) : config.servers.get(owner)?.endpoints[0]?.host;
     const setting = config.settings.get(key);
     // Skip `localhost` if the file also names other hosts. It then means a different machine in each server's file.
-    const isOwn = host !== undefined && isLoopbackHost(host) && onlyHost(config) === undefined;
-    if (host === undefined || isWildcard(host) || isOwn || !setting) return [];
+    const isAmbiguousLoopback = host !== undefined && isLoopbackHost(host) && onlyHost(config) === undefined;
+    if (host === undefined || isWildcard(host) || isAmbiguousLoopback || !setting) return [];
     return [{ owner, host, value: setting.value, evidence: setting.evidence, config }];
   });
 }

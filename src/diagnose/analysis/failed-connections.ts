@@ -36,7 +36,7 @@ export function findLastingFailures(facts: Facts): FailedConnection[] {
   const failed = facts.logs.flatMap((log) =>
     [...log.unreachable].map(([peer, unreachable]): FailedConnection => ({ log, peer, ...unreachable })),
   );
-  const lasting = failed.filter((one) => !isCertificateRefusal(one) && isLasting(one, facts, missing));
+  const lasting = failed.filter((one) => !isCertificateRefusal(one) && isWorthReporting(one, facts, missing));
   // If a host name keeps failing to resolve, also report the servers where it failed only briefly. They have the same
   // problem, but stopped retrying once they found a leader.
   const hasSameBadName = (one: FailedConnection) =>
@@ -55,10 +55,10 @@ export function firewallHints(
 ): Pick<FindingOf<"unreachable">, "open" | "unwalled" | "pinged"> {
   const { pings, firewalls } = facts.machines;
   const unprotected = firewalls
-    .filter(({ isOn, isStopped }) => !isOn && !isStopped)
+    .filter(({ isOn, wasStopped }) => !isOn && !wasStopped)
     .flatMap(({ host }) => serversOnHost(host, facts));
   const replies = sids.map(
-    (sid) => pings.findLast(({ target }) => serversOnHost(target, facts).includes(sid))?.answers,
+    (sid) => pings.findLast(({ target }) => serversOnHost(target, facts).includes(sid))?.isReachable,
   );
   const [first] = replies;
   const areAlike = first !== undefined && replies.every((reply) => reply === first);
@@ -84,8 +84,8 @@ function findMismatchedPort(
   const [, name, address, port] = resolvedAddress.exec(seen?.args["address"] ?? "") ?? [];
   const [, calledName, calledAddress, calledPort] = resolvedAddress.exec(called) ?? [];
   // Compare ports only if the name and IP address match. Otherwise a proxy or NAT may be mapping the ports.
-  const isThere = name !== undefined && name === calledName && address === calledAddress;
-  return seen && isThere && port !== calledPort ? { port: Number(port), seen } : undefined;
+  const isSameHost = name !== undefined && name === calledName && address === calledAddress;
+  return seen && isSameHost && port !== calledPort ? { port: Number(port), seen } : undefined;
 }
 
 /** Returns the log line in which `peer` says that it listens on the address `called`, if there is one. */
@@ -122,11 +122,11 @@ function isCertificateRefusal({ log, peer, cause }: FailedConnection): boolean {
 function groupByCause(failed: readonly FailedConnection[], facts: Facts): [FailedConnection, ...FailedConnection[]][] {
   // Returns a key that is equal for similar failures. A TLS error implies a running peer, so its key ignores whether
   // the peer runs.
-  const how = ({ log, peer, cause, address, seen }: FailedConnection) =>
+  const failureKey = ({ log, peer, cause, address, seen }: FailedConnection) =>
     `${isKeyStoreError(seen.first.text) ? "store" : cause} ${cause !== "tls" && isPeerRunning(log, peer, facts)} ${findChangedAddress(peer, address, facts)}`;
-  const whoTries = (peer: number) => sidsOf(failed.filter((one) => one.peer === peer).map(({ log }) => log));
-  const byTrying = groupBy(failed, (one) => `${how(one)} ${whoTries(one.peer)}`);
-  const byAll = groupBy(failed, (one) => `${how(one)} ${sortUnique([one.peer, ...whoTries(one.peer)])}`);
+  const connectingSids = (peer: number) => sidsOf(failed.filter((one) => one.peer === peer).map(({ log }) => log));
+  const byTrying = groupBy(failed, (one) => `${failureKey(one)} ${connectingSids(one.peer)}`);
+  const byAll = groupBy(failed, (one) => `${failureKey(one)} ${sortUnique([one.peer, ...connectingSids(one.peer)])}`);
   return byAll.length < byTrying.length ? byAll : byTrying;
 }
 
@@ -137,41 +137,45 @@ const networkCauses: ReadonlySet<string> = new Set(["no-route", "timeout", "unre
  * Returns whether a failed connection is worth reporting. Brief failures are normal at startup, so they count only in a
  * short pasted excerpt.
  */
-function isLasting({ log, peer, seen, cause }: FailedConnection, facts: Facts, missing: ReadonlySet<number>): boolean {
+function isWorthReporting(
+  { log, peer, seen, cause }: FailedConnection,
+  facts: Facts,
+  missing: ReadonlySet<number>,
+): boolean {
   // Skip a peer that was removed from the ensemble.
-  if (facts.lists.lacks(peer) && !facts.members.has(peer)) return false;
+  if (facts.lists.isNonMember(peer) && !facts.members.has(peer)) return false;
   // The peer answers status commands now, so it only refused connections because it had not started yet.
   if (mayBeRefused(cause) && currentResponses(facts).some(({ sid }) => sid === peer)) return false;
   const lasted = (seen.last.ms ?? 0) - firstAttemptMs({ seen, cause });
   // The log has a later vote whose sender is unknown. It may be from the unreachable peer, which would then be back.
   const isUnsure = log.heardUnknownMs > (seen.last.ms ?? 0);
-  const away = isUnsure ? 0 : (log.last.ms ?? 0) - (seen.first.ms ?? 0);
+  const absenceMs = isUnsure ? 0 : (log.last.ms ?? 0) - (seen.first.ms ?? 0);
   if (cause === "tls") return true;
   const isBlocked = (one: ServerLog) => isFragment(one) && networkCauses.has(one.unreachable.get(log.sid)?.cause ?? "");
   // A user who pastes a short excerpt probably wants to show this error. But "Connection refused" is normal at startup,
   // so it counts only if all logs are excerpts without a leader.
-  const isSelected = mayBeRefused(cause)
-    ? facts.logs.every((one) => isFragment(one) && !Number.isFinite(one.foundMs))
+  const isChosenExcerpt = mayBeRefused(cause)
+    ? facts.logs.every((one) => isFragment(one) && !Number.isFinite(one.leaderFoundMs))
     : isFragment(log);
   // If the peer has a log too, the peer was running. Trust the excerpt then only if the peer's log shows a network
   // failure as well.
-  const isCut =
-    isSelected && !facts.logs.some((one) => one.sid === peer && !(networkCauses.has(cause) && isBlocked(one)));
+  const trustsExcerpt =
+    isChosenExcerpt && !facts.logs.some((one) => one.sid === peer && !(networkCauses.has(cause) && isBlocked(one)));
   // Report an unresolved host name if one of these is true:
   // - The log is a short excerpt.
   // - The lookup failed at least three times.
   // - An election is stuck, and this peer is missing from it.
-  if (cause === "unresolved") return isCut || seen.count >= 3 || missing.has(peer);
-  const runs = isPeerRunning(log, peer, facts);
+  if (cause === "unresolved") return trustsExcerpt || seen.count >= 3 || missing.has(peer);
+  const peerIsRunning = isPeerRunning(log, peer, facts);
   // The `no-quorum` finding already lists the missing peers that are not running.
-  if (missing.has(peer) && !runs) return false;
-  if (runs && lasted < graceMs) return false;
+  if (missing.has(peer) && !peerIsRunning) return false;
+  if (peerIsRunning && lasted < graceMs) return false;
   // Skip a peer that was running again later, according to any of the logs.
-  if (!runs && !isCut && isBack(peer, seen.last.ms ?? 0, facts)) return false;
-  if (!log.isFull && log.until - (seen.last.ms ?? 0) > maxRetryMs) return false;
+  if (!peerIsRunning && !trustsExcerpt && isBack(peer, seen.last.ms ?? 0, facts)) return false;
+  if (!log.hasInfoLines && log.until - (seen.last.ms ?? 0) > maxRetryMs) return false;
   // A short log that ends with "no route to host" was probably cut there on purpose, to show that error.
-  const isLastWord = cause === "no-route" && log.last.line === seen.last.line && log.length !== undefined;
-  return isCut || isLastWord || lasted >= graceMs || away >= minAbsenceMs;
+  const endsWithError = cause === "no-route" && log.last.line === seen.last.line && log.length !== undefined;
+  return trustsExcerpt || endsWithError || lasted >= graceMs || absenceMs >= minAbsenceMs;
 }
 
 /** Returns whether server `sid` was running after the time `ms` (ms since 1970): it logged a line or sent a vote. */
@@ -236,7 +240,7 @@ function toConnectionFinding(group: readonly [FailedConnection, ...FailedConnect
   const runs = isPeerRunning(log, peer, facts);
   const { have, need, guessed } = standing.support;
   const isShortRefusal = ({ log, seen }: FailedConnection) =>
-    mayBeRefused(cause) && !log.service.quorumLost && log.until - (seen.first.ms ?? 0) < graceMs;
+    mayBeRefused(cause) && !log.roles.quorumLost && log.until - (seen.first.ms ?? 0) < graceMs;
   // A few seconds of refused connections may be a normal startup. They are only a warning, unless a leader lost its
   // quorum.
   const severity = (have < need && !guessed && !group.every(isShortRefusal)) || runs ? "error" : "warning";
@@ -271,14 +275,14 @@ export function findUnresolvedHosts(facts: Facts, reported: readonly FailedConne
   const known = new Set(
     reported.filter(({ cause }) => cause === "unresolved").map(({ address }) => hostNameOf(address)),
   );
-  const isMeant = ({ stream, last }: FailureCount) =>
+  const isInExcerptOrAtEnd = ({ stream, last }: FailureCount) =>
     logs.some((log) => {
-      const isLastWord = log.state === "LOOKING" && log.until - (last.ms ?? 0) < graceMs;
-      return log.stream === stream && (isFragment(log) || isLastWord);
+      const isAtEnd = log.state === "LOOKING" && log.until - (last.ms ?? 0) < graceMs;
+      return log.stream === stream && (isFragment(log) || isAtEnd);
     });
   const own = tallies
     .of("unresolved")
-    .filter((one) => !known.has(String(one.args["host"])) && (one.count >= 3 || isMeant(one)));
+    .filter((one) => !known.has(String(one.args["host"])) && (one.count >= 3 || isInExcerptOrAtEnd(one)));
   const byHost = groupBy(own, ({ args }) => String(args["host"]));
   // Report several host names in one finding if the same servers fail to resolve them.
   return groupBy(byHost, (group) => String(sidsOf(group))).map((groups) => {
@@ -302,6 +306,6 @@ function quorumSinceMs(facts: Facts): number {
   const { leader } = determineLeadership(facts);
   const term = lastLogs(facts.logs)
     .find(({ sid }) => sid === leader)
-    ?.service.terms.at(-1);
+    ?.roles.terms.at(-1);
   return term?.from.ms ?? Number.NEGATIVE_INFINITY;
 }

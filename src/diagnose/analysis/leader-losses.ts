@@ -22,22 +22,22 @@ export function quorumSize({ members }: Facts): number {
 export function findLeaderLosses(facts: Facts): Finding[] {
   const need = quorumSize(facts);
   const { logs, members } = facts;
-  const lost = logs.flatMap(({ sid, service }) => (service.quorumLost ? [{ sid, ...service.quorumLost }] : []));
-  const silent = logs.flatMap(({ sid, service }): SilentLeader[] =>
-    service.leaderSilent ? [inferLeader({ sid, ...service.leaderSilent }, lost)] : [],
+  const lost = logs.flatMap(({ sid, roles }) => (roles.quorumLost ? [{ sid, ...roles.quorumLost }] : []));
+  const silent = logs.flatMap(({ sid, roles }): SilentLeader[] =>
+    roles.leaderTimeouts ? [inferLeader({ sid, ...roles.leaderTimeouts }, lost)] : [],
   );
-  const parted = lost.flatMap((one) => {
+  const partitions = lost.flatMap((one) => {
     const kept = parseSyncedSids(one.reason) ?? [];
     const left = silent.filter(({ leader }) => leader === one.sid);
     const isNear = left.every(({ first }) => Math.abs((first.ms ?? 0) - (one.first.ms ?? 0)) < partitionWindowMs);
     // Report a partition only if the leader kept at least one follower. A leader that loses all followers may just have
     // been paused.
-    const isParted = isKnownSid(one.sid) && kept.some((sid) => sid !== one.sid) && left.length > 0 && isNear;
-    return isParted && left.every(({ sid }) => !kept.includes(sid)) ? [{ one, kept, left }] : [];
+    const isPartition = isKnownSid(one.sid) && kept.some((sid) => sid !== one.sid) && left.length > 0 && isNear;
+    return isPartition && left.every(({ sid }) => !kept.includes(sid)) ? [{ one, kept, left }] : [];
   });
-  const apart = new Set<unknown>(parted.flatMap(({ one, left }) => [one, ...left]));
+  const inPartitions = new Set<unknown>(partitions.flatMap(({ one, left }) => [one, ...left]));
   return [
-    ...parted.map(({ one, kept, left }) => {
+    ...partitions.map(({ one, kept, left }) => {
       const others = sidsOf(left);
       const groups = [kept, others];
       const halved = groups.map((group) => members.supportOf(group)).every(lacksQuorum);
@@ -46,12 +46,12 @@ export function findLeaderLosses(facts: Facts): Finding[] {
       return findingFromLogs(isLasting ? "error" : "warning", [...kept, ...others], [one, ...left], detail);
     }),
     ...toLeaderSilentFinding(
-      silent.filter((one) => !apart.has(one)),
+      silent.filter((one) => !inPartitions.has(one)),
       lost,
       facts,
     ),
     ...lost
-      .filter((one) => !apart.has(one))
+      .filter((one) => !inPartitions.has(one))
       .map((one) => {
         const detail = { kind: "quorum-lost", synced: parseSyncedSids(one.reason), need, late: one.late } as const;
         return findingFromLogs("warning", [one.sid], [one], detail);
@@ -101,17 +101,17 @@ function toLeaderSilentFinding(
   const leader = commonLeaderOf(silent);
   const isObserved = silent.every(({ last }) => /^Exception when observing/.test(last.text));
   const own = lost.filter((one) => one.sid === leader && silent.some((other) => isNear(one, other)));
-  const isAlone = own.some(({ reason }) => parseSyncedSids(reason)?.every((sid) => sid === leader));
+  const lostAllFollowers = own.some(({ reason }) => parseSyncedSids(reason)?.every((sid) => sid === leader));
   const ticks = configs.flatMap(({ settings }) => settings.get("syncLimit") ?? []).map(({ value }) => Number(value))[0];
-  const finding = findingFromLogs("warning", sids, [...silent, ...(isAlone ? own : [])], {
+  const finding = findingFromLogs("warning", sids, [...silent, ...(lostAllFollowers ? own : [])], {
     kind: "leader-silent",
     leader,
     ...(isObserved && { observed: true as const }),
-    ...(isAlone && { alone: true as const }),
+    ...(lostAllFollowers && { alone: true as const }),
     ...(ticks !== undefined && ticks > 0 && ticks <= shortSyncLimit && { ticks }),
   });
   // Every follower logs each loss of the leader, so use the highest count instead of the sum.
-  return [isAlone ? { ...finding, count: Math.max(...silent.map(({ count }) => count)) } : finding];
+  return [lostAllFollowers ? { ...finding, count: Math.max(...silent.map(({ count }) => count)) } : finding];
 }
 
 /** Returns the one leader that the items of `all` name. Returns null if they name none or several. */

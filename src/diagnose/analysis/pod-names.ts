@@ -21,8 +21,8 @@ export function checkStatefulSets({ objects, configs }: Facts): Finding[] {
     of.sets.flatMap((set): Finding[] => {
       const named = servers.filter((server) => serviceNameIn(server, set) !== undefined);
       const own = lineAt(of, set.line);
-      const lost = findUnlistedPodIds(set, servers, of);
-      if (lost.length > 0) return lost;
+      const unlistedIdFindings = findUnlistedPodIds(set, servers, of);
+      if (unlistedIdFindings.length > 0) return unlistedIdFindings;
       const [first, ...others] = named.filter((server) => serviceNameIn(server, set) !== set.service);
       if (first && set.service !== "") {
         const detail = { why: "service", wanted: serviceNameIn(first, set) ?? "", has: set.service } as const;
@@ -59,7 +59,7 @@ const maxPods = 100;
 function findUnlistedPodIds(
   { name, pods, numbered }: StatefulSet,
   servers: readonly ConfigServer[],
-  of: ManifestFile,
+  manifest: ManifestFile,
 ): Finding[] {
   const own = servers.flatMap((server) => {
     const [, set, number] = /^(.+)-(\d{1,4})$/.exec(server.endpoints[0]?.host.split(".")[0] ?? "") ?? [];
@@ -74,7 +74,7 @@ function findUnlistedPodIds(
   if (id === undefined) return [];
   const { from, line } = numbered;
   const lines = [
-    lineAt(of, from === wanted ? pods.line : line),
+    lineAt(manifest, from === wanted ? pods.line : line),
     ...own.slice(0, 1).map(({ server }) => server.evidence),
   ];
   const detail = {
@@ -104,10 +104,10 @@ function lineAt({ file, lines }: ManifestFile, line: number): Evidence {
 }
 
 /** Returns the manifest line that sets the label `key`, searching from line number `from`. */
-function findLabelLine(of: ManifestFile, key: string, from: number): Evidence {
+function findLabelLine(manifest: ManifestFile, key: string, from: number): Evidence {
   const isLabel = (line: string) => line.replace(/["']/g, "").trim().startsWith(`${key}:`);
-  const at = of.lines.slice(from - 1).findIndex(isLabel);
-  return lineAt(of, from + Math.max(at, 0));
+  const at = manifest.lines.slice(from - 1).findIndex(isLabel);
+  return lineAt(manifest, from + Math.max(at, 0));
 }
 
 /**
@@ -116,9 +116,9 @@ function findLabelLine(of: ManifestFile, key: string, from: number): Evidence {
  */
 export function findCheckableManifests(objects: readonly ManifestFile[], configs: readonly ConfigFile[]): Set<string> {
   const services = objects.flatMap((one) => one.services);
-  const judged = objects.filter(({ sets }) => sets.some((set) => services.some((one) => belongsTo(one, set))));
-  const files = judged.map(({ file }) => file);
-  return new Set(files.filter((file) => !configs.some(({ top }) => top.file === file)));
+  const checkable = objects.filter(({ sets }) => sets.some((set) => services.some((one) => belongsTo(one, set))));
+  const files = checkable.map(({ file }) => file);
+  return new Set(files.filter((file) => !configs.some(({ firstSetting }) => firstSetting.file === file)));
 }
 
 function belongsTo({ name, namespace }: Service, set: StatefulSet): boolean {

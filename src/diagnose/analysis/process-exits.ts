@@ -109,15 +109,15 @@ function classifyExit(lives: Pick<ProcessTracker, "sid" | "stream">, end: Proces
 
 function classifyExitCause(lives: Pick<ProcessTracker, "sid" | "stream">, end: ProcessEnd, facts: Facts): Finding {
   const { sid } = lives;
-  const spoken = end.said
+  const lastError = end.said
     ? {
         said: end.said,
         reason: end.reason ?? (exitsWithoutReason.has(end.signature) ? findDetachedDiskError(end.seen, facts) : null),
       }
     : lastErrorOf(lives, facts);
-  const said = spoken.said?.text ?? "";
-  const reason = spoken.reason ?? said;
-  const seen = end.said || !spoken.said ? [end.seen] : [singleOccurrence(spoken.said), end.seen];
+  const said = lastError.said?.text ?? "";
+  const reason = lastError.reason ?? said;
+  const seen = end.said || !lastError.said ? [end.seen] : [singleOccurrence(lastError.said), end.seen];
   const text = exceptionMessageOf(reason);
   // The JVM could not open the port of a Java agent, such as JMX, so ZooKeeper never started.
   if (end.signature === "no-jvm" && /BindException|Port already in use/.test(reason)) {
@@ -144,10 +144,10 @@ function classifyExitCause(lives: Pick<ProcessTracker, "sid" | "stream">, end: P
     const address = detail.address || (port === "client" ? clientAddressOf(lives, facts) : "");
     return findingFromLogs("error", [sid], seen, { ...detail, address });
   }
-  const lacking = missingConfigExits.has(end.signature) ? missingConfig.exec(reason)?.[1] : undefined;
-  if (lacking) {
+  const missingFile = missingConfigExits.has(end.signature) ? missingConfig.exec(reason)?.[1] : undefined;
+  if (missingFile) {
     return findingFromLogs("error", [sid], seen, {
-      ...{ kind: "invalid-config", reason: `${lacking} file is missing`, problem: "no-file" },
+      ...{ kind: "invalid-config", reason: `${missingFile} file is missing`, problem: "no-file" },
     });
   }
   if (end.signature === "invalid-config") {
@@ -158,8 +158,8 @@ function classifyExitCause(lives: Pick<ProcessTracker, "sid" | "stream">, end: P
     });
   }
   // A standalone server that cannot load its data logs only the exception (ZooKeeperServer.loadData).
-  const isOfStart = end.signature === "aborted" || end.signature === "packet-error";
-  if (isOfStart && isDataError(`${said} ${reason}`))
+  const isStartupError = end.signature === "aborted" || end.signature === "packet-error";
+  if (isStartupError && isDataError(`${said} ${reason}`))
     return toDatabaseFinding(lives, seen, { said: `${said} ${reason}`, reason }, facts);
   if (end.signature === "aborted" || end.signature === "no-jvm" || end.signature === "script-failed") {
     const program = findPidOwner(reason, facts);
@@ -175,15 +175,15 @@ function classifyExitCause(lives: Pick<ProcessTracker, "sid" | "stream">, end: P
     return findingFromLogs("error", [sid], seen, detail);
   }
   const thread = end.signature === "thread-died" && end.code === null;
-  const why = spoken.reason === null ? null : text;
+  const why = lastError.reason === null ? null : text;
   return findingFromLogs("error", [sid], seen, {
     ...{
       kind: "ended",
       code: end.code,
-      said: spoken.said?.text ?? null,
+      said: lastError.said?.text ?? null,
       reason: why,
       thread,
-      flaw: classifyFlaw(reason),
+      flaw: classifyKnownCause(reason),
     },
   });
 }
@@ -198,7 +198,7 @@ function findPidOwner(reason: string, { programs }: Facts): string | undefined {
   return name === undefined || /^(?:QuorumPeerMain|ZooKeeperServerMain)$/.test(name) ? undefined : name;
 }
 
-function classifyFlaw(reason: string): ExitCause | null {
+function classifyKnownCause(reason: string): ExitCause | null {
   if (/ but next pending txn /.test(reason)) return "out-of-step";
   return (
     installationProblems.find((one) => one === classifyAbort(reason)) ?? (bugExceptions.test(reason) ? "bug" : null)

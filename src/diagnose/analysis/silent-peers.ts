@@ -29,7 +29,7 @@ export const minDropped = 3;
  * Returns whether a peer never connects back, judging by how often a server closed its connection to that peer. Three
  * times is enough, or twice if `graceMs` apart.
  */
-function isOften(dropped: Occurrence | undefined): dropped is Occurrence {
+function isDroppedRepeatedly(dropped: Occurrence | undefined): dropped is Occurrence {
   if (!dropped) return false;
   const apartMs = (dropped.last.ms ?? 0) - (dropped.first.ms ?? 0);
   return dropped.count >= minDropped || (dropped.count > 1 && apartMs >= graceMs);
@@ -74,8 +74,8 @@ type Silence = FindingOf<"one-way" | "wildcard-address">;
 
 function findSilentPairs(facts: Facts): Silence[] {
   const pairs = facts.logs.flatMap((log) => {
-    const looking = longerPeriod(log.longest, log.looking);
-    if (!looking || looking.hearsUnknown || lookingDurationMs(looking) < graceMs) return [];
+    const looking = longerPeriod(log.longestLooking, log.looking);
+    if (!looking || looking.hasUnknownSender || lookingDurationMs(looking) < graceMs) return [];
     // Check only voting members, because a log never shows votes from observers.
     return facts.members.participants.flatMap((peer) => {
       const silence = findSilence(peer, log, looking, facts);
@@ -90,7 +90,7 @@ function findSilentPairs(facts: Facts): Silence[] {
     reported.add(`${log.sid} ${peer}`);
     const seen = looking.timeouts ?? singleOccurrence(looking.since);
     const dropped = looking.dropped.get(peer);
-    if (isOften(dropped) && !isKnownBlocked(peer, log.sid, facts)) {
+    if (isDroppedRepeatedly(dropped) && !isKnownBlocked(peer, log.sid, facts)) {
       const own = findWildcardLines(log.sid, facts);
       const detail = { kind: "wildcard-address", peer, peers: [peer], proven: own.length > 0 } as const;
       return [
@@ -124,15 +124,18 @@ function findSilence(peer: number, log: ServerLog, looking: LookingPeriod, facts
   const silence = longestSilence(looking, peer);
   const { from, to } = silence;
   // A server can only close a connection that was open. So repeated closing proves that the peer is running.
-  const isDropped = isOften(looking.dropped.get(peer)) && !log.unreachable.has(peer);
+  const isDropped = isDroppedRepeatedly(looking.dropped.get(peer)) && !log.unreachable.has(peer);
   if (peer === log.sid || to - from < graceMs) return undefined;
   if (!isDropped && !wasRunningDuring(silence, peer, log, facts)) return undefined;
   // A long wait for a peer's first vote is always a fault. Later gaps may be the peer's normal wait between votes.
-  const isFirst = (looking.heard.get(peer) ?? to) >= to;
+  const isBeforeFirstVote = (looking.heard.get(peer) ?? to) >= to;
   // A peer that already has a leader only replies to votes. So it also stays silent while the LOOKING server waits to
   // resend.
-  const waitMs = Math.max(longestRetryMs(peer, facts), looking.answered.has(peer) ? looking.longestWaitMs : 0);
-  return isFirst || to - from > waitMs + graceMs / 10 ? silence : undefined;
+  const waitMs = Math.max(
+    longestRetryMs(peer, facts),
+    looking.peersThatHadLeader.has(peer) ? looking.longestWaitMs : 0,
+  );
+  return isBeforeFirstVote || to - from > waitMs + graceMs / 10 ? silence : undefined;
 }
 
 /**
@@ -143,8 +146,8 @@ function longestRetryMs(sid: number, { logs }: Facts): number {
   const own = logs.filter((log) => log.sid === sid);
   // The wait between votes doubles each time. If the log shows no wait, assume that it is as long as the LOOKING
   // period.
-  const waits = own.flatMap(({ longest, looking }) =>
-    [longest, looking].map((one) =>
+  const waits = own.flatMap(({ longestLooking, looking }) =>
+    [longestLooking, looking].map((one) =>
       one ? Math.max(longestSendGapMs(one), one.timeouts ? 2 * one.longestWaitMs : lookingDurationMs(one)) : 0,
     ),
   );
@@ -154,11 +157,11 @@ function longestRetryMs(sid: number, { logs }: Facts): number {
 function wasRunningDuring({ from, to }: TimeSpan, peer: number, log: ServerLog, facts: Facts): boolean {
   const { logs } = facts;
   const own = lastLogs(logs).find(({ sid }) => sid === peer);
-  const presences = logs.filter(({ sid }) => sid === peer).map(({ presence }) => presence);
+  const presences = logs.filter(({ sid }) => sid === peer).map(({ uptime }) => uptime);
   const isUp = (first: number, last: number) =>
     presences
       .reduce(
-        (left, presence) => left.flatMap((one) => presence.within(one)),
+        (left, presence) => left.flatMap((one) => presence.uptimeWithin(one)),
         [{ from: Math.max(first, from), to: Math.min(last, to) }],
       )
       .some((one) => one.to - one.from >= graceMs);

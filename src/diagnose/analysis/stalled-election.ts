@@ -52,24 +52,25 @@ export function findStalledElections(facts: Facts): Finding[] {
   if (waiting) return [toNoQuorumFinding([waiting, ...others], current, facts)];
   const searching = current.filter((log) => log.looking && !log.exit && reachesEnd(log, endMs));
   // Returns how long a server has been LOOKING at the end of its log, in ms.
-  const forMs = ({ looking: own }: ServerLog) => (own ? lookingDurationMs(own) : 0);
-  const looking = searching.filter((log) => forMs(log) >= graceMs);
+  const lookingMs = ({ looking: own }: ServerLog) => (own ? lookingDurationMs(own) : 0);
+  const looking = searching.filter((log) => lookingMs(log) >= graceMs);
   const voters = searching
     .filter(
-      (log) => forMs(log) >= (isNewlyStarted(log) ? startupElectionMs : electionMs) || reportsNotServing(log, facts),
+      (log) =>
+        lookingMs(log) >= (isNewlyStarted(log) ? startupElectionMs : electionMs) || reportsNotServing(log, facts),
     )
     .filter(({ sid }) => members.participants.includes(sid) || !isKnownSid(sid));
   // Ignore servers that were removed from the ensemble. They can stay FOLLOWING after their leader has stepped down.
   const serving = current.filter(
-    ({ sid, state }) => state !== "LOOKING" && !isServerGone(sid, facts) && !facts.lists.lacks(sid),
+    ({ sid, state }) => state !== "LOOKING" && !isServerGone(sid, facts) && !facts.lists.isNonMember(sid),
   );
   const leading = serving.filter(({ state }) => state === "LEADING");
   const shown =
-    (leading.find(({ service }) => service.isDone) ?? leading[0])?.sid ?? findAnnouncedLeader(searching, facts);
+    (leading.find(({ roles }) => roles.isSynchronised) ?? leading[0])?.sid ?? findAnnouncedLeader(searching, facts);
   const isAnswered = responsesOfServingPeers(facts).length > 0;
   const leader = shown ?? (isAnswered ? (determineLeadership(facts).leader ?? undefined) : undefined);
-  const isLed = leader !== undefined || isAnswered || serving.some(({ state }) => state === "FOLLOWING");
-  if (isLed) {
+  const hasLeader = leader !== undefined || isAnswered || serving.some(({ state }) => state === "FOLLOWING");
+  if (hasLeader) {
     const idle = leader === undefined ? [] : leading.filter((log) => leadsWithoutQuorum(log, facts));
     return [
       ...looking.map((log) => toLeftOutFinding(log, leader ?? null, facts)),
@@ -77,8 +78,8 @@ export function findStalledElections(facts: Facts): Finding[] {
     ];
   }
   const observers = looking.filter(({ sid }) => members.has(sid) && !members.participants.includes(sid));
-  const strangers = looking.filter(({ sid }) => isVoteless(sid, facts));
-  const [first, ...rest] = [voters, observers, strangers].find(({ length }) => length > 0) ?? [];
+  const nonMembers = looking.filter(({ sid }) => isVoteless(sid, facts));
+  const [first, ...rest] = [voters, observers, nonMembers].find(({ length }) => length > 0) ?? [];
   const found = first && toNoQuorumFinding([first, ...rest], current, facts);
   // Report nothing if a quorum has only just come together, because the election may still succeed.
   const isNew = found && hasQuorum(found) && quorumPresentMs(searching, found.looking, facts) < startupElectionMs;
@@ -112,13 +113,13 @@ function isCompletedByNewcomers(
 
 /** Returns for how many ms enough servers for a quorum have been in the election. */
 function quorumPresentMs(searching: readonly ServerLog[], sids: readonly number[], { members }: Facts): number {
-  const cameAt = (sid: number) =>
+  const joinedAtMs = (sid: number) =>
     searching.find((log) => log.sid === sid)?.looking?.since.ms ??
     Math.min(...searching.flatMap(({ looking }) => looking?.heard.get(sid) ?? []));
-  const times = sortUnique(sids.map(cameAt));
+  const times = sortUnique(sids.map(joinedAtMs));
   const until = Math.max(...searching.map((log) => log.until));
   const full = times.find((ms) => {
-    const { have, need } = members.supportOf(sids.filter((sid) => cameAt(sid) <= ms));
+    const { have, need } = members.supportOf(sids.filter((sid) => joinedAtMs(sid) <= ms));
     return have >= need;
   });
   return until - (full ?? until);
@@ -145,13 +146,13 @@ function toNoQuorumFinding(
     // blame such an address only if one server is alone.
     .map((sid) => ({
       sid,
-      why: sids.length === 1 && isLocal(sid, voters) ? "local" : whyMissing(sid, voters, current),
+      why: sids.length === 1 && isRefusedAtLoopback(sid, voters) ? "local" : whyMissing(sid, voters, current),
     }));
   const support = members.supportOf(sids);
   // Quote the line where each server started LOOKING. If it is no longer LOOKING, quote the start of its longest
   // election.
-  const seen = voters.flatMap(({ looking, longest }) => {
-    const own = looking ?? longest;
+  const seen = voters.flatMap(({ looking, longestLooking }) => {
+    const own = looking ?? longestLooking;
     return own ? [singleOccurrence(own.since)] : [];
   });
   const waits = voters.flatMap(({ looking: own }) => (own?.timeouts ? [singleOccurrence(own.timeouts.last)] : []));
@@ -162,15 +163,15 @@ function toNoQuorumFinding(
     missing.map(({ sid }) => sid),
     facts,
   );
-  const strangers = sortUnique(sidsOf(current.filter((log) => !log.exit && isVoteless(log.sid, facts))));
-  const unlisted = facts.lists.outsiders.filter(({ sid }) => strangers.includes(sid));
+  const nonMembers = sortUnique(sidsOf(current.filter((log) => !log.exit && isVoteless(log.sid, facts))));
+  const unlisted = facts.lists.outsiders.filter(({ sid }) => nonMembers.includes(sid));
   const isStatic = unlisted.some(({ version }) => version === 0n);
-  const voteless = strangers.length === 0 ? {} : { voteless: { sids: strangers, isStatic } };
+  const voteless = nonMembers.length === 0 ? {} : { voteless: { sids: nonMembers, isStatic } };
   const detail = { kind: "no-quorum", looking, missing, support, ms, perhaps, ...voteless } as const;
   const finding = findingFromLogs("error", looking, [...refused, ...waits, ...seen], detail);
   // Quote only one log line about the servers that are missing from the member list.
-  const said = unlisted.slice(0, 1).map(({ record }) => evidenceOf(record));
-  const evidence = [...finding.evidence.slice(0, 2), ...said, ...finding.evidence.slice(2)].slice(0, 4);
+  const unlistedLines = unlisted.slice(0, 1).map(({ record }) => evidenceOf(record));
+  const evidence = [...finding.evidence.slice(0, 2), ...unlistedLines, ...finding.evidence.slice(2)].slice(0, 4);
   return { ...finding, evidence, count: refused.reduce((sum, { count }) => sum + count, 0) || finding.count };
 }
 
@@ -181,7 +182,8 @@ function toNoQuorumFinding(
 function isVoteless(sid: number, { members, lists, configs }: Facts): boolean {
   if (!isKnownSid(sid) || members.has(sid)) return false;
   return (
-    lists.lacks(sid) || configs.some((one) => versionOf(one) > 0n && one.servers.size > 0 && !one.servers.has(sid))
+    lists.isNonMember(sid) ||
+    configs.some((one) => versionOf(one) > 0n && one.servers.size > 0 && !one.servers.has(sid))
   );
 }
 
@@ -226,7 +228,7 @@ function findAnnouncedLeader(looking: readonly ServerLog[], facts: Facts): numbe
 }
 
 /** Returns whether the LOOKING servers try to reach a peer at a loopback address, and are refused there. */
-function isLocal(sid: number, looking: readonly ServerLog[]): boolean {
+function isRefusedAtLoopback(sid: number, looking: readonly ServerLog[]): boolean {
   // A peer that has sent votes before is reachable at that address, so the address is not the problem.
   if (looking.some(({ heard }) => heard.has(sid))) return false;
   const calls = looking.flatMap(({ unreachable }) => unreachable.get(sid) ?? []);
@@ -271,19 +273,19 @@ function toLeftOutFinding(log: ServerLog, leader: number | null, facts: Facts): 
 }
 
 /** Returns whether a server considers itself elected but never got a quorum, while a different leader has a quorum. */
-function leadsWithoutQuorum({ sid, service, foundMs, until, last }: ServerLog, facts: Facts): boolean {
+function leadsWithoutQuorum({ sid, roles, leaderFoundMs, until, last }: ServerLog, facts: Facts): boolean {
   const { leader, isSeen } = determineLeadership(facts);
-  if (service.isDone || !isSeen || leader === sid || !Number.isFinite(foundMs)) return false;
-  const terms = facts.logs.flatMap((log) => (log.sid === leader ? (log.service.terms.at(-1)?.from.ms ?? []) : []));
+  if (roles.isSynchronised || !isSeen || leader === sid || !Number.isFinite(leaderFoundMs)) return false;
+  const terms = facts.logs.flatMap((log) => (log.sid === leader ? (log.roles.terms.at(-1)?.from.ms ?? []) : []));
   const isOfSame = (log: ServerLog) => log.until === facts.endMs && log.last.file === last.file;
-  return (facts.logs.some(isOfSame) ? facts.endMs : until) - Math.max(foundMs, ...terms) >= graceMs;
+  return (facts.logs.some(isOfSame) ? facts.endMs : until) - Math.max(leaderFoundMs, ...terms) >= graceMs;
 }
 
-function toIdleLeaderFinding({ sid, last, foundMs }: ServerLog, leader: number | null, endMs: number): Finding {
+function toIdleLeaderFinding({ sid, last, leaderFoundMs }: ServerLog, leader: number | null, endMs: number): Finding {
   return findingFromLogs("error", [sid], [singleOccurrence(last)], {
     kind: "left-out",
     leader,
-    ms: endMs - foundMs,
+    ms: endMs - leaderFoundMs,
     why: { is: "leads" },
   });
 }
@@ -299,12 +301,12 @@ function explainByVotes(
   { members }: Facts,
 ): LeftOutCause | undefined {
   if (!looking || leader === null) return undefined;
-  const led = [...looking.found].filter(([, one]) => one.leader === leader);
+  const led = [...looking.peersWithLeader].filter(([, one]) => one.leader === leader);
   const rounds = led.map(([sid, { round }]) => ({ sid, round })).sort((a, b) => a.sid - b.sid);
   const sids = sidsOf(rounds);
   const { have, need, guessed } = members.supportOf(sids);
   if (have >= need) return new Set(rounds.map(({ round }) => round)).size > 1 ? { is: "rounds", rounds } : undefined;
-  const isContested = [...looking.heard.keys()].some((sid) => !looking.found.has(sid));
+  const isContested = [...looking.heard.keys()].some((sid) => !looking.peersWithLeader.has(sid));
   if (guessed || !isContested || !sids.includes(leader)) return undefined;
   const unheard = members.participants.filter((sid) => sid !== own && !looking.heard.has(sid));
   return { is: "few", followers: sids.filter((sid) => sid !== leader), unheard };
@@ -319,7 +321,10 @@ function explainByWait(
   leader: number | null,
   { logs, endMs }: Facts,
 ): LeftOutCause | undefined {
-  const ledMs = Math.max(...logs.flatMap((log) => (log.sid === leader ? log.foundMs : [])), Number.NEGATIVE_INFINITY);
+  const ledMs = Math.max(
+    ...logs.flatMap((log) => (log.sid === leader ? log.leaderFoundMs : [])),
+    Number.NEGATIVE_INFINITY,
+  );
   const askedMs = looking?.timeouts?.last.ms ?? ledMs;
   // ZooKeeper doubles the notification timeout after each wait, up to a maximum.
   const waitMs = Math.min(2 * (looking?.longestWaitMs ?? 0), defaultTiming.maxNotificationInterval);
@@ -341,7 +346,10 @@ function findServersStalledByPeer(current: readonly ServerLog[], facts: Facts): 
   const up = current.filter(
     (log) => !log.exit && !isServerGone(log.sid, facts) && members.participants.includes(log.sid),
   );
-  if (up.some(({ service, isRecent }) => service.isDone || isRecent) || !up.some((log) => isStuck(log, facts)))
+  if (
+    up.some(({ roles, isAtLeast36 }) => roles.isSynchronised || isAtLeast36) ||
+    !up.some((log) => isStuck(log, facts))
+  )
     return [];
   const silent = members.participants.filter((sid) =>
     up.some(({ unreachable }) => {
@@ -356,7 +364,7 @@ function findServersStalledByPeer(current: readonly ServerLog[], facts: Facts): 
 }
 
 /** Returns whether a server has been LOOKING, or leading without followers, for longer than is normal. */
-function isStuck({ looking, state, foundMs, service }: ServerLog, { endMs }: Facts): boolean {
-  if (looking) return lookingDurationMs(looking) >= graceMs || service.neverSynchronised !== undefined;
-  return state === "LEADING" && endMs - foundMs >= graceMs;
+function isStuck({ looking, state, leaderFoundMs, roles }: ServerLog, { endMs }: Facts): boolean {
+  if (looking) return lookingDurationMs(looking) >= graceMs || roles.neverSynchronised !== undefined;
+  return state === "LEADING" && endMs - leaderFoundMs >= graceMs;
 }

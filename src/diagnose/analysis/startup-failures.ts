@@ -19,10 +19,12 @@ import { findDetachedDiskError, toDatabaseFinding, toDiskFinding } from "./stora
  */
 export function findTwinsInOneLog({ lives, tallies, logs }: Facts): ProcessTracker[] {
   const taken = tallies.of("cannot-listen").filter(({ cause }) => classifyBindError(cause) === "in-use");
-  const isDeaf = (stream: number) => logs.some((log) => log.stream === stream && log.looking && log.heard.size === 0);
+  const receivesNoVotes = (stream: number) =>
+    logs.some((log) => log.stream === stream && log.looking && log.heard.size === 0);
   return lives.filter(
-    ({ twins, twinMs, stream }) =>
-      twins.length > 0 && (taken.some((tally) => tally.stream === stream) || (twinMs >= graceMs && isDeaf(stream))),
+    ({ overlappingStarts, shortestOverlapMs, stream }) =>
+      overlappingStarts.length > 0 &&
+      (taken.some((tally) => tally.stream === stream) || (shortestOverlapMs >= graceMs && receivesNoVotes(stream))),
   );
 }
 
@@ -96,9 +98,9 @@ function toMyidFinding(tally: FailureCount, facts: Facts): Finding {
       ...(args["path"] && !imageDataDirs.test(args["path"]) && idVariableOf(sid, facts)),
     });
   // For an empty myid file, the logged id is the string "null".
-  const said = String(args["id"]);
+  const loggedId = String(args["id"]);
   // The server rejected an id that looks like a valid number. So the file must start with an invisible byte order mark.
-  const id = /^\ufeff?\d{1,18}$/.test(said) ? decodeAsLatin1(`\ufeff${said.replace("\ufeff", "")}`) : said;
+  const id = /^\ufeff?\d{1,18}$/.test(loggedId) ? decodeAsLatin1(`\ufeff${loggedId.replace("\ufeff", "")}`) : loggedId;
   return findingFromLogs("error", [sid], [tally], {
     ...{ kind: "myid-not-number", found: id === "null" ? "" : id, ...idVariableOf(sid, facts) },
   });
@@ -114,8 +116,9 @@ export function findLoadFailures(facts: Facts): Finding[] {
     // Up to 3.4, the server logs the damaged file in a separate line, before the load fails.
     const damaged = facts.tallies.of("log-damaged", "snapshot-damaged").filter(({ stream }) => stream === tally.stream);
     // If a user retyped the log by hand, the exception may be on the same line as the message.
-    const behind = /(?:[a-z]\w*\.)+[A-Z]\w*Exception: .*/.exec(tally.first.text)?.[0];
-    const cause = tally.cause || (behind ?? findDetachedDiskError(tally, facts) ?? damaged[0]?.first.text ?? "");
+    const inlineException = /(?:[a-z]\w*\.)+[A-Z]\w*Exception: .*/.exec(tally.first.text)?.[0];
+    const cause =
+      tally.cause || (inlineException ?? findDetachedDiskError(tally, facts) ?? damaged[0]?.first.text ?? "");
     if (tally.signature === "log-gap") {
       const said = tally.first.text;
       return toDatabaseFinding(tally, [tally], { said, reason: said }, facts);

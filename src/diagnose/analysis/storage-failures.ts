@@ -18,12 +18,12 @@ export function toDatabaseFinding(
   { tallies }: Facts,
 ): Finding {
   // The fix differs for a standalone server, because no other server has a copy of its data.
-  const isAlone = tallies.of("stand-alone").some((one) => one.stream === stream);
+  const isStandalone = tallies.of("stand-alone").some((one) => one.stream === stream);
   return findingFromLogs("error", [sid], seen, {
     kind: "database",
     problem: classifyDatabaseError(said),
     reason: exceptionMessageOf(reason),
-    ...(isAlone && { alone: true }),
+    ...(isStandalone && { alone: true }),
   });
 }
 

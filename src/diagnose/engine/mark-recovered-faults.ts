@@ -36,7 +36,7 @@ export function markByLaterStatus(findings: readonly Finding[], { answers }: Fac
 
 export function markServingAtEnd(findings: readonly Finding[], facts: Facts, rules: RuleSet): Finding[] {
   const { leader, following } = determineLeadership(facts);
-  const synchronized = new Set(sidsOf(lastLogs(facts.logs).filter(({ service }) => service.isDone)));
+  const synchronized = new Set(sidsOf(lastLogs(facts.logs).filter(({ roles }) => roles.isSynchronised)));
   const serves = (sid: number) => synchronized.has(sid) && (sid === leader || following.includes(sid));
   return findings.flatMap((finding) => {
     if (!rules.recoversBy(finding, "serving-at-end")) return finding;

@@ -48,15 +48,15 @@ export function isServerGone(sid: number, facts: Facts): boolean {
   // If no peer failed to connect to the server, check whether existing connections to the server broke.
   const gone = logs.some(({ unreachable }) => unreachable.has(sid)) ? undefined : findServerAbsence(sid, facts);
   if (gone?.since && !gone.until && (isLostByAll(sid, gone.since.ms ?? 0, facts) || hasLeft(sid, facts))) return true;
-  const keeps = logs.filter(
-    ({ state, service, broken }) =>
-      state === "LEADING" && service.isDone && service.present.has(sid) && !broken.has(sid),
+  const connectedLeaders = logs.filter(
+    ({ state, roles, broken }) =>
+      state === "LEADING" && roles.isSynchronised && roles.connectedFollowers.has(sid) && !broken.has(sid),
   );
   return logs.some((log) => {
     if (log.sid === sid) return log.exit !== undefined && !isSecondProcess(log);
     const refused = log.unreachable.get(sid);
     // The server is not down if the leader still had a connection to it after the failed attempt.
-    if (keeps.some(({ until }) => until >= (refused?.seen.last.ms ?? 0))) return false;
+    if (connectedLeaders.some(({ until }) => until >= (refused?.seen.last.ms ?? 0))) return false;
     // A failed connection does not prove that the server is down if the network is partitioned, or if the address was
     // outdated.
     if (refused && (isCutOff(log, sid, logs) || findChangedAddress(sid, refused.address, facts) !== null)) return false;
@@ -90,7 +90,7 @@ function isLostByAll(sid: number, sinceMs: number, { logs }: Facts): boolean {
  */
 function hasLeft(sid: number, { logs }: Facts): boolean {
   const isLogged = logs.some((log) => log.sid === sid);
-  return isLogged && logs.some(({ state, service }) => state === "LEADING" && service.departed.has(sid));
+  return isLogged && logs.some(({ state, roles }) => state === "LEADING" && roles.departed.has(sid));
 }
 
 /**
@@ -115,9 +115,9 @@ function isMutual({ sid, first, until }: ServerLog, own: ServerLog): boolean {
  * Returns whether two servers were on opposite sides of a partition: the first stayed with the leader, and the second
  * lost the leader.
  */
-function wasPartitionedFrom({ sid, looking }: ServerLog, { service }: ServerLog, logs: readonly ServerLog[]): boolean {
-  const { leaderSilent: silent } = service;
-  const before = logs.find((log) => log.sid === silent?.leader)?.service.quorumLost;
+function wasPartitionedFrom({ sid, looking }: ServerLog, { roles }: ServerLog, logs: readonly ServerLog[]): boolean {
+  const { leaderTimeouts: silent } = roles;
+  const before = logs.find((log) => log.sid === silent?.leader)?.roles.quorumLost;
   if (!silent || !before || !looking) return false;
   const isNear = Math.abs((looking.since.ms ?? 0) - (silent.last.ms ?? 0)) < slackMs;
   return isNear && parseSyncedSids(before.reason)?.includes(sid) === true;
@@ -151,8 +151,10 @@ function showOneLeader(answers: readonly StatusResponse[]): boolean {
 export function currentResponses(facts: Pick<Facts, "logs" | "answers" | "members">): readonly StatusResponse[] {
   const { logs, answers } = facts;
   if (logs.length === 0) return answers;
-  const isCalm = logs.every((log) => !log.exit && !isSearching(log, answers) && !hasLostPeers(log, answers));
-  if (isCalm && showOneLeader(answers)) return answers;
+  const logsLookHealthy = logs.every(
+    (log) => !log.exit && !isStuckLooking(log, answers) && !hasLostPeers(log, answers),
+  );
+  if (logsLookHealthy && showOneLeader(answers)) return answers;
   const closing = closingResponses(facts);
   return closing.length > 0 ? closing : responsesOfServingPeers(facts);
 }
@@ -163,10 +165,10 @@ export function currentResponses(facts: Pick<Facts, "logs" | "answers" | "member
  */
 export function responsesOfServingPeers(facts: Pick<Facts, "logs" | "answers" | "members">): readonly StatusResponse[] {
   const { logs, answers, members } = facts;
-  const led = answers.filter(({ mode }) => mode === "leader" || mode === "follower" || mode === "observer");
+  const serving = answers.filter(({ mode }) => mode === "leader" || mode === "follower" || mode === "observer");
   const isLooking = logs.length > 0 && lastLogs(logs).every(({ looking, exit }) => looking && !exit);
-  const leaders = new Set(led.flatMap(({ mode, sid, host }) => (mode === "leader" ? [sid ?? host] : [])));
-  if (!isLooking || led.length === 0 || leaders.size > 1 || closingResponses(facts).length > 0) return [];
+  const leaders = new Set(serving.flatMap(({ mode, sid, host }) => (mode === "leader" ? [sid ?? host] : [])));
+  if (!isLooking || serving.length === 0 || leaders.size > 1 || closingResponses(facts).length > 0) return [];
   // A response may be outdated if it is from a server that is now LOOKING, or that now refuses connections.
   const isOld = ({ sid, host, evidence }: StatusResponse) =>
     logs.some((log) => {
@@ -178,14 +180,14 @@ export function responsesOfServingPeers(facts: Pick<Facts, "logs" | "answers" | 
     });
   const others = members.participants.filter((sid) => !logs.some((log) => log.sid === sid));
   const { have, need, guessed } = members.supportOf(others);
-  return led.some(isOld) || (have < need && !guessed) ? [] : led;
+  return serving.some(isOld) || (have < need && !guessed) ? [] : serving;
 }
 
 /**
  * Returns whether a server seems stuck in an election: its log ends in LOOKING. A short LOOKING period does not count
  * if the server has a status response.
  */
-function isSearching({ sid, looking }: ServerLog, answers: readonly StatusResponse[]): boolean {
+function isStuckLooking({ sid, looking }: ServerLog, answers: readonly StatusResponse[]): boolean {
   return looking !== undefined && (lookingDurationMs(looking) >= graceMs || !areAnswering([sid], answers));
 }
 
@@ -204,17 +206,17 @@ function areAnswering(sids: readonly number[], answers: readonly StatusResponse[
 }
 
 /** Returns whether a leader logged that it has a quorum, or logged enough synchronized followers. */
-function hasFollowers({ sid, service }: ServerLog, facts: Facts): boolean {
-  return service.isDone || (service.synchronised.size > 0 && hasQuorum(facts, [sid, ...service.synchronised]));
+function hasFollowers({ sid, roles }: ServerLog, facts: Facts): boolean {
+  return roles.isSynchronised || (roles.synchronised.size > 0 && hasQuorum(facts, [sid, ...roles.synchronised]));
 }
 
 /**
  * Returns the other followers of the same leader, as one follower's log shows them. The list is empty unless that
  * follower has since served a client, which proves a quorum.
  */
-function findFellowFollowers({ sid, service, together, foundMs, servedMs }: ServerLog): number[] {
-  if (servedMs <= foundMs || !service.isDone) return [];
-  return [...together].flatMap(([peer, { leader }]) => (leader === service.leader && peer !== sid ? [peer] : []));
+function findFellowFollowers({ sid, roles, peersWithLeader, leaderFoundMs, lastSessionMs }: ServerLog): number[] {
+  if (lastSessionMs <= leaderFoundMs || !roles.isSynchronised) return [];
+  return [...peersWithLeader].flatMap(([peer, { leader }]) => (leader === roles.leader && peer !== sid ? [peer] : []));
 }
 
 /**
@@ -246,56 +248,64 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
     .filter((log) => !isDeposed(log, current) && !hasSuccessor(log, current, facts))
     .sort((a, b) => b.until - a.until)[0];
   // Ignore followers whose logs end before the current leader took over. Allow for clock differences.
-  const sinceMs = (leading?.service.terms.at(-1)?.from.ms ?? Number.NEGATIVE_INFINITY) - slackMs;
+  const sinceMs = (leading?.roles.terms.at(-1)?.from.ms ?? Number.NEGATIVE_INFINITY) - slackMs;
   // A server counts as a follower once it has synchronized. If the leader is known to have a quorum, the FOLLOWING
   // state is enough, unless the server keeps failing to join.
   const followers = current.filter(
-    ({ sid, state, service, until }) =>
+    ({ sid, state, roles, until }) =>
       (state === "FOLLOWING" || state === "OBSERVING") &&
-      (service.isDone || (leading !== undefined && service.failures < manyFailures)) &&
+      (roles.isSynchronised || (leading !== undefined && roles.failures < manyFailures)) &&
       until >= sinceMs &&
       !isServerGone(sid, facts) &&
       (leading !== undefined || wouldExitBeNoticed(sid, current)),
   );
   const byLeader = groupBy(
-    followers.filter((one) => one.service.leader !== null && !current.some((log) => contradictsFollower(log, one))),
-    ({ service }) => String(service.leader),
+    followers.filter((one) => one.roles.leader !== null && !current.some((log) => contradictsFollower(log, one))),
+    ({ roles }) => String(roles.leader),
   );
   const largest = [...byLeader].sort((a, b) => b.length - a.length)[0] ?? [];
-  const led = leading?.sid ?? largest[0]?.service.leader ?? null;
+  const leaderSid = leading?.sid ?? largest[0]?.roles.leader ?? null;
   const own = followers.filter(
-    (log) => log.sid !== led && (leading ? !endsUnderEarlierLeader(log, leading) : log.service.leader === led),
+    (log) =>
+      log.sid !== leaderSid && (leading ? !endsUnderEarlierLeader(log, leading) : log.roles.leader === leaderSid),
   );
   // A server's log may end before the current leader took over. It still counts as a follower if the leader logged its
   // connection.
-  const beginsMs = leading?.service.terms.at(-1)?.from.ms ?? Number.NEGATIVE_INFINITY;
-  const come = current
-    .filter(({ sid, until, exit }) => sid !== led && !exit && until < beginsMs && leading?.service.present.has(sid))
+  const beginsMs = leading?.roles.terms.at(-1)?.from.ms ?? Number.NEGATIVE_INFINITY;
+  const seenByLeader = current
+    .filter(
+      ({ sid, until, exit }) =>
+        sid !== leaderSid && !exit && until < beginsMs && leading?.roles.connectedFollowers.has(sid),
+    )
     .filter((log) => !leading || !votedAfterTermBegan(log, leading));
   const found = leading
     ? []
-    : own.flatMap(findFellowFollowers).filter((sid) => sid !== led && !isServerGone(sid, facts));
+    : own.flatMap(findFellowFollowers).filter((sid) => sid !== leaderSid && !isServerGone(sid, facts));
   const logged = new Set(current.map(({ sid }) => sid));
-  const shown = sortUnique(new Set([...sidsOf([...own, ...come]), ...found.filter((sid) => !logged.has(sid))]));
+  const shown = sortUnique(new Set([...sidsOf([...own, ...seenByLeader]), ...found.filter((sid) => !logged.has(sid))]));
   const named = leading ? connectedFollowersOf(leading) : [];
   const kept = named.filter((sid) => !logged.has(sid) && !isServerGone(sid, facts));
   const following = sortUnique(new Set([...shown, ...kept]));
   // Count only current members toward the quorum. A removed server may keep following a leader that has no quorum.
-  const heard = following.filter((sid) => !facts.lists.lacks(sid));
-  const isShown = leading !== undefined || (led !== null && heard.length > 1 && hasQuorum(facts, [led, ...heard]));
+  const memberFollowers = following.filter((sid) => !facts.lists.isNonMember(sid));
+  const isShown =
+    leading !== undefined ||
+    (leaderSid !== null && memberFollowers.length > 1 && hasQuorum(facts, [leaderSid, ...memberFollowers]));
   const known = new Set([...current.map(({ sid }) => sid), ...answers.flatMap(({ sid }) => sid ?? []), ...quiet]);
   // A server answers "leader" only while it has a quorum, so a status response can identify the leader too.
-  const given = current.length === 0 ? answers : currentResponses(facts);
+  const responses = current.length === 0 ? answers : currentResponses(facts);
   const reportedLeader =
-    given.find(({ mode }) => mode === "leader")?.sid ?? given.find((one) => one.leader)?.leader ?? null;
+    responses.find(({ mode }) => mode === "leader")?.sid ?? responses.find((one) => one.leader)?.leader ?? null;
   // If no follower's log confirms the leader, prefer the status responses, which are probably newer than the leader's
   // log.
-  const isAlone = isShown && shown.length === 0 && given.length > 0 && !isLosingQuorum(leading, facts);
+  const isUnconfirmed = isShown && shown.length === 0 && responses.length > 0 && !isLosingQuorum(leading, facts);
   // Use the status responses. The leader may stay null, because a host name does not always show the server id.
-  if ((!isShown || isAlone) && (reportedLeader !== null || (current.length > 0 && given.length > 0))) {
-    const others = given.flatMap(({ sid, mode }) => (mode === "follower" || mode === "observer" ? (sid ?? []) : []));
-    const away = members.sids.filter((sid) => sid !== reportedLeader && !others.includes(sid));
-    const missing = away.filter((sid) => current.some((log) => log.sid === sid));
+  if ((!isShown || isUnconfirmed) && (reportedLeader !== null || (current.length > 0 && responses.length > 0))) {
+    const others = responses.flatMap(({ sid, mode }) =>
+      mode === "follower" || mode === "observer" ? (sid ?? []) : [],
+    );
+    const notResponding = members.sids.filter((sid) => sid !== reportedLeader && !others.includes(sid));
+    const missing = notResponding.filter((sid) => current.some((log) => log.sid === sid));
     return {
       leader: reportedLeader,
       elected: null,
@@ -303,14 +313,14 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
       following: sortUnique(others),
       missing: reportedLeader === null ? [] : missing,
       missingSince: findMissingSince(missing, facts),
-      unlogged: away.filter((sid) => !missing.includes(sid)),
+      unlogged: notResponding.filter((sid) => !missing.includes(sid)),
     };
   }
   const missing = sidsOf(current.filter((log) => !hasUnknownState(log, facts) && !isJoining(log, facts))).filter(
-    (sid) => sid !== led && !following.includes(sid) && members.has(sid),
+    (sid) => sid !== leaderSid && !following.includes(sid) && members.has(sid),
   );
   return {
-    leader: isShown ? led : null,
+    leader: isShown ? leaderSid : null,
     elected: isShown ? null : findElectedServer(current, facts),
     // The leader is confirmed if a follower is known, or if its log reports a quorum but names no followers.
     isSeen: isShown && (following.length > 0 || named.length === 0) && !isLosingQuorum(leading, facts),
@@ -326,7 +336,7 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
  * may differ.
  */
 function votedAfterTermBegan({ votedEpoch }: ServerLog, leader: ServerLog): boolean {
-  const epoch = leader.service.terms.at(-1)?.epoch;
+  const epoch = leader.roles.terms.at(-1)?.epoch;
   return epoch !== undefined && votedEpoch !== undefined && votedEpoch >= epoch;
 }
 
@@ -339,9 +349,9 @@ function hasSuccessor(leader: ServerLog, logs: readonly ServerLog[], facts: Fact
 }
 
 /** Returns the followers that joined a leader and have not left, according to its log. */
-function connectedFollowersOf({ sid, service }: ServerLog): number[] {
-  const { present, synchronised, departed, terms } = service;
-  const all = new Set([...present, ...synchronised, ...(terms.at(-1)?.sids ?? [])]);
+function connectedFollowersOf({ sid, roles }: ServerLog): number[] {
+  const { connectedFollowers, synchronised, departed, terms } = roles;
+  const all = new Set([...connectedFollowers, ...synchronised, ...(terms.at(-1)?.sids ?? [])]);
   return [...all].filter((one) => one !== sid && !departed.has(one));
 }
 
@@ -350,9 +360,9 @@ function connectedFollowersOf({ sid, service }: ServerLog): number[] {
  * down.
  */
 function isLosingQuorum(leading: ServerLog | undefined, facts: Facts): boolean {
-  const { present, departed } = leading?.service ?? {};
-  if (!leading || !present || !departed || departed.size === 0) return false;
-  return !hasQuorum(facts, [leading.sid, ...present]);
+  const { connectedFollowers, departed } = leading?.roles ?? {};
+  if (!leading || !connectedFollowers || !departed || departed.size === 0) return false;
+  return !hasQuorum(facts, [leading.sid, ...connectedFollowers]);
 }
 
 /**
@@ -376,20 +386,20 @@ function wouldExitBeNoticed(sid: number, current: readonly ServerLog[]): boolean
 function contradictsFollower({ sid, state, start, isStarting, until }: ServerLog, follower: ServerLog): boolean {
   const startedMs = (isStarting ? until : start?.ms) ?? Number.NEGATIVE_INFINITY;
   const hasRestarted = state !== "LEADING" && startedMs > follower.until;
-  return sid === follower.service.leader && (state === "FOLLOWING" || hasRestarted);
+  return sid === follower.roles.leader && (state === "FOLLOWING" || hasRestarted);
 }
 
 /**
  * Returns whether a leader has been replaced: one of its followers timed out and then became the new leader. The old
  * leader's log may still end in LEADING after a pause or a partition.
  */
-export function isDeposed({ sid, foundMs }: ServerLog, logs: readonly ServerLog[]): boolean {
-  return logs.some(({ service: { leaderSilent, terms }, start }) => {
+export function isDeposed({ sid, leaderFoundMs }: ServerLog, logs: readonly ServerLog[]): boolean {
+  return logs.some(({ roles: { leaderTimeouts, terms }, start }) => {
     // A log that starts after the election does not name the leader. Assume that the lost leader was server `sid`.
     const leftMs =
-      (leaderSilent && (leaderSilent.leader ?? sid) === sid && leaderSilent.last.ms) || Number.NEGATIVE_INFINITY;
+      (leaderTimeouts && (leaderTimeouts.leader ?? sid) === sid && leaderTimeouts.last.ms) || Number.NEGATIVE_INFINITY;
     // Ignore a follower that restarted after it lost the leader. It may now lead a different ensemble.
-    return leftMs > Math.max(foundMs, start?.ms ?? foundMs) && (terms.at(-1)?.from.ms ?? leftMs) > leftMs;
+    return leftMs > Math.max(leaderFoundMs, start?.ms ?? leaderFoundMs) && (terms.at(-1)?.from.ms ?? leftMs) > leftMs;
   });
 }
 
@@ -398,18 +408,19 @@ export function isDeposed({ sid, foundMs }: ServerLog, logs: readonly ServerLog[
  * log that begins after the last election.
  */
 function hasUnknownState(
-  { sid, stream, state, start, isStarting, foundMs, longest, service }: ServerLog,
+  { sid, stream, state, start, isStarting, leaderFoundMs, longestLooking, roles }: ServerLog,
   facts: Facts,
 ): boolean {
   const hasFailed = facts.lives.some((one) => one.stream === stream && one.ends.size > 0) || isServerGone(sid, facts);
-  const followsUnknownLeader = state === "FOLLOWING" && service.leader === null && service.failures === 0;
-  const isUnknown = followsUnknownLeader || (state === undefined && !Number.isFinite(foundMs));
-  return isUnknown && !start && !isStarting && !longest && !hasFailed;
+  const followsUnknownLeader = state === "FOLLOWING" && roles.leader === null && roles.failures === 0;
+  const isUnknown = followsUnknownLeader || (state === undefined && !Number.isFinite(leaderFoundMs));
+  return isUnknown && !start && !isStarting && !longestLooking && !hasFailed;
 }
 
 /** Returns whether a server chose its leader just before the logs end, and is not synchronized yet. */
-function isJoining({ sid, state, service, foundMs }: ServerLog, facts: Facts): boolean {
-  const isFirstAttempt = !service.isDone && service.failures < manyFailures && facts.endMs - foundMs < graceMs;
+function isJoining({ sid, state, roles, leaderFoundMs }: ServerLog, facts: Facts): boolean {
+  const isFirstAttempt =
+    !roles.isSynchronised && roles.failures < manyFailures && facts.endMs - leaderFoundMs < graceMs;
   return (state === "FOLLOWING" || state === "OBSERVING") && isFirstAttempt && !isServerGone(sid, facts);
 }
 
@@ -417,11 +428,11 @@ function isJoining({ sid, state, service, foundMs }: ServerLog, facts: Facts): b
  * Returns whether a follower's log is outdated. It is if it ends under an earlier leader, or before the current leader
  * lost this follower.
  */
-function endsUnderEarlierLeader({ sid, service, until }: ServerLog, leading: ServerLog): boolean {
-  const { present, terms, departed } = leading.service;
+function endsUnderEarlierLeader({ sid, roles, until }: ServerLog, leading: ServerLog): boolean {
+  const { connectedFollowers, terms, departed } = leading.roles;
   if (until <= (departed.get(sid)?.last.ms ?? Number.NEGATIVE_INFINITY)) return true;
-  const isOther = service.leader !== null && service.leader !== leading.sid;
-  return isOther && present.size > 0 && !present.has(sid) && until < (terms.at(-1)?.from.ms ?? 0);
+  const isOther = roles.leader !== null && roles.leader !== leading.sid;
+  return isOther && connectedFollowers.size > 0 && !connectedFollowers.has(sid) && until < (terms.at(-1)?.from.ms ?? 0);
 }
 
 function findMissingSince(missing: readonly number[], facts: Facts): string | null {
@@ -433,9 +444,9 @@ function findMissingSince(missing: readonly number[], facts: Facts): string | nu
 
 function findElectedServer(current: readonly ServerLog[], facts: Facts): number | null {
   const up = current.filter(({ sid }) => !isServerGone(sid, facts));
-  const leaders = up.filter(({ state }) => state === "LEADING").sort((a, b) => b.foundMs - a.foundMs);
+  const leaders = up.filter(({ state }) => state === "LEADING").sort((a, b) => b.leaderFoundMs - a.leaderFoundMs);
   // Ignore leaders whose logs end before the most recent leader was elected.
-  const [leading, ...others] = leaders.filter(({ until }) => until >= (leaders[0]?.foundMs ?? 0));
+  const [leading, ...others] = leaders.filter(({ until }) => until >= (leaders[0]?.leaderFoundMs ?? 0));
   return leading && others.length === 0 && !up.some(({ looking }) => looking) ? leading.sid : null;
 }
 
@@ -450,7 +461,7 @@ function hasQuorum({ members }: Facts, sids: readonly number[]): boolean {
  */
 export function serversPossiblyServingElsewhere(sids: readonly number[], facts: Facts): number[] {
   const silent = sids.filter((sid) => !facts.logs.some((log) => log.sid === sid && (log.looking || log.exit)));
-  const ended = new Set(facts.lives.filter(({ isOver }) => isOver).map(({ sid }) => sid));
+  const ended = new Set(facts.lives.filter(({ hasExited }) => hasExited).map(({ sid }) => sid));
   const perhaps = silent.filter((sid) => !ended.has(sid));
   return hasQuorum(facts, perhaps) ? perhaps : [];
 }

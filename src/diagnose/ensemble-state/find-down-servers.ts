@@ -51,14 +51,14 @@ export function findServerAbsence(
   const refused = others.flatMap(({ unreachable }) => unreachable.get(sid)?.seen ?? []);
   // A log that stops when connections break suggests a crash, but only at level INFO. At level WARN, a running server
   // may log nothing for hours.
-  const broken = last?.isFull ? others.flatMap(({ broken: lost }) => lost.get(sid) ?? []) : [];
+  const broken = last?.hasInfoLines ? others.flatMap(({ broken: lost }) => lost.get(sid) ?? []) : [];
   // The last time at which the server was known to be running. Earlier failed connections are ignored.
-  const upMs = Math.max(last?.foundMs ?? lastMs, lastMs - slackMs);
+  const upMs = Math.max(last?.leaderFoundMs ?? lastMs, lastMs - slackMs);
   const isOver = (one: Occurrence) => (one.last.ms ?? 0) < upMs;
   // The leader also logs when a follower disconnects. That is the only evidence if the follower has no log, or a
   // reconfiguration closed the election connections.
-  const departed = others.flatMap(({ service, isFull }) =>
-    (last?.isFull ?? isFull) ? (service.departed.get(sid) ?? []) : [],
+  const departed = others.flatMap(({ roles, hasInfoLines }) =>
+    (last?.hasInfoLines ?? hasInfoLines) ? (roles.departed.get(sid) ?? []) : [],
   );
   const lost = broken.length === 0 || broken.some(isOver) ? departed : broken;
   const seen = refused.length > 0 ? refused : lost;
@@ -72,13 +72,13 @@ export function findServerAbsence(
   const missed = latestOf(inOrder);
   // Logs at level WARN do not show when a server comes back. So if the connection errors stop early, the server may be
   // running again.
-  const isUnsure = !others.some(({ isFull }) => isFull) && endMs - (missed?.ms ?? 0) >= minSurvivalMs;
+  const mayBeBack = !others.some(({ hasInfoLines }) => hasInfoLines) && endMs - (missed?.ms ?? 0) >= minSurvivalMs;
   const [first] = inOrder;
   // If the server logged anything after the first failed connection, it was not yet down for good. Count from the last
   // failed connection instead.
   const missedFrom = first && (first.first.ms ?? 0) < lastMs ? first.last : first?.first;
-  const since = last || heard || isUnsure ? missedFrom : undefined;
-  return { since, until: isUnsure ? missed : undefined, seen: inOrder };
+  const since = last || heard || mayBeBack ? missedFrom : undefined;
+  return { since, until: mayBeBack ? missed : undefined, seen: inOrder };
 }
 
 function latestOf(seen: readonly Occurrence[]): Evidence | undefined {

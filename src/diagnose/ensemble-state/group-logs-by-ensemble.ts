@@ -20,8 +20,8 @@ type GroupKey = (file: string) => string;
 export function groupLogsByEnsemble(logs: readonly ServerLog[]): string[][] | undefined {
   if (new Set(logs.map(({ sid }) => sid)).size === logs.length) return findUnconnectedGroups(logs);
   const pairs = findDuplicateServerLogs(logs);
-  const splits = candidateGroupKeys(logs.map(({ first }) => first.file)).flatMap((way) => {
-    const nameOf = ({ first }: ServerLog) => way(first.file);
+  const splits = candidateGroupKeys(logs.map(({ first }) => first.file)).flatMap((groupKey) => {
+    const nameOf = ({ first }: ServerLog) => groupKey(first.file);
     // Two groups of files are different ensembles if they use several of the same server ids at once. One shared id may
     // just be a wrong myid.
     const clashes = groupBy(pairs, (pair) => JSON.stringify(pair.map(nameOf).sort())).filter(
@@ -45,7 +45,9 @@ function findUnconnectedGroups(logs: readonly ServerLog[]): string[][] | undefin
   const sets: ServerLog[][] = [];
   for (const log of logs) {
     const isKnown = (other: ServerLog) =>
-      log.named.has(other.sid) || other.named.has(log.sid) || [...log.named].some((sid) => other.named.has(sid));
+      log.knownPeers.has(other.sid) ||
+      other.knownPeers.has(log.sid) ||
+      [...log.knownPeers].some((sid) => other.knownPeers.has(sid));
     const joined = sets.filter((set) => set.some(isKnown));
     for (const set of joined) sets.splice(sets.indexOf(set), 1);
     sets.push([...joined.flat(), log]);
@@ -86,9 +88,9 @@ export function ensembleKeyOf(file: string): string {
  * without numbers.
  */
 function candidateGroupKeys(files: readonly string[]): GroupKey[] {
-  const most = Math.max(...files.map((file) => splitFileName(file).length));
+  const maxParts = Math.max(...files.map((file) => splitFileName(file).length));
   const byPart = Array.from(
-    { length: most },
+    { length: maxParts },
     (_, at): GroupKey =>
       (file) =>
         splitFileName(file)[at] ?? "",
@@ -114,7 +116,7 @@ function summarize(logs: readonly ServerLog[]): Summary {
   return {
     sids,
     hosts: new Map(logs.flatMap(({ hosts }) => [...hosts])),
-    members: isKnown ? String(sortUnique(logs.flatMap(({ sid, named }) => [sid, ...named]))) : undefined,
+    members: isKnown ? String(sortUnique(logs.flatMap(({ sid, knownPeers }) => [sid, ...knownPeers]))) : undefined,
     beginMs: Math.min(...logs.map(({ first }) => first.ms ?? 0)),
     endMs: Math.max(...logs.map(({ until }) => until)),
   };

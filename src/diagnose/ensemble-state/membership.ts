@@ -74,16 +74,22 @@ export function determineMembers(
   const without = (members: readonly Member[], version: bigint) =>
     members.filter(({ sid }) => !outsiders.some((one) => one.sid === sid && (one.version ?? 0n) > version));
   if (list) return new Members(without(membersOf(list), versionOf(list)));
-  const unsaid = isWeighted ? ["weight"] : [];
+  const unknownFields = isWeighted ? ["weight"] : [];
   if (echoed.size > 0)
-    return new Members(without([...echoed.values()], 0n).map((one) => ({ ...one, inferred: unsaid })));
-  const named = new Set([...logs.flatMap(({ sid, named: others }) => [sid, ...others]).filter(isKnownSid), ...quiet]);
-  const removed = new Set([...outsiders.map(({ sid }) => sid), ...logs.flatMap(({ uncalled }) => uncalled)]);
+    return new Members(without([...echoed.values()], 0n).map((one) => ({ ...one, inferred: unknownFields })));
+  const named = new Set([
+    ...logs.flatMap(({ sid, knownPeers: others }) => [sid, ...others]).filter(isKnownSid),
+    ...quiet,
+  ]);
+  const removed = new Set([
+    ...outsiders.map(({ sid }) => sid),
+    ...logs.flatMap(({ uncontactedPeers }) => uncontactedPeers),
+  ]);
   // Keep observers even if no server tried to contact them, because servers only contact voters in an election.
   const seen = [...named].filter((sid) => !removed.has(sid) || lists.roleOf(sid) === "observer");
   // Trust the member list only if it has at least three servers and a log shows the start of an election.
-  const isSure = named.size > 2 && logs.some(({ hasElectionStart }) => hasElectionStart);
-  const inferred = isSure || isWeighted ? unsaid : ["role"];
+  const isComplete = named.size > 2 && logs.some(({ hasElectionStart }) => hasElectionStart);
+  const inferred = isComplete || isWeighted ? unknownFields : ["role"];
   const observes = (sid: number) => logs.some((log) => log.sid === sid && log.observes);
   const roleOf = (sid: number) => (observes(sid) ? "observer" : (lists.roleOf(sid) ?? "participant"));
   return new Members(seen.map((sid) => ({ sid, role: roleOf(sid), inferred })));

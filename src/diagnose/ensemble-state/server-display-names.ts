@@ -13,11 +13,14 @@ import type { Facts } from "./ensemble-state.ts";
 export function collectServerNames(facts: Facts): ServerName[] {
   const { assumed, logs, kills, answers, myids, quiet } = facts;
   const isAssumed = (file: string, sid: number) => assumed.some((one) => one.file === file && one.sid === sid);
-  const sure = logs.filter(({ first, sid }) => !isAssumed(first.file, sid));
+  const confirmedLogs = logs.filter(({ first, sid }) => !isAssumed(first.file, sid));
   // Learn how file names map to ids from the logs whose id is confirmed. For example, if log zk-1 is from server 1,
   // then zk-2 is from server 2.
-  const counts = new Set(sure.map(({ first, sid }) => numberingOf(first.file, sid)));
-  const shown = new Set([...sure.map(({ sid }) => sid), ...[...quiet, ...myids.flatMap(({ id }) => id ?? [])]]);
+  const numberings = new Set(confirmedLogs.map(({ first, sid }) => numberingOf(first.file, sid)));
+  const shown = new Set([
+    ...confirmedLogs.map(({ sid }) => sid),
+    ...[...quiet, ...myids.flatMap(({ id }) => id ?? [])],
+  ]);
   const hosts = answers.flatMap(({ host, sid }) =>
     sid === undefined ? [] : [{ sid, name: stripDeploymentSuffix(host) }],
   );
@@ -25,9 +28,9 @@ export function collectServerNames(facts: Facts): ServerName[] {
     sid === undefined ? [] : [{ sid, name: stripDeploymentSuffix(name) }],
   );
   const all = [...assumed, ...killed, ...hosts].flatMap(({ sid, name }): ServerName[] => {
-    const called = serverLabelFromName(name);
-    const isKnown = shown.has(sid) || counts.has(numberingOf(name, sid)) || isListed(called ?? "", sid, facts);
-    return called === undefined || isKnown ? [] : [{ sid, name: called }];
+    const label = serverLabelFromName(name);
+    const isKnown = shown.has(sid) || numberings.has(numberingOf(name, sid)) || isListed(label ?? "", sid, facts);
+    return label === undefined || isKnown ? [] : [{ sid, name: label }];
   });
   return groupBy(all, ({ sid }) => String(sid)).map((group) => ({ sid: group[0].sid, name: joinNames(group) }));
 }
@@ -56,5 +59,5 @@ function joinNames(all: readonly ServerName[]): string {
 
 /** Replaces each server label such as "S2" in a text with the server's name, if it has one. */
 export function replaceIdsWithNames(text: string, names: readonly ServerName[]): string {
-  return names.reduce((said, { sid, name }) => said.replace(new RegExp(`\\bS${sid}\\b`, "g"), () => name), text);
+  return names.reduce((result, { sid, name }) => result.replace(new RegExp(`\\bS${sid}\\b`, "g"), () => name), text);
 }

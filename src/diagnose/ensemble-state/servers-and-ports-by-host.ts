@@ -42,7 +42,7 @@ function isAt({ endpoints }: ConfigServer, host: string): boolean {
  * Returns the election ports of the servers in `sids` (all servers if empty), taken from failed connections. Returns an
  * empty list if one of them is the default, 3888.
  */
-function calledPorts(sids: readonly number[], { logs }: Facts): number[] {
+function portsFromFailedConnections(sids: readonly number[], { logs }: Facts): number[] {
   const called = logs.flatMap(({ unreachable }) =>
     [...unreachable].flatMap(([sid, { address }]) => (sids.length === 0 || sids.includes(sid) ? [address] : [])),
   );
@@ -60,7 +60,7 @@ export function peerPorts(sids: readonly number[], facts: Facts): number[] {
   const ports = servers.flatMap(({ endpoints }) =>
     endpoints.flatMap(({ quorumPort, electionPort }) => [quorumPort, electionPort]),
   );
-  const called = ports.length > 0 ? ports : calledPorts(sids, facts);
+  const called = ports.length > 0 ? ports : portsFromFailedConnections(sids, facts);
   return called.length > 0 ? sortUnique(new Set(called)) : [2888, 3888];
 }
 
@@ -68,7 +68,7 @@ export function electionPorts(sids: readonly number[], facts: Facts): number[] {
   const { configs } = facts;
   const servers = configs.flatMap((config) => [...config.servers.values()]).filter(({ id }) => sids.includes(id));
   const ports = servers.flatMap(({ endpoints }) => endpoints.map(({ electionPort }) => electionPort));
-  const called = ports.length > 0 ? ports : calledPorts(sids, facts);
+  const called = ports.length > 0 ? ports : portsFromFailedConnections(sids, facts);
   return called.length > 0 ? sortUnique(new Set(called)) : [3888];
 }
 

@@ -56,10 +56,10 @@ export function mergeHostAliases(
   configs: readonly ConfigFile[],
   addresses: readonly HostAddress[],
 ): readonly StatusResponse[] {
-  const telling = answers.filter(({ mode }) => roles.has(mode));
-  if (telling.length > maxResponses) return answers;
+  const withRole = answers.filter(({ mode }) => roles.has(mode));
+  if (withRole.length > maxResponses) return answers;
   const [own = [], ...others] = namingStyles
-    .map((way) => groupByServer(telling.filter((one) => namingStyleOf(one) === way)))
+    .map((way) => groupByServer(withRole.filter((one) => namingStyleOf(one) === way)))
     .filter(({ length }) => length > 0);
   const lines = configs.flatMap(({ servers }) => [...servers.values()]);
   const listed = ({ host }: StatusResponse) =>
@@ -80,7 +80,7 @@ export function mergeHostAliases(
   const aliases = new Map<StatusResponse, StatusResponse>();
   for (const [first, ...again] of own) if (first.host !== "") for (const one of again) aliases.set(one, first);
   for (const way of others) {
-    const isWhole = modesOf(way) === modesOf(own);
+    const hasSameModes = modesOf(way) === modesOf(own);
     const free = new Set(own.map(([first]) => first));
     for (const server of way) {
       const [answer] = server;
@@ -88,7 +88,7 @@ export function mergeHostAliases(
         if (one.mode !== answer.mode || !isSameEpoch(one, answer)) return false;
         // If the hosts cannot be compared, guess. Two "leader" responses are one server. Other responses match if the
         // user seems to have queried the same servers twice, such as by name and by address.
-        return isSame(one, answer) ?? (isWhole || answer.mode === "leader");
+        return isSame(one, answer) ?? (hasSameModes || answer.mode === "leader");
       });
       if (!twin) continue;
       free.delete(twin);
@@ -140,17 +140,17 @@ export function identifyNonServingLeader(
   configs: readonly ConfigFile[],
 ): readonly StatusResponse[] {
   const config = configs.find(({ settings }) => settings.get("leaderServes")?.value === "no");
-  const [mute, ...others] = answers.filter(({ mode }) => mode === "not-serving");
-  if (!config || !mute || others.length > 0) return answers;
+  const [notServing, ...others] = answers.filter(({ mode }) => mode === "not-serving");
+  if (!config || !notServing || others.length > 0) return answers;
   const following = new Set(
     answers.flatMap(({ sid, mode }) => (mode === "follower" && sid !== undefined ? [sid] : [])),
   );
   const voters = membersOf(config).filter(({ role }) => role === "participant");
   const left = voters.filter(({ sid }) => !following.has(sid));
-  const isLeft = following.size > 0 && left.length === 1 && left[0]?.sid === mute.sid;
+  const isLeft = following.size > 0 && left.length === 1 && left[0]?.sid === notServing.sid;
   // Without ids or hosts, assume one response per server.
   const isNameless = answers.every(({ sid, host }) => sid === undefined && host === "");
   const isRest = isNameless && answers.filter(({ mode }) => mode === "follower").length === voters.length - 1;
   if (!isLeft && !(isRest && voters.length > 1)) return answers;
-  return answers.map((one) => (one === mute ? { ...one, mode: "leader", isMute: true } : one));
+  return answers.map((one) => (one === notServing ? { ...one, mode: "leader", isMute: true } : one));
 }

@@ -164,5 +164,5 @@ export function sourceFilesOf({ addresses, ...others }: HostObservations): Set<s
 
 /** Returns whether the input shows nothing about the hosts, apart from correct systemd or Supervisor unit files. */
 export function hasOnlyServiceUnits({ units, ...others }: HostObservations): boolean {
-  return isEmpty(others) && units.every(({ returns }) => !returns);
+  return isEmpty(others) && units.every(({ exitsImmediately }) => !exitsImmediately);
 }

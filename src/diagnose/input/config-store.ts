@@ -45,7 +45,7 @@ export class ConfigStore {
   }
 
   /** Drops the configurations that belong to other ensembles. */
-  keepConfigsOf(among: EnsembleRecords): void {
+  dropOtherEnsembles(among: EnsembleRecords): void {
     this.configs.splice(0, this.configs.length, ...selectEnsembleConfigs(this.configs, among));
   }
 
@@ -125,7 +125,7 @@ export class ConfigStore {
   }
 
   /** The members according to the configurations added so far. */
-  get configured(): Member[] {
+  get configuredMembers(): Member[] {
     const list = findLatestMemberList(this.configs);
     return list ? membersOf(list) : [];
   }

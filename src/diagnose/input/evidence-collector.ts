@@ -38,7 +38,7 @@ import { decideVerdict } from "../report/verdict.ts";
 import { ConfigStore } from "./config-store.ts";
 
 /** Returns the server ids in the `[myid:N]` prefixes of the lines. */
-function writersIn({ text }: TailBuffer): Set<number> {
+function sidsInLinePrefixes({ text }: TailBuffer): Set<number> {
   return new Set(Array.from(text.matchAll(/\[myid[:=](\d{1,15})\]/g), ([, id]) => Number(id)));
 }
 
@@ -59,25 +59,29 @@ export class Collector {
   readonly #latest = new Map<number, ServerLog>();
   /** A cache of the logs, keyed by the name of their last file. Adding a record clears the cache. */
   #byLastFile: Map<string, ServerLog[]> | undefined;
-  readonly #lives = new Map<number, ProcessTracker>();
+  readonly #processTrackers = new Map<number, ProcessTracker>();
   readonly #clocks = new Map<number, MonotonicClock>();
   readonly #files = new Set<string>();
   readonly #tallies = new FailureCounts();
   readonly #data = new Map<number, ZxidTracker>();
-  readonly #echoed = new Map<number, Member>();
+  readonly #loggedMembers = new Map<number, Member>();
   readonly #lists = new MemberTracker();
   /** The input other than logs: configurations, myid files and data files. */
   readonly given = new ConfigStore();
   readonly #answers: StatusResponse[] = [];
   readonly #clients: ClientLog[] = [];
   readonly #expired: ExpiredSession[] = [];
-  readonly #besides: Observations[] = [];
+  readonly #observations: Observations[] = [];
   /** The positions (`file:line`) of lines that another program or a shell wrote into a server's log. */
-  readonly #foreign = new Set<string>();
+  readonly #foreignLines = new Set<string>();
   #isFromWindows = false;
   readonly #assumed: Assumed[] = [];
   /** The logs that have no election messages, with their last lines. */
-  readonly #quiet: { readonly file: string; readonly tail: TailBuffer; readonly sid: number | undefined }[] = [];
+  readonly #logsWithoutElections: {
+    readonly file: string;
+    readonly tail: TailBuffer;
+    readonly sid: number | undefined;
+  }[] = [];
   /** The last lines of the logs that have election messages. */
   readonly #tails: { readonly file: string; readonly tail: TailBuffer; readonly sid: undefined }[] = [];
   /** The sids that appear in the line prefixes of any log. */
@@ -88,25 +92,25 @@ export class Collector {
   /**
    * Adds one log record.
    *
-   * @param isRival whether another log of the same server covers the same time
+   * @param overlapsOtherLog whether another log of the same server covers the same time
    */
-  add(read: LogRecord, isRival = false): void {
+  add(read: LogRecord, overlapsOtherLog = false): void {
     this.#byLastFile = undefined;
-    const stream = this.#streams.get(read.stream) ?? this.#streamOf(read, isRival);
+    const stream = this.#streams.get(read.stream) ?? this.#streamOf(read, overlapsOtherLog);
     // This restart was not logged, only inferred from votes. Use it only to track when the server was down.
     if (read.entry.kind === "start" && read.entry.isInferred) {
-      this.#logs.get(stream)?.presence.add(read);
+      this.#logs.get(stream)?.uptime.add(read);
       return;
     }
     this.#files.add(read.file);
-    if (this.#foreign.size > 0 && this.#foreign.has(`${read.file}:${read.line}`)) return;
-    const ms = this.#steady(stream, read);
+    if (this.#foreignLines.size > 0 && this.#foreignLines.has(`${read.file}:${read.line}`)) return;
+    const ms = this.#correctedTimeMs(stream, read);
     const sid = isKnownSid(read.sid) ? read.sid : placeholderSid(read.stream);
     const record = sid === read.sid && ms === read.ms && stream === read.stream ? read : { ...read, stream, sid, ms };
-    const log = this.#logs.get(stream) ?? this.#begin(record);
+    const log = this.#logs.get(stream) ?? this.#createLog(record);
     this.#latest.set(sid, log);
     if (repeatsPreviousFile(read, log)) return;
-    this.#lives.get(stream)?.add(record);
+    this.#processTrackers.get(stream)?.add(record);
     log.add(record);
     this.#tallies.add(record, log.last);
     this.#data.get(sid)?.add(record, log.last);
@@ -115,26 +119,26 @@ export class Collector {
     const { entry } = record;
     if (entry.kind !== "member") return;
     const role = parseServerAddress(entry.value)?.role;
-    if (role) this.#echoed.set(entry.sid, { sid: entry.sid, role });
+    if (role) this.#loggedMembers.set(entry.sid, { sid: entry.sid, role });
   }
 
   /**
    * Returns the id of the log that a new file belongs to. The file either continues a rotated log or starts a new log.
    */
-  #streamOf(first: LogRecord, isRival: boolean): number {
+  #streamOf(first: LogRecord, overlapsOtherLog: boolean): number {
     const before =
-      isRival || beginsProcess(first)
+      overlapsOtherLog || beginsProcess(first)
         ? undefined
         : [...this.#logs.values()].findLast((log) => continuesLog(log, first));
     this.#streams.set(first.stream, before?.stream ?? first.stream);
     return before?.stream ?? first.stream;
   }
 
-  #begin(record: LogRecord): ServerLog {
+  #createLog(record: LogRecord): ServerLog {
     const { stream, sid } = record;
     const log = new ServerLog(record, this.#latest.get(sid));
     this.#logs.set(stream, log);
-    this.#lives.set(stream, new ProcessTracker(record));
+    this.#processTrackers.set(stream, new ProcessTracker(record));
     if (!this.#data.has(sid)) this.#data.set(sid, new ZxidTracker());
     return log;
   }
@@ -143,14 +147,14 @@ export class Collector {
    * Returns the record's time in ms, corrected if the system clock was set back during an election. If time jumps back
    * outside an election, the correction is reset to 0.
    */
-  #steady(stream: number, { ms, entry }: LogRecord): number {
+  #correctedTimeMs(stream: number, { ms, entry }: LogRecord): number {
     const before = this.#clocks.get(stream);
-    const goesOn = entry.kind === "unreachable" || entry.kind === "timeout";
-    const isBack = before !== undefined && ms + before.putBackMs < before.last - graceMs;
-    const clock = before && (goesOn || !isBack) ? before : new MonotonicClock(graceMs);
+    const isElectionOngoing = entry.kind === "unreachable" || entry.kind === "timeout";
+    const isBack = before !== undefined && ms + before.setBackMs < before.last - graceMs;
+    const clock = before && (isElectionOngoing || !isBack) ? before : new MonotonicClock(graceMs);
     if (clock !== before) this.#clocks.set(stream, clock);
     clock.last = clock.next(ms);
-    return ms + clock.putBackMs;
+    return ms + clock.setBackMs;
   }
 
   addClient(log: ClientLog): void {
@@ -163,9 +167,9 @@ export class Collector {
 
   /** Adds information that does not come from log lines, such as the output of `ps` or `kubectl`. */
   addObservations(besides: Observations): void {
-    this.#besides.push(besides);
+    this.#observations.push(besides);
     for (const { evidence } of [...besides.neighbours, ...besides.lostSettings])
-      this.#foreign.add(`${evidence.file}:${evidence.line}`);
+      this.#foreignLines.add(`${evidence.file}:${evidence.line}`);
   }
 
   /** Records that a file's server id was only guessed from a name, such as `zk2.log`. */
@@ -178,9 +182,9 @@ export class Collector {
   }
 
   addQuiet(file: string, tail: TailBuffer): void {
-    const [sid, ...others] = writersIn(tail);
+    const [sid, ...others] = sidsInLinePrefixes(tail);
     this.#isFromWindows ||= tail.text.includes("\r\n");
-    this.#quiet.push({ file, tail, sid: others.length === 0 ? sid : undefined });
+    this.#logsWithoutElections.push({ file, tail, sid: others.length === 0 ? sid : undefined });
     this.#expired.push(...readExpiredSessions(file, tail));
   }
 
@@ -195,13 +199,13 @@ export class Collector {
     );
     const logs = this.#byLastFile.get(file) ?? [];
     this.#tails.push({ file, tail, sid: undefined });
-    for (const sid of writersIn(tail)) this.#writers.add(sid);
+    for (const sid of sidsInLinePrefixes(tail)) this.#writers.add(sid);
     this.#expired.push(...readExpiredSessions(file, tail));
     this.#isFromWindows ||= tail.text.includes("\r\n");
     if (logs.length === 0) return;
     for (const { log, signs } of await summarizeTail(file, tail, zone, logs)) {
       log.addTailSummary(signs);
-      log.isCut = isCut;
+      log.isEndMissing = isCut;
       this.#endMs = Math.max(this.#endMs, signs.ms);
     }
   }
@@ -217,7 +221,7 @@ export class Collector {
     elections: readonly ElectionSummary[],
     isWanted: (finding: Finding, lasts: () => boolean) => boolean = () => true,
   ): Diagnosis {
-    for (const lives of this.#lives.values()) lives.finish();
+    for (const lives of this.#processTrackers.values()) lives.finish();
     const copies = findDuplicateLogs([...this.#logs.values()]);
     const copied = new Set(copies.map(({ copy }) => copy));
     const logs = [...this.#logs.values()].filter((log) => !copied.has(log));
@@ -225,13 +229,13 @@ export class Collector {
     if (logs.every(({ isGrepOutput }) => isGrepOutput)) for (const log of logs) log.markAsFiltered();
     const ensembles = groupLogsByEnsemble(logs);
     const repeated = new Set(copies.map(({ copy }) => copy.stream));
-    const misnamed = this.#misnamedIn(logs);
-    const besides = mergeObservations(this.#besides);
+    const misnamed = this.#findWronglyGuessedSids(logs);
+    const besides = mergeObservations(this.#observations);
     const { machines } = besides;
     const answers = assignResponsesToServers([...this.#answers, ...besides.processes], this.given.configs, logs);
     const facts: Facts = {
       logs,
-      lives: [...this.#lives.values()].filter(({ stream }) => !repeated.has(stream)),
+      lives: [...this.#processTrackers.values()].filter(({ stream }) => !repeated.has(stream)),
       tallies: this.#tallies.without(repeated),
       data: this.#data,
       copies,
@@ -256,8 +260,8 @@ export class Collector {
         this.given.configs,
       ),
       elections,
-      quiet: this.#quietOnes,
-      logsWithoutElections: this.#quiet,
+      quiet: this.#sidsWithoutElections,
+      logsWithoutElections: this.#logsWithoutElections,
       logTails: this.#tails,
       isExcerpt: this.#isExcerpt || logs.some(({ hasGaps, lacksCause }) => hasGaps || lacksCause),
       endMs: this.#endMs,
@@ -266,14 +270,14 @@ export class Collector {
     const linked = ensembles ? runRulesOnMixedLogs(facts) : runRules(facts);
     const select = (sorted: Finding[]) =>
       sorted
-        .filter((one) => isWanted(one, () => lasts(one, facts)))
-        .map(this.#renamed, this)
+        .filter((one) => isWanted(one, () => isStillDown(one, facts)))
+        .map(this.#correctGuessedSid, this)
         .map((one) => ({ ...one, sids: one.sids.filter((sid) => !misnamed.has(sid)) }));
     const service = determineLeadership(facts);
     const { findings, explained } = arrangeForReport(linked, select);
-    const quiet = this.#quiet.map(({ tail }) => tail);
+    const quiet = this.#logsWithoutElections.map(({ tail }) => tail);
     const fileOf = ({ evidence }: { readonly evidence: Evidence }) => evidence.file;
-    const telling = new Set([
+    const filesWithEvidence = new Set([
       ...[
         ...besides.kills,
         ...besides.supervised,
@@ -287,7 +291,7 @@ export class Collector {
     // Some files contain only IP addresses or startup exceptions. The report counts them as checked only if there is no
     // other input.
     const starts = besides.thrown.filter(({ from }) => from === "start");
-    const addressed = new Set([...besides.ownNames, ...facts.machines.addresses, ...starts].map(fileOf));
+    const addressOnlyFiles = new Set([...besides.ownNames, ...facts.machines.addresses, ...starts].map(fileOf));
     return {
       verdict: ensembles
         ? { kind: "undecided", doubt: { why: "mixed", groups: ensembles } }
@@ -299,13 +303,16 @@ export class Collector {
       looked: {
         logs: new Set([
           ...this.#files,
-          ...[...this.#quiet, ...this.#clients.map(({ evidence }) => evidence)].map(({ file }) => file),
+          ...[...this.#logsWithoutElections, ...this.#clients.map(({ evidence }) => evidence)].map(({ file }) => file),
         ]).size,
         configs: this.given.configs.length + findCheckableManifests(this.given.objects, this.given.configs).size,
         myids: this.given.myids.length,
         answers:
           this.#answers.length +
-          (hasNoServerEvidence(facts) && telling.size + quiet.length === 0 ? addressed : telling).size,
+          (hasNoServerEvidence(facts) && filesWithEvidence.size + quiet.length === 0
+            ? addressOnlyFiles
+            : filesWithEvidence
+          ).size,
         dataFiles: this.given.epochs.length + this.given.dataFiles.length,
         servers: sortUnique([...servers, ...facts.quiet]),
         elections: elections.length,
@@ -322,9 +329,9 @@ export class Collector {
   }
 
   /** The ids of the servers that wrote log lines, but no election messages. */
-  get #quietOnes(): number[] {
+  get #sidsWithoutElections(): number[] {
     const known = new Set(sidsOf([...this.#logs.values()]));
-    const all = [...this.#quiet.flatMap(({ sid }) => sid ?? []), ...this.#writers];
+    const all = [...this.#logsWithoutElections.flatMap(({ sid }) => sid ?? []), ...this.#writers];
     return [...new Set(all)].filter((sid) => !known.has(sid));
   }
 
@@ -332,7 +339,7 @@ export class Collector {
    * Returns the server ids that were wrongly guessed from file names. A guess must be wrong if two logs got the same id
    * and overlap in time.
    */
-  #misnamedIn(logs: readonly ServerLog[]): Set<number> {
+  #findWronglyGuessedSids(logs: readonly ServerLog[]): Set<number> {
     const isAssumed = ({ first, sid }: ServerLog) =>
       this.#assumed.some((one) => one.file === first.file && one.sid === sid);
     const twins = findDuplicateServerLogs(logs).filter((pair) => pair.every(isAssumed));
@@ -343,7 +350,7 @@ export class Collector {
    * Replaces a server id that was guessed from a file name with the id from the myid file. Applies only if the input
    * has exactly one log and one myid file.
    */
-  #renamed(finding: Finding): Finding {
+  #correctGuessedSid(finding: Finding): Finding {
     const [{ file, sid } = { file: "", sid: 0 }] = this.#assumed;
     const id = this.given.myids[0]?.id;
     if (this.#files.size !== 1 || this.given.myids.length !== 1 || id === undefined || !this.#files.has(file))
@@ -355,12 +362,18 @@ export class Collector {
     const logs = [...this.#logs.values()];
     // The logs can show that a hierarchical quorum is used, but not its groups or weights.
     const isWeighted = this.#tallies.of("hierarchical").length > 0;
-    const known = { echoed: this.#echoed, lists: this.#lists, logs, quiet: this.#quietOnes, isWeighted };
+    const known = {
+      echoed: this.#loggedMembers,
+      lists: this.#lists,
+      logs,
+      quiet: this.#sidsWithoutElections,
+      isWeighted,
+    };
     return determineMembers(findLatestMemberList(this.given.configs), known);
   }
 }
 
 /** Returns whether the finding is about a server that is still down at the end. */
-function lasts({ severity, past, sids }: Finding, facts: Facts): boolean {
+function isStillDown({ severity, past, sids }: Finding, facts: Facts): boolean {
   return severity !== "note" && !past && sids.some((sid) => isServerGone(sid, facts));
 }

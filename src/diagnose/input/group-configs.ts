@@ -16,7 +16,7 @@ export function listedHosts({ servers }: ConfigFile): string[] {
  * container. Otherwise it is left out.
  */
 export function groupConfigsByEnsemble(configs: readonly ConfigFile[], myids: readonly MyidFile[]): ConfigFile[][] {
-  const variants = findVariants(configs, myids);
+  const variants = labelAlternativeServices(configs, myids);
   const groups = groupBy(configs, (config) => variants.get(config) ?? "").flatMap(groupBySharedHosts);
   return groups.filter((group) => group.some((config) => listedHosts(config).length > 0));
 }
@@ -58,13 +58,15 @@ function mayBeSameHost(one: string, other: string): boolean {
  * Finds Compose services that share a server id but never run together, for example because they are in different
  * profiles. Returns a label per service. Services with different labels are in different ensembles.
  */
-function findVariants(configs: readonly ConfigFile[], myids: readonly MyidFile[]): Map<ConfigFile, string> {
+function labelAlternativeServices(configs: readonly ConfigFile[], myids: readonly MyidFile[]): Map<ConfigFile, string> {
   const ids = new Map(myids.map(({ file, id }) => [file, id]));
   const services = configs.flatMap((config) => {
     const { name = "", profiles } = config.container ?? {};
-    const { origin = "", file, top } = config;
+    const { origin = "", file, firstSetting } = config;
     const profile = `${origin} ${profiles}`;
-    return profiles && origin === top.file ? [{ config, name, profiles, origin, profile, id: ids.get(file) }] : [];
+    return profiles && origin === firstSetting.file
+      ? [{ config, name, profiles, origin, profile, id: ids.get(file) }]
+      : [];
   });
   const labels = new Set<string>();
   for (const sameId of groupBy(services, ({ id }) => String(id))) {

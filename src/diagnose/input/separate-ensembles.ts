@@ -25,14 +25,14 @@ export function separateEnsembles(all: ConfigStore): ConfiguredEnsemble[] {
   if (groups.length < 2) return [];
   const ensembles = groups.map((configs) => ({
     hosts: [...new Set(configs.flatMap(listedHosts))],
-    files: [...new Set(configs.map(({ top }) => top.file))],
+    files: [...new Set(configs.map(({ firstSetting }) => firstSetting.file))],
     store: new ConfigStore(),
   }));
   const fileGroups = ensembles.map(({ files }) => files);
   const nearestStore = (file: string) => ensembles[findClosestGroup(file, fileGroups) ?? -1]?.store;
   const storeOf = (config: ConfigFile) =>
     ensembles[groups.findIndex((group) => group.includes(config))]?.store ??
-    (config.container ? undefined : nearestStore(config.top.file)) ??
+    (config.container ? undefined : nearestStore(config.firstSetting.file)) ??
     all;
 
   const configs = all.configs.splice(0);

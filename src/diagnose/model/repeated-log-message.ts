@@ -11,12 +11,12 @@ export interface Occurrence {
   count: number;
 }
 
-/** Counts one more line of a repeated message. Creates a new `Occurrence` if `sighting` is undefined. */
-export function countOccurrence(sighting: Occurrence | undefined, evidence: Evidence): Occurrence {
-  if (!sighting) return { first: evidence, last: evidence, count: 1 };
-  sighting.last = evidence;
-  sighting.count++;
-  return sighting;
+/** Counts one more line of a repeated message. Creates a new `Occurrence` if `occurrence` is undefined. */
+export function countOccurrence(occurrence: Occurrence | undefined, evidence: Evidence): Occurrence {
+  if (!occurrence) return { first: evidence, last: evidence, count: 1 };
+  occurrence.last = evidence;
+  occurrence.count++;
+  return occurrence;
 }
 
 export function evidenceOf(record: LogRecord): Evidence {

@@ -32,13 +32,13 @@ export function findClosestGroup(file: string, groups: readonly (readonly string
   const scores = groups.map((files) =>
     Math.max(...files.map((other) => commonPrefixLength(splitFileName(file), splitFileName(other)))),
   );
-  const most = Math.max(...scores);
-  return scores.filter((each) => each === most).length === 1 ? scores.indexOf(most) : undefined;
+  const bestScore = Math.max(...scores);
+  return scores.filter((each) => each === bestScore).length === 1 ? scores.indexOf(bestScore) : undefined;
 }
 
 function commonPrefixLength(one: readonly string[], other: readonly string[]): number {
-  const apart = one.findIndex((part, at) => part !== other[at]);
-  return apart < 0 ? one.length : apart;
+  const firstDifference = one.findIndex((part, at) => part !== other[at]);
+  return firstDifference < 0 ? one.length : firstDifference;
 }
 
 /**

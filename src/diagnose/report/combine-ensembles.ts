@@ -5,7 +5,7 @@ import type { Diagnosis } from "../model/diagnosis.ts";
 import { groupsToArguments } from "../parse/group-files-by-name.ts";
 
 /** An empty `Leadership` for the combined diagnosis of several ensembles, which has no single leader. */
-const nobody = {
+const noLeadership = {
   leader: null,
   elected: null,
   isSeen: false,
@@ -33,7 +33,7 @@ export function combineEnsembles(
     diagnoses.reduce((all, { looked }) => all + count(looked), 0);
   return {
     verdict: worstOf(diagnoses),
-    service: nobody,
+    service: noLeadership,
     // Leave the names empty, because the same id can mean a different server in each ensemble.
     names: [],
     looked: {

@@ -9,8 +9,8 @@ import { findCommonSetup } from "../evidence/config/container-setup.ts";
  */
 export function envVariablesBySetting(facts: Facts): Readonly<Record<string, string>> | undefined {
   const { configs } = facts;
-  const isWritten = configs.some(({ origin, isOpen }) => origin === undefined || isOpen);
-  return isWritten ? undefined : imageSettingsFor(findCommonSetup(facts, [])?.id ?? "");
+  const hasEditableConfig = configs.some(({ origin, isOpen }) => origin === undefined || isOpen);
+  return hasEditableConfig ? undefined : imageSettingsFor(findCommonSetup(facts, [])?.id ?? "");
 }
 
 /**
@@ -18,10 +18,10 @@ export function envVariablesBySetting(facts: Facts): Readonly<Record<string, str
  * without a value becomes `initLimit (ZOO_INIT_LIMIT)`.
  */
 export function replaceSettingsWithVariables(text: string, variables: Readonly<Record<string, string>> = {}): string {
-  return Object.entries(variables).reduce((said, [setting, variable]) => {
+  return Object.entries(variables).reduce((result, [setting, variable]) => {
     const value = new RegExp(`(?<![\\w.])${setting}=`, "g");
     const bare = new RegExp(`(?<![\\w.=])${setting}(?![\\w=])`);
-    if (value.test(said)) return said.replace(value, `${variable}=`);
-    return variable.includes("=") ? said : said.replace(bare, `$& (${variable})`);
+    if (value.test(result)) return result.replace(value, `${variable}=`);
+    return variable.includes("=") ? result : result.replace(bare, `$& (${variable})`);
   }, text);
 }

@@ -18,28 +18,28 @@ export function renderGithubAnnotations(diagnosis: Diagnosis, words: DiagnoseMes
     const finding = sanitizeDeep(raw);
     const { what, effect, fix } = describeFinding(finding, words);
     const [shown] = finding.evidence;
-    const place = shown ? [`file=${property(shown.file)}`, `line=${shown.line}`] : [];
+    const place = shown ? [`file=${escapeProperty(shown.file)}`, `line=${shown.line}`] : [];
     const message = replaceIdsWithNames(
       [what, words.effect(effect), words.fix(replaceSettingsWithVariables(fix, diagnosis.variables))].join("\n"),
       sanitizeDeep(diagnosis.names),
     );
-    return `::${levels[finding.severity]} ${[...place, `title=${finding.kind}`].join(",")}::${data(message)}`;
+    return `::${levels[finding.severity]} ${[...place, `title=${finding.kind}`].join(",")}::${escapeData(message)}`;
   });
   if (verdict.kind === "undecided") {
     const { why, get } = words.doubt(sanitizeDeep(verdict.doubt), service);
     lines.push(
-      `::warning title=undecided::${data(replaceIdsWithNames(`${words.undecided(why)}\n${get}`, sanitizeDeep(diagnosis.names)))}`,
+      `::warning title=undecided::${escapeData(replaceIdsWithNames(`${words.undecided(why)}\n${get}`, sanitizeDeep(diagnosis.names)))}`,
     );
   }
   if (diagnosis.unchecked)
-    lines.push(`::notice title=unchecked::${data(words.unchecked(sanitizeDeep(diagnosis.unchecked)))}`);
+    lines.push(`::notice title=unchecked::${escapeData(words.unchecked(sanitizeDeep(diagnosis.unchecked)))}`);
   return lines.map((line) => `${line}\n`).join("");
 }
 
-function data(text: string): string {
+function escapeData(text: string): string {
   return text.replaceAll("%", "%25").replaceAll("\r", "%0D").replaceAll("\n", "%0A");
 }
 
-function property(text: string): string {
-  return data(text).replaceAll(":", "%3A").replaceAll(",", "%2C");
+function escapeProperty(text: string): string {
+  return escapeData(text).replaceAll(":", "%3A").replaceAll(",", "%2C");
 }

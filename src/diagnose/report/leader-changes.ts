@@ -8,33 +8,37 @@ import type { LeaderChange } from "../model/diagnosis.ts";
  * Returns every loss of a leader, with the length of the outage. Several elections within one outage count as one
  * change.
  *
- * @param logged the ids of the servers whose log is in the input
+ * @param sidsWithLog the ids of the servers whose log is in the input
  */
-export function findLeaderChanges(elections: readonly ElectionSummary[], logged: ReadonlySet<number>): LeaderChange[] {
+export function findLeaderChanges(
+  elections: readonly ElectionSummary[],
+  sidsWithLog: ReadonlySet<number>,
+): LeaderChange[] {
   const changes: LeaderChange[] = [];
   let before: number | null = null;
-  let lost: LogPoint | undefined;
+  let outageStart: LogPoint | undefined;
   let isLoss = false;
   // True if the input lacks the log of one of the new leader's voters. The outage then counts as over when the leader
   // has a quorum.
-  let isUnseen = false;
+  let isVoterLogMissing = false;
   for (const election of elections) {
     const { number, start, outcome, established, withoutServiceMs } = election;
     // Joining an existing leader is not an outage, unless that leader had no quorum yet.
-    if (outcome.kind === "none" || outcome.kind === "unknown" || (outcome.kind === "joined" && !lost)) continue;
-    lost ??= start;
+    if (outcome.kind === "none" || outcome.kind === "unknown" || (outcome.kind === "joined" && !outageStart)) continue;
+    outageStart ??= start;
     isLoss ||= isReelection(election);
-    isUnseen ||= logged.size > 0 && outcome.kind === "elected" && outcome.supporters.some((sid) => !logged.has(sid));
+    isVoterLogMissing ||=
+      sidsWithLog.size > 0 && outcome.kind === "elected" && outcome.supporters.some((sid) => !sidsWithLog.has(sid));
     const { leader } = outcome;
-    const isKnown = logged.size === 0 || logged.has(leader);
+    const isKnown = sidsWithLog.size === 0 || sidsWithLog.has(leader);
     if (!established && isKnown) continue;
     // If the new leader's log is missing, report a change only if a different server is known to have led before.
     if (isLoss && (isKnown || (before !== null && before !== leader))) {
-      const outageMs = isUnseen ? undefined : withoutServiceMs;
-      const recoveryMs = established ? (outageMs ?? established.ms - lost.ms) : null;
-      changes.push({ election: number, at: lost.at, leader, before, recoveryMs });
+      const outageMs = isVoterLogMissing ? undefined : withoutServiceMs;
+      const recoveryMs = established ? (outageMs ?? established.ms - outageStart.ms) : null;
+      changes.push({ election: number, at: outageStart.at, leader, before, recoveryMs });
     }
-    [before, lost, isLoss, isUnseen] = [leader, undefined, false, false];
+    [before, outageStart, isLoss, isVoterLogMissing] = [leader, undefined, false, false];
   }
   return changes;
 }

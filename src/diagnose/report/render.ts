@@ -31,7 +31,7 @@ function ensembleBlocks(diagnosis: Diagnosis, words: DiagnoseMessages): Block[] 
     ...problems.flatMap((finding) => findingBlocks(finding, words, variables)),
     ...heading,
     ...notes.flatMap((finding) => findingBlocks(finding, words, variables)),
-    closing(diagnosis, problems.length, words),
+    summaryBlock(diagnosis, problems.length, words),
     ...uncheckedBlocks(diagnosis, words),
     ...changeBlocks(changes, words),
   ];
@@ -71,7 +71,11 @@ function doubtBlocks({ verdict, service }: Diagnosis, words: DiagnoseMessages): 
 }
 
 /** Builds the summary: the input that was checked, and the leader. */
-function closing({ verdict, looked, service, findings }: Diagnosis, problems: number, words: DiagnoseMessages): Block {
+function summaryBlock(
+  { verdict, looked, service, findings }: Diagnosis,
+  problems: number,
+  words: DiagnoseMessages,
+): Block {
   if (verdict.kind === "undecided") return { kind: "line", text: words.looked(null, looked), tone: "quiet" };
   // The summary names the leader only if there are server logs, and no finding shows two leaders or a standalone
   // server.
@@ -88,8 +92,8 @@ function uncheckedBlocks({ unchecked }: Diagnosis, words: DiagnoseMessages): Blo
 
 function findingBlocks(raw: Finding, words: DiagnoseMessages, variables: Diagnosis["variables"]): Block[] {
   const finding = sanitizeDeep(raw);
-  const { what, effect, fix: told } = describeFinding(finding, words);
-  const fix = replaceSettingsWithVariables(told, variables);
+  const { what, effect, fix: rawFix } = describeFinding(finding, words);
+  const fix = replaceSettingsWithVariables(rawFix, variables);
   const { evidence, first, last, count, sids, severity } = finding;
   const lines = evidence.map((line): Block => ({ kind: "entry", text: lineText(line), whole: true }));
   const namesFirst = rules.hasTag(finding, "ensemble-wide") || rules.hasTag(finding, "names-first-server");
@@ -110,31 +114,31 @@ function fixLineBlock(line: string): Block {
 }
 
 /** Maximum length of a quoted line. */
-const maxText = 160;
+const maxQuoteLength = 160;
 /** When a quoted line is shortened, up to this many characters are kept of the exception at its end. */
-const maxThrown = 110;
+const maxExceptionLength = 110;
 
 function lineText({ file, line, text }: Evidence): string {
-  return `${file}:${line}  ${shortened(text)}`.trimEnd();
+  return `${file}:${line}  ${shortenQuote(text)}`.trimEnd();
 }
 
 /** Matches the package prefix of a Java class name. */
-const packages = /\b(?:[a-z][\w$]*\.){2,}(?=[A-Z])/g;
+const packagePrefix = /\b(?:[a-z][\w$]*\.){2,}(?=[A-Z])/g;
 
 const exception = /(?<![\w$.])[A-Z][\w$]*(?:Exception|Error)\b/g;
 
 /**
- * Shortens a quoted line to about `maxText` characters. If the line ends with an exception, cuts the middle so that the
+ * Shortens a quoted line to about `maxQuoteLength` characters. If the line ends with an exception, cuts the middle so that the
  * exception stays visible.
  */
-function shortened(text: string): string {
-  if (text.length <= maxText) return text;
-  const plain = text.replace(packages, "");
-  if (plain.length <= maxText) return plain;
+function shortenQuote(text: string): string {
+  if (text.length <= maxQuoteLength) return text;
+  const plain = text.replace(packagePrefix, "");
+  if (plain.length <= maxQuoteLength) return plain;
   const at = [...plain.matchAll(exception)].at(-1)?.index ?? 0;
-  const why = cutTo(maxThrown, plain.slice(at));
-  const begin = plain.slice(0, Math.min(at, maxText - why.length)).replace(/\s\S*$/, "");
-  return at + why.length <= maxText ? cutTo(maxText, plain) : `${begin} … ${why}`;
+  const why = cutTo(maxExceptionLength, plain.slice(at));
+  const begin = plain.slice(0, Math.min(at, maxQuoteLength - why.length)).replace(/\s\S*$/, "");
+  return at + why.length <= maxQuoteLength ? cutTo(maxQuoteLength, plain) : `${begin} … ${why}`;
 }
 
 function cutTo(length: number, text: string): string {
@@ -146,22 +150,28 @@ export function describeFinding(
   { findings, nameless, past, over }: DiagnoseMessages,
 ): Record<"what" | "effect" | "fix", string> {
   // The cast is needed because TypeScript cannot tell that the messages for `finding.kind` accept this finding.
-  const told = findings[finding.kind] as Record<"what" | "effect" | "fix", (finding: Finding) => string>;
-  const one = finding.sids.length === 0 && finding.first !== null ? withNobody(finding) : finding;
+  const kindMessages = findings[finding.kind] as Record<"what" | "effect" | "fix", (finding: Finding) => string>;
+  const one = finding.sids.length === 0 && finding.first !== null ? withPlaceholderSid(finding) : finding;
   const say = (text: string, isFirst = false) => (one === finding ? text : nameless(text, isFirst));
   if (finding.past) {
-    const what = past.what(say(told.what(one), true), "reason" in finding ? (finding.reason ?? "") : "");
-    const isMended = rules.recoversBy(finding, "restarted") || rules.recoversBy(finding, "later-status");
-    return isMended ? { ...past, what } : { what, effect: over.effect(one.sids), fix: over.fix(say(told.fix(one))) };
+    const what = past.what(say(kindMessages.what(one), true), "reason" in finding ? (finding.reason ?? "") : "");
+    const isFixed = rules.recoversBy(finding, "restarted") || rules.recoversBy(finding, "later-status");
+    return isFixed
+      ? { ...past, what }
+      : { what, effect: over.effect(one.sids), fix: over.fix(say(kindMessages.fix(one))) };
   }
-  return { what: say(told.what(one), true), effect: say(told.effect(one)), fix: say(told.fix(one)) };
+  return {
+    what: say(kindMessages.what(one), true),
+    effect: say(kindMessages.effect(one)),
+    fix: say(kindMessages.fix(one)),
+  };
 }
 
 /**
  * Returns a copy of the finding with a placeholder for its unknown server id. The report later prints "a server" for
  * the placeholder.
  */
-function withNobody(finding: Finding): Finding {
+function withPlaceholderSid(finding: Finding): Finding {
   const nobody = { sids: [unknownSid] };
   return finding.kind === "no-quorum" ? { ...finding, ...nobody, looking: nobody.sids } : { ...finding, ...nobody };
 }

@@ -51,7 +51,7 @@ export interface EnsembleOptions {
 
 const pollEveryMs = 25;
 /** Extra waiting time on top of ZooKeeper's own timeouts, in ms. JVMs can start very slowly on a busy machine. */
-const patienceMs = 90_000;
+const extraTimeoutMs = 90_000;
 /** How long the servers may exchange votes before the lab accepts that there is no leader, in ms. */
 const voteExchangeMs = 300;
 
@@ -127,11 +127,11 @@ export class Ensemble {
     return server;
   }
 
-  /** Returns the `server`, `group` and `weight` lines for the zoo.cfg of server `reader`. */
-  memberLines(reader: number): string[] {
+  /** Returns the `server`, `group` and `weight` lines for the zoo.cfg of server `ownerSid`. */
+  memberLines(ownerSid: number): string[] {
     return buildMemberLines(this.#members, (sid) => {
       const { ports } = this.server(sid);
-      return this.#proxies && sid !== reader ? { ...ports, ...ports.proxy } : ports;
+      return this.#proxies && sid !== ownerSid ? { ...ports, ...ports.proxy } : ports;
     });
   }
 
@@ -218,8 +218,10 @@ export class Ensemble {
     if (!status || count === 0) return;
     const leader = this.server(status.sid);
     // A new leader's transaction log has no zxid of the new epoch yet, so ask the leader with `srvr` too.
-    const shown = await this.waitFor("the leader's zxid", async () => /^Zxid: (\w+)/m.exec(await leader.ask("srvr")));
-    const [committed, logged] = [BigInt(shown[1] ?? 0), leader.readLastLoggedZxid()];
+    const zxidMatch = await this.waitFor("the leader's zxid", async () =>
+      /^Zxid: (\w+)/m.exec(await leader.ask("srvr")),
+    );
+    const [committed, logged] = [BigInt(zxidMatch[1] ?? 0), leader.readLastLoggedZxid()];
     const last = (logged > committed ? logged : committed) + BigInt(count);
     const receivers = [leader.sid, ...status.learners.filter((sid) => reach?.includes(sid) ?? true)];
     const isLogged = () => receivers.every((sid) => this.server(sid).readLastLoggedZxid() >= last);
@@ -256,7 +258,7 @@ export class Ensemble {
    */
   async waitFor<T>(what: string, check: () => T | Promise<T>): Promise<Truthy<T>> {
     const { tickTime, initLimit, syncLimit } = this.#options.ticks ?? labTicks;
-    const deadline = performance.now() + patienceMs + 2 * tickTime * (initLimit + syncLimit);
+    const deadline = performance.now() + extraTimeoutMs + 2 * tickTime * (initLimit + syncLimit);
     while (performance.now() < deadline) {
       this.#checkNotDisposed();
       const found = await check();

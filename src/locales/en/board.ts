@@ -5,7 +5,7 @@ import { extractNumbers, formatCrashPoint, parseWriteStep } from "../shared/desc
 import { serverLabel } from "../shared/lists.ts";
 import { parseLinkNames } from "../shared/network-links.ts";
 import { formatSpan, type Span } from "../shared/numbers.ts";
-import { type CandidateCount, isOneEach } from "../shared/vote-counts.ts";
+import { type CandidateCount, isOneVoteEach } from "../shared/vote-counts.ts";
 import {
   capitalize,
   duration,
@@ -179,7 +179,7 @@ export const en = {
   votesHeading: "votes",
   /** Formats the votes per candidate, such as "S2: 3, S1: 1". `counts` is sorted with the highest count first. */
   count: (counts: readonly CandidateCount[], maxCandidates: number, check: string) => {
-    if (isOneEach(counts)) return "1 each";
+    if (isOneVoteEach(counts)) return "1 each";
     const texts = counts.slice(0, maxCandidates).map(({ vote, have, unit, isEnough }) => {
       return `S${vote.leader}: ${unit === "groups" ? plural(have, "group") : have}${isEnough ? ` ${check}` : ""}`;
     });

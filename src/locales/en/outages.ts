@@ -19,15 +19,15 @@ const parts: OutagePhaseMessages = {
 };
 
 function timeText(outages: readonly Outage[]): string {
-  const { ms, times, isEach, isMore } = sumOutages(outages);
-  const time = `for ${isMore ? "at least " : ""}${ms} ms`;
-  return `${time}${times === 1 ? "" : isEach ? `, ${times} times` : ` in total, in ${times} interruptions`}`;
+  const { ms, times, areAllEqual, isLowerBound } = sumOutages(outages);
+  const time = `for ${isLowerBound ? "at least " : ""}${ms} ms`;
+  return `${time}${times === 1 ? "" : areAllEqual ? `, ${times} times` : ` in total, in ${times} interruptions`}`;
 }
 
-function revivedText({ sids, isServers, ms, times, isEach }: RevivedOutages): string {
+function revivedText({ sids, endedByServers, ms, times, areAllEqual }: RevivedOutages): string {
   const who = sids.length > 0 ? shortServers(sids) : "enough servers";
-  const what = isServers ? "came back" : "reached each other again";
-  const after = ms === "0" ? "" : `${isEach ? "" : "up to "}${ms} ms after `;
+  const what = endedByServers ? "came back" : "reached each other again";
+  const after = ms === "0" ? "" : `${areAllEqual ? "" : "up to "}${ms} ms after `;
   return `until ${after}${who} ${what}${times === 1 ? "" : `, ${times} times`}`;
 }
 

@@ -7,8 +7,8 @@ export type CrashPointMessages = Readonly<Record<CrashPoint, string>>;
 /**
  * Describes the moment at which a server crashes, given a scenario step's `at` field. Returns "" for an unknown value.
  */
-export function formatCrashPoint(at: unknown, words: CrashPointMessages): string {
-  return typeof at === "string" && Object.hasOwn(words, at) ? words[at as CrashPoint] : "";
+export function formatCrashPoint(at: unknown, messages: CrashPointMessages): string {
+  return typeof at === "string" && Object.hasOwn(messages, at) ? messages[at as CrashPoint] : "";
 }
 
 /** Returns the numbers in an array, or an empty array for any other value. */

@@ -1,19 +1,19 @@
 /** Language-independent helpers for formatting lists of servers. */
 
-/** Joins items with commas, and with `last` before the final item: "1, 2 and 4". */
-export function joinList(items: readonly (string | number)[], last: string): string {
+/** Joins items with commas, and with `lastSeparator` before the final item: "1, 2 and 4". */
+export function joinList(items: readonly (string | number)[], lastSeparator: string): string {
   if (items.length < 2) return items.join("");
-  return `${items.slice(0, -1).join(", ")}${last}${items.at(-1)}`;
+  return `${items.slice(0, -1).join(", ")}${lastSeparator}${items.at(-1)}`;
 }
 
-/** Returns sorted server names. Four or more consecutive sids become a range, such as "S1-S4" if `to` is "-". */
-export function formatServerRanges(sids: readonly number[], to: string): string[] {
+/** Returns sorted server names. Four or more consecutive sids become a range, such as "S1-S4" if `rangeSeparator` is "-". */
+export function formatServerRanges(sids: readonly number[], rangeSeparator: string): string[] {
   const sorted = [...new Set(sids)].sort((a, b) => a - b);
   const texts: string[] = [];
   for (let at = 0; at < sorted.length; ) {
     let last = at;
     while (sorted[last + 1] === (sorted[last] ?? 0) + 1) last++;
-    if (last - at >= 3) texts.push(`S${sorted[at]}${to}S${sorted[last]}`);
+    if (last - at >= 3) texts.push(`S${sorted[at]}${rangeSeparator}S${sorted[last]}`);
     else for (let each = at; each <= last; each++) texts.push(`S${sorted[each]}`);
     at = last + 1;
   }

@@ -24,9 +24,9 @@ export function parseLinkNames(value: unknown): LinkName[] {
   for (const { from, to } of objectsIn(value)) {
     const name = { ...(typeof from === "number" && { from }), ...(typeof to === "number" && { to }) };
     if (name.from === undefined && name.to === undefined) continue;
-    const back = names.findIndex((one) => !one.both && one.from === name.to && one.to === name.from);
-    if (back === -1) names.push(name);
-    else names[back] = { ...names[back], both: true };
+    const reverseIndex = names.findIndex((one) => !one.both && one.from === name.to && one.to === name.from);
+    if (reverseIndex === -1) names.push(name);
+    else names[reverseIndex] = { ...names[reverseIndex], both: true };
   }
   return names;
 }
@@ -37,13 +37,13 @@ export function parseNetworkLinks(network: unknown): {
   readonly cut: readonly LinkName[];
 } {
   const [{ slow, cut } = {}] = objectsIn([network]);
-  const alike = new Map<string, Fields[]>();
+  const linksByLatencyAndLoss = new Map<string, Fields[]>();
   for (const link of objectsIn(slow)) {
     const key = JSON.stringify([link["latency"], link["loss"]]);
-    alike.set(key, [...(alike.get(key) ?? []), link]);
+    linksByLatencyAndLoss.set(key, [...(linksByLatencyAndLoss.get(key) ?? []), link]);
   }
   return {
-    slow: [...alike.values()].map((links) => {
+    slow: [...linksByLatencyAndLoss.values()].map((links) => {
       const [min, max = min] = [links[0]?.["latency"]].flat();
       const loss = links[0]?.["loss"];
       return {

@@ -6,8 +6,8 @@ export function formatThousands(count: number): string {
 export type Span = readonly [least: number, most: number];
 
 /** Formats a range as "200 to 208", using the given separator, or as "200" if both ends are equal. */
-export function formatSpan([least, most]: Span, to: string): string {
-  return least === most ? String(least) : `${least}${to}${most}`;
+export function formatSpan([least, most]: Span, separator: string): string {
+  return least === most ? String(least) : `${least}${separator}${most}`;
 }
 
 /** Extracts `abc` from Java's error message `For input string: "abc"`. Returns other messages unchanged. */

@@ -26,11 +26,11 @@ export interface RevivedOutages {
   /** The servers that came back and so ended the outage. Empty if there were several outages. */
   readonly sids: readonly number[];
   /** True if every outage ended because servers came back, and none because the network was repaired. */
-  readonly isServers: boolean;
+  readonly endedByServers: boolean;
   /** The longest time from a repair until clients were served again. It is in ms, formatted for printing. */
   readonly ms: string;
   readonly times: number;
-  readonly isEach: boolean;
+  readonly areAllEqual: boolean;
 }
 
 /**
@@ -48,32 +48,32 @@ function summarizeRevivedOutages(outages: readonly Outage[]): RevivedOutages | u
   const broughtBack = all.map(({ action: { start, restart, resume } }) => extractNumbers(start ?? restart ?? resume));
   return {
     sids: second ? [] : broughtBack.flat(),
-    isServers: broughtBack.every((sids) => sids.length > 0),
+    endedByServers: broughtBack.every((sids) => sids.length > 0),
     ms: formatThousands(Math.max(...all.map(({ ms }) => ms))),
     times: all.length,
-    isEach: all.every(({ ms }) => ms === first.ms),
+    areAllEqual: all.every(({ ms }) => ms === first.ms),
   };
 }
 
 export interface OutageTotal {
   /**
-   * The outages' total duration, or the duration of one if all were equal (`isEach`). In ms, formatted for printing.
+   * The outages' total duration, or the duration of one if all were equal (`areAllEqual`). In ms, formatted for printing.
    */
   readonly ms: string;
   readonly times: number;
-  readonly isEach: boolean;
+  readonly areAllEqual: boolean;
   /** True if `ms` is only a minimum, because a failure was noticed through a timeout and began at an unknown time. */
-  readonly isMore: boolean;
+  readonly isLowerBound: boolean;
 }
 
 export function sumOutages(outages: readonly Outage[]): OutageTotal {
   const [first = 0, ...others] = outages.map(({ ms }) => ms);
-  const isEach = others.every((ms) => ms === first);
+  const areAllEqual = others.every((ms) => ms === first);
   return {
-    ms: formatThousands(isEach ? first : others.reduce((sum, ms) => sum + ms, first)),
+    ms: formatThousands(areAllEqual ? first : others.reduce((sum, ms) => sum + ms, first)),
     times: outages.length,
-    isEach,
-    isMore: outages.some(
+    areAllEqual,
+    isLowerBound: outages.some(
       ({ reason, noticedMs }) => noticedMs === 0 && (reason === "leader-silent" || reason === "quorum-lost"),
     ),
   };
@@ -82,17 +82,17 @@ export function sumOutages(outages: readonly Outage[]): OutageTotal {
 /** Describes the phases of an outage in order, omitting those that took no time. */
 export function formatOutagePhases(
   outage: Outage,
-  patience: SyncTimeout | undefined,
-  words: OutagePhaseMessages,
+  timeout: SyncTimeout | undefined,
+  messages: OutagePhaseMessages,
 ): string[] {
-  const limit = patience ? `syncLimit ${patience.syncLimit} × tickTime ${patience.tickTime}` : "";
+  const limit = timeout ? `syncLimit ${timeout.syncLimit} × tickTime ${timeout.tickTime}` : "";
   const parts: [number, (ms: string) => string][] = [
-    [outage.noticedMs, (ms) => words.noticed(ms, limit)],
-    [outage.tooFewMs, words.tooFew],
-    [outage.vainMs, words.vain],
-    [outage.votesMs, words.votes],
-    [outage.waitMs, words.wait],
-    [outage.servingMs, (ms) => words.serving(ms, outage.leader)],
+    [outage.noticedMs, (ms) => messages.noticed(ms, limit)],
+    [outage.tooFewMs, messages.tooFew],
+    [outage.vainMs, messages.vain],
+    [outage.votesMs, messages.votes],
+    [outage.waitMs, messages.wait],
+    [outage.servingMs, (ms) => messages.serving(ms, outage.leader)],
   ];
   return parts.flatMap(([ms, text]) => (ms > 0 ? [text(formatThousands(ms))] : []));
 }

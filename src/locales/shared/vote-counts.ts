@@ -9,6 +9,6 @@ export interface CandidateCount extends Support {
 }
 
 /** Returns true if the votes are completely split: several candidates have one vote each, and nobody wins. */
-export function isOneEach(counts: readonly CandidateCount[]): boolean {
+export function isOneVoteEach(counts: readonly CandidateCount[]): boolean {
   return counts.length > 1 && counts.every(({ sids, isEnough }) => sids.length === 1 && !isEnough);
 }

@@ -4,7 +4,7 @@ import { extractNumbers, formatCrashPoint, parseWriteStep } from "../shared/desc
 import { serverLabel } from "../shared/lists.ts";
 import { parseLinkNames } from "../shared/network-links.ts";
 import { formatSpan } from "../shared/numbers.ts";
-import { isOneEach } from "../shared/vote-counts.ts";
+import { isOneVoteEach } from "../shared/vote-counts.ts";
 import { duration, explainUnknownQuorum, list, servers } from "./grammar.ts";
 import { linksText, networkText } from "./links.ts";
 import { zhCN as service } from "./outages.ts";
@@ -97,7 +97,7 @@ export const zhCN: BoardMessages = {
   itself: "投自己",
   votesHeading: "得票",
   count: (counts, maxCandidates) => {
-    if (isOneEach(counts)) return "各 1 票";
+    if (isOneVoteEach(counts)) return "各 1 票";
     const texts = counts.slice(0, maxCandidates).map(({ vote, have, unit, isEnough }) => {
       return `S${vote.leader}: ${have}${unit === "groups" ? " 组" : ""}${isEnough ? " 过半" : ""}`;
     });

@@ -19,17 +19,17 @@ const parts: OutagePhaseMessages = {
 };
 
 function timeText(outages: readonly Outage[]): string {
-  const { ms, times, isEach, isMore } = sumOutages(outages);
-  const time = `${isMore ? "至少 " : ""}${ms} ms`;
+  const { ms, times, areAllEqual, isLowerBound } = sumOutages(outages);
+  const time = `${isLowerBound ? "至少 " : ""}${ms} ms`;
   return times === 1
     ? `中断${padAfterChinese(time)}`
-    : `中断 ${times} 次，${isEach ? "每次" : "共"}${padAfterChinese(time)}`;
+    : `中断 ${times} 次，${areAllEqual ? "每次" : "共"}${padAfterChinese(time)}`;
 }
 
-function revivedText({ sids, isServers, ms, times, isEach }: RevivedOutages): string {
+function revivedText({ sids, endedByServers, ms, times, areAllEqual }: RevivedOutages): string {
   const who = sids.length > 0 ? ` ${servers(sids)} ` : "足够多的服务器";
-  const time = ms === "0" ? "" : `后${isEach ? "" : "最多"} ${ms} ms`;
-  return `中断${times === 1 ? "，" : ` ${times} 次，每次`}直到${who}恢复${isServers ? "" : "连接"}${time}`;
+  const time = ms === "0" ? "" : `后${areAllEqual ? "" : "最多"} ${ms} ms`;
+  return `中断${times === 1 ? "，" : ` ${times} 次，每次`}直到${who}恢复${endedByServers ? "" : "连接"}${time}`;
 }
 
 /** Simplified Chinese messages about how long clients could not write. */

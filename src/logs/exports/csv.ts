@@ -2,9 +2,9 @@
 import { parseShallowJson } from "../../text/json-depth.ts";
 
 /** Matches the name of the message column in CSV logs from Kibana, Grafana, CloudWatch, Splunk, Datadog and Azure. */
-const textNames =
+const messageColumnName =
   /^(?:@?message|_raw|line|log|msg|text|content|body|logmessage|logentry|textpayload|event\.original)$/i;
-const timeNames = /^(?:@?timestamp|_?time|date|datetime|timegenerated|timestamp ?\[?utc\]?)$/i;
+const timeColumnName = /^(?:@?timestamp|_?time|date|datetime|timegenerated|timestamp ?\[?utc\]?)$/i;
 
 interface Row {
   readonly cells: readonly string[];
@@ -21,7 +21,7 @@ export function detectSeparator(head: string): string | undefined {
   if (first.length > 2000) return undefined;
   return [",", "\t", ";"].find((separator) => {
     const names = cellsOf(first, separator);
-    return names.some((name) => textNames.test(name)) && names.some((name) => timeNames.test(name));
+    return names.some((name) => messageColumnName.test(name)) && names.some((name) => timeColumnName.test(name));
   });
 }
 
@@ -34,16 +34,19 @@ function cellsOf(line: string, separator: string): readonly string[] {
 export function csvToJsonLines(text: string, separator: string): { lines: string[]; numbers: number[] } {
   const [head, ...rows] = rowsIn(text.replace(/^\ufeff/, ""), separator);
   const names = (head?.cells ?? []).map((cell) => cell.trim());
-  const [said, time] = [textNames, timeNames].map((known) => names.findIndex((name) => known.test(name))) as [
-    number,
-    number,
-  ];
+  const [messageColumn, timeColumn] = [messageColumnName, timeColumnName].map((known) =>
+    names.findIndex((name) => known.test(name)),
+  ) as [number, number];
   const lines = rows.map(({ cells }) => {
     const others = names.flatMap((name, at) =>
-      at === said || at === time ? [] : [[name, parseJsonCell(cells[at] ?? "")]],
+      at === messageColumn || at === timeColumn ? [] : [[name, parseJsonCell(cells[at] ?? "")]],
     );
-    const record = { ...Object.fromEntries(others), timestamp: cells[time] ?? "", message: cells[said] ?? "" };
-    return `${cells[time] ?? ""} ${JSON.stringify(record)}`;
+    const record = {
+      ...Object.fromEntries(others),
+      timestamp: cells[timeColumn] ?? "",
+      message: cells[messageColumn] ?? "",
+    };
+    return `${cells[timeColumn] ?? ""} ${JSON.stringify(record)}`;
   });
   return { lines, numbers: rows.map(({ line }) => line) };
 }

@@ -42,12 +42,12 @@ export async function readWholeText(
 }
 
 export function parseJsonDocument(text: string): ExportedRecords | undefined {
-  const found = documentsIn(text.replace(/^\ufeff/, "")).flatMap((document) => [...walk(document, {}, 0)]);
+  const found = documentsIn(text.replace(/^\ufeff/, "")).flatMap((document) => [...findRecords(document, {}, 0)]);
   if (found.length === 0) return undefined;
   const numbers: number[] = [];
   let [at, counted, number] = [0, 0, 1];
-  for (const { text: said } of found) {
-    const next = text.indexOf(JSON.stringify(said).slice(1, 80).replace(/\\?$/, ""), at);
+  for (const { text: message } of found) {
+    const next = text.indexOf(JSON.stringify(message).slice(1, 80).replace(/\\?$/, ""), at);
     if (next >= 0) at = next + 1;
     for (let end = text.indexOf("\n", counted); end >= 0 && end < at; end = text.indexOf("\n", counted)) {
       counted = end + 1;
@@ -81,17 +81,17 @@ interface Found {
 /**
  * Yields the log records that are nested anywhere in a JSON value.
  *
- * @param around the fields of the enclosing JSON objects, which are copied into each record
+ * @param outerFields the fields of the enclosing JSON objects, which are copied into each record
  */
-function* walk(value: unknown, around: Fields, depth: number): Generator<Found> {
+function* findRecords(value: unknown, outerFields: Fields, depth: number): Generator<Found> {
   if (typeof value !== "object" || value === null || depth > maxNesting) return;
   if (Array.isArray(value)) {
     const own = parseLokiEntry(value) ?? parseCloudWatchRow(value);
-    if (own) yield* walk(own, around, depth + 1);
+    if (own) yield* findRecords(own, outerFields, depth + 1);
     else {
       for (const each of value) {
-        if (typeof each === "string") yield { record: { ...around, message: each }, text: each };
-        else yield* walk(each, around, depth + 1);
+        if (typeof each === "string") yield { record: { ...outerFields, message: each }, text: each };
+        else yield* findRecords(each, outerFields, depth + 1);
       }
     }
     return;
@@ -101,13 +101,13 @@ function* walk(value: unknown, around: Fields, depth: number): Generator<Found> 
   const entries = Object.entries(table ? { rows: table } : fields);
   // Look for nested log records first. The outer object may be an API response whose own `message` is just "success".
   const labels = Object.fromEntries(entries.filter(([, each]) => !containsRecords(each)));
-  const within = entries
+  const nestedRecords = entries
     .filter(([, each]) => containsRecords(each))
-    .flatMap(([, each]) => [...walk(each, { ...around, ...labels }, depth + 1)]);
-  if (within.length > 0) yield* within;
+    .flatMap(([, each]) => [...findRecords(each, { ...outerFields, ...labels }, depth + 1)]);
+  if (nestedRecords.length > 0) yield* nestedRecords;
   else {
     const text = jsonMessageOf(fields);
-    if (text !== undefined) yield { record: { ...around, ...fields }, text };
+    if (text !== undefined) yield { record: { ...outerFields, ...fields }, text };
   }
 }
 

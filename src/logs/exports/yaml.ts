@@ -22,30 +22,30 @@ export function parseYamlExport(text: string): ExportedRecords | undefined {
   const records: Record<string, string>[] = [];
   const numbers: number[] = [];
   let fields: Record<string, string> = {};
-  let first = 1;
+  let messageLine = 1;
   const finish = () => {
     if (jsonMessageOf(fields) !== undefined) {
       records.push(fields);
-      numbers.push(first);
+      numbers.push(messageLine);
     }
     fields = {};
   };
   // The YAML keys that enclose the current line, with their indentation.
   const path: { readonly indent: number; readonly name: string }[] = [];
-  let item = Number.POSITIVE_INFINITY;
+  let recordIndent = Number.POSITIVE_INFINITY;
   for (let at = 0; at < lines.length; ) {
     const line = lines[at] ?? "";
     const match = key.exec(line);
     if (/^---/.test(line)) {
       finish();
-      item = Number.POSITIVE_INFINITY;
+      recordIndent = Number.POSITIVE_INFINITY;
     }
     at++;
     if (!match) continue;
     const [, spaces = "", dashes = "", single, double, bare, value = ""] = match;
-    if (dashes !== "" && spaces.length <= item) {
+    if (dashes !== "" && spaces.length <= recordIndent) {
       finish();
-      item = spaces.length;
+      recordIndent = spaces.length;
     }
     const indent = spaces.length + dashes.length;
     while (path.length > 0 && (path.at(-1)?.indent ?? 0) >= indent) path.pop();
@@ -59,8 +59,8 @@ export function parseYamlExport(text: string): ExportedRecords | undefined {
       more.push(lines[at++] ?? "");
     }
     while (more.length > 0 && more.at(-1) === "") more.pop();
-    if (textKey.test(line)) first = from;
-    fields[path.map((one) => one.name).join(".")] = scalar(value, more);
+    if (textKey.test(line)) messageLine = from;
+    fields[path.map((one) => one.name).join(".")] = parseScalar(value, more);
   }
   finish();
   return records.length > 0 ? { lines: records.map(recordToLine), numbers } : undefined;
@@ -71,7 +71,7 @@ function indentOf(line: string): number {
 }
 
 /** Parses a YAML scalar from its first line and its continuation lines. */
-function scalar(begin: string, more: readonly string[]): string {
+function parseScalar(begin: string, more: readonly string[]): string {
   if (/^[|>][-+\d]*$/.test(begin)) {
     const indent = Math.min(...more.filter((line) => /\S/.test(line)).map(indentOf));
     const lines = more.map((line) => line.slice(indent));

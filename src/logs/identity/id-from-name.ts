@@ -16,13 +16,13 @@ const numberedName =
  * Returns the sid in a name such as zookeeper-3.log, zk1/zookeeper.log or zoo3_1. Pods are numbered from 0, so by
  * convention a pod's sid is its number plus one.
  */
-export function sidFromName(name: string, pod: boolean): number | undefined {
+export function sidFromName(name: string, isPod: boolean): number | undefined {
   // A Docker Swarm name has the form SERVICE.SLOT.ID. Use the number in SERVICE, or SLOT if SERVICE has none.
   const [, service, task] = /^(.+)\.(\d{1,3})\.[a-z\d]{20,}(?:@.*)?$/.exec(name) ?? [];
-  if (service !== undefined) return sidFromName(service, pod) ?? Number(task);
+  if (service !== undefined) return sidFromName(service, isPod) ?? Number(task);
   for (const part of name.split(/[/\\]/).reverse()) {
     const match = numberedName.exec(part);
-    if (match) return Number(match[1]) + (pod ? 1 : 0);
+    if (match) return Number(match[1]) + (isPod ? 1 : 0);
   }
   return undefined;
 }
@@ -37,6 +37,6 @@ export function serverLabelFromName(name: string): string | undefined {
   const [task = name] = /^.+\.\d{1,3}(?=\.[a-z\d]{20,}(?:@.*)?$)/.exec(name) ?? [];
   const part = task.split(/[/\\]/).findLast((one) => numberedName.test(one)) ?? "";
   const own = collectorUid.test(part) ? (part.split("_").find((one) => numberedName.test(one)) ?? part) : part;
-  const called = own.replace(/\.(?:log|out|txt)\b.*$/i, "");
-  return /^[a-z\d][\w.-]*$/i.test(called) ? called : undefined;
+  const label = own.replace(/\.(?:log|out|txt)\b.*$/i, "");
+  return /^[a-z\d][\w.-]*$/i.test(label) ? label : undefined;
 }

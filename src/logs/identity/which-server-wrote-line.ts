@@ -24,7 +24,7 @@ export interface LineTime {
 export interface LoggingServer {
   /**
    * The number that marks this server's log records (`LogRecord.stream`). Undefined until it is certain that this
-   * server is different from the server `before`.
+   * server is different from the server `previousServer`.
    */
   stream: number | undefined;
   readonly clock: YearAndZoneResolver;
@@ -33,33 +33,33 @@ export interface LoggingServer {
   /** The time of this server's last log line that had a timestamp. */
   last: LineTime | undefined;
   /** True if this server's log lines show a level, thread or class. A line without any is then a continuation line. */
-  headed: boolean;
+  hasHeaders: boolean;
   /** The latest timestamp seen so far in this server's log lines, in ms since 1970. */
   latestMs: number;
   /**
    * The sids that this server failed to connect to while its own sid was unknown. They rule out wrong guesses, because
    * a server never connects to itself.
    */
-  readonly called: Set<number>;
+  readonly unreachableSids: Set<number>;
   /**
    * The first few log lines of this server. If one of these lines appears again later, the file contains the same log
    * twice.
    */
-  readonly early: Set<string>;
+  readonly firstLines: Set<string>;
   /**
    * A file may contain the same log twice. This is the time at which the first copy ends, in ms since 1970. The second
    * copy is skipped up to this time.
    */
-  repeatedMs: number;
+  duplicateUntilMs: number;
   /** If several logs were joined into one file, the server that wrote the preceding log. It may be this same server. */
-  readonly before: LoggingServer | undefined;
+  readonly previousServer: LoggingServer | undefined;
   /**
-   * True if this server is certainly different from the server `before`, because it started while that one still
+   * True if this server is certainly different from the server `previousServer`, because it started while that one still
    * logged.
    */
-  readonly isOther: boolean;
+  readonly differsFromPrevious: boolean;
   /** Set if this object turns out to be a duplicate. It points to the original object for the same server. */
-  same: LoggingServer | undefined;
+  duplicateOf: LoggingServer | undefined;
 }
 
 /** The servers whose log lines have the same prefix, such as a container name. `current` wrote the latest such line. */
@@ -69,7 +69,7 @@ interface PrefixGroup {
   readonly servers: LoggingServer[];
   current: LoggingServer;
   /** The servers with this prefix whose id is still unknown. */
-  nameless: LoggingServer[];
+  serversWithoutSid: LoggingServer[];
 }
 
 /** Matches a log message in which a server states its own id, such as "My id = 1", "3 (myid)" or "EXISTING_ID=3". */
@@ -106,7 +106,7 @@ export const fileHeadingKeywords: readonly string[] = [".log <==", ".out <==", "
 export class ServerAttribution {
   private readonly groups = new Map<string, PrefixGroup>();
   private count = 0;
-  private loose: LoggingServer | undefined;
+  private placeholder: LoggingServer | undefined;
   /** The file name from the latest `==> name <==` line, which `head` and `tail` print before each file. */
   private heading = "";
   private readonly nextStream: () => number;
@@ -148,25 +148,32 @@ export class ServerAttribution {
   next(server: LoggingServer, line: Line, ms: number | undefined): LoggingServer {
     if (line.myid !== undefined) return server;
     const backMs = ms === undefined ? 0 : server.latestMs - ms;
-    const isBegin = line.message.startsWith(firstMessage);
-    const isOther = isBegin && backMs > 0;
-    if (!isOther && !(server.sid !== undefined && (isBegin || backMs > maxClockJitterMs))) return server;
+    const isProcessStart = line.message.startsWith(firstMessage);
+    const differsFromPrevious = isProcessStart && backMs > 0;
+    if (!differsFromPrevious && !(server.sid !== undefined && (isProcessStart || backMs > maxClockJitterMs)))
+      return server;
     if (this.count >= maxServersPerLog) return server;
     const group = this.groupOf(line);
     const latestMs = backMs > 0 ? Number.NEGATIVE_INFINITY : server.latestMs;
     const fresh = { stream: undefined, sid: undefined, called: new Set<number>(), same: undefined };
-    group.current = { ...server, ...fresh, latestMs, before: server, isOther };
-    group.nameless.push(group.current);
+    group.current = { ...server, ...fresh, latestMs, previousServer: server, differsFromPrevious };
+    group.serversWithoutSid.push(group.current);
     return group.current;
   }
 
   /** Returns a placeholder server for log lines that cannot be attributed to any real one. */
-  nobody(): LoggingServer {
-    if (!this.loose) {
-      this.loose = this.add(undefined);
-      this.groups.set("\n", { prefix: "", pod: false, servers: [this.loose], current: this.loose, nameless: [] });
+  placeholderServer(): LoggingServer {
+    if (!this.placeholder) {
+      this.placeholder = this.add(undefined);
+      this.groups.set("\n", {
+        prefix: "",
+        pod: false,
+        servers: [this.placeholder],
+        current: this.placeholder,
+        serversWithoutSid: [],
+      });
     }
-    return this.loose;
+    return this.placeholder;
   }
 
   /**
@@ -175,28 +182,28 @@ export class ServerAttribution {
   private name(group: PrefixGroup, sid: number): void {
     const { current } = group;
     const known = group.servers.find((server) => server.sid === sid);
-    group.nameless = group.nameless.filter((one) => one !== current);
-    if (known) this.unite(group, current, known);
+    group.serversWithoutSid = group.serversWithoutSid.filter((one) => one !== current);
+    if (known) this.mergeServers(group, current, known);
     else {
       current.sid = sid;
       if (current.stream !== undefined) return;
-      this.number(group, current);
+      this.registerServer(group, current);
     }
   }
 
-  private number(group: PrefixGroup, server: LoggingServer): void {
+  private registerServer(group: PrefixGroup, server: LoggingServer): void {
     this.count++;
     server.stream = this.nextStream();
     group.servers.push(server);
   }
 
-  private unite(group: PrefixGroup, server: LoggingServer, known: LoggingServer): void {
-    server.same = known;
+  private mergeServers(group: PrefixGroup, server: LoggingServer, known: LoggingServer): void {
+    server.duplicateOf = known;
     known.last = server.last;
     // Keep the later timestamp, unless the same server's log just continues. An earlier time then means that its clock
     // was set back.
-    known.latestMs = known === server.before ? server.latestMs : Math.max(known.latestMs, server.latestMs);
-    known.repeatedMs = Math.max(known.repeatedMs, server.repeatedMs);
+    known.latestMs = known === server.previousServer ? server.latestMs : Math.max(known.latestMs, server.latestMs);
+    known.duplicateUntilMs = Math.max(known.duplicateUntilMs, server.duplicateUntilMs);
     if (group.current === server) group.current = known;
   }
 
@@ -204,21 +211,24 @@ export class ServerAttribution {
    * Decides who wrote the log lines that never showed a server id. If possible, it picks the server that wrote the
    * lines above them. Otherwise it assumes a new server.
    */
-  settle(): void {
-    for (const group of this.groups.values()) this.settleIn(group);
-    const all = [...this.groups.values()].flatMap(({ servers }) => servers).filter((server) => server !== this.loose);
+  assignUnidentifiedLines(): void {
+    for (const group of this.groups.values()) this.assignUnidentifiedLinesIn(group);
+    const all = [...this.groups.values()]
+      .flatMap(({ servers }) => servers)
+      .filter((server) => server !== this.placeholder);
     // If the log has only one server, that server also wrote the lines that could not be attributed.
-    if (this.loose && all.length === 1) this.loose.same = all[0];
+    if (this.placeholder && all.length === 1) this.placeholder.duplicateOf = all[0];
   }
 
-  private settleIn(group: PrefixGroup): void {
-    for (const server of group.nameless) {
-      const before = server.before?.same ?? server.before;
-      const isSame = !server.isOther && before && !(before.sid !== undefined && server.called.has(before.sid));
-      if (isSame) this.unite(group, server, before);
-      else this.number(group, server);
+  private assignUnidentifiedLinesIn(group: PrefixGroup): void {
+    for (const server of group.serversWithoutSid) {
+      const before = server.previousServer?.duplicateOf ?? server.previousServer;
+      const isSame =
+        !server.differsFromPrevious && before && !(before.sid !== undefined && server.unreachableSids.has(before.sid));
+      if (isSame) this.mergeServers(group, server, before);
+      else this.registerServer(group, server);
     }
-    group.nameless = [];
+    group.serversWithoutSid = [];
   }
 
   /**
@@ -226,34 +236,37 @@ export class ServerAttribution {
    *
    * @param isFromZero true if the files are numbered from 0, like pods
    * @param pods the names that are known to be pods
-   * @param unnamed the id to use if the name has no number
-   * @param said the servers that logged a known ZooKeeper message; only their ids are guessed
+   * @param fallbackSid the id to use if the name has no number
+   * @param serversWithMessages the servers that logged a known ZooKeeper message; only their ids are guessed
    * @returns each name that was tried, with the sid found in it, if any
    */
   resolve(
     file: string,
     isFromZero: boolean,
     pods: ReadonlySet<string>,
-    unnamed: number | undefined,
-    said: ReadonlySet<LoggingServer>,
+    fallbackSid: number | undefined,
+    serversWithMessages: ReadonlySet<LoggingServer>,
   ): { name: string; sid: number | undefined }[] {
     const resolved = [];
     // If any line prefix has the number 0 (zk-0), assume that all prefixes are numbered from 0, like pods.
-    const isZero = [...this.groups.values()].some(({ prefix }) => prefix !== "" && sidFromName(prefix, false) === 0);
+    const arePrefixesZeroBased = [...this.groups.values()].some(
+      ({ prefix }) => prefix !== "" && sidFromName(prefix, false) === 0,
+    );
     const all = [...this.groups.values()].flatMap((group) => group.servers.map((server) => ({ ...group, server })));
     for (const { prefix, pod, servers, server: current } of all) {
-      if (current.sid !== undefined || !said.has(current)) continue;
+      if (current.sid !== undefined || !serversWithMessages.has(current)) continue;
       const name = prefix === "" ? file : prefix;
       const isPod = pods.has(serverLabelFromName(name) ?? "");
-      const shown = sidFromName(name, isPod || (prefix === "" ? isFromZero : pod || isZero));
+      const shown = sidFromName(name, isPod || (prefix === "" ? isFromZero : pod || arePrefixesZeroBased));
       // Detect names that are numbered from 0. If "zk-1" tries to connect to sid 1, its own sid must be 2, because a
       // server never connects to itself.
-      const isNext = shown !== undefined && current.called.has(shown) && !current.called.has(shown + 1);
-      const isCalled = shown !== undefined && current.called.has(shown);
-      const sid = isNext ? shown + 1 : isCalled ? undefined : shown;
+      const isOffByOne =
+        shown !== undefined && current.unreachableSids.has(shown) && !current.unreachableSids.has(shown + 1);
+      const isPeerSid = shown !== undefined && current.unreachableSids.has(shown);
+      const sid = isOffByOne ? shown + 1 : isPeerSid ? undefined : shown;
       // Use the sid from the file name only if no other server in this file already has that sid.
       const isFree = !servers.some((server) => server.sid === sid);
-      current.sid = isFree ? (sid ?? unnamed) : unnamed;
+      current.sid = isFree ? (sid ?? fallbackSid) : fallbackSid;
       resolved.push({ name, sid: isFree ? sid : undefined });
     }
     return resolved;
@@ -267,7 +280,7 @@ export class ServerAttribution {
     if (this.count >= maxServersPerLog) return [...this.groups.values()].at(-1) as PrefixGroup;
     const current = this.add(undefined);
     const isPod = pod || prefix.startsWith("pod/");
-    const group = { prefix, pod: isPod, servers: [current], current, nameless: [] };
+    const group = { prefix, pod: isPod, servers: [current], current, serversWithoutSid: [] };
     this.groups.set(prefix, group);
     return group;
   }
@@ -280,14 +293,14 @@ export class ServerAttribution {
       clock,
       sid,
       last: undefined,
-      headed: false,
+      hasHeaders: false,
       latestMs: Number.NEGATIVE_INFINITY,
-      called: new Set(),
-      early: new Set(),
-      repeatedMs: Number.NEGATIVE_INFINITY,
-      before: undefined,
-      isOther: false,
-      same: undefined,
+      unreachableSids: new Set(),
+      firstLines: new Set(),
+      duplicateUntilMs: Number.NEGATIVE_INFINITY,
+      previousServer: undefined,
+      differsFromPrevious: false,
+      duplicateOf: undefined,
     };
   }
 }
@@ -295,11 +308,11 @@ export class ServerAttribution {
 /** The maximum number of unreachable peers that are remembered for one server. No real ensemble is larger. */
 const maxFailedTargets = 100;
 
-function recordFailedConnection({ called }: LoggingServer, message: string): void {
+function recordFailedConnection({ unreachableSids }: LoggingServer, message: string): void {
   const to = message.startsWith("Cannot open")
     ? /^Cannot open (?:secure )?channel to (\d{1,3})\b/.exec(message)?.[1]
     : "";
-  if (to && called.size < maxFailedTargets) called.add(Number(to));
+  if (to && unreachableSids.size < maxFailedTargets) unreachableSids.add(Number(to));
 }
 
 /** Returns the sid in a thread name such as "SyncThread:2". A standalone server's "SyncThread:0" is ignored. */

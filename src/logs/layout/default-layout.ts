@@ -5,7 +5,7 @@ import { daysFromCivil } from "../time/zone.ts";
 /** Matches the container name that docker compose puts before "|" on each line. */
 const composeName = /^([\w.@-]+) +$/;
 /** The text after the timestamp in ZooKeeper's default layout, since 3.5. */
-const idBefore = " [myid:";
+const myidPrefix = " [myid:";
 /** The two most common log levels, as they appear in a line. Comparing strings is faster than a regular expression. */
 const commonLevels = [" - INFO  [", " - WARN  ["];
 const level = / - (?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL) +\[/y;
@@ -16,7 +16,7 @@ const timeLength = 23;
 
 /** Log lines longer than this skip the fast parser for ZooKeeper's default layout. */
 const maxLineLength = 2000;
-const knownName = memoize((text) => composeName.exec(text)?.[1]);
+const cachedComposeName = memoize((text) => composeName.exec(text)?.[1]);
 
 /** The date of the last log line parsed. It is cached because consecutive lines usually have the same date. */
 let day = { date: "", ms: 0 };
@@ -34,23 +34,23 @@ export function parseDefaultLayout(text: string): Line | undefined {
     const bar = text.indexOf("|");
     begin = text.charCodeAt(bar + 1) === 32 ? bar + 2 : bar + 1;
     if (bar < 0 || !isTime(text, begin)) return undefined;
-    prefix = knownName(text.slice(0, bar));
+    prefix = cachedComposeName(text.slice(0, bar));
     if (prefix === undefined) return undefined;
   }
-  const idFrom = begin + timeLength + idBefore.length;
-  const idTo = text.startsWith(idBefore, begin + timeLength) ? text.indexOf("]", idFrom) : -1;
+  const idFrom = begin + timeLength + myidPrefix.length;
+  const idTo = text.startsWith(myidPrefix, begin + timeLength) ? text.indexOf("]", idFrom) : -1;
   const id = idTo < 0 ? 0 : idAt(text, idFrom, idTo);
   if (id === undefined) return undefined;
   const from = threadOffset(text, idTo < 0 ? begin + timeLength : idTo + 1);
   if (from < 0) return undefined;
   const to = text.indexOf("] - ", from);
   if (to < 0) return undefined;
-  const place = text.slice(from, to);
+  const threadAndClass = text.slice(from, to);
   // Leave lines with a second bracket, such as `[thread][other]`, to the general parser.
-  if (place.includes("][")) return undefined;
-  const colon = place.lastIndexOf(":");
+  if (threadAndClass.includes("][")) return undefined;
+  const colon = threadAndClass.lastIndexOf(":");
   classAtEnd.lastIndex = colon;
-  const thread = colon >= 0 && classAtEnd.test(place) ? place.slice(0, colon) : place;
+  const thread = colon >= 0 && classAtEnd.test(threadAndClass) ? threadAndClass.slice(0, colon) : threadAndClass;
   const message = text.slice(to + 4);
   return {
     prefix,
@@ -95,8 +95,8 @@ function isDigit(text: string, at: number): boolean {
 /** Checks for a timestamp such as `2026-11-22 09:54:13,058` at this offset. */
 function isTime(text: string, from: number): boolean {
   for (let at = 0; at < timeLength; at++) {
-    const sign = timestampTemplate[at] as number;
-    if (sign === 0 ? !isDigit(text, from + at) : text.charCodeAt(from + at) !== sign) return false;
+    const expectedCode = timestampTemplate[at] as number;
+    if (expectedCode === 0 ? !isDigit(text, from + at) : text.charCodeAt(from + at) !== expectedCode) return false;
   }
   return true;
 }
@@ -110,9 +110,9 @@ function stampAt(text: string, from: number): Line["stamp"] {
     const [year, month, ofMonth] = date.split("-").map(Number) as [number, number, number];
     day = { date, ms: daysFromCivil(year, month, ofMonth) * 86_400_000 };
   }
-  const two = (at: number) => text.charCodeAt(from + at) * 10 + text.charCodeAt(from + at + 1) - 528;
-  const seconds = (two(11) * 60 + two(14)) * 60 + two(17);
-  const ms = day.ms + seconds * 1000 + (text.charCodeAt(from + 20) - 48) * 100 + two(21);
+  const twoDigitsAt = (at: number) => text.charCodeAt(from + at) * 10 + text.charCodeAt(from + at + 1) - 528;
+  const seconds = (twoDigitsAt(11) * 60 + twoDigitsAt(14)) * 60 + twoDigitsAt(17);
+  const ms = day.ms + seconds * 1000 + (text.charCodeAt(from + 20) - 48) * 100 + twoDigitsAt(21);
   // Timestamps are stored for a long time, and in V8 a slice of over 12 characters keeps the whole line in memory. So
   // join two short slices.
   const at = day.date + text.slice(from + 11, from + timeLength);

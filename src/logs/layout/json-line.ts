@@ -4,7 +4,7 @@ import { completeTimestamp, findTimestamps, type Timestamp, timestampFromEpochMs
 export interface JsonLine {
   /** The first line of the message field. It is usually a complete ZooKeeper log line, with its own time and level. */
   readonly text: string;
-  readonly below: readonly string[];
+  readonly continuationLines: readonly string[];
   readonly stamp: Timestamp | undefined;
   readonly thread: string;
   readonly myid: string | undefined;
@@ -47,25 +47,25 @@ export function parseJsonLine(text: string): JsonLine | undefined {
   const from = text.search(/\{\s*"/);
   if (from < 0) return undefined;
   const leaves = leavesOf(tryParseJson(text.slice(from, text.lastIndexOf("}") + 1)), "", 0);
-  const said = textOf(leaves);
-  if (said === undefined) return undefined;
+  const message = textOf(leaves);
+  if (message === undefined) return undefined;
   // If the message is itself JSON, parse it too: a log shipper may have wrapped a line that was already JSON.
-  const within = said.startsWith("{") ? parseJsonLine(said) : undefined;
+  const innerLine = message.startsWith("{") ? parseJsonLine(message) : undefined;
   const outer = findTimestamps(text.slice(0, from)).at(-1)?.stamp;
-  const stamp = completedBy(within?.stamp, completedBy(timeOf(leaves), outer));
-  const told = (field: RegExp) => leaves.find(([path]) => field.test(path))?.[1];
-  const pod = told(fields.pod);
-  const [first = "", ...more] = said.trimEnd().split(/\r?\n/);
-  const error = [told(fields.errorType), told(fields.errorText)].filter(Boolean).join(": ");
-  const stack = String(told(fields.stack) ?? error).split(/\r?\n/);
+  const stamp = completedBy(innerLine?.stamp, completedBy(timeOf(leaves), outer));
+  const valueOfField = (field: RegExp) => leaves.find(([path]) => field.test(path))?.[1];
+  const pod = valueOfField(fields.pod);
+  const [first = "", ...more] = message.trimEnd().split(/\r?\n/);
+  const error = [valueOfField(fields.errorType), valueOfField(fields.errorText)].filter(Boolean).join(": ");
+  const stack = String(valueOfField(fields.stack) ?? error).split(/\r?\n/);
   return {
-    text: within?.text ?? first,
-    below: within?.below ?? [...more, ...stack].filter((line) => line !== ""),
+    text: innerLine?.text ?? first,
+    continuationLines: innerLine?.continuationLines ?? [...more, ...stack].filter((line) => line !== ""),
     stamp,
-    thread: within?.thread || String(told(fields.thread) ?? told(fields.logger) ?? ""),
-    myid: within?.myid ?? told(fields.myid)?.toString(),
-    name: within?.name || String(pod ?? told(fields.name) ?? ""),
-    pod: pod !== undefined || within?.pod === true,
+    thread: innerLine?.thread || String(valueOfField(fields.thread) ?? valueOfField(fields.logger) ?? ""),
+    myid: innerLine?.myid ?? valueOfField(fields.myid)?.toString(),
+    name: innerLine?.name || String(pod ?? valueOfField(fields.name) ?? ""),
+    pod: pod !== undefined || innerLine?.pod === true,
   };
 }
 

@@ -12,7 +12,7 @@ import { parseSid } from "./layouts.ts";
 /** How many characters before and after a log message are searched for its time, thread and server. */
 const maxContextLength = 2000;
 /** The maximum length of a class or thread name. */
-const maxName = 200;
+const maxNameLength = 200;
 /** If a line's layout is unknown, the parser guesses where the message starts. It tries at most this many positions. */
 const maxStarts = 16;
 const maxEnds = 48;
@@ -42,12 +42,12 @@ interface Hit {
 /** Finds known ZooKeeper messages anywhere in a log line by their keywords, without knowing the line's layout. */
 export class MessageFinder {
   readonly #patterns: readonly Pattern[];
-  readonly #others: readonly string[];
+  readonly #idKeywords: readonly string[];
 
-  /** Creates a finder for the messages in `patterns`. `others` are keywords of log lines that only show a server id. */
-  constructor(patterns: readonly Pattern[], others: readonly string[]) {
+  /** Creates a finder for the messages in `patterns`. `idKeywords` are keywords of log lines that only show a server id. */
+  constructor(patterns: readonly Pattern[], idKeywords: readonly string[]) {
     this.#patterns = patterns;
-    this.#others = others;
+    this.#idKeywords = idKeywords;
   }
 
   /**
@@ -60,29 +60,29 @@ export class MessageFinder {
     // Skip a pasted command such as `grep LOOKING`, which looks like a message but is not one.
     if (thread === undefined ? searchCommand.test(text) : patterns.length === 0) return undefined;
     let first = Number.POSITIVE_INFINITY;
-    let [longest, reach]: [FoundMessage | undefined, number] = [undefined, 0];
+    let [longest, longestEnd]: [FoundMessage | undefined, number] = [undefined, 0];
     for (const { at, pattern } of this.#hits(text, patterns)) {
       if (thread === undefined && printCommand.test(text.slice(0, at))) continue;
-      if (!pattern) return thread === undefined ? onlyId(text, at) : undefined;
+      if (!pattern) return thread === undefined ? parseIdOnlyLine(text, at) : undefined;
       for (const from of thread === undefined ? startsBefore(text, at) : [0]) {
         const { end = 0, ...found } = messageFrom(text, from, pattern, thread) ?? {};
         // One message can be a prefix of another, so the longest match wins.
-        if (!("entry" in found) || end <= reach) continue;
+        if (!("entry" in found) || end <= longestEnd) continue;
         // "LOOKING" and `server.N=` also occur inside sentences and lists. Accept them as a message only directly after
         // a log header, such as a level or thread.
         const { kind } = found.entry;
         if ((kind === "state" || kind === "member") && (first < at || !endsLikeHeader(text.slice(0, from)))) continue;
-        [longest, reach] = [found, end];
+        [longest, longestEnd] = [found, end];
         break;
       }
-      if (reach === text.length) return longest;
+      if (longestEnd === text.length) return longest;
       first = Math.min(first, at);
     }
     return longest;
   }
 
   /** Checks whether the text contains a search keyword of any known ZooKeeper message. */
-  knows(text: string): boolean {
+  hasKeyword(text: string): boolean {
     for (const { pattern } of this.#hits(text, this.#patterns)) return pattern !== undefined;
     return false;
   }
@@ -99,7 +99,7 @@ export class MessageFinder {
         yield { at: at + Math.max(0, word.search(/\w/)), pattern };
       }
     }
-    for (const word of isKnown ? [] : this.#others) {
+    for (const word of isKnown ? [] : this.#idKeywords) {
       const at = text.indexOf(word);
       if (at >= 0 && at < maxContextLength) yield { at, pattern: undefined };
     }
@@ -114,7 +114,7 @@ function findKeyword(word: string, text: string): number {
   return text.endsWith(word.slice(0, -1)) ? text.length - word.length + 1 : -1;
 }
 
-function onlyId(text: string, at: number): FoundMessage {
+function parseIdOnlyLine(text: string, at: number): FoundMessage {
   return { line: lineAround(text, at, text.length), entry: undefined, cause: undefined };
 }
 
@@ -128,16 +128,16 @@ function* startsBefore(text: string, at: number): Generator<number> {
     const next = text[from + 1] as string;
     // Check whether a word ends at this character. The hyphen in a name such as docker-entrypoint.sh does not end a
     // word.
-    const isParted =
+    const isWordEnd =
       /[\s"'`|>:\])]/.test(text[from] as string) ||
       (text[from] === "-" && !/[a-z]/.test(text[from - 1] ?? "")) ||
       (text[from] === "*" && next !== "*");
-    const isBegin = isParted && /[^\s-]/.test(next);
-    if (isBegin && from + 1 < at) {
+    const isWordStart = isWordEnd && /[^\s-]/.test(next);
+    if (isWordStart && from + 1 < at) {
       yield from + 1;
       count++;
     }
-    if (from === 0 && !isBegin) yield 0;
+    if (from === 0 && !isWordStart) yield 0;
   }
 }
 
@@ -184,7 +184,7 @@ const onlyClass = new RegExp(`^${classes.source}:?$`);
  * Returns true if `before` ends with something that usually precedes a log message, such as a level, class or bracket.
  */
 function endsLikeHeader(before: string): boolean {
-  const [said = "", last = ""] = before.slice(-maxName).trimEnd().split(/\s+/).slice(-2);
+  const [secondLast = "", last = ""] = before.slice(-maxNameLength).trimEnd().split(/\s+/).slice(-2);
   if (
     last === "" ||
     /[\])|>"'»›\-–—}]:?$|\b(?:msg|message|log|text)=$|\[myid=\d+\]\S*$/i.test(last) ||
@@ -195,7 +195,7 @@ function endsLikeHeader(before: string): boolean {
   const own = last.slice(last.lastIndexOf(":", last.length - 2) + 1).replace(/:$/, "");
   if (onlyLevel.test(own) || onlyClass.test(own) || /^[\w.-]+=\S+$/.test(last)) return true;
   // Also accept a class name followed by a method name, such as `QuorumPeer run`.
-  return onlyClass.test(said) && /^[a-z]\w*$/.test(last);
+  return onlyClass.test(secondLast) && /^[a-z]\w*$/.test(last);
 }
 
 /**
@@ -205,8 +205,8 @@ function lineAround(text: string, from: number, to: number): Line {
   const before = text.slice(Math.max(0, from - maxContextLength), from);
   const after = text.slice(to, to + maxContextLength);
   const stamps = findTimestamps(before);
-  const behindIt = stamps.length > 0 ? [] : findTimestamps(after);
-  const stamp = [...stamps, ...behindIt]
+  const stampsAfter = stamps.length > 0 ? [] : findTimestamps(after);
+  const stamp = [...stamps, ...stampsAfter]
     .map((placed) => placed.stamp)
     .reduce((outer, own) => completeTimestamp(own, outer), undefined as Line["stamp"]);
   const thread = threadIn(before) ?? threadIn(after) ?? "";
@@ -253,7 +253,7 @@ function* groupsIn(text: string): Generator<string> {
 }
 
 /** A server name taken from the start of a log line has at most this many words. */
-const maxNames = 4;
+const maxNameWords = 4;
 
 /** Words that often precede a message but do not identify a server. */
 const commonWords =
@@ -263,12 +263,13 @@ const commonWords =
  * Extracts the server, container or file name from the start of a log line.
  *
  * @param text the text before the message, with its timestamps replaced by spaces
- * @param time the offset of the first timestamp. `[zk1]` is a server name before the timestamp, and a thread after it.
+ * @param timestampOffset the offset of the first timestamp. `[zk1]` is a server name before the timestamp, and a thread after it.
  */
-function nameIn(text: string, time: number): string {
+function nameIn(text: string, timestampOffset: number): string {
   // Without a timestamp after it, a word in brackets could be a thread. Then accept only a name that ends in a digit.
-  const inBrackets = time > 0 ? /^\s*\[([a-z][\w.@-]*)\]/i : /^\s*\[([a-z][\w.@-]*\d)\]/i;
-  const named = /\bpod\/([\w.-]+)/.exec(text) ?? inBrackets.exec(time > 0 ? text.slice(0, time) : text);
+  const inBrackets = timestampOffset > 0 ? /^\s*\[([a-z][\w.@-]*)\]/i : /^\s*\[([a-z][\w.@-]*\d)\]/i;
+  const named =
+    /\bpod\/([\w.-]+)/.exec(text) ?? inBrackets.exec(timestampOffset > 0 ? text.slice(0, timestampOffset) : text);
   if (named?.[1] && !onlyLevel.test(named[1]) && !onlyClass.test(named[1])) return named[1];
   const outer = text.slice(0, endOfName(text)).replace(/\b(?:Caused by|Suppressed): *$/, " ");
   const words = outer
@@ -278,7 +279,7 @@ function nameIn(text: string, time: number): string {
     (word) =>
       /^[\p{L}\d/.][\w.@/\\-]*$/u.test(word) && /\p{L}/u.test(word) && !commonWords.test(word) && !onlyClass.test(word),
   );
-  return names.slice(0, maxNames).join(" ");
+  return names.slice(0, maxNameWords).join(" ");
 }
 
 /**
@@ -296,9 +297,9 @@ const exceptions =
 
 /** Returns the class name and message of a Java exception in `text`, or undefined if there is none. */
 export function findException(text: string): string | undefined {
-  const said = exceptions
+  const exception = exceptions
     .exec(text.slice(0, maxContextLength))?.[1]
     ?.replace(/\s*at (?:[\w$/@-]+\.)+[\w$<>]+\(.*$/, "")
     .trim();
-  return said === undefined ? undefined : translateGlibcMessages(said);
+  return exception === undefined ? undefined : translateGlibcMessages(exception);
 }

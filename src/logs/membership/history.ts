@@ -4,7 +4,7 @@ import { sortUnique } from "../../trace/cluster/sids.ts";
 import type { PeerState, TraceServer } from "../../trace/format/events.ts";
 import type { LogRecord } from "../model/record.ts";
 import type { OrderedRecord } from "../timeline/sort-by-time.ts";
-import { DialledPeerTracker } from "./contacted-peers.ts";
+import { ContactedPeerTracker } from "./contacted-peers.ts";
 import { MemberTracker } from "./member-tracker.ts";
 import { Members } from "./members.ts";
 
@@ -52,9 +52,9 @@ export function isReconfigured(records: readonly LogRecord[]): boolean {
  * @param last the final membership, if a configuration provides it
  */
 export function buildMemberHistory(records: readonly OrderedRecord[], last?: Membership): MemberHistory | undefined {
-  const eras = new MembershipHistoryBuilder();
-  for (const { record, ms } of records) eras.add({ ...record, ms }, record);
-  return eras.finish(last);
+  const builder = new MembershipHistoryBuilder();
+  for (const { record, ms } of records) builder.add({ ...record, ms }, record);
+  return builder.finish(last);
 }
 
 /** A server's state, as of the log record that was read last. */
@@ -65,18 +65,21 @@ interface ServerActivity {
   /** When the server entered its current state, in ms since 1970. */
   sinceMs: number;
   untilMs: number;
-  readonly calls: DialledPeerTracker;
+  readonly contacts: ContactedPeerTracker;
 }
 
 class MembershipHistoryBuilder {
   readonly #members = new Members([]);
   readonly #tracker = new MemberTracker();
   readonly #activities = new Map<number, ServerActivity>();
-  readonly #eras: MembershipPeriod[] = [];
+  readonly #periods: MembershipPeriod[] = [];
   /** When each former member was found to have left, by sid. Only a later log record can make it a member again. */
   readonly #former = new Map<number, number>();
   #ms = Number.NEGATIVE_INFINITY;
-  #begun: { readonly record: LogRecord | undefined; ms: number } = { record: undefined, ms: Number.NEGATIVE_INFINITY };
+  #periodStart: { readonly record: LogRecord | undefined; ms: number } = {
+    record: undefined,
+    ms: Number.NEGATIVE_INFINITY,
+  };
 
   /**
    * Processes the next log record. `timed` is a copy of `record` whose time is corrected for differences between
@@ -84,66 +87,66 @@ class MembershipHistoryBuilder {
    */
   add(timed: LogRecord, record: LogRecord): void {
     const { sid, entry, ms } = timed;
-    const course = this.#activities.get(sid) ?? {
+    const activity = this.#activities.get(sid) ?? {
       state: undefined,
       isJoining: false,
       sinceMs: ms,
       untilMs: ms,
-      calls: new DialledPeerTracker(),
+      contacts: new ContactedPeerTracker(),
     };
-    this.#activities.set(sid, course);
+    this.#activities.set(sid, activity);
     // Count a "reconfigured" message only if the server is serving. A server that is starting or joining also logs it
     // for an old configuration, or for the very first one.
-    const isServing = course.state !== undefined && course.state !== "LOOKING" && !course.isJoining;
+    const isServing = activity.state !== undefined && activity.state !== "LOOKING" && !activity.isJoining;
     if (entry.kind === "reconfigured" && isServing) {
-      if (ms - this.#begun.ms > sameChangeMs) {
-        this.#close();
-        this.#begun = { record, ms };
+      if (ms - this.#periodStart.ms > sameChangeMs) {
+        this.#closePeriod();
+        this.#periodStart = { record, ms };
       }
-      this.#begun.ms = ms;
+      this.#periodStart.ms = ms;
     }
     this.#ms = ms;
-    updateActivity(course, timed);
+    updateActivity(activity, timed);
     this.#members.note(timed);
-    this.#tracker.add(timed, course.state);
+    this.#tracker.add(timed, activity.state);
   }
 
   finish(last: Membership | undefined): MemberHistory | undefined {
-    this.#close();
+    this.#closePeriod();
     const memberships: Membership[] = [];
-    for (const era of this.#eras.toReversed()) {
+    for (const period of this.#periods.toReversed()) {
       const next = memberships.at(-1);
-      memberships.push(!next && last && era.record ? last : membershipIn(era, next));
+      memberships.push(!next && last && period.record ? last : membershipIn(period, next));
     }
     const [first, ...rest] = memberships.reverse();
     if (!first) return undefined;
     const changes = rest.flatMap((one, at): MemberChange[] => {
-      const record = this.#eras[at + 1]?.record;
+      const record = this.#periods[at + 1]?.record;
       return record && !isSame(one, memberships[at] ?? first) ? [{ ...one, record }] : [];
     });
-    const isPlain = changes.length === 0 && this.#eras.every(({ outsiders }) => outsiders.size === 0);
-    return isPlain ? undefined : { first, changes };
+    const isUnchanged = changes.length === 0 && this.#periods.every(({ outsiders }) => outsiders.size === 0);
+    return isUnchanged ? undefined : { first, changes };
   }
 
   /** Ends the current period between reconfigurations, and stores who was a member during it. */
-  #close(): void {
+  #closePeriod(): void {
     const known = this.#members.list(new Set());
     const sids = known.map(({ sid }) => sid);
-    const uncalled = [...this.#activities].flatMap(([own, { state, calls, sinceMs, untilMs }]) => {
+    const uncontacted = [...this.#activities].flatMap(([own, { state, contacts, sinceMs, untilMs }]) => {
       const others = sids.filter((sid) => sid !== own);
-      return state === "LOOKING" ? calls.missing(others, untilMs - sinceMs) : [];
+      return state === "LOOKING" ? contacts.findUncontacted(others, untilMs - sinceMs) : [];
     });
     // If a LOOKING server never contacted a peer, that peer was removed. This does not apply to observers, which are
     // never contacted.
-    const removed = uncalled.filter((sid) => this.#tracker.roleOf(sid) !== "observer");
-    const former = [...this.#former].flatMap(([sid, ms]) => (this.#tracker.listedMs(sid) <= ms ? [sid] : []));
+    const removed = uncontacted.filter((sid) => this.#tracker.roleOf(sid) !== "observer");
+    const former = [...this.#former].flatMap(([sid, ms]) => (this.#tracker.lastSeenAsMemberMs(sid) <= ms ? [sid] : []));
     const outsiders = new Set([...this.#tracker.outsiders.map(({ sid }) => sid), ...removed, ...former]);
-    const before = this.#eras.at(-1);
+    const before = this.#periods.at(-1);
     for (const sid of outsiders) {
       if (before?.roles.has(sid) && !before.outsiders.has(sid)) this.#former.set(sid, this.#ms);
     }
-    this.#eras.push({
-      record: this.#begun.record,
+    this.#periods.push({
+      record: this.#periodStart.record,
       roles: new Map(known.map(({ sid, role }) => [sid, this.#tracker.roleOf(sid) ?? role])),
       outsiders,
       isPartial: known.length === 0 || known.some(({ inferred }) => inferred),
@@ -151,15 +154,15 @@ class MembershipHistoryBuilder {
   }
 }
 
-function updateActivity(course: ServerActivity, { entry, ms }: LogRecord): void {
-  const before = course.state;
-  if (entry.kind === "state" || entry.kind === "phase") course.state = entry.state;
-  else if (entry.kind === "look") course.state = "LOOKING";
-  else if (entry.kind === "start" || entry.kind === "left" || entry.kind === "exit") course.state = undefined;
-  if (entry.kind === "phase") course.isJoining = entry.phase !== "broadcast";
-  if (course.state !== before) course.sinceMs = ms;
-  course.untilMs = ms;
-  course.calls.add(entry);
+function updateActivity(activity: ServerActivity, { entry, ms }: LogRecord): void {
+  const before = activity.state;
+  if (entry.kind === "state" || entry.kind === "phase") activity.state = entry.state;
+  else if (entry.kind === "look") activity.state = "LOOKING";
+  else if (entry.kind === "start" || entry.kind === "left" || entry.kind === "exit") activity.state = undefined;
+  if (entry.kind === "phase") activity.isJoining = entry.phase !== "broadcast";
+  if (activity.state !== before) activity.sinceMs = ms;
+  activity.untilMs = ms;
+  activity.contacts.add(entry);
 }
 
 /**

@@ -21,13 +21,13 @@ interface Ballots {
  */
 export function findZeroWeightServers(records: Iterable<LogRecord>): Set<number> {
   const ballots = new Map<number, Ballots>();
-  const passedOver = new Set<number>();
-  const chosen = new Set<number>();
+  const ignoredCandidates = new Set<number>();
+  const ruledOut = new Set<number>();
   for (const { sid, ms, tickMs = 1, entry } of records) {
     if (entry.kind === "failure" && entry.signature.endsWith("-stranger")) {
       // ZooKeeper ignored this vote because it is from or for a non-member. So the candidate lost for a reason other
       // than weight 0.
-      chosen.add(Number(entry.args["leader"] ?? entry.args["from"]));
+      ruledOut.add(Number(entry.args["leader"] ?? entry.args["from"]));
     } else if (entry.kind === "notification" && entry.state === "LOOKING" && entry.myState === "LOOKING") {
       const { from, vote } = entry;
       const { leader, electionEpoch } = vote;
@@ -37,16 +37,16 @@ export function findZeroWeightServers(records: Iterable<LogRecord>): Set<number>
       ballots.set(sid, now);
       if (from === sid) now.own = vote;
       else if (!now.heard.has(leader)) now.heard.set(leader, { vote, ms });
-      if (from !== leader) chosen.add(leader);
+      if (from !== leader) ruledOut.add(leader);
     } else if (entry.kind === "state" && entry.state !== "LOOKING") {
-      if (entry.state === "LEADING") chosen.add(sid);
+      if (entry.state === "LEADING") ruledOut.add(sid);
       const { own, heard = new Map<number, never>() } = ballots.get(sid) ?? {};
       ballots.delete(sid);
       if (!own || tickMs > 1) continue;
       for (const [leader, { vote, ms: heardMs }] of heard as Ballots["heard"])
-        if (isBetterVote(vote, own) && ms - heardMs > lateMs) passedOver.add(leader);
+        if (isBetterVote(vote, own) && ms - heardMs > lateMs) ignoredCandidates.add(leader);
     }
   }
-  for (const sid of chosen) passedOver.delete(sid);
-  return passedOver;
+  for (const sid of ruledOut) ignoredCandidates.delete(sid);
+  return ignoredCandidates;
 }

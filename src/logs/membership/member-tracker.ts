@@ -56,18 +56,18 @@ export class MemberTracker {
       // The sender of a logged vote is a member, because servers log only votes from members
       // (FastLeaderElection.validVoter).
       const role = entry.state === "OBSERVING" ? "observer" : "participant";
-      if (entry.from !== sid) this.#lists(entry.from, role, ms);
+      if (entry.from !== sid) this.#markMember(entry.from, role, ms);
     } else if (tickMs === Number.POSITIVE_INFINITY) {
       // Skip a record without a timestamp, because it is unknown whether it is newer than other records.
       return;
     } else if (entry.kind === "learner") {
-      if (entry.role !== null) this.#lists(entry.sid, entry.role, ms);
+      if (entry.role !== null) this.#markMember(entry.sid, entry.role, ms);
       if (entry.role === "observer") this.#voters.delete(entry.sid);
       else if (entry.role !== null && this.#voters.size < maxSids)
         this.#voters.set(entry.sid, { sid: entry.sid, leader: sid, record });
-      if (entry.unlisted !== undefined) this.#unlists(entry.sid, entry.unlisted, record);
+      if (entry.unlisted !== undefined) this.#markNonMember(entry.sid, entry.unlisted, record);
     } else if (entry.kind === "failure" && entry.signature === "handed-over") {
-      this.#unlists(sid, null, record);
+      this.#markNonMember(sid, null, record);
     } else if (entry.kind === "reconfigured" && state !== undefined && state !== "LOOKING") {
       // A follower logs a reconfiguration up to `lagMs` after its leader. A LOOKING server is ignored, because it may
       // be logging an old one.
@@ -81,7 +81,7 @@ export class MemberTracker {
   }
 
   /** Returns the last time that the server was seen as a member, in ms since 1970. */
-  listedMs(sid: number): number {
+  lastSeenAsMemberMs(sid: number): number {
     return this.#listed.get(sid)?.ms ?? Number.NEGATIVE_INFINITY;
   }
 
@@ -100,17 +100,17 @@ export class MemberTracker {
   }
 
   /** Returns true if the logs show that server `sid` is currently not a member. */
-  lacks(sid: number): boolean {
+  isNonMember(sid: number): boolean {
     return this.outsiders.some((one) => one.sid === sid);
   }
 
-  #unlists(sid: number, version: bigint | null, record: LogRecord): void {
+  #markNonMember(sid: number, version: bigint | null, record: LogRecord): void {
     const known = this.#unlisted.get(sid);
     if (known ? known.record.ms > record.ms : this.#unlisted.size >= maxSids) return;
     this.#unlisted.set(sid, { sid, version, record });
   }
 
-  #lists(sid: number, role: Role, ms: number): void {
+  #markMember(sid: number, role: Role, ms: number): void {
     const known = this.#listed.get(sid);
     if (known ? known.ms <= ms : this.#listed.size < maxSids) this.#listed.set(sid, { role, ms });
   }

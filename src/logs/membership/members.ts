@@ -37,8 +37,8 @@ const connectMs = 6000;
 /** Collects the members of an ensemble from a configuration, or else from the logs. */
 export class Members {
   readonly #configured: ReadonlyMap<number, Member>;
-  readonly #echoed = new Map<number, Member>();
-  readonly #seen = new Set<number>();
+  readonly #fromLoggedConfig = new Map<number, Member>();
+  readonly #provenMembers = new Set<number>();
   readonly #observers = new Set<number>();
   /** The servers whose host refused a connection, which means that the machine is up but the server is not. */
   readonly refused = new Set<number>();
@@ -63,13 +63,13 @@ export class Members {
     this.logged.add(sid);
     if (entry.kind === "start") this.#started.set(sid, ms);
     this.#mentionsAllMembers ||= ms - (this.#started.get(sid) ?? ms) > connectMs;
-    if (memberOnlyKinds.has(entry.kind)) this.#seen.add(sid);
+    if (memberOnlyKinds.has(entry.kind)) this.#provenMembers.add(sid);
     if (stateRevealingKinds.has(entry.kind)) this.#withLoggedState.add(sid);
     switch (entry.kind) {
       case "notification":
-        this.#seen.add(entry.from);
+        this.#provenMembers.add(entry.from);
         this.heard.add(entry.from);
-        if (entry.vote.leader !== null) this.#seen.add(entry.vote.leader);
+        if (entry.vote.leader !== null) this.#provenMembers.add(entry.vote.leader);
         if (entry.state === "OBSERVING") this.#observers.add(entry.from);
         break;
       case "state":
@@ -77,30 +77,30 @@ export class Members {
         if (entry.state === "OBSERVING") this.#observers.add(sid);
         break;
       case "broken":
-        this.#seen.add(entry.to);
+        this.#provenMembers.add(entry.to);
         break;
       case "failure":
         // The log message "Have smaller server identifier" names a peer that this server connected to, which must be a
         // member.
-        if (entry.signature === "smaller-id") this.#seen.add(Number(entry.args["sid"] ?? entry.args["to"]));
+        if (entry.signature === "smaller-id") this.#provenMembers.add(Number(entry.args["sid"] ?? entry.args["to"]));
         break;
       case "unreachable":
-        this.#seen.add(entry.to);
+        this.#provenMembers.add(entry.to);
         if (/refused/i.test(cause)) this.refused.add(entry.to);
         break;
       case "sending":
-        this.#seen.add(entry.to);
+        this.#provenMembers.add(entry.to);
         break;
       case "quorum":
-        for (const member of entry.sids) this.#seen.add(member);
+        for (const member of entry.sids) this.#provenMembers.add(member);
         break;
       case "learner":
-        if (entry.role !== null) this.#seen.add(entry.sid);
+        if (entry.role !== null) this.#provenMembers.add(entry.sid);
         if (entry.role === "observer") this.#observers.add(entry.sid);
         break;
       case "member": {
         const role = /:observer\b/.test(entry.value) ? "observer" : "participant";
-        this.#echoed.set(entry.sid, { sid: entry.sid, role, inferred: false });
+        this.#fromLoggedConfig.set(entry.sid, { sid: entry.sid, role, inferred: false });
         break;
       }
     }
@@ -112,7 +112,7 @@ export class Members {
   }
 
   get hasAny(): boolean {
-    return this.#seen.size > 0;
+    return this.#provenMembers.size > 0;
   }
 
   /**
@@ -122,9 +122,9 @@ export class Members {
    */
   list(weightless: ReadonlySet<number>): Member[] {
     if (this.#configured.size > 0) return sorted([...this.#configured.values()]);
-    const members = new Map(this.#echoed);
+    const members = new Map(this.#fromLoggedConfig);
     // Prefer the servers that are proven members. If there are none, assume that every server with a log is a member.
-    for (const sid of this.#seen.size > 0 ? this.#seen : this.logged) {
+    for (const sid of this.#provenMembers.size > 0 ? this.#provenMembers : this.logged) {
       const role = this.#observers.has(sid) ? "observer" : "participant";
       if (!members.has(sid)) members.set(sid, { sid, role, inferred: !this.#mentionsAllMembers });
     }

@@ -17,11 +17,11 @@ export const minSurvivalMs = 3000;
  * servers that stop after a reconfiguration.
  */
 export async function* filterDepartureRecords(batches: AsyncGenerator<LogRecord[]>): AsyncGenerator<LogRecord[]> {
-  let isChanged = false;
+  let hasReconfigured = false;
   for await (const records of batches) {
     yield records.filter((record) => {
-      isChanged ||= record.entry.kind === "reconfigured";
-      return isChanged || closedLearnerOf(record) === undefined;
+      hasReconfigured ||= record.entry.kind === "reconfigured";
+      return hasReconfigured || closedLearnerOf(record) === undefined;
     });
   }
 }
@@ -36,14 +36,15 @@ export function findDepartures(records: readonly OrderedRecord[]): Map<LogRecord
   /**
    * For each sid, whether the same process is still active later in the logs. The loop below reads the logs backwards.
    */
-  const goesOn = new Map<number, boolean>();
+  const isActiveLater = new Map<number, boolean>();
   for (const { record, ms } of records.toReversed()) {
     const { sid, entry } = record;
-    const left = closedLearnerOf(record);
-    if (left !== undefined && !goesOn.get(left) && endMs - ms >= minSurvivalMs) found.set(record, left);
-    goesOn.set(sid, entry.kind !== "start");
-    if (entry.kind === "notification") goesOn.set(entry.from, true);
-    if (entry.kind === "learner") goesOn.set(entry.sid, true);
+    const closedSid = closedLearnerOf(record);
+    if (closedSid !== undefined && !isActiveLater.get(closedSid) && endMs - ms >= minSurvivalMs)
+      found.set(record, closedSid);
+    isActiveLater.set(sid, entry.kind !== "start");
+    if (entry.kind === "notification") isActiveLater.set(entry.from, true);
+    if (entry.kind === "learner") isActiveLater.set(entry.sid, true);
   }
   return found;
 }

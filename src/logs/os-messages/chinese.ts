@@ -2,7 +2,7 @@
 import { translateGlibcMessages } from "./glibc.ts";
 
 /** Chinese messages of glibc, bash, coreutils and the JDK, each with its English original. */
-const texts: readonly (readonly [RegExp, string])[] = [
+const chineseMessages: readonly (readonly [RegExp, string])[] = [
   [/拒绝连接|连接被拒绝|連線被拒絕?|拒絕連線/g, "Connection refused"],
   [/没有到主机的路由|沒有(?:到|通往)主機的(?:路由|路徑)/g, "No route to host"],
   [/连接超时|連線逾時|連接逾時/g, "Connection timed out"],
@@ -61,20 +61,20 @@ const dayPeriodMarkers: readonly (readonly [RegExp, string])[] = [
 const chineseMonth = /(?<= |^)(?:(\d{1,2})|([一二三四五六七八九])|十([一二]?))月 (?=\d{1,2}, \d{4} \d)/;
 const monthNames = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split(" ");
 
-function inEnglishDate(text: string): string {
+function translateMonth(text: string): string {
   return text.replace(chineseMonth, (shown, digits?: string, ones?: string, overTen?: string) => {
-    const month = digits ? Number(digits) : ones ? ordinal(ones) : 10 + ordinal(overTen ?? "");
+    const month = digits ? Number(digits) : ones ? chineseDigitValue(ones) : 10 + chineseDigitValue(overTen ?? "");
     return monthNames[month - 1] ? `${monthNames[month - 1]} ` : shown;
   });
 }
 
 /** Returns the value of a Chinese digit, such as 1 for 一, or 0 for anything else. */
-function ordinal(digit: string): number {
+function chineseDigitValue(digit: string): number {
   return digit === "" ? 0 : "一二三四五六七八九".indexOf(digit) + 1;
 }
 
 /** The English message to assume for each Java network exception if its logged message cannot be translated. */
-const byClass: Readonly<Record<string, string>> = {
+const defaultMessageByException: Readonly<Record<string, string>> = {
   "java.net.ConnectException": "Connection refused",
   "java.net.NoRouteToHostException": "No route to host",
   "java.net.BindException": "Address already in use",
@@ -82,14 +82,17 @@ const byClass: Readonly<Record<string, string>> = {
 
 /** Translates the operating system messages in a line into English. Needed only for lines that are not all ASCII. */
 export function translateOsMessages(text: string): string {
-  const said = [...texts, ...dayPeriodMarkers].reduce(
+  const translated = [...chineseMessages, ...dayPeriodMarkers].reduce(
     (all, [pattern, english]) => all.replace(pattern, english),
-    inEnglishDate(translateGlibcMessages(text)),
+    translateMonth(translateGlibcMessages(text)),
   );
-  const [, name = "", rest = ""] = /(java\.net\.\w+Exception): (.*)$/.exec(said) ?? [];
-  const usual = byClass[name];
+  const [, name = "", rest = ""] = /(java\.net\.\w+Exception): (.*)$/.exec(translated) ?? [];
+  const defaultMessage = defaultMessageByException[name];
   // Keep the exception's message if it is already recognizable English. Some JDKs print it in two languages.
-  if (usual === undefined || /refused|timed out|route|in use|assign|reset|unreachable|denied|forbidden/i.test(rest))
-    return said;
-  return said.replace(rest, usual);
+  if (
+    defaultMessage === undefined ||
+    /refused|timed out|route|in use|assign|reset|unreachable|denied|forbidden/i.test(rest)
+  )
+    return translated;
+  return translated.replace(rest, defaultMessage);
 }

@@ -331,7 +331,7 @@ const english = new Map(
   Object.entries(translations).flatMap(([text, others]) => others.map((other) => [other, text] as const)),
 );
 // Matches any translated message. Longer messages come first, because one message can start with another.
-const known = new RegExp(
+const translatedMessagePattern = new RegExp(
   [...english.keys()]
     .sort((a, b) => b.length - a.length)
     .map((text) => text.replace(/[()/.]/g, "\\$&"))
@@ -341,5 +341,5 @@ const known = new RegExp(
 
 /** Replaces localized glibc error messages with their English originals. */
 export function translateGlibcMessages(text: string): string {
-  return text.replace(known, (said) => english.get(said) ?? said);
+  return text.replace(translatedMessagePattern, (translated) => english.get(translated) ?? translated);
 }

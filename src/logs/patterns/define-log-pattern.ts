@@ -2,7 +2,7 @@ import { maskSecrets } from "../../text/mask-secrets.ts";
 import type { Entry, Pattern } from "../model/record.ts";
 
 /** Failure messages are cut to this many characters, which is enough for the user to recognize the log line. */
-const maxText = 300;
+const maxTextLength = 300;
 
 /**
  * Defines how to find and parse one failure message in a log. The result's `args` are the expression's named groups,
@@ -18,14 +18,14 @@ export function defineFailure(signature: string, words: readonly string[], expre
     const { groups = {} } = found;
     const args: Record<string, string> = {};
     for (const name in groups) if (groups[name] !== undefined) args[name] = groups[name];
-    args["text"] = message.length > maxText ? shorten(maskSecrets(message)) : message;
+    args["text"] = message.length > maxTextLength ? shorten(maskSecrets(message)) : message;
     return { kind: "failure", signature, args };
   };
   return { words, parse };
 }
 
 function shorten(text: string): string {
-  return text.length > maxText ? `${text.slice(0, maxText)}…` : text;
+  return text.length > maxTextLength ? `${text.slice(0, maxTextLength)}…` : text;
 }
 
 /**
@@ -54,8 +54,9 @@ export function withClientPortCheck({ words, parse }: Pattern): Pattern {
     parse: (message, thread): ThreadAwareEntry | undefined => {
       const entry = parse(message, thread);
       if (entry && isClosed(thread)) return { ...entry, isClosed: true };
-      const isServed = entry?.kind === "learner" || (entry?.kind === "failure" && entry.signature === "learner-broken");
-      const handler = isServed ? learnerHandlerThread.exec(thread)?.[1] : undefined;
+      const isAboutLearner =
+        entry?.kind === "learner" || (entry?.kind === "failure" && entry.signature === "learner-broken");
+      const handler = isAboutLearner ? learnerHandlerThread.exec(thread)?.[1] : undefined;
       return entry && handler !== undefined ? { ...entry, handler } : entry;
     },
   };

@@ -20,7 +20,7 @@ export const electionPatterns: readonly Pattern[] = [
   { words: ["Notification: "], parse: (message) => parseNotification(message) ?? parseSending(message) },
   { words: ["Updating proposal: "], parse: parseProposal },
   { words: ["Adding vote: "], parse: parseCountedVote },
-  { words: ["New election. My id"], parse: parseLook },
+  { words: ["New election. My id"], parse: parseNewElection },
   { words: ["Notification time out: "], parse: parseTimeout },
   { words: ["estarting leader election", "Restarting Leader Election"], parse: parseReconfigured },
   { words: stateWords, parse: parseState },
@@ -55,10 +55,10 @@ const long = "(0x[0-9a-f]{1,16}|-?\\d{1,19})";
  * Matches "New election. My id = …" (FastLeaderElection.lookForLeader). Up to 3.5 there are two spaces before the id,
  * and 3.4.0 is worded differently.
  */
-const look = new RegExp(`^New election\\. My id = {1,2}\\d{1,19}, [pP]roposed zxid ?= ?${long}$`);
+const newElectionMessage = new RegExp(`^New election\\. My id = {1,2}\\d{1,19}, [pP]roposed zxid ?= ?${long}$`);
 
-function parseLook(message: string): Entry | undefined {
-  const match = look.exec(message);
+function parseNewElection(message: string): Entry | undefined {
+  const match = newElectionMessage.exec(message);
   return match ? { kind: "look", zxid: parseJavaLong(match[1]) } : undefined;
 }
 
@@ -108,14 +108,14 @@ function parseStart(message: string, thread: string): Entry | undefined {
 }
 
 /** The messages of Learner.syncWithLeader for each synchronization mode. */
-const syncs: readonly { mode: "DIFF" | "SNAP" | "TRUNC"; text: RegExp }[] = [
+const syncMessages: readonly { mode: "DIFF" | "SNAP" | "TRUNC"; text: RegExp }[] = [
   { mode: "DIFF", text: new RegExp(`^Getting a diff from the leader ${long}$`) },
   { mode: "SNAP", text: new RegExp(`^Getting a snapshot from leader(?: ${long})?$`) },
   { mode: "TRUNC", text: new RegExp(`^Truncating log to get in sync with the leader ${long}$`) },
 ];
 
 function parseSync(message: string): Entry | undefined {
-  for (const { mode, text } of syncs) {
+  for (const { mode, text } of syncMessages) {
     const match = text.exec(message);
     if (match) return { kind: "sync", mode, zxid: match[1] === undefined ? null : parseJavaLong(match[1]) };
   }
@@ -138,21 +138,21 @@ function parseQuorum(message: string): Entry | undefined {
 }
 
 /** The time to load a snapshot is recorded only if it is at least this many ms. */
-const longLoadMs = 10_000;
+const slowLoadMs = 10_000;
 
 /** Parses "Snapshot loaded in … ms, highest zxid is …" (ZKDatabase.loadDataBase, since 3.6). */
 function parseLoaded(message: string): Entry | undefined {
   const match = /^Snapshot loaded in (\d+) ms, highest zxid is (0x[0-9a-f]{1,16}), digest is -?\d+$/.exec(message);
   if (!match) return undefined;
   const tookMs = Number(match[1]);
-  return { kind: "loaded", zxid: parseJavaLong(match[2]), ...(tookMs >= longLoadMs && { tookMs }) };
+  return { kind: "loaded", zxid: parseJavaLong(match[2]), ...(tookMs >= slowLoadMs && { tookMs }) };
 }
 
 /**
  * The messages that a server logs when it stops leading, following or observing. Up to 3.5, these messages are logged
  * as exceptions.
  */
-const endings: readonly { role: "FOLLOWING" | "OBSERVING" | "LEADING"; text: RegExp }[] = [
+const roleEndMessages: readonly { role: "FOLLOWING" | "OBSERVING" | "LEADING"; text: RegExp }[] = [
   { role: "FOLLOWING", text: /^(?:java\.lang\.Exception: )?shutdown Follower()$/ },
   { role: "OBSERVING", text: /^(?:java\.lang\.Exception: )?shutdown Observer()$/ },
   { role: "LEADING", text: /^Shutdown called\. For the reason (.*)$/ },
@@ -162,7 +162,7 @@ const endings: readonly { role: "FOLLOWING" | "OBSERVING" | "LEADING"; text: Reg
 ];
 
 function parseLeft(message: string): Entry | undefined {
-  for (const { role, text } of endings) {
+  for (const { role, text } of roleEndMessages) {
     const match = text.exec(message);
     if (match) return { kind: "left", role, reason: match[1] ?? "" };
   }

@@ -16,7 +16,7 @@ const sid = "(\\d{1,19})";
 const leader = "(-?\\d{1,19})";
 
 /** Matches a logged notification in the format used since 3.6: "Notification: my state:LOOKING; n.sid:1, …". */
-const named = new RegExp(
+const formatSince36 = new RegExp(
   `^Notification: my state:${state}; n\\.sid:${sid}, n\\.state:${state}, n\\.leader:${leader}, n\\.round:${long}, ` +
     `n\\.peerEpoch:${long}, n\\.zxid:${long}, ` +
     // The version fields at the end of the notification are optional, because a copied log line may be cut off there.
@@ -27,56 +27,56 @@ const named = new RegExp(
  * Matches a notification as logged up to 3.5: "Notification: 3 (n.leader), 0x0 (n.zxid), …". The peerEpoch was added in
  * 3.4, the format version in 3.4.6, and the configuration version in 3.5.
  */
-const listed = new RegExp(
+const formatUpTo35 = new RegExp(
   `^Notification: (?:([0-9a-f]+) \\(message format version\\), )?${leader} \\(n\\.leader\\), ${long} \\(n\\.zxid\\), ` +
     `${long} \\(n\\.round\\), ${state} \\(n\\.state\\), ${sid} \\(n\\.sid\\), (?:${long} \\(n\\.peerE[pP]och\\),? )?` +
     `${state} \\(my state\\)(?: ?[0-9a-f]+ \\(n\\.config version\\))?$`,
 );
 
 /** Matches the notification format up to 3.3.1, which has no field names and includes the receiver's own id. */
-const bare = new RegExp(`^Notification: ${leader}, ${long}, ${long}, ${sid}, ${state}, ${state}, ${sid}$`);
+const formatUpTo331 = new RegExp(`^Notification: ${leader}, ${long}, ${long}, ${sid}, ${state}, ${state}, ${sid}$`);
 
 /** Parses a received notification (WorkerReceiver.run and printNotification; lookForLeader up to 3.3.1). */
 export function parseNotification(message: string): Entry | undefined {
-  const match = named.exec(message);
+  const match = formatSince36.exec(message);
   if (match) {
-    const [, myState, from, theirs, elected, round, epoch, zxid, version] = match as unknown as string[];
-    return notification(from, voteOf(elected, zxid, epoch, round), theirs, myState, "3.6.0", version);
+    const [, myState, from, senderState, elected, round, epoch, zxid, version] = match as unknown as string[];
+    return notification(from, voteOf(elected, zxid, epoch, round), senderState, myState, "3.6.0", version);
   }
-  const old = listed.exec(message);
+  const old = formatUpTo35.exec(message);
   if (!old) return parseBare(message);
-  const [, version, elected, zxid, round, theirs, from, shown, myState] = old as unknown as string[];
-  const epoch = shown ?? String(epochOfZxid(parseJavaLong(zxid)));
+  const [, version, elected, zxid, round, theirs, from, loggedEpoch, myState] = old as unknown as string[];
+  const epoch = loggedEpoch ?? String(epochOfZxid(parseJavaLong(zxid)));
   return notification(from, voteOf(elected, zxid, epoch, round), theirs, myState, version ? "3.4.6" : "3.4.0", version);
 }
 
 function parseBare(message: string): Entry | undefined {
-  const match = bare.exec(message);
+  const match = formatUpTo331.exec(message);
   if (!match) return undefined;
-  const [, elected, zxid, round, , myState, theirs, from] = match as unknown as string[];
+  const [, elected, zxid, round, , myState, senderState, from] = match as unknown as string[];
   const epoch = String(epochOfZxid(parseJavaLong(zxid)));
-  return notification(from, voteOf(elected, zxid, epoch, round), theirs, myState, "3.4.0", undefined);
+  return notification(from, voteOf(elected, zxid, epoch, round), senderState, myState, "3.4.0", undefined);
 }
 
 function notification(
   digits: string | undefined,
   vote: LoggedVote | undefined,
-  theirs: string | undefined,
-  mine: string | undefined,
+  senderState: string | undefined,
+  receiverState: string | undefined,
   release: Notification["release"],
   version: string | undefined,
 ): Entry | undefined {
   const from = parseSid(digits as string);
   if (from === undefined || !vote) return undefined;
-  const heard = {
+  const entry = {
     kind: "notification",
     from,
     vote,
-    state: theirs as PeerState,
-    myState: mine as PeerState,
+    state: senderState as PeerState,
+    myState: receiverState as PeerState,
     release,
   } as const;
-  return version === "0" ? { ...heard, unversioned: true } : heard;
+  return version === "0" ? { ...entry, unversioned: true } : entry;
 }
 
 const sendingNew = new RegExp(

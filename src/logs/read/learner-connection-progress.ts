@@ -8,8 +8,8 @@ import type { LineLookahead } from "./line-parser.ts";
  * Matches the stack frames of a learner that is still connecting to its leader or synchronizing. In that phase, the
  * timeout is initLimit and not syncLimit.
  */
-const joins = /\bLearner\.(?:registerWithLeader|syncWithLeader)\(/;
-const handles = /\bLearnerHandler\.run\(LearnerHandler\.java:(\d+)\)/;
+const joiningFrame = /\bLearner\.(?:registerWithLeader|syncWithLeader)\(/;
+const learnerHandlerFrame = /\bLearnerHandler\.run\(LearnerHandler\.java:(\d+)\)/;
 const frame = /^\W*(?:\S+ +\| +)?(?:at |\.\.\. )|Exception\b/;
 
 /**
@@ -30,8 +30,8 @@ export function addJoinProgress(entry: Entry, below: LineLookahead | undefined):
   for (let count = 1; count <= maxLookaheadLines; count++) {
     const text = below(count);
     if (text === undefined || !frame.test(text)) return entry;
-    if (entry.kind === "left" && joins.test(text)) return { ...entry, joining: true };
-    const line = isBroken ? handles.exec(text)?.[1] : undefined;
+    if (entry.kind === "left" && joiningFrame.test(text)) return { ...entry, joining: true };
+    const line = isBroken ? learnerHandlerFrame.exec(text)?.[1] : undefined;
     if (isBroken && line !== undefined)
       return isFirstRead(Number(line)) ? { ...entry, args: { ...entry.args, unnamed: "yes" } } : entry;
   }

@@ -21,16 +21,16 @@ interface CachedLine {
   readonly timeAt: number;
   readonly read: ParsedLine;
   /** The part of the cached line's timestamp after the milliseconds, such as a time zone. */
-  readonly behind: string;
+  readonly zoneSuffix: string;
 }
 
 export class LineCache {
   readonly #read: (line: FoundLine) => ParsedLine | undefined;
   readonly #time = new ByteTimestampParser();
-  readonly #known = new Array<CachedLine | undefined>(1 << slotBits).fill(undefined);
+  readonly #slots = new Array<CachedLine | undefined>(1 << slotBits).fill(undefined);
   /** The hash of the last line seen for each slot. A line is cached only when it appears a second time. */
   readonly #hashes = new Int32Array(1 << slotBits);
-  readonly #kept = new DataView(new ArrayBuffer(cacheBytes));
+  readonly #lineBytes = new DataView(new ArrayBuffer(cacheBytes));
   #filled = 0;
 
   /** @param read parses an uncached line; it must return undefined unless given one log line of printable ASCII */
@@ -45,18 +45,18 @@ export class LineCache {
     if (length > maxLineLength) return this.#read(line);
     const timeAt = this.#time.find(view, start, end) - start;
     const hash = hashOf(view, start + timeAt + timestampLength, end, hashOf(view, start, start + timeAt, length));
-    const place = hash >>> (32 - slotBits);
-    const known = this.#known[place];
+    const slot = hash >>> (32 - slotBits);
+    const known = this.#slots[slot];
     if (known?.length === length && known.timeAt === timeAt && this.#isSame(known, view, start)) {
       return timeAt === length ? known.read : this.#withCurrentTime(known);
     }
     const read = this.#read(line);
-    if (read && this.#hashes[place] === hash && (timeAt === length || this.#isOnlyStamp(line, read))) {
-      const behind = read.line.stamp?.at.slice(timestampLength) ?? "";
-      const kept = this.#keep(line);
-      this.#known[place] = { start: kept, length, timeAt, read, behind };
+    if (read && this.#hashes[slot] === hash && (timeAt === length || this.#isOnlyStamp(line, read))) {
+      const zoneSuffix = read.line.stamp?.at.slice(timestampLength) ?? "";
+      const kept = this.#storeBytes(line);
+      this.#slots[slot] = { start: kept, length, timeAt, read, zoneSuffix };
     }
-    this.#hashes[place] = hash;
+    this.#hashes[slot] = hash;
     return read;
   }
 
@@ -77,31 +77,31 @@ export class LineCache {
    * Copies a line's bytes into the cache buffer and returns their offset there. If the buffer is full, the whole cache
    * is cleared first.
    */
-  #keep({ view, start, end }: FoundLine): number {
+  #storeBytes({ view, start, end }: FoundLine): number {
     if (this.#filled + end - start > cacheBytes) {
-      this.#known.fill(undefined);
+      this.#slots.fill(undefined);
       this.#filled = 0;
     }
     const from = this.#filled;
-    for (let at = start; at < end; at++) this.#kept.setUint8(this.#filled++, view.getUint8(at));
+    for (let at = start; at < end; at++) this.#lineBytes.setUint8(this.#filled++, view.getUint8(at));
     return from;
   }
 
   #isSame({ start, length, timeAt }: CachedLine, view: DataView, from: number): boolean {
     const behind = timeAt + timestampLength;
     return (
-      isEqual(this.#kept, start + behind, view, from + behind, length - behind) &&
-      isEqual(this.#kept, start, view, from, timeAt)
+      isEqual(this.#lineBytes, start + behind, view, from + behind, length - behind) &&
+      isEqual(this.#lineBytes, start, view, from, timeAt)
     );
   }
 
   /**
    * Copies a cached line and gives it the timestamp just parsed. Avoids object spread, which is several times slower.
    */
-  #withCurrentTime({ read: { line, entry, cause, isGuessed, below }, behind }: CachedLine): ParsedLine {
+  #withCurrentTime({ read: { line, entry, cause, isGuessed, below }, zoneSuffix }: CachedLine): ParsedLine {
     const { prefix, pod, myid, thread, message, headed, certain } = line;
     const { at, local } = this.#time;
-    const stamp = { at: at + behind, local, offset: line.stamp?.offset, yearless: undefined, tickMs: 1 };
+    const stamp = { at: at + zoneSuffix, local, offset: line.stamp?.offset, yearless: undefined, tickMs: 1 };
     return { line: { prefix, pod, stamp, myid, thread, message, headed, certain }, entry, cause, isGuessed, below };
   }
 }
@@ -119,8 +119,8 @@ function isEqual(ascii: DataView, from: number, other: DataView, otherFrom: numb
   return true;
 }
 
-function hashOf(view: DataView, from: number, to: number, before: number): number {
-  let hash = before;
+function hashOf(view: DataView, from: number, to: number, seed: number): number {
+  let hash = seed;
   let at = from;
   for (; at < to - 7; at += 8) {
     hash =

@@ -13,7 +13,7 @@ export interface LineParser {
   readonly lines: LineReader;
   readonly patterns: KeywordIndex;
   /** The cache of parsed log lines. It returns undefined unless given one log line of printable ASCII. */
-  readonly known: LineCache;
+  readonly cache: LineCache;
 }
 
 const parsers = new WeakMap<readonly Pattern[], LineParser>();
@@ -31,7 +31,7 @@ function buildParser(all: readonly Pattern[]): LineParser {
   const readPlain = (found: FoundLine) => {
     if (!found.isPlain()) return undefined;
     const text = found.text();
-    return lines.linesIn(text).length > 1 ? undefined : lines.read(text, patterns.of(found.words));
+    return lines.splitJoinedLines(text).length > 1 ? undefined : lines.read(text, patterns.of(found.words));
   };
-  return { lines, patterns, known: new LineCache(readPlain) };
+  return { lines, patterns, cache: new LineCache(readPlain) };
 }

@@ -66,20 +66,20 @@ export class LineReader {
   }
 
   /** Returns a log line's meaning as a string that is easy to compare, or undefined if the message is unknown. */
-  says(text: string): string | undefined {
+  meaningOf(text: string): string | undefined {
     const { entry } = this.read(text);
     return entry && serializeEntry(entry);
   }
 
   /** Splits a line that holds several log messages. Web forms and issue trackers often lose line breaks. */
-  linesIn(text: string): readonly string[] {
+  splitJoinedLines(text: string): readonly string[] {
     // Shortcut: if the line's first characters (usually the date) do not appear again, it holds only one message.
     if (text.indexOf(text.slice(0, 8), minLineLength) < 0) return [text];
     const starts = [0];
     for (const { index } of text.matchAll(joinedEntryStart)) {
       // Split only after a complete log message. A log forwarder's prefix can also precede a timestamp.
       const before = text.slice(starts.at(-1), index);
-      if (level.test(before) && this.#messages.knows(before)) starts.push(index);
+      if (level.test(before) && this.#messages.hasKeyword(before)) starts.push(index);
     }
     return starts.map((start, at) => text.slice(start, starts[at + 1]));
   }
@@ -92,21 +92,21 @@ export class LineReader {
    */
   read(text: string, patterns = this.#patterns): ParsedLine {
     const json = text.includes('{"') ? parseJsonLine(text) : undefined;
-    if (!json) return this.#readWithEnds(text, patterns);
+    if (!json) return this.#readWithEscapedTrace(text, patterns);
     const { line, ...read } = this.#read(sanitizeLine(json.text), this.#patterns);
-    const { below } = json;
+    const { continuationLines } = json;
     // Text without a timestamp, such as a stack trace line in Docker's JSON, does not count as an unknown layout.
     const isGuessed = read.isGuessed && line.stamp !== undefined;
     return {
       ...read,
       isGuessed,
       line: mergeJsonFields(json, line),
-      ...(below.length > 0 && { below: (count) => below[count - 1] }),
+      ...(continuationLines.length > 0 && { below: (count) => continuationLines[count - 1] }),
     };
   }
 
   /** Parses a line that may also hold a stack trace, with line breaks escaped as rsyslog does (`#012`). */
-  #readWithEnds(text: string, patterns: readonly Pattern[]): ParsedLine {
+  #readWithEscapedTrace(text: string, patterns: readonly Pattern[]): ParsedLine {
     const [first = text, ...below] = hasEscapedStackTrace(text) ? text.split(/#012|\\r?\\n|\\n/) : [text];
     if (below.length === 0) return this.#read(text, patterns);
     const lines = below.map((line) => line.replace(/#011|\\t/g, " "));
@@ -131,8 +131,8 @@ export class LineReader {
     }
     const found = this.#messages.find(text, patterns);
     if (!found) return known;
-    const hasFront = found.line.headed || found.line.stamp !== undefined || found.line.prefix !== "";
-    if (entry && !(found.entry && hasFront)) return known;
+    const hasHeader = found.line.headed || found.line.stamp !== undefined || found.line.prefix !== "";
+    if (entry && !(found.entry && hasHeader)) return known;
     const { prefix, pod } = line.prefix === "" ? found.line : line;
     return { ...known, ...found, line: { ...found.line, prefix, pod }, isGuessed: true };
   }
@@ -141,7 +141,7 @@ export class LineReader {
    * Checks whether a log's last line may have been cut off: its message is unknown, or it ends in a value that could
    * have more digits.
    */
-  isHalf(line: Line, entry: Entry | undefined): boolean {
+  mayBeTruncated(line: Line, entry: Entry | undefined): boolean {
     if (!entry) return true;
     // Accept an exit message even if its exit code may be incomplete.
     if (entry.kind === "exit") return false;

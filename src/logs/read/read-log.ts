@@ -75,10 +75,10 @@ const maxRememberedLines = 50;
  */
 export async function* readLog(source: LogSource, options: ReadOptions): AsyncGenerator<LogRecord[]> {
   const parser = lineParserFor(options.patterns);
-  const says = (line: string) => parser.lines.says(sanitizeLine(line));
+  const meaningOf = (line: string) => parser.lines.meaningOf(sanitizeLine(line));
   const { chunks, numberOf, isExcerpt } = await repairLog(
     stripMarkup(toSearchableUtf8(source.chunks)),
-    says,
+    meaningOf,
     source.file,
   );
   if (isExcerpt) options.warn({ file: source.file, kind: "excerpt", args: [] });
@@ -110,22 +110,27 @@ interface PendingRecord {
 const kindsWithException: ReadonlySet<Entry["kind"]> = new Set(["left", "exit", "broken", "unreachable", "failure"]);
 
 /** The failure messages that normally have no timestamp, because they come from a script, the JVM or a stack trace. */
-const neverTimed: ReadonlySet<string> = new Set(["caused-by", "script-failed", "no-jvm"]);
+const untimedSignatures: ReadonlySet<string> = new Set(["caused-by", "script-failed", "no-jvm"]);
 
 /** The raw text of a line, with access to its neighbours. */
-type RawLine = Pick<FoundLine, "text" | "ended" | "before" | "after" | "throws">;
+type RawLine = Pick<FoundLine, "text" | "ended" | "before" | "after" | "mayHaveException">;
 
 /**
  * A stand-in for "no lines above or below". If one line holds several messages, all but the last get this, because the
  * stack trace below belongs to the last.
  */
-const noNeighbouringLines = { ended: true, before: () => undefined, after: () => undefined, throws: () => false };
+const noNeighbouringLines = {
+  ended: true,
+  before: () => undefined,
+  after: () => undefined,
+  mayHaveException: () => false,
+};
 
 class LogReader {
   private readonly file: string;
   private readonly options: ReadOptions;
   private readonly attribution: ServerAttribution;
-  private readonly finder: LineScanner;
+  private readonly scanner: LineScanner;
   private readonly patterns: KeywordIndex;
   private readonly lines: LineReader;
   private readonly known: LineCache;
@@ -134,26 +139,26 @@ class LogReader {
   private found = 0;
   private dropped = 0;
   /** The line number and timestamp of the first line with an unknown layout, for a warning. */
-  private guessed: { readonly number: number; readonly at: readonly string[] } | undefined;
+  private firstUnknownLayout: { readonly number: number; readonly at: readonly string[] } | undefined;
   private readonly noTime: LineTime;
   private readonly warnings = new WarningCollector();
   /**
    * The places where the log's time jumps backwards. `known` wrote the line before the jump, and `server` the line
    * after it.
    */
-  private readonly backwards: { known: LoggingServer; server: LoggingServer; line: number; backMs: number }[] = [];
+  private readonly backwardJumps: { known: LoggingServer; server: LoggingServer; line: number; backMs: number }[] = [];
 
   /** @param numberOf maps a line number after `repairLog` to the line number in the original file */
   constructor(file: string, options: ReadOptions, parser: LineParser, numberOf: (line: number) => number) {
     this.file = file;
     this.lines = parser.lines;
-    this.known = parser.known;
+    this.known = parser.cache;
     this.options = options;
     const { year = 2000 } = options;
     this.attribution = new ServerAttribution(options.nextStream, options.zone ?? 0, year);
     this.noTime = { at: "", ms: daysFromCivil(year, 1, 1) * 86_400_000, tickMs: Number.POSITIVE_INFINITY };
     this.patterns = parser.patterns;
-    this.finder = new LineScanner(
+    this.scanner = new LineScanner(
       this.patterns.words,
       (line) => this.read(line, numberOf(line.number)),
       (line) => this.warnings.count("long-line", numberOf(line)),
@@ -161,17 +166,17 @@ class LogReader {
   }
 
   push(chunk: Uint8Array): void {
-    this.finder.push(chunk);
+    this.scanner.push(chunk);
     if (this.held.length > maxPendingRecords) this.resolve();
   }
 
   /** Parses the complete lines received so far. Called when a live log has no new data. */
   pause(): void {
-    this.finder.pause();
+    this.scanner.pause();
   }
 
   end(): void {
-    this.finder.end();
+    this.scanner.end();
     // `server.N=` lines or state names without timestamps may come from a table of servers instead of a log.
     const isTable = ({ entry, time }: PendingRecord) => (entry.kind === "member" || entry.kind === "state") && !time;
     if (this.held.length === this.found && (this.held.every(isTable) || this.held.every(isOrphanCause))) {
@@ -180,8 +185,9 @@ class LogReader {
     this.resolve();
     if (this.dropped > 0) this.warnings.add("no-server", undefined, this.dropped);
     else if (this.found === 0 && !this.warnings.has("unknown-notification")) this.warnings.add("nothing", undefined);
-    if (this.guessed && this.found > 0) this.warnings.add("guessed", this.guessed.number, ...this.guessed.at);
-    this.noteClocks();
+    if (this.firstUnknownLayout && this.found > 0)
+      this.warnings.add("guessed", this.firstUnknownLayout.number, ...this.firstUnknownLayout.at);
+    this.warnAboutClockJumps();
     for (const warning of this.warnings.inOrder()) this.options.warn({ file: this.file, ...warning });
   }
 
@@ -222,7 +228,7 @@ class LogReader {
     // In a plain ASCII line, try only the patterns whose keywords were found. Any other line needs all patterns,
     // because translating or cleaning it can reveal more keywords.
     const patterns = found.isPlain() ? this.patterns.of(found.words) : undefined;
-    const texts = this.lines.linesIn(sanitizeLine(text));
+    const texts = this.lines.splitJoinedLines(sanitizeLine(text));
     for (const [at, one] of texts.entries()) {
       const around = at === texts.length - 1 ? found : noNeighbouringLines;
       this.note(this.lines.read(one, patterns), number, { ...around, text: () => one });
@@ -235,21 +241,29 @@ class LogReader {
     if (isOfScript && isShellErrorReply(found.before(), text())) return;
     // Remember the first line with an unknown layout, for a warning. Skip stack traces, and script output that only
     // shows the server's id.
-    if (isGuessed && !this.guessed && !isStackTraceLine(text()) && (entry || line.stamp))
-      this.guessed = { number, at: line.stamp?.at ? [line.stamp.at] : [] };
-    const isLoose = !line.stamp && isInSortedExceptions(text(), found.after(1));
-    const { server, time } = isLoose ? this.writtenByNobody(line) : this.writtenBy(line, number, text);
-    if (time && time.ms <= server.repeatedMs) return;
-    if (!ended && this.lines.isHalf(line, entry)) this.warnings.count("half-line", number);
+    if (isGuessed && !this.firstUnknownLayout && !isStackTraceLine(text()) && (entry || line.stamp))
+      this.firstUnknownLayout = { number, at: line.stamp?.at ? [line.stamp.at] : [] };
+    const isDetachedException = !line.stamp && isInSortedExceptions(text(), found.after(1));
+    const { server, time } = isDetachedException
+      ? this.placeholderServerAndTime(line)
+      : this.findServerAndTime(line, number, text);
+    if (time && time.ms <= server.duplicateUntilMs) return;
+    if (!ended && this.lines.mayBeTruncated(line, entry)) this.warnings.count("half-line", number);
     else if (entry) {
       this.found++;
       if (isTruncatedEntry(entry)) this.warnings.count("half-line", number);
       const lines =
-        kindsWithException.has(entry.kind) && !isLoose
-          ? (below ?? (found.throws(line.prefix) ? found.after : undefined))
+        kindsWithException.has(entry.kind) && !isDetachedException
+          ? (below ?? (found.mayHaveException(line.prefix) ? found.after : undefined))
           : undefined;
-      const threw = lines && this.lines.causeBelow(below ? "" : line.prefix, isGuessed, lines);
-      this.held.push({ server, line: number, time, entry: addJoinProgress(entry, lines), cause: cause ?? threw });
+      const exceptionBelow = lines && this.lines.causeBelow(below ? "" : line.prefix, isGuessed, lines);
+      this.held.push({
+        server,
+        line: number,
+        time,
+        entry: addJoinProgress(entry, lines),
+        cause: cause ?? exceptionBelow,
+      });
     } else if (/\bNotification: /.test(line.message)) {
       this.warnings.count(isMessagePrefix(line.message) ? "half-line" : "unknown-notification", number);
     }
@@ -261,42 +275,42 @@ class LogReader {
   }
 
   /** Determines which server wrote a log line and when, and detects duplicated logs and backward clock jumps. */
-  private writtenBy(line: Line, number: number, text: () => string): Pick<PendingRecord, "server" | "time"> {
+  private findServerAndTime(line: Line, number: number, text: () => string): Pick<PendingRecord, "server" | "time"> {
     const known = this.attribution.of(line);
-    const isPart = known.headed && !line.headed;
-    const time = line.stamp && !isPart ? timeIn(line.stamp, known) : undefined;
+    const isContinuation = known.hasHeaders && !line.headed;
+    const time = line.stamp && !isContinuation ? timeIn(line.stamp, known) : undefined;
     const backMs = time ? known.latestMs - time.ms : 0;
-    const isBack = backMs > maxClockJitterMs && time !== undefined && time.ms > known.repeatedMs;
-    const isRepeated = isBack && known.early.has(text());
+    const isBack = backMs > maxClockJitterMs && time !== undefined && time.ms > known.duplicateUntilMs;
+    const isRepeated = isBack && known.firstLines.has(text());
     const server = isRepeated ? known : this.attribution.next(known, line, time?.ms);
     if (!time) return { server, time: server.last };
     if (!server.last) for (const held of this.held) if (held.server === server) held.time ??= time;
     server.last = time;
-    server.headed ||= line.headed;
+    server.hasHeaders ||= line.headed;
     if (isRepeated) {
-      server.repeatedMs = server.latestMs;
+      server.duplicateUntilMs = server.latestMs;
       this.warnings.count("repeated", number);
-    } else if (server.early.size < maxRememberedLines) server.early.add(text());
-    const last = this.backwards.at(-1);
+    } else if (server.firstLines.size < maxRememberedLines) server.firstLines.add(text());
+    const last = this.backwardJumps.at(-1);
     if (isBack && !isRepeated && !(last?.known === known && last.server === server)) {
-      this.backwards.push({ known, server, line: number, backMs });
+      this.backwardJumps.push({ known, server, line: number, backMs });
     }
     server.latestMs = Math.max(server.latestMs, time.ms);
     return { server, time };
   }
 
   /** Returns a placeholder server and a time for an exception that `sort` has separated from its log message. */
-  private writtenByNobody(line: Line): Pick<PendingRecord, "server" | "time"> {
-    return { server: this.attribution.nobody(), time: this.attribution.of(line).last };
+  private placeholderServerAndTime(line: Line): Pick<PendingRecord, "server" | "time"> {
+    return { server: this.attribution.placeholderServer(), time: this.attribution.of(line).last };
   }
 
   /** Warns once for each server whose own timestamps jump backwards. */
-  private noteClocks(): void {
-    const told = new Set<LoggingServer>();
-    for (const { known, server, line, backMs } of this.backwards) {
+  private warnAboutClockJumps(): void {
+    const warned = new Set<LoggingServer>();
+    for (const { known, server, line, backMs } of this.backwardJumps) {
       const own = resolveMergedServer(known);
-      if (resolveMergedServer(server) !== own || told.has(own)) continue;
-      told.add(own);
+      if (resolveMergedServer(server) !== own || warned.has(own)) continue;
+      warned.add(own);
       this.warnings.add("clock-backwards", line, backMs);
     }
   }
@@ -316,18 +330,18 @@ class LogReader {
 
   /** Guesses missing sids from file names and container names. Drops the records that still have no sid or time. */
   private resolve(): void {
-    this.attribution.settle();
-    const said = new Set(this.held.map(({ server }) => resolveMergedServer(server)));
+    this.attribution.assignUnidentifiedLines();
+    const pendingServers = new Set(this.held.map(({ server }) => resolveMergedServer(server)));
     for (const { name, sid } of this.attribution.resolve(
       this.file,
       this.options.isFromZero ?? false,
       this.options.pods ?? new Set(),
       this.options.unnamed,
-      said,
+      pendingServers,
     )) {
       const server =
         sid === undefined && this.options.takesOwnVote
-          ? [...said].find((one) => one.sid === this.options.unnamed)
+          ? [...pendingServers].find((one) => one.sid === this.options.unnamed)
           : undefined;
       const own = server && this.ownVoteOf(server);
       if (server && own !== undefined) {
@@ -350,8 +364,8 @@ class LogReader {
     for (const held of isLog ? this.held : []) {
       if (held.server.last || held.time) continue;
       held.time = this.noTime;
-      if (held.entry.kind !== "failure" || !neverTimed.has(held.entry.signature))
-        this.warnings.first("no-time", held.line);
+      if (held.entry.kind !== "failure" || !untimedSignatures.has(held.entry.signature))
+        this.warnings.addOnce("no-time", held.line);
     }
     const known = this.held.filter(
       ({ server, time }) => resolveMergedServer(server).sid !== undefined && time !== undefined,
@@ -366,7 +380,7 @@ function timeIn(stamp: Timestamp, { clock }: LoggingServer): LineTime {
 }
 
 function resolveMergedServer(server: LoggingServer): LoggingServer {
-  return server.same ?? server;
+  return server.duplicateOf ?? server;
 }
 
 const exceptionName = /^(?:[a-z]\w*\.)+(?:[A-Z][\w$]*)?(?:Exception|Error)\b/;

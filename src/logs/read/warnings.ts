@@ -7,7 +7,7 @@ type Kind = LogWarning["kind"];
 export class WarningCollector {
   readonly #all: Warning[] = [];
   /** The warnings that are reported only once per log. */
-  readonly #firsts = new Map<Kind, Warning>();
+  readonly #onceOnly = new Map<Kind, Warning>();
   /** For warnings that can apply to many lines: the first such line, and how many there are. */
   readonly #counted = new Map<Kind, { readonly line: number; count: number }>();
 
@@ -17,8 +17,8 @@ export class WarningCollector {
   }
 
   /** Adds a warning unless there is already one of this kind. */
-  first(kind: Kind, line: number, ...args: LogWarning["args"]): void {
-    if (!this.#firsts.has(kind)) this.#firsts.set(kind, { kind, line, args });
+  addOnce(kind: Kind, line: number, ...args: LogWarning["args"]): void {
+    if (!this.#onceOnly.has(kind)) this.#onceOnly.set(kind, { kind, line, args });
   }
 
   count(kind: Kind, line: number): void {
@@ -35,6 +35,6 @@ export class WarningCollector {
   /** Returns all warnings in line order, starting with those about the whole log. */
   inOrder(): Warning[] {
     const counted = [...this.#counted].map(([kind, { line, count }]) => ({ kind, line, args: [count] }));
-    return [...this.#all, ...this.#firsts.values(), ...counted].sort((a, b) => (a.line ?? 0) - (b.line ?? 0));
+    return [...this.#all, ...this.#onceOnly.values(), ...counted].sort((a, b) => (a.line ?? 0) - (b.line ?? 0));
   }
 }

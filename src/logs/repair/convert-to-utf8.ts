@@ -13,24 +13,24 @@ const partialSpace = /\xc2$|\xe2\x80?$|\xe3\x80?$/;
 export async function* toSearchableUtf8(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   let decoder: InstanceType<typeof TextDecoder> | undefined;
   let isFirst = true;
-  let half = "";
+  let incompleteSpace = "";
   const encoder = new TextEncoder();
   for await (const bytes of withMinFirstChunk(splitLarge(chunks), 2)) {
-    const wide = isFirst ? detectUtf16(bytes) : undefined;
-    if (wide) decoder = new TextDecoder(wide);
+    const utf16Encoding = isFirst ? detectUtf16(bytes) : undefined;
+    if (utf16Encoding) decoder = new TextDecoder(utf16Encoding);
     isFirst = false;
-    const narrow = decoder ? encoder.encode(decoder.decode(bytes, { stream: true })) : bytes;
-    const chunk = Buffer.from(narrow.buffer, narrow.byteOffset, narrow.length);
+    const utf8Bytes = decoder ? encoder.encode(decoder.decode(bytes, { stream: true })) : bytes;
+    const chunk = Buffer.from(utf8Bytes.buffer, utf8Bytes.byteOffset, utf8Bytes.length);
     const last = chunk.at(-1) ?? 0;
-    if (half === "" && last < 0x80 && !hasUnicodeSpace(chunk)) {
+    if (incompleteSpace === "" && last < 0x80 && !hasUnicodeSpace(chunk)) {
       yield chunk;
       continue;
     }
-    const text = half + chunk.toString("latin1");
-    half = partialSpace.exec(text)?.[0] ?? "";
-    yield Buffer.from(text.slice(0, text.length - half.length).replace(unicodeSpaceBytes, " "), "latin1");
+    const text = incompleteSpace + chunk.toString("latin1");
+    incompleteSpace = partialSpace.exec(text)?.[0] ?? "";
+    yield Buffer.from(text.slice(0, text.length - incompleteSpace.length).replace(unicodeSpaceBytes, " "), "latin1");
   }
-  if (half !== "") yield Buffer.from(half, "latin1");
+  if (incompleteSpace !== "") yield Buffer.from(incompleteSpace, "latin1");
 }
 
 /**

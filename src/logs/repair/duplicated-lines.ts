@@ -7,17 +7,17 @@ import { mapLines } from "./transform-each-line.ts";
  */
 const minPairs = 8;
 
-type IsBegin = (line: string) => boolean;
+type StartsEntry = (line: string) => boolean;
 
 /**
  * Detects a log in which everything appears twice in a row. Returns "lines" if each line is doubled, and "entries" if
  * each message is doubled together with its stack trace. Returns undefined for a normal log.
  */
-export function detectDuplication(lines: readonly string[], isBegin: IsBegin): "lines" | "entries" | undefined {
+export function detectDuplication(lines: readonly string[], startsEntry: StartsEntry): "lines" | "entries" | undefined {
   if (arePairs(lines)) return "lines";
   const entries: string[] = [];
   for (const line of lines) {
-    if (isBegin(line) || entries.length === 0) entries.push(line);
+    if (startsEntry(line) || entries.length === 0) entries.push(line);
     else entries.push(`${entries.pop()}\n${line}`);
   }
   // Ignore the last log message, because its stack trace may be incomplete.
@@ -40,20 +40,20 @@ function arePairs(texts: readonly string[]): boolean {
 export function removeDuplicatedLines(
   chunks: AsyncIterable<Uint8Array>,
   which: "lines" | "entries",
-  isBegin: IsBegin,
+  startsEntry: StartsEntry,
 ): AsyncGenerator<Uint8Array> {
-  // `entry` is the last log message with its stack trace. `again` counts how many of its lines have been repeated.
+  // `entry` is the last log message with its stack trace. `repeatedCount` counts how many of its lines have been repeated.
   let entry: string[] = [];
-  let again = 0;
+  let repeatedCount = 0;
   const take = (line: string): string => {
-    const isNew = which === "lines" || isBegin(line);
-    if (line === entry[again] && (again > 0 || isNew)) {
-      again++;
-      if (again === entry.length) [entry, again] = [[], 0];
+    const isNew = which === "lines" || startsEntry(line);
+    if (line === entry[repeatedCount] && (repeatedCount > 0 || isNew)) {
+      repeatedCount++;
+      if (repeatedCount === entry.length) [entry, repeatedCount] = [[], 0];
       return "\n";
     }
     entry = isNew ? [line] : [...entry, line];
-    again = 0;
+    repeatedCount = 0;
     return `${line}\n`;
   };
   return mapLines(chunks, take, () => "");

@@ -24,12 +24,12 @@ export function hasFoldedHeaders(lines: readonly string[]): boolean {
 export function unfoldHeaders(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   let above = "";
   const take = (line: string): string => {
-    const isNext = above !== "" && continuation.test(line);
-    const whole = isNext ? `${above.trimEnd()} ${line.replace(new RegExp(`^${quote} *`), "")}` : line;
-    const before = above === "" ? "" : `${isNext ? "" : above}\n`;
-    const isFront = headerOnly.test(whole);
-    above = isFront ? whole : "";
-    return before + (isFront ? "" : `${whole}\n`);
+    const isContinuation = above !== "" && continuation.test(line);
+    const whole = isContinuation ? `${above.trimEnd()} ${line.replace(new RegExp(`^${quote} *`), "")}` : line;
+    const before = above === "" ? "" : `${isContinuation ? "" : above}\n`;
+    const isHeaderOnly = headerOnly.test(whole);
+    above = isHeaderOnly ? whole : "";
+    return before + (isHeaderOnly ? "" : `${whole}\n`);
   };
   return mapLines(chunks, take, () => above);
 }

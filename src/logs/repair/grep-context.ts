@@ -7,7 +7,7 @@ export function isGrepExcerpt(lines: readonly string[]): boolean {
 }
 
 /** Matches grep's prefix on a context line: "zk1.log-12-", "zk1.log-" or "12-". */
-const around = /^(?:(\S*?\.(?:log|out|txt)(?:\.\d+)?)-(?:(\d+)-)?|(\d+)-(?=\d{4}-\d\d-|\D))/;
+const contextPrefix = /^(?:(\S*?\.(?:log|out|txt)(?:\.\d+)?)-(?:(\d+)-)?|(\d+)-(?=\d{4}-\d\d-|\D))/;
 
 /**
  * Rewrites the prefix of grep's context lines from "zk1.log-12-" to "zk1.log:12:", so that all lines of a file show the
@@ -16,8 +16,8 @@ const around = /^(?:(\S*?\.(?:log|out|txt)(?:\.\d+)?)-(?:(\d+)-)?|(\d+)-(?=\d{4}
 export function normalizeGrepPrefixes(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   const take = (line: string): string => {
     if (line === "--" || line === "--\r") return "\n";
-    const named = line.replace(around, (_, file?: string, number?: string, alone?: string) =>
-      [file, number ?? alone].flatMap((part) => (part === undefined ? [] : [`${part}:`])).join(""),
+    const named = line.replace(contextPrefix, (_, file?: string, number?: string, numberWithoutFile?: string) =>
+      [file, number ?? numberWithoutFile].flatMap((part) => (part === undefined ? [] : [`${part}:`])).join(""),
     );
     return `${named}\n`;
   };

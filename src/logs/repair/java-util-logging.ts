@@ -9,7 +9,7 @@ import { mapLines } from "./transform-each-line.ts";
 /** Matches the first line of a java.util.logging entry, which ends with a class and a method and has no level. */
 const heading = /\d:\d\d:\d\d\b.* (?:[\w$]+\.)+[A-Z][\w$]* [\w$<>]+$/;
 /** Matches the level, such as "INFO: " in any language, that starts the second line of a java.util.logging entry. */
-const message = /^([^\s:[\]()]{2,40}) ?: (?=\S)/;
+const levelPrefix = /^([^\s:[\]()]{2,40}) ?: (?=\S)/;
 
 /**
  * Patterns for the log levels INFO, WARNING and SEVERE, as JDKs print them in English, German, French, Spanish,
@@ -55,20 +55,20 @@ function joinedLine(first: string, second: string): string | undefined {
   let common = 0;
   while (common < second.length && first[common] === second[common]) common++;
   const own = second.slice(second.lastIndexOf(" ", common - 1) + 1);
-  const [front, shown] = message.exec(own) ?? [];
-  if (!front || !shown || !heading.test(stripCarriageReturn(first))) return undefined;
-  return `${stripCarriageReturn(first)} ${levelOf(shown)}: ${own.slice(front.length)}`;
+  const [front, rawLevel] = levelPrefix.exec(own) ?? [];
+  if (!front || !rawLevel || !heading.test(stripCarriageReturn(first))) return undefined;
+  return `${stripCarriageReturn(first)} ${levelOf(rawLevel)}: ${own.slice(front.length)}`;
 }
 
 /**
  * Translates a log level, such as 警告, into English.
  *
- * @param shown the level's raw bytes, as a Latin-1 string
+ * @param rawLevel the level's raw bytes, as a Latin-1 string
  */
-function levelOf(shown: string): string {
-  const bytes = Buffer.from(shown, "latin1");
+function levelOf(rawLevel: string): string {
+  const bytes = Buffer.from(rawLevel, "latin1");
   const name = new TextDecoder(detectLevelEncoding(bytes)).decode(bytes);
-  return levels.find(([, names]) => names.test(name))?.[0] ?? shown;
+  return levels.find(([, names]) => names.test(name))?.[0] ?? rawLevel;
 }
 
 function detectLevelEncoding(bytes: Uint8Array): string {

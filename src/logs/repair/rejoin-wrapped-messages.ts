@@ -20,26 +20,28 @@ export type LineInterpreter = (line: string) => string | undefined;
 /** Callbacks that classify a log line, used to decide whether it continues a wrapped line. */
 export interface LineClassifier {
   /** True if the line starts a log message or is part of a stack trace, so it does not continue a wrapped line. */
-  readonly isOwn: (line: string) => boolean;
-  readonly says: LineInterpreter;
+  readonly startsOwnLine: (line: string) => boolean;
+  readonly meaningOf: LineInterpreter;
 }
 
 /** Checks whether any log line needs to be joined with the lines below it. */
-export function hasBrokenLines(lines: readonly string[], kinds: LineClassifier): boolean {
-  // Test `isOwn` first because it is fast. Usually the next line starts a new message, so there is nothing to join.
+export function hasBrokenLines(lines: readonly string[], classifier: LineClassifier): boolean {
+  // Test `startsOwnLine` first because it is fast. Usually the next line starts a new message, so there is nothing to join.
   return lines.some(
-    (_, at) => !kinds.isOwn(lines[at + 1] ?? "") && countContinuations(lines.slice(at, at + maxBreaks + 2), kinds) > 0,
+    (_, at) =>
+      !classifier.startsOwnLine(lines[at + 1] ?? "") &&
+      countContinuations(lines.slice(at, at + maxBreaks + 2), classifier) > 0,
   );
 }
 
 /** Rejoins wrapped log lines, and adds empty lines so that the line numbers do not change. */
 export function rejoinBrokenLines(
   chunks: AsyncIterable<Uint8Array>,
-  kinds: LineClassifier,
+  classifier: LineClassifier,
 ): AsyncGenerator<Uint8Array> {
   const held: string[] = [];
   const first = (): string => {
-    const breaks = countContinuations(held, kinds);
+    const breaks = countContinuations(held, classifier);
     const empty = "\n".repeat(breaks);
     const isBelow = headerOnly.test(held[0] ?? "");
     const line = `${held.splice(0, breaks + 1).join(" ")}\n`;
@@ -61,24 +63,27 @@ function stripCarriageReturn(line: string): string {
 }
 
 /** Returns how many of the lines in `below` continue the wrapped `line`. */
-function countContinuations([line = "", ...below]: readonly string[], { isOwn, says }: LineClassifier): number {
+function countContinuations(
+  [line = "", ...below]: readonly string[],
+  { startsOwnLine, meaningOf }: LineClassifier,
+): number {
   // A line that starts with the same container name or date is a new log line.
   const name = line.slice(0, nameLength);
-  const end = below.findIndex((next) => !/^\S/.test(next) || next.startsWith(name) || isOwn(next));
+  const end = below.findIndex((next) => !/^\S/.test(next) || next.startsWith(name) || startsOwnLine(next));
   if (line.length < minLength || end === 0 || below.length === 0) return 0;
-  const most = Math.min(end < 0 ? below.length : end, maxBreaks);
+  const maxJoined = Math.min(end < 0 ? below.length : end, maxBreaks);
   const next = below[0] ?? "";
   // An exception's text continues up to its first stack frame. Without a stack frame, the next lines may be the user's
   // own remarks, so at most one is joined.
   if (exception.test(line))
-    return frame.test(below[most] ?? "") ? most : Number(/^[a-z\d]/.test(next) && !level.test(next));
-  const said = says(line);
+    return frame.test(below[maxJoined] ?? "") ? maxJoined : Number(/^[a-z\d]/.test(next) && !level.test(next));
+  const meaning = meaningOf(line);
   // Do not extend an already recognized message if it has no timestamp, or if a sentence or line number follows.
-  if (said !== undefined && (!isOwn(line) || /^(?:[A-Z]|\d+$)/.test(next))) return 0;
-  for (let breaks = 1; breaks <= most; breaks++) {
-    if (says(below[breaks - 1] ?? "") !== undefined && !headerOnly.test(line)) return 0;
-    const more = says([line, ...below.slice(0, breaks)].join(" "));
-    if (more !== undefined && more !== said) return breaks;
+  if (meaning !== undefined && (!startsOwnLine(line) || /^(?:[A-Z]|\d+$)/.test(next))) return 0;
+  for (let breaks = 1; breaks <= maxJoined; breaks++) {
+    if (meaningOf(below[breaks - 1] ?? "") !== undefined && !headerOnly.test(line)) return 0;
+    const joinedMeaning = meaningOf([line, ...below.slice(0, breaks)].join(" "));
+    if (joinedMeaning !== undefined && joinedMeaning !== meaning) return breaks;
   }
   return 0;
 }

@@ -25,7 +25,7 @@ const maxLines = 400;
 /** Terminals are assumed to be at least this many columns wide. */
 const minWidth = 40;
 /** The maximum size in bytes of a log that is sorted newest first, because it must be reversed in memory. */
-export const maxReversed = 256 << 20;
+export const maxReversedBytes = 256 << 20;
 
 /** A log with its lines restored to the form in which the server wrote them. */
 export interface RepairedLog {
@@ -46,38 +46,41 @@ export interface RepairedLog {
  */
 export async function repairLog(
   chunks: AsyncIterable<Uint8Array>,
-  says: LineInterpreter,
+  meaningOf: LineInterpreter,
   file: string,
 ): Promise<RepairedLog> {
   const rest = chunks[Symbol.asyncIterator]();
   const first = await rest.next();
   const all = first.done ? noChunks() : prependChunk(first.value, rest);
-  if (first.done) return repairLines(all, says, file);
+  if (first.done) return repairLines(all, meaningOf, file);
   const head = latin1(first.value);
   const separator = detectSeparator(head);
-  if (separator !== undefined) return repairExport(all, says, file, (text) => csvToJsonLines(text, separator));
-  if (isYamlExport(head)) return repairExport(all, says, file, parseYamlExport);
-  return isJsonDocument(head) ? repairExport(all, says, file, parseJsonDocument) : repairLines(all, says, file);
+  if (separator !== undefined) return repairExport(all, meaningOf, file, (text) => csvToJsonLines(text, separator));
+  if (isYamlExport(head)) return repairExport(all, meaningOf, file, parseYamlExport);
+  return isJsonDocument(head)
+    ? repairExport(all, meaningOf, file, parseJsonDocument)
+    : repairLines(all, meaningOf, file);
 }
 
 /** Repairs a line-based log, as opposed to a CSV, YAML or JSON export. */
 async function repairLines(
   chunks: AsyncIterable<Uint8Array>,
-  says: LineInterpreter,
+  meaningOf: LineInterpreter,
   file: string,
 ): Promise<RepairedLog> {
   const rest = chunks[Symbol.asyncIterator]();
   const first = await rest.next();
   const all = first.done ? noChunks() : prependChunk(first.value, rest);
   const head = first.done ? [] : linesOf(latin1(first.value)).slice(0, maxLines).map(shortenLongRuns);
-  if (isGrepExcerpt(head)) return { ...(await repairLines(normalizeGrepPrefixes(all), says, file)), isExcerpt: true };
+  if (isGrepExcerpt(head))
+    return { ...(await repairLines(normalizeGrepPrefixes(all), meaningOf, file)), isExcerpt: true };
   const cutDates = findTruncatedDates(head);
-  if (cutDates.size > 0) return repairLines(restoreTruncatedDates(all, cutDates), says, file);
+  if (cutDates.size > 0) return repairLines(restoreTruncatedDates(all, cutDates), meaningOf, file);
   const doubled = detectDuplication(head, startsEntry);
-  if (doubled) return repairLines(removeDuplicatedLines(all, doubled, startsEntry), says, file);
+  if (doubled) return repairLines(removeDuplicatedLines(all, doubled, startsEntry), meaningOf, file);
   if (isNewestFirst(head)) return reverseLog(all, file);
   if (isJavaUtilLogging(head)) return { chunks: joinTwoLineEntries(all), numberOf: (line) => line };
-  const whole = rejoinLines(all, head, says);
+  const whole = rejoinLines(all, head, meaningOf);
   return { chunks: hasServerHeadings(head) ? normalizeServerHeadings(whole) : whole, numberOf: (line) => line };
 }
 
@@ -85,32 +88,32 @@ async function repairLines(
 function rejoinLines(
   all: AsyncGenerator<Uint8Array>,
   head: readonly string[],
-  says: LineInterpreter,
+  meaningOf: LineInterpreter,
 ): AsyncGenerator<Uint8Array> {
-  const isWhole = (line: string) => says(line) !== undefined;
+  const isWhole = (line: string) => meaningOf(line) !== undefined;
   const width = detectTerminalWidth(head, isWhole);
   if (width !== undefined) return unwrapAtWidth(all, width);
   const wrap = detectWrapWidth(head, startsOwnLine);
   if (wrap !== undefined) return unwrapLines(all, wrap, startsOwnLine);
   if (hasFoldedHeaders(head)) return unfoldHeaders(all);
   if (hasSplitHeaders(head, startsEntry, isWhole)) return joinSplitHeaders(all, startsEntry);
-  return hasBrokenLines(head, { isOwn: startsOwnLine, says })
-    ? rejoinBrokenLines(all, { isOwn: startsOwnLine, says })
+  return hasBrokenLines(head, { startsOwnLine, meaningOf })
+    ? rejoinBrokenLines(all, { startsOwnLine, meaningOf })
     : all;
 }
 
 /** Converts an exported document or table into one line per record, then repairs those lines. */
 async function repairExport(
   chunks: AsyncIterable<Uint8Array>,
-  says: LineInterpreter,
+  meaningOf: LineInterpreter,
   file: string,
   read: (text: string) => ExportedRecords | undefined,
 ): Promise<RepairedLog> {
   const { held, isWhole: isAll, rest } = await readWholeText(chunks);
   const found = isAll ? read(held.toString("utf8")) : undefined;
-  if (!found) return repairLines(prependChunk(held, rest), says, file);
+  if (!found) return repairLines(prependChunk(held, rest), meaningOf, file);
   const lines = found.lines.map((line) => Buffer.from(`${line}\n`, "utf8"));
-  const { chunks: arrangedLines, numberOf } = await repairLines(inBuffers(lines), says, file);
+  const { chunks: arrangedLines, numberOf } = await repairLines(inBuffers(lines), meaningOf, file);
   return { chunks: arrangedLines, numberOf: (line) => found.numbers[numberOf(line) - 1] ?? 1 };
 }
 
@@ -141,12 +144,12 @@ function linesOf(text: string): string[] {
 }
 
 /** Only this many characters at the start of a log line are searched for its timestamp. */
-const frontLength = 120;
+const timestampSearchLength = 120;
 const stackTraceLine =
   /^\s*(?:at [\w$./@-]+\(|\.\.\. \d|Caused by: |(?:[a-z]\w*\.)+(?:[A-Z][\w$]*)?(?:Exception|Error)\b)/;
 
 function startsEntry(line: string): boolean {
-  return /\d:\d\d:\d\d|^\s*\{"/.test(line.slice(0, frontLength));
+  return /\d:\d\d:\d\d|^\s*\{"/.test(line.slice(0, timestampSearchLength));
 }
 
 /** Matches a line that starts with a container or pod name from docker compose or kubectl. */
@@ -173,9 +176,9 @@ function detectTerminalWidth(lines: readonly string[], isWhole: (line: string) =
   const width = Math.max(0, ...lines.slice(Math.max(0, lines.findIndex(startsEntry))).map((line) => line.length));
   const full = [...lines.keys()].filter((at) => lines[at]?.length === width && at + 1 < lines.length);
   if (width < minWidth || full.length < Math.max(2, lines.length / 20) || !lines.some(startsEntry)) return undefined;
-  const goOn = full.filter((at) => !startsOwnLine(lines[at + 1] as string));
-  const halves = goOn.filter((at) => !isWhole(lines[at] as string));
-  return goOn.length * 5 >= full.length * 4 && halves.length * 2 > goOn.length ? width : undefined;
+  const continued = full.filter((at) => !startsOwnLine(lines[at + 1] as string));
+  const unrecognized = continued.filter((at) => !isWhole(lines[at] as string));
+  return continued.length * 5 >= full.length * 4 && unrecognized.length * 2 > continued.length ? width : undefined;
 }
 
 /**
@@ -187,10 +190,10 @@ async function* unwrapAtWidth(chunks: AsyncIterable<Uint8Array>, width: number):
   let [line, breaks, isOpen] = ["", 0, false];
   const take = (next: string): string => {
     const bare = next.replace(/\r$/, "");
-    const goesOn = isOpen && !startsOwnLine(bare);
-    const done = goesOn ? "" : `${line}${"\n".repeat(breaks)}`;
-    line = goesOn ? line + bare : bare;
-    breaks = goesOn ? breaks + 1 : 1;
+    const isContinuation = isOpen && !startsOwnLine(bare);
+    const done = isContinuation ? "" : `${line}${"\n".repeat(breaks)}`;
+    line = isContinuation ? line + bare : bare;
+    breaks = isContinuation ? breaks + 1 : 1;
     isOpen = bare.length === width;
     return done;
   };
@@ -211,17 +214,17 @@ const minBackwardSteps = 4;
 
 /** Checks whether the timestamps mostly decrease from line to line. */
 function isNewestFirst(lines: readonly string[]): boolean {
-  let [back, forth, last] = [0, 0, Number.NaN];
+  let [backwardSteps, forwardSteps, last] = [0, 0, Number.NaN];
   for (const [at, line] of lines.entries()) {
     // Stop early if the time has gone forwards so often that the log cannot be newest first.
-    if (forth * 10 > back + lines.length - at) return false;
-    const stamp = findTimestamps(line.slice(0, frontLength))[0]?.stamp;
+    if (forwardSteps * 10 > backwardSteps + lines.length - at) return false;
+    const stamp = findTimestamps(line.slice(0, timestampSearchLength))[0]?.stamp;
     if (!stamp) continue;
-    if (stamp.local < last) back++;
-    if (stamp.local > last) forth++;
+    if (stamp.local < last) backwardSteps++;
+    if (stamp.local > last) forwardSteps++;
     last = stamp.local;
   }
-  return back >= minBackwardSteps && forth * 10 <= back;
+  return backwardSteps >= minBackwardSteps && forwardSteps * 10 <= backwardSteps;
 }
 
 async function reverseLog(chunks: AsyncIterable<Uint8Array>, file: string): Promise<RepairedLog> {
@@ -230,7 +233,8 @@ async function reverseLog(chunks: AsyncIterable<Uint8Array>, file: string): Prom
   for await (const chunk of chunks) {
     held.push(Buffer.from(chunk));
     length += chunk.length;
-    if (length > maxReversed) throw new InputError([{ file, fault: ["newestFirstTooLarge", maxReversed >> 20] }]);
+    if (length > maxReversedBytes)
+      throw new InputError([{ file, fault: ["newestFirstTooLarge", maxReversedBytes >> 20] }]);
   }
   const log = Buffer.concat(held).toString("latin1");
   // `linesOf` drops a last line that has no line break, so add one.
@@ -265,6 +269,6 @@ function isReversedByLine(lines: readonly string[], begins: readonly boolean[]):
   if (!begins[0]) return true;
   if (!begins.at(-1)) return false;
   // Find an exception line. If no stack frame follows it, the stack trace is upside down.
-  const name = lines.findIndex((line, at) => begins[at] === false && exceptionLine.test(line));
-  return name >= 0 && !frame.test(lines[name + 1] ?? "");
+  const exceptionIndex = lines.findIndex((line, at) => begins[at] === false && exceptionLine.test(line));
+  return exceptionIndex >= 0 && !frame.test(lines[exceptionIndex + 1] ?? "");
 }

@@ -24,7 +24,7 @@ const optionWithValue =
 /** The maximum length of a heading line, such as "zk1 log:", above a pasted log. */
 const maxHeadingLength = 120;
 /** The maximum number of empty lines and Markdown fences between a heading such as "zk1:" and the log below it. */
-const maxBetween = 20;
+const maxLinesAfterHeading = 20;
 
 /** Matches a log line, or the output of zkServer.sh that precedes a log. */
 const logLine = /\d:\d\d:\d\d|\b(?:INFO|WARN|ERROR|DEBUG)\b|^(?:ZooKeeper JMX enabled|JMX enabled|Using config: )/;
@@ -60,19 +60,19 @@ export function parseServerHeading(line: string): string | undefined {
   if (!first && command !== undefined) return containerOf(command);
   if (!first || found.length > 1) return undefined;
   if (command === undefined && !isHeadingDecoration(text.replace(first[0], ""))) return undefined;
-  const called = fileSafeName.exec(first[0])?.[0];
+  const safeName = fileSafeName.exec(first[0])?.[0];
   // If the heading has a number but no usable name, as in "Server 2", generate the name "myid-2".
-  return called === undefined
+  return safeName === undefined
     ? `myid-${first[1] ?? first[2]}`
-    : `${/^(?:kubectl|oc)\b/.test(text) ? "pod/" : ""}${called}`;
+    : `${/^(?:kubectl|oc)\b/.test(text) ? "pod/" : ""}${safeName}`;
 }
 
 /** Returns the pod or container named in a `logs` command, even if the name has no server number. */
 function containerOf(command: string): string | undefined {
   const [tool = "", ...words] = command.split(/\s+/);
   const args = words.slice(words.indexOf("logs") + 1);
-  const called = args.find((arg, at) => !arg.startsWith("-") && !optionWithValue.test(args[at - 1] ?? ""));
-  const [, pod] = /^(?:pods?\/)?([a-z\d][\w.-]*)$/i.exec(called ?? "") ?? [];
+  const nameArgument = args.find((arg, at) => !arg.startsWith("-") && !optionWithValue.test(args[at - 1] ?? ""));
+  const [, pod] = /^(?:pods?\/)?([a-z\d][\w.-]*)$/i.exec(nameArgument ?? "") ?? [];
   return pod === undefined || !words.includes("logs")
     ? undefined
     : `${/^(?:kubectl|oc)$/.test(tool) ? "pod/" : ""}${pod}`;
@@ -105,7 +105,7 @@ export function normalizeServerHeadings(chunks: AsyncIterable<Uint8Array>): Asyn
   let title: string | undefined;
   let held: string[] = [];
   const take = (line: string): string => {
-    if (title !== undefined && held.length <= maxBetween && blankOrFence.test(line)) {
+    if (title !== undefined && held.length <= maxLinesAfterHeading && blankOrFence.test(line)) {
       held.push(line);
       return "";
     }

@@ -33,7 +33,7 @@ const replacements: Readonly<Record<string, string>> = {
 const others = Object.keys(replacements).join("|");
 
 /** For each kind of markup: a pattern that detects it, and a pattern for the text to remove or replace. */
-const kinds: readonly (readonly [sign: RegExp, marks: string])[] = [
+const markupKinds: readonly (readonly [sign: RegExp, marks: string])[] = [
   [new RegExp(`(?!\\x1b)${escapeForms}\\[0?m|(?<!\\x1b)\\[0(?:;39)?m`), colour],
   // Remove the timestamp columns that `aws logs get-log-events --output text` adds around each log line.
   [/^EVENTS\t\d+\t/m, "^EVENTS\\t(?:\\d+\\t)+|\\t\\d{13}(?=\\r?$)"],
@@ -50,7 +50,7 @@ const kinds: readonly (readonly [sign: RegExp, marks: string])[] = [
 const headLength = 32 << 10;
 
 /** `grep --color` prints this after each match. Its colour codes must be removed, because they can split a keyword. */
-const afterWord = "\x1b[K";
+const grepHighlightEnd = "\x1b[K";
 
 /** Matches a line number added by an editor or `cat -n`. */
 const numbered = /^ *(\d{1,6})(?:\t|[:.|] ?| {2,})/;
@@ -75,8 +75,11 @@ function detectLinePrefix(head: string): string[] {
 function detectMarkup(begin: Uint8Array): RegExp | undefined {
   const bytes = Buffer.from(begin.buffer, begin.byteOffset, begin.length);
   const head = bytes.toString("latin1", 0, headLength);
-  const found = [...kinds.flatMap(([sign, marks]) => (sign.test(head) ? [marks] : [])), ...detectLinePrefix(head)];
-  if (found.length === 0 && bytes.includes(afterWord)) found.push(colour);
+  const found = [
+    ...markupKinds.flatMap(([sign, marks]) => (sign.test(head) ? [marks] : [])),
+    ...detectLinePrefix(head),
+  ];
+  if (found.length === 0 && bytes.includes(grepHighlightEnd)) found.push(colour);
   return found.length === 0 ? undefined : new RegExp(found.join("|"), "g");
 }
 

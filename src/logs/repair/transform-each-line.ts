@@ -2,21 +2,21 @@
  * Transforms a log line by line. The bytes are decoded as Latin-1, so any encoding passes through unchanged.
  *
  * @param chunks the input. An empty chunk means that a live log has no new data yet.
- * @param take called for each input line; returns the text to output, including its line breaks
- * @param held called at the end of the log; returns any text that `take` has buffered but not yet output
+ * @param transform called for each input line; returns the text to output, including its line breaks
+ * @param flush called at the end of the log; returns any text that `transform` has buffered but not yet output
  */
 export async function* mapLines(
   chunks: AsyncIterable<Uint8Array>,
-  take: (line: string) => string,
-  held: () => string,
+  transform: (line: string) => string,
+  flush: () => string,
 ): AsyncGenerator<Uint8Array> {
   let rest = "";
   for await (const chunk of chunks) {
     const lines = (rest + Buffer.from(chunk).toString("latin1")).split("\n");
     rest = lines.pop() ?? "";
-    const text = lines.map(take).join("");
+    const text = lines.map(transform).join("");
     if (text !== "" || chunk.length === 0) yield Buffer.from(text, "latin1");
   }
-  const last = (rest === "" ? "" : take(rest).replace(/\n$/, "")) + held();
+  const last = (rest === "" ? "" : transform(rest).replace(/\n$/, "")) + flush();
   if (last !== "") yield Buffer.from(last, "latin1");
 }

@@ -25,18 +25,18 @@ function firstWord(line: string): string {
  * Returns the width at which a log was word-wrapped, or undefined if it was not. In such a log, lines break exactly
  * where the next word would not fit.
  */
-export function detectWrapWidth(lines: readonly string[], isOwn: StartsOwnLine): number | undefined {
+export function detectWrapWidth(lines: readonly string[], startsOwnLine: StartsOwnLine): number | undefined {
   const broken = lines.flatMap((line, at) => {
     const next = lines[at + 1] ?? "";
-    return line.length >= minWidth / 2 && /^\S/.test(next) && !isOwn(next) ? [[line, next] as const] : [];
+    return line.length >= minWidth / 2 && /^\S/.test(next) && !startsOwnLine(next) ? [[line, next] as const] : [];
   });
   // Skip lines with only one word. A long word is never split, so it can exceed the wrap width.
-  const between = broken.filter(([line]) => line.includes(" "));
-  const width = Math.max(0, ...between.map(([line]) => line.length));
+  const multiWordLines = broken.filter(([line]) => line.includes(" "));
+  const width = Math.max(0, ...multiWordLines.map(([line]) => line.length));
   // Lines that keep starting with the same word are not wrapped text but repeated output, such as from a restart loop.
   if (broken.filter(([line, next]) => firstWord(line) === firstWord(next)).length * 2 > broken.length) return undefined;
   const isText =
-    between.length * 3 >= broken.length && !broken.some((both) => /[^\P{Cc}\t\x80-\x9f]/u.test(both.join("")));
+    multiWordLines.length * 3 >= broken.length && !broken.some((both) => /[^\P{Cc}\t\x80-\x9f]/u.test(both.join("")));
   if (!isText || width < minWidth || broken.length < Math.max(minWrappedLines, lines.length / 40)) return undefined;
   const isFull = ([line, next]: readonly [string, string]) => lengthWith(line, next) > width;
   return broken.filter(isFull).length * 20 >= broken.length * 19 ? width : undefined;
@@ -46,16 +46,17 @@ export function detectWrapWidth(lines: readonly string[], isOwn: StartsOwnLine):
 export function unwrapLines(
   chunks: AsyncIterable<Uint8Array>,
   width: number,
-  isOwn: StartsOwnLine,
+  startsOwnLine: StartsOwnLine,
 ): AsyncGenerator<Uint8Array> {
   let line: string | undefined;
   let [last, breaks] = ["", 0];
   const take = (written: string): string => {
     const next = stripCarriageReturn(written);
-    const goesOn = line !== undefined && /^\S/.test(next) && !isOwn(next) && lengthWith(last, next) > width;
-    const done = goesOn || line === undefined ? "" : `${line}${"\n".repeat(breaks)}`;
-    line = goesOn ? `${line} ${next}` : next;
-    breaks = goesOn ? breaks + 1 : 1;
+    const isContinuation =
+      line !== undefined && /^\S/.test(next) && !startsOwnLine(next) && lengthWith(last, next) > width;
+    const done = isContinuation || line === undefined ? "" : `${line}${"\n".repeat(breaks)}`;
+    line = isContinuation ? `${line} ${next}` : next;
+    breaks = isContinuation ? breaks + 1 : 1;
     last = next;
     return done;
   };

@@ -23,12 +23,12 @@ export class KeywordIndex {
   readonly words: readonly string[];
   readonly #patterns: readonly Pattern[];
   readonly #root: TrieNode = { numbers: new Set(), patterns: [], next: new Map() };
-  #choices = 0;
+  #nodeCount = 0;
 
-  /** @param others extra search keywords that belong to no message pattern */
-  constructor(patterns: readonly Pattern[], others: readonly string[]) {
+  /** @param extraKeywords extra search keywords that belong to no message pattern */
+  constructor(patterns: readonly Pattern[], extraKeywords: readonly string[]) {
     this.#patterns = patterns;
-    this.words = [...new Set([...patterns.flatMap((pattern) => pattern.words), ...others])];
+    this.words = [...new Set([...patterns.flatMap((pattern) => pattern.words), ...extraKeywords])];
   }
 
   /**
@@ -38,23 +38,23 @@ export class KeywordIndex {
    */
   of(found: readonly number[]): readonly Pattern[] {
     if (found.length > maxWords) return this.#patterns;
-    let choice = this.#root;
+    let node = this.#root;
     for (const word of found) {
-      const next = choice.next.get(word) ?? this.#after(choice, word);
+      const next = node.next.get(word) ?? this.#addChild(node, word);
       if (!next) return this.#patterns;
-      choice = next;
+      node = next;
     }
-    return choice.patterns;
+    return node.patterns;
   }
 
-  #after(choice: TrieNode, word: number): TrieNode | undefined {
-    if (this.#choices === maxTrieNodes) return undefined;
-    this.#choices++;
-    const numbers = new Set([...choice.numbers, word]);
+  #addChild(node: TrieNode, word: number): TrieNode | undefined {
+    if (this.#nodeCount === maxTrieNodes) return undefined;
+    this.#nodeCount++;
+    const numbers = new Set([...node.numbers, word]);
     const words = new Set([...numbers].map((number) => this.words[number]));
     const patterns = this.#patterns.filter((pattern) => pattern.words.some((each) => words.has(each)));
     const next = { numbers, patterns, next: new Map() };
-    choice.next.set(word, next);
+    node.next.set(word, next);
     return next;
   }
 }

@@ -13,12 +13,12 @@ interface KeywordFragment {
   readonly four: number;
   /** The offset of this four-byte fragment within its keyword. */
   readonly offset: number;
-  /** Another four bytes of the keyword, found at `otherOffset`. Comparing them first rejects false matches quickly. */
-  readonly other: number;
-  readonly otherOffset: number;
+  /** Another four bytes of the keyword, found at `checkOffset`. Comparing them first rejects false matches quickly. */
+  readonly checkBytes: number;
+  readonly checkOffset: number;
   readonly word: string;
   /** The keyword's index in the list of all keywords. */
-  readonly number: number;
+  readonly keywordIndex: number;
   /** The next keyword fragment in the same hash bucket. */
   readonly next: KeywordFragment | undefined;
 }
@@ -26,7 +26,7 @@ interface KeywordFragment {
 type FragmentChains = readonly (KeywordFragment | undefined)[];
 
 /** The number of slots in the hash table. Most stay empty, and the table still fits in the CPU cache. */
-const hashes = 0x10000;
+const hashTableSize = 0x10000;
 
 /**
  * Builds a function that searches bytes for all keywords at once.
@@ -49,7 +49,7 @@ export function createKeywordSearch(words: readonly string[], sample: Uint8Array
 const sharedFinders = new WeakMap<readonly string[], KeywordSearch>();
 
 /** Returns a cached, general-purpose keyword search. For a short log, building a customized one would take too long. */
-export function sharedFinder(words: readonly string[]): KeywordSearch {
+export function sharedKeywordSearch(words: readonly string[]): KeywordSearch {
   const find = sharedFinders.get(words) ?? createKeywordSearch(words, new Uint8Array(0));
   sharedFinders.set(words, find);
   return find;
@@ -65,7 +65,7 @@ function search(bytes: DataView, end: number, step: number, places: Uint16Array,
     const four = bytes.getInt32(at, true);
     for (let part = parts[places[hashAt(bytes, at)] as number]; part; part = part.next) {
       const start = at - part.offset;
-      if (part.four === four && matchesAt(part, bytes, start, end)) insert(found, start, part.number);
+      if (part.four === four && matchesAt(part, bytes, start, end)) insert(found, start, part.keywordIndex);
     }
   }
   return found;
@@ -79,10 +79,16 @@ function hashAt(bytes: DataView, at: number): number {
   return Math.imul(bytes.getInt32(at, true), 0x9e3779b1) >>> 16;
 }
 
-/** Returns the next offset whose four bytes may belong to a keyword, or `end`. Advances `wide` bytes at a time. */
-function nextFragmentOffset(bytes: DataView, from: number, end: number, wide: number, places: Uint16Array): number {
+/** Returns the next offset whose four bytes may belong to a keyword, or `end`. Advances `stepBytes` bytes at a time. */
+function nextFragmentOffset(
+  bytes: DataView,
+  from: number,
+  end: number,
+  stepBytes: number,
+  places: Uint16Array,
+): number {
   // The bit masks change no value. They let V8 skip its overflow checks. The loop is also unrolled for speed.
-  const step = wide & 0xff;
+  const step = stepBytes & 0xff;
   let at = from & 0xffffff;
   for (const last = end - 3 * step - 4; at <= last; at = (at + step) & 0xffffff) {
     if (places[hashAt(bytes, at)] !== 0) return at;
@@ -98,12 +104,12 @@ function nextFragmentOffset(bytes: DataView, from: number, end: number, wide: nu
 }
 
 function matchesAt(
-  { word, other, otherOffset }: KeywordFragment,
+  { word, checkBytes, checkOffset }: KeywordFragment,
   bytes: DataView,
   start: number,
   end: number,
 ): boolean {
-  if (start < 0 || start + word.length > end || bytes.getInt32(start + otherOffset, true) !== other) return false;
+  if (start < 0 || start + word.length > end || bytes.getInt32(start + checkOffset, true) !== checkBytes) return false;
   for (let at = 0; at < word.length; at++) if (bytes.getUint8(start + at) !== word.charCodeAt(at)) return false;
   return true;
 }
@@ -125,23 +131,23 @@ function buildFragmentTable(
   step: number,
   sample: Uint8Array,
 ): { parts: FragmentChains; places: Uint16Array } {
-  const counts = new Uint16Array(hashes);
+  const counts = new Uint16Array(hashTableSize);
   const seen = viewOf(sample);
   for (let at = 0; at + 4 <= sample.length; at++) (counts[hashAt(seen, at)] as number)++;
 
   const parts: (KeywordFragment | undefined)[] = [undefined];
-  const places = new Uint16Array(hashes);
-  for (const [number, word] of words.entries()) {
+  const places = new Uint16Array(hashTableSize);
+  for (const [keywordIndex, word] of words.entries()) {
     const bytes = viewOf(Buffer.from(word, "latin1"));
     const last = word.length - 4;
     const countAt = (offset: number) => counts[hashAt(bytes, offset)] as number;
     for (let first = 0; first < step; first++) {
       let offset = first;
       for (let at = first + step; at <= last; at += step) if (countAt(at) < countAt(offset)) offset = at;
-      const otherOffset = offset === last ? 0 : last;
-      const [four, other] = [bytes.getInt32(offset, true), bytes.getInt32(otherOffset, true)];
+      const checkOffset = offset === last ? 0 : last;
+      const [four, checkBytes] = [bytes.getInt32(offset, true), bytes.getInt32(checkOffset, true)];
       const hash = hashAt(bytes, offset);
-      const part = { four, offset, other, otherOffset, word, number, next: parts[places[hash] as number] };
+      const part = { four, offset, checkBytes, checkOffset, word, keywordIndex, next: parts[places[hash] as number] };
       places[hash] = parts.push(part) - 1;
     }
   }

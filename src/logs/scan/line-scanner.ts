@@ -1,6 +1,6 @@
 import { detectChineseEncoding } from "../../text/encoding.ts";
 import { shortenLongRuns } from "../model/shorten-repeated-characters.ts";
-import { createKeywordSearch, type KeywordSearch, sharedFinder } from "./keyword-search.ts";
+import { createKeywordSearch, type KeywordSearch, sharedKeywordSearch } from "./keyword-search.ts";
 
 const maxBufferBytes = 2 << 20;
 /** How many bytes of a log are buffered before the first keyword search. */
@@ -51,7 +51,7 @@ export interface FoundLine {
    *
    * @param name the line's prefix, such as a container name, or ""
    */
-  throws(name: string): boolean;
+  mayHaveException(name: string): boolean;
 }
 
 /** Finds the lines that contain a keyword in a byte stream, in constant memory. Only matching lines are decoded. */
@@ -83,12 +83,12 @@ export class LineScanner {
     text: () => this.text(this.start, this.ends[0] ?? 0),
     before: () => this.textBefore(),
     after: (count: number) => this.textAfter(count),
-    throws: (name: string) => this.throwsAfter(this.ends[0] ?? 0, name),
+    mayHaveException: (name: string) => this.throwsAfter(this.ends[0] ?? 0, name),
   };
   /** True while skipping the rest of a line that does not fit in the buffer. */
   private skipping = false;
   /** The next scan starts when the buffer holds this many bytes. */
-  private due = firstBytes;
+  private nextScanBytes = firstBytes;
 
   /**
    * Creates a scanner that searches for `words`.
@@ -102,17 +102,17 @@ export class LineScanner {
     this.onLong = onLong;
   }
 
-  /** Copies the next chunk into the buffer. Scans the buffer for lines whenever it holds `due` bytes. */
+  /** Copies the next chunk into the buffer. Scans the buffer for lines whenever it holds `nextScanBytes` bytes. */
   push(chunk: Uint8Array): void {
     for (let at = 0; at < chunk.length; ) {
-      const taken = Math.min(chunk.length - at, this.due - this.filled);
+      const taken = Math.min(chunk.length - at, this.nextScanBytes - this.filled);
       this.reserve(this.filled + taken);
       this.bytes.set(chunk.subarray(at, at + taken), this.filled);
       this.filled += taken;
       at += taken;
-      if (this.filled < this.due) return;
+      if (this.filled < this.nextScanBytes) return;
       this.scan(false);
-      this.due = Math.min(this.filled + chunkBytes, maxBufferBytes);
+      this.nextScanBytes = Math.min(this.filled + chunkBytes, maxBufferBytes);
     }
   }
 
@@ -131,7 +131,7 @@ export class LineScanner {
   pause(): void {
     const ends = this.filled === 0 ? 0 : this.bytes.lastIndexOf(newline, this.filled - 1) + 1;
     if (this.skipping || ends === 0) return;
-    this.look(ends);
+    this.searchLines(ends);
     this.drop(ends);
   }
 
@@ -142,9 +142,9 @@ export class LineScanner {
 
   private scan(last: boolean): void {
     if (this.skipping && !(this.skip() && last)) return;
-    const ends = last ? this.filled : this.heldFrom();
-    if (ends === 0 && !last && this.filled === maxBufferBytes) this.cut();
-    else this.look(ends);
+    const ends = last ? this.filled : this.scannableEnd();
+    if (ends === 0 && !last && this.filled === maxBufferBytes) this.scanOverlongLine();
+    else this.searchLines(ends);
     this.drop(this.skipping ? this.filled : ends);
   }
 
@@ -152,7 +152,7 @@ export class LineScanner {
    * Returns the offset up to which the buffer can be scanned now, or 0. The last few lines are held back, because their
    * stack traces may not have arrived yet.
    */
-  private heldFrom(): number {
+  private scannableEnd(): number {
     let from = this.bytes.lastIndexOf(newline, this.filled - 1) + 1;
     for (let lines = 0; lines < maxLookaheadLines && from > 1; lines++) {
       const before = this.bytes.lastIndexOf(newline, from - 2) + 1;
@@ -163,29 +163,29 @@ export class LineScanner {
   }
 
   /** Searches the lines before offset `ends` for keywords, and reports each matching line. */
-  private look(ends: number): void {
+  private searchLines(ends: number): void {
     this.start = 0;
     const found = this.wordsBefore(ends);
     for (let next = 0; next < found.length; ) {
       const place = found[next] as number;
       // If the keyword starts with a line break, the match belongs to the line after that break.
       const begin = this.bytes[place] === newline ? place + 1 : place;
-      const end = this.countTo(begin);
+      const end = this.advanceTo(begin);
       const words = clearInPlace(this.line.words);
       for (; next < found.length && (found[next] as number) < end; next += 2) words.push(found[next + 1] as number);
-      if (begin - this.start < maxLineBytes) this.hand(end);
+      if (begin - this.start < maxLineBytes) this.emitLine(end);
     }
-    this.countTo(ends);
+    this.advanceTo(ends);
   }
 
   private wordsBefore(end: number): number[] {
-    if (!this.find && end < chunkBytes) return sharedFinder(this.words)(this.bytes, end);
+    if (!this.find && end < chunkBytes) return sharedKeywordSearch(this.words)(this.bytes, end);
     this.find ??= createKeywordSearch(this.words, this.bytes.subarray(0, sampleBytes));
     return this.find(this.bytes, end);
   }
 
   /** Advances to the line that contains offset `at`, and returns that line's end. */
-  private countTo(at: number): number {
+  private advanceTo(at: number): number {
     for (;;) {
       const end = this.endOf(this.start);
       if (end >= at) return end;
@@ -199,7 +199,7 @@ export class LineScanner {
     return end < 0 || end >= this.filled ? this.filled : end;
   }
 
-  private hand(end: number, ended = end < this.filled): void {
+  private emitLine(end: number, ended = end < this.filled): void {
     const { start, number, line } = this;
     if (end - start > maxLineBytes) this.onLong(number);
     clearInPlace(this.ends).push(end);
@@ -230,18 +230,18 @@ export class LineScanner {
     const { bytes, filled, start } = this;
     const same = matchesAt(name, bytes, start) ? Math.min(name.length + sharedPrefixBytes, end - start) : undefined;
     for (let from = end + 1, lines = 0; from < filled && lines < maxLookaheadLines; lines++) {
-      let at = this.nextOf(from);
-      for (; at < filled && bytes[at] !== newline; at = this.nextOf(at + 1)) {
+      let at = this.nextBreakOrE(from);
+      for (; at < filled && bytes[at] !== newline; at = this.nextBreakOrE(at + 1)) {
         if (matchesAt("Exception", bytes, at) || matchesAt("Error", bytes, at)) return true;
       }
-      if (same !== undefined && isRepeated(bytes, start, from, same)) return false;
+      if (same !== undefined && rangesEqual(bytes, start, from, same)) return false;
       from = at + 1;
     }
     return false;
   }
 
   /** Returns the offset of the next line break or "E" (as in "Exception" or "Error"), or else the end of the data. */
-  private nextOf(from: number): number {
+  private nextBreakOrE(from: number): number {
     const { view, filled } = this;
     let at = from;
     for (; at < filled - 3; at += 4) {
@@ -286,11 +286,11 @@ export class LineScanner {
   }
 
   /** Handles a line that fills the whole buffer, by searching only its start. */
-  private cut(): void {
+  private scanOverlongLine(): void {
     this.start = 0;
     const words = this.wordsBefore(maxLineBytes).filter((_, at) => at % 2 === 1);
     clearInPlace(this.line.words).push(...words);
-    if (words.length > 0) this.hand(this.filled, true);
+    if (words.length > 0) this.emitLine(this.filled, true);
     else this.onLong(this.number);
     this.skipping = true;
   }
@@ -329,9 +329,9 @@ function matchesAt(word: string, bytes: Uint8Array, from: number): boolean {
   return true;
 }
 
-/** Checks whether two ranges of `length` bytes are equal. The ranges start at `from` and `again`. */
-function isRepeated(bytes: Uint8Array, from: number, again: number, length: number): boolean {
-  for (let at = 0; at < length; at++) if (bytes[from + at] !== bytes[again + at]) return false;
+/** Checks whether two ranges of `length` bytes are equal. The ranges start at `from` and `otherFrom`. */
+function rangesEqual(bytes: Uint8Array, from: number, otherFrom: number, length: number): boolean {
+  for (let at = 0; at < length; at++) if (bytes[from + at] !== bytes[otherFrom + at]) return false;
   return true;
 }
 

@@ -6,7 +6,7 @@ export const timestampLength = 23;
 const secondLength = 20;
 const toTheSecond = /^(\d{4})-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])[ T]([01]\d|2[0-3]):([0-5]\d):([0-5]\d)[,.]$/;
 /** A timestamp must start within this many bytes from the beginning of its log line. */
-const maxFront = 120;
+const maxTimestampOffset = 120;
 
 const colon = 58;
 const hyphen = 45;
@@ -34,11 +34,11 @@ export class ByteTimestampParser {
 
   /** Parses the first timestamp in a line and returns its offset, or `end` if there is none. */
   find(view: DataView, start: number, end: number): number {
-    const last = Math.min(end - timestampLength, start + maxFront);
+    const last = Math.min(end - timestampLength, start + maxTimestampOffset);
     for (let at = start; at <= last; at++) {
       if (view.getUint8(at + 13) !== colon || view.getUint8(at + 4) !== hyphen) continue;
       this.#ms = 100 * digitAt(view, at + 20) + 10 * digitAt(view, at + 21) + digitAt(view, at + 22);
-      if (this.#ms >= 0 && (this.#isLast(view, at) || this.#take(view, at))) return at;
+      if (this.#ms >= 0 && (this.#isLast(view, at) || this.#parseSecond(view, at))) return at;
     }
     return end;
   }
@@ -51,7 +51,7 @@ export class ByteTimestampParser {
   }
 
   /** Parses and caches the date and time up to the second. Returns false if they are invalid. */
-  #take(view: DataView, from: number): boolean {
+  #parseSecond(view: DataView, from: number): boolean {
     const written = Buffer.from(view.buffer, view.byteOffset + from, secondLength).toString("latin1");
     const match = toTheSecond.exec(written);
     if (!match) return false;

@@ -8,7 +8,7 @@ export class MonotonicClock {
   /** The time of the log's last record in ms, adjusted so that it never decreases. */
   last = Number.NEGATIVE_INFINITY;
   /** The total ms by which the server's clock was set back. It is added to all later timestamps. */
-  putBackMs = 0;
+  setBackMs = 0;
   readonly #slackMs: number;
 
   /** @param slackMs a backward jump of up to this many ms does not count as a clock change */
@@ -18,8 +18,8 @@ export class MonotonicClock {
 
   /** Returns the adjusted time of the next record, which is never before `last`. */
   next(ms: number): number {
-    const steady = ms + this.putBackMs;
-    if (steady < this.last - this.#slackMs) this.putBackMs += this.last - steady;
+    const steady = ms + this.setBackMs;
+    if (steady < this.last - this.#slackMs) this.setBackMs += this.last - steady;
     return Math.max(steady, this.last);
   }
 }

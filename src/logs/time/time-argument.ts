@@ -20,7 +20,7 @@ export interface TimeArgument {
  */
 export function parseTimeArgument(text: string, zone: Zone): TimeArgument | undefined {
   const match = timeArgumentPattern.exec(text);
-  const [, year, month, day, hour, minute, second, fraction, shown] = match ?? [];
+  const [, year, month, day, hour, minute, second, fraction, zoneText] = match ?? [];
   if (!match || (year === undefined && hour === undefined)) return undefined;
   const isTime = Number(hour ?? 0) < 24 && Number(minute ?? 0) < 60 && Number(second ?? 0) < 60;
   const isDay =
@@ -28,9 +28,9 @@ export function parseTimeArgument(text: string, zone: Zone): TimeArgument | unde
   if (!isTime || !isDay) return undefined;
   const minutes = Number(hour ?? 0) * 60 + Number(minute ?? 0);
   const ofDay = minutes * 60_000 + Number(second ?? 0) * 1000 + Number((fraction ?? "0").padEnd(3, "0"));
-  if (year === undefined) return shown === undefined ? { ms: undefined, ofDay } : undefined;
+  if (year === undefined) return zoneText === undefined ? { ms: undefined, ofDay } : undefined;
   const local = daysFromCivil(Number(year), Number(month), Number(day)) * dayMs + ofDay;
-  return { ms: local - (shown === undefined ? offsetOf(zone, local) : readOffset(shown)), ofDay };
+  return { ms: local - (zoneText === undefined ? offsetOf(zone, local) : readOffset(zoneText)), ofDay };
 }
 
 /** Checks whether `ms` is before `moment`. If `moment` has no date, only the time of day is compared. */

@@ -94,10 +94,10 @@ export function findTimestamps(text: string): LocatedTimestamp[] {
 
 /** Converts a match into a timestamp. Returns undefined if a field is out of range. */
 function toTimestamp(match: RegExpExecArray): Timestamp | undefined {
-  const { y, M, name, d, a, b, h, m, s, f, half, zone: shown } = match.groups ?? {};
+  const { y, M, name, d, a, b, h, m, s, f, half, zone: zoneText } = match.groups ?? {};
   const time = msOfDay(String((Number(h) % (half ? 12 : 24)) + (/p/i.test(half ?? "") ? 12 : 0)), m, s, f);
   const at = match[0];
-  const offset = shown === undefined ? undefined : parseZoneOffset(shown);
+  const offset = zoneText === undefined ? undefined : parseZoneOffset(zoneText);
   const tickMs = f === undefined ? 1000 : 1;
   if (Number(h) > 23 || Number(m) > 59 || Number(s) > 60) return undefined;
   if (d === undefined && a === undefined) return { at, offset, tickMs, local: time, yearless: "time" };
@@ -161,7 +161,7 @@ export function completeTimestamp(own: Timestamp, outer: Timestamp | undefined):
   if (!outer || own.offset !== undefined) return own;
   if (own.yearless === "time") {
     if (outer.yearless === "time") return own;
-    return outer.tickMs <= own.tickMs ? outer : onDayOf(own, outer);
+    return outer.tickMs <= own.tickMs ? outer : addForwarderDate(own, outer);
   }
   if (outer.offset === undefined || own.yearless !== undefined || outer.yearless !== undefined) return own;
   const apart = own.local - (outer.local - outer.offset);
@@ -173,7 +173,7 @@ export function completeTimestamp(own: Timestamp, outer: Timestamp | undefined):
  * Completes `own`, which is only a time of day, with the date from a log forwarder's timestamp `outer`. The two are
  * assumed to be less than 12 hours apart.
  */
-function onDayOf(own: Timestamp, outer: Timestamp): Timestamp {
+function addForwarderDate(own: Timestamp, outer: Timestamp): Timestamp {
   const ofDay = ((outer.local % dayMs) + dayMs) % dayMs;
   const apart = own.local - ofDay;
   const nearest = apart - Math.round(apart / dayMs) * dayMs;

@@ -13,14 +13,14 @@ interface PendingRecords {
 /** How many of a server's upcoming log records are searched, for example for a vote that it cast. */
 const maxAhead = 500;
 /** How many of each server's own votes are remembered. */
-const maxBallots = 64;
+const maxRememberedVotes = 64;
 
 /** How far a server's elections have progressed. Used to order log records with equal timestamps. */
 interface Progress {
   readonly isLooking: boolean;
-  /** The timestamp of the server's last election start or end. `found` counts the elections that ended at that time. */
+  /** The timestamp of the server's last election start or end. `finishedElections` counts the elections that ended at that time. */
   readonly ms: number;
-  readonly found: number;
+  readonly finishedElections: number;
 }
 
 /**
@@ -32,8 +32,8 @@ export class CausalOrder {
   /** The votes that each server has cast so far according to its own log, keyed by sid. */
   readonly #cast = new Map<number, Set<string>>();
   readonly #progress = new Map<number, Progress>();
-  /** Maps each sid to the number of elections that must end before that server starts LOOKING (see `#joinsAfter`). */
-  readonly #after = new Map<number, number>();
+  /** Maps each sid to the number of elections that must end before that server starts LOOKING (see `#countEarlierElections`). */
+  readonly #electionsBeforeLooking = new Map<number, number>();
 
   /**
    * Chooses the server whose next log record should be merged first.
@@ -60,18 +60,23 @@ export class CausalOrder {
     if (entry.kind === "notification" && entry.from === sid && entry.state === "LOOKING") {
       const cast = this.#cast.get(sid) ?? new Set();
       this.#cast.set(sid, cast.add(keyOf(entry.vote)));
-      if (cast.size > maxBallots) cast.delete([...cast][0] as string);
+      if (cast.size > maxRememberedVotes) cast.delete([...cast][0] as string);
     }
-    const { isLooking, found } = this.#progressOf(record);
+    const { isLooking, finishedElections } = this.#progressOf(record);
     if (entry.kind === "look" || entry.kind === "start") {
-      this.#progress.set(sid, { isLooking: true, ms, found: Math.max(found, this.#after.get(sid) ?? 0) });
-    } else if (isLooking && isDecision(entry)) this.#progress.set(sid, { isLooking: false, ms, found: found + 1 });
-    this.#after.delete(sid);
+      this.#progress.set(sid, {
+        isLooking: true,
+        ms,
+        finishedElections: Math.max(finishedElections, this.#electionsBeforeLooking.get(sid) ?? 0),
+      });
+    } else if (isLooking && isDecision(entry))
+      this.#progress.set(sid, { isLooking: false, ms, finishedElections: finishedElections + 1 });
+    this.#electionsBeforeLooking.delete(sid);
   }
 
   #progressOf({ sid, ms }: LogRecord): Progress {
-    const { isLooking = false, found = 0, ms: then = ms } = this.#progress.get(sid) ?? {};
-    return { isLooking, ms, found: then === ms ? found : 0 };
+    const { isLooking = false, finishedElections = 0, ms: then = ms } = this.#progress.get(sid) ?? {};
+    return { isLooking, ms, finishedElections: then === ms ? finishedElections : 0 };
   }
 
   /**
@@ -80,22 +85,24 @@ export class CausalOrder {
    */
   #rankOf({ records, at }: PendingRecords, all: readonly (readonly [PendingRecords, number])[]): number {
     const record = records[at] as LogRecord;
-    if (!this.#hasCause(record, all)) return Number.MAX_SAFE_INTEGER;
-    const { isLooking, found } = this.#progressOf(record);
+    if (!this.#isCauseMerged(record, all)) return Number.MAX_SAFE_INTEGER;
+    const { isLooking, finishedElections } = this.#progressOf(record);
     if (record.entry.kind === "look" || (!isLooking && record.entry.kind === "start")) {
-      const after = Math.max(found, this.#joinsAfter(record.sid, all));
-      this.#after.set(record.sid, after);
+      const after = Math.max(finishedElections, this.#countEarlierElections(record.sid, all));
+      this.#electionsBeforeLooking.set(record.sid, after);
       return 3 * after;
     }
-    if (isLooking) return 3 * found + (isDecision(record.entry) ? 1 : 0);
-    return found === 0 || electionStartKinds.has(record.entry.kind) ? 3 * found : 3 * found - 1;
+    if (isLooking) return 3 * finishedElections + (isDecision(record.entry) ? 1 : 0);
+    return finishedElections === 0 || electionStartKinds.has(record.entry.kind)
+      ? 3 * finishedElections
+      : 3 * finishedElections - 1;
   }
 
   /**
    * Returns how many elections must end before server `sid` starts LOOKING. For example, if a peer chose its leader
    * before it received a vote from `sid`, that election came first.
    */
-  #joinsAfter(sid: number, all: readonly (readonly [PendingRecords, number])[]): number {
+  #countEarlierElections(sid: number, all: readonly (readonly [PendingRecords, number])[]): number {
     let after = 0;
     for (const [other] of all) {
       if (other.sid === sid) continue;
@@ -107,7 +114,7 @@ export class CausalOrder {
       if (entry?.kind !== "notification") continue;
       if (entry.myState === "LOOKING") return 0;
       const decides = next.slice(0, heard).some((record) => isDecision(record.entry));
-      if (decides) after = Math.max(after, this.#progressOf(next[0] as LogRecord).found + 1);
+      if (decides) after = Math.max(after, this.#progressOf(next[0] as LogRecord).finishedElections + 1);
     }
     return after;
   }
@@ -117,7 +124,7 @@ export class CausalOrder {
    * - for a received vote, the sender's record of casting it
    * - for a broken connection, the last record of the process at the other end
    */
-  #hasCause({ sid, entry, ms }: LogRecord, all: readonly (readonly [PendingRecords, number])[]): boolean {
+  #isCauseMerged({ sid, entry, ms }: LogRecord, all: readonly (readonly [PendingRecords, number])[]): boolean {
     if (entry.kind === "broken") return !all.some(([other]) => other.sid === entry.to && endsWithin(other, ms));
     if (entry.kind !== "notification" || entry.from === sid) return true;
     const sender = all.find(([stream]) => stream.sid === entry.from)?.[0];

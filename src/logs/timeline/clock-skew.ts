@@ -2,7 +2,7 @@ import type { LogRecord } from "../model/record.ts";
 import { MonotonicClock } from "../time/monotonic-clock.ts";
 
 /** A receiver normally logs a vote within this many ms after the sender logs it. */
-const nearMs = 300;
+const maxDeliveryMs = 300;
 /** Logging can lag, so a receiver may log a vote up to this many ms before its sender does. */
 const maxLoggingLagMs = 20;
 /** Two servers' clocks count as equal if at most 1 in this many votes suggests otherwise. */
@@ -42,7 +42,7 @@ export function estimateClockSkew(records: Iterable<LogRecord>): Map<number, num
     const { leader, zxid, peerEpoch, electionEpoch } = entry.vote;
     addSighting(sightings, `${entry.from} ${sid}`, `${electionEpoch} ${leader} ${zxid} ${peerEpoch}`, ms);
   }
-  const ahead = fromPairs(
+  const ahead = combinePairSkews(
     [...sids].sort((a, b) => a - b),
     (a, b) => estimatePairSkew(sightings, a, b),
   );
@@ -73,7 +73,7 @@ function addSighting(sightings: Map<string, Sightings>, pair: string, ballot: st
  * Returns how many ms each server's clock is ahead of the first server in `sids`. If `compare` has no result for S1 and
  * S3, the differences S1 to S2 and S2 to S3 are added.
  */
-function fromPairs(
+function combinePairSkews(
   sids: readonly number[],
   compare: (a: number, b: number) => number | undefined,
 ): Map<number, number> {
@@ -98,14 +98,18 @@ function fromPairs(
 function estimatePairSkew(sightings: Map<string, Sightings>, a: number, b: number): number | undefined {
   const own = (sid: number) => sightings.get(`${sid} ${sid}`) ?? new Map<string, number[]>();
   // If the clock of `a` is 1 s ahead, votes to `a` seem to take 1 s longer, and votes to `b` 1 s less.
-  const [toA, toB] = [delays(sightings.get(`${b} ${a}`), own(b)), delays(sightings.get(`${a} ${b}`), own(a))];
+  const [toA, toB] = [
+    measureVoteDelays(sightings.get(`${b} ${a}`), own(b)),
+    measureVoteDelays(sightings.get(`${a} ${b}`), own(a)),
+  ];
   const differences = [...toA.all, ...toB.all.map((delay) => -delay)].sort((one, other) => one - other);
   if (differences.length === 0) return undefined;
   // A vote that seems to arrive before it was cast suggests clock skew. But it may just belong to an election that is
   // missing from the sender's log. So the clocks also count as equal if nearly all cast votes arrived promptly.
-  const isLikely = (part: number, all: number) => (all - part) * toleranceRatio <= all;
+  const isNearlyAll = (part: number, all: number) => (all - part) * toleranceRatio <= all;
   const isEqual = [toA, toB].every(
-    ({ heard, possible, cast, answered }) => isLikely(possible, heard) || (answered > 0 && isLikely(answered, cast)),
+    ({ heard, possible, cast, answered }) =>
+      isNearlyAll(possible, heard) || (answered > 0 && isNearlyAll(answered, cast)),
   );
   if (isEqual) return 0;
   const best = largestCluster(differences);
@@ -122,7 +126,7 @@ function largestCluster(numbers: readonly number[]): readonly number[] {
   let best: readonly [from: number, to: number] = [0, 0];
   let from = 0;
   for (let to = 1; to <= numbers.length; to++) {
-    while ((numbers[to - 1] ?? 0) - (numbers[from] ?? 0) > 2 * nearMs) from++;
+    while ((numbers[to - 1] ?? 0) - (numbers[from] ?? 0) > 2 * maxDeliveryMs) from++;
     const more = to - from - (best[1] - best[0]);
     const isNearer = Math.abs(numbers[from] ?? 0) < Math.abs(numbers[best[0]] ?? 0);
     if (more > 0 || (more === 0 && isNearer)) best = [from, to];
@@ -131,27 +135,27 @@ function largestCluster(numbers: readonly number[]): readonly number[] {
 }
 
 /**
- * Compares when one server cast its votes (`noted`) with when another server received them (`heard`). Returns:
+ * Compares when one server cast its votes (`castTimes`) with when another server received them (`heard`). Returns:
  * - `all`: every delay in ms between casting a vote and receiving it
  * - `heard`, `possible`: the number of votes received, and how many of them need no clock skew to explain
  * - `cast`, `answered`: the number of votes cast, and how many of them arrived promptly
  */
-function delays(
+function measureVoteDelays(
   heard: Sightings | undefined,
-  noted: Sightings,
+  castTimes: Sightings,
 ): Readonly<Record<"possible" | "heard" | "cast" | "answered", number>> & { readonly all: readonly number[] } {
   const all: number[] = [];
   const found = { possible: 0, heard: 0, cast: 0, answered: 0 };
   for (const [ballot, times] of heard ?? []) {
-    const casts = noted.get(ballot) ?? [];
+    const casts = castTimes.get(ballot) ?? [];
     if (casts.length === 0) continue;
     for (const cast of casts) {
       found.cast++;
-      if (times.some((time) => time >= cast - maxLoggingLagMs && time <= cast + nearMs)) found.answered++;
+      if (times.some((time) => time >= cast - maxLoggingLagMs && time <= cast + maxDeliveryMs)) found.answered++;
     }
     for (const time of times) {
       found.heard++;
-      if (casts.some((cast) => cast <= time + nearMs && cast >= time - maxResendMs)) found.possible++;
+      if (casts.some((cast) => cast <= time + maxDeliveryMs && cast >= time - maxResendMs)) found.possible++;
       for (const cast of casts) if (all.length < maxCompared) all.push(time - cast);
     }
   }

@@ -8,26 +8,26 @@ const lookaheadRecords = 100;
 /** Infers the process starts, elections and state changes that are missing from a log, and adds records for them. */
 export async function* addInferredStates(batches: AsyncGenerator<LogRecord[]>): AsyncGenerator<LogRecord[]> {
   /** Keyed by `LogRecord.stream`, which identifies one server's lines in the log. */
-  const courses = new Map<number, StateInference>();
-  const courseOf = ({ stream, sid }: LogRecord): StateInference => {
-    if (!courses.has(stream)) courses.set(stream, new StateInference(sid));
-    return courses.get(stream) as StateInference;
+  const inferences = new Map<number, StateInference>();
+  const inferenceFor = ({ stream, sid }: LogRecord): StateInference => {
+    if (!inferences.has(stream)) inferences.set(stream, new StateInference(sid));
+    return inferences.get(stream) as StateInference;
   };
-  const taken = (records: readonly LogRecord[]): LogRecord[] => {
+  const withInferred = (records: readonly LogRecord[]): LogRecord[] => {
     const all: LogRecord[] = [];
-    for (const record of records) courseOf(record).take(record, all);
+    for (const record of records) inferenceFor(record).take(record, all);
     return all;
   };
   let waiting: LogRecord[] = [];
   for await (const records of batches) {
-    for (const record of records) courseOf(record).expect(record);
+    for (const record of records) inferenceFor(record).preview(record);
     const isPaused = records.length === 0;
     const ready = waiting.concat(records);
     waiting = isPaused ? [] : ready.splice(-lookaheadRecords);
-    const all = taken(ready);
+    const all = withInferred(ready);
     if (all.length > 0) yield all;
     if (isPaused) yield [];
   }
-  const last = [...taken(waiting), ...[...courses.values()].flatMap((course) => course.finish())];
+  const last = [...withInferred(waiting), ...[...inferences.values()].flatMap((inference) => inference.finish())];
   if (last.length > 0) yield last;
 }

@@ -6,7 +6,7 @@ import { StreamQueue } from "./logs-being-merged.ts";
 import type { TimedRecord } from "./timed-record.ts";
 
 /** A server counts as dead if it refuses a connection within this many ms after a connection to it broke. */
-const soonMs = 5000;
+const refusalWindowMs = 5000;
 /** How many of a server's upcoming log records are searched to find out which servers are up or down. */
 const maxAhead = 500;
 
@@ -39,11 +39,11 @@ export class MergeQueue {
   readonly #all: Stream[] = [];
   readonly #queue = new StreamQueue<Stream>((stream) => this.#timeOf(stream) as number);
   /** Each server's logs from which no record has been merged yet, keyed by sid. Empty lists stay in the map. */
-  readonly #unclaimed = new Map<number, Stream[]>();
+  readonly #unstarted = new Map<number, Stream[]>();
   readonly #aheadMs: (sid: number) => number;
   readonly #warn: (warning: LogWarning) => void;
   /** Maps each sid to the log (`LogRecord.stream`) that is currently being merged for that server. */
-  readonly #holders = new Map<number, number>();
+  readonly #currentStreams = new Map<number, number>();
   readonly #dead = new Set<number>();
   /**
    * The election connections: `#links.get(a).get(b)` is true once server a has received a vote from b. It becomes false
@@ -84,7 +84,7 @@ export class MergeQueue {
       return;
     }
     const { stream, sid } = record;
-    const begun = {
+    const newStream = {
       index: this.#all.length,
       sid,
       log,
@@ -94,13 +94,13 @@ export class MergeQueue {
       ms: undefined,
       claimant: undefined,
     };
-    this.#streams.set(stream, begun);
-    this.#all.push(begun);
-    const unclaimed = this.#unclaimed.get(sid) ?? [];
-    unclaimed.push(begun);
-    this.#unclaimed.set(sid, unclaimed);
-    if (isTimed(begun)) this.#queue.enqueue(begun);
-    else this.#queue.activate(begun);
+    this.#streams.set(stream, newStream);
+    this.#all.push(newStream);
+    const unclaimed = this.#unstarted.get(sid) ?? [];
+    unclaimed.push(newStream);
+    this.#unstarted.set(sid, unclaimed);
+    if (isTimed(newStream)) this.#queue.enqueue(newStream);
+    else this.#queue.activate(newStream);
   }
 
   /** Returns the buffered records of one log, or of all logs. */
@@ -117,7 +117,7 @@ export class MergeQueue {
     if (!first || !record) return undefined;
     const firstMs = this.#isCoarse ? this.#now : (first.ms as number);
     this.#advance(first);
-    first.claimant ??= this.#claim(first, record, firstMs);
+    first.claimant ??= this.#startStream(first, record, firstMs);
     // A `claimant` above 0 marks a second process with the same sid. Its records must not affect the order.
     if (this.#isCoarse && first.claimant === 0) this.#order.note(record);
     if (record.entry.kind === "unreachable") this.#refused.get(record.entry.to)?.delete(record);
@@ -140,7 +140,7 @@ export class MergeQueue {
       dueMs = Number.POSITIVE_INFINITY;
       for (const stream of this.#queue.active) {
         const ms = this.#timeOf(stream) as number;
-        if (!this.#waits(stream, ms)) dueMs = Math.min(dueMs, ms + tickOf(stream));
+        if (!this.#waitsForOlderFile(stream, ms)) dueMs = Math.min(dueMs, ms + tickOf(stream));
       }
     } while (this.#queue.activateNext(dueMs));
   }
@@ -151,7 +151,7 @@ export class MergeQueue {
     let firstMs = Number.POSITIVE_INFINITY;
     for (const stream of this.#queue.active) {
       const ms = this.#timeOf(stream);
-      if (ms === undefined || ms > firstMs || this.#waits(stream, ms)) continue;
+      if (ms === undefined || ms > firstMs || this.#waitsForOlderFile(stream, ms)) continue;
       if (first && ms === firstMs && !isBefore(stream, first)) continue;
       first = stream;
       firstMs = ms;
@@ -164,21 +164,21 @@ export class MergeQueue {
     const open: [Stream, number][] = [];
     for (const stream of this.#queue.active) {
       const ms = this.#timeOf(stream);
-      if (ms !== undefined && !this.#waits(stream, ms)) open.push([stream, ms]);
+      if (ms !== undefined && !this.#waitsForOlderFile(stream, ms)) open.push([stream, ms]);
     }
-    // Link each server's current log file to its next one, so that looking ahead can continue there. Calling `#waits`
+    // Link each server's current log file to its next one, so that looking ahead can continue there. Calling `#waitsForOlderFile`
     // sets the link.
-    for (const sid of this.#holders.keys()) {
-      const holder = this.#holderOf(sid) as Stream;
-      if (holder.at === holder.records.length) continue;
-      this.#unclaimed.get(sid)?.findLast((stream) => this.#waits(stream, this.#timeOf(stream) as number));
+    for (const sid of this.#currentStreams.keys()) {
+      const current = this.#currentStreamOf(sid) as Stream;
+      if (current.at === current.records.length) continue;
+      this.#unstarted.get(sid)?.findLast((stream) => this.#waitsForOlderFile(stream, this.#timeOf(stream) as number));
     }
     const ends = open.map(([stream, ms]) => (isTimed(stream) ? ms + tickOf(stream) : Number.POSITIVE_INFINITY));
     const until = Math.min(...ends);
     const near = open.filter(([stream, ms]) => !isTimed(stream) || ms < until);
     for (const [stream, ms] of near) {
       const next = stream.records[stream.at];
-      if (next) stream.claimant ??= this.#claim(stream, next, ms);
+      if (next) stream.claimant ??= this.#startStream(stream, next, ms);
     }
     const [first, shownMs] = this.#order.first(near) ?? [undefined, 0];
     if (!first) return undefined;
@@ -211,17 +211,17 @@ export class MergeQueue {
   /**
    * Checks whether an older log file of the same server must be merged first. If so, sets `next` on that older file.
    */
-  #waits(stream: Stream, ms: number): boolean {
+  #waitsForOlderFile(stream: Stream, ms: number): boolean {
     if (stream.claimant !== undefined) return false;
-    const holder = this.#holderOf(stream.sid);
-    if (!holder || holder.at >= holder.records.length) return false;
-    if (!this.#endsBy(holder, ms, stream.records[stream.at])) return false;
-    holder.next = stream;
+    const current = this.#currentStreamOf(stream.sid);
+    if (!current || current.at >= current.records.length) return false;
+    if (!this.#endsBy(current, ms, stream.records[stream.at])) return false;
+    current.next = stream;
     return true;
   }
 
-  #holderOf(sid: number): Stream | undefined {
-    return this.#streams.get(this.#holders.get(sid) ?? -1);
+  #currentStreamOf(sid: number): Stream | undefined {
+    return this.#streams.get(this.#currentStreams.get(sid) ?? -1);
   }
 
   /**
@@ -234,23 +234,23 @@ export class MergeQueue {
     const last = lastOf(stream);
     if (!last || stream.at >= stream.records.length) return true;
     const slackMs = first?.tickMs !== undefined && first.entry.kind === "start" ? 0 : outOfOrderMs;
-    return last.ms - this.#aheadMs(stream.sid) + stream.clock.putBackMs <= ms + slackMs;
+    return last.ms - this.#aheadMs(stream.sid) + stream.clock.setBackMs <= ms + slackMs;
   }
 
   /**
    * Starts merging a log, and normally returns 0. If the log overlaps in time with the same server's current log, two
    * processes share one sid. The method then warns and returns a `claimant` number above 0.
    */
-  #claim(stream: Stream, record: LogRecord, ms: number): number {
+  #startStream(stream: Stream, record: LogRecord, ms: number): number {
     const { sid, file, line } = record;
-    const unclaimed = this.#unclaimed.get(stream.sid) as Stream[];
+    const unclaimed = this.#unstarted.get(stream.sid) as Stream[];
     unclaimed.splice(unclaimed.indexOf(stream), 1);
-    const holder = this.#holderOf(sid);
-    if (!holder || this.#endsBy(holder, ms, record)) {
-      this.#holders.set(sid, record.stream);
+    const current = this.#currentStreamOf(sid);
+    if (!current || this.#endsBy(current, ms, record)) {
+      this.#currentStreams.set(sid, record.stream);
       return 0;
     }
-    this.#warn({ file, line, kind: "same-server", args: [sid, lastOf(holder)?.file ?? ""] });
+    this.#warn({ file, line, kind: "same-server", args: [sid, lastOf(current)?.file ?? ""] });
     const claims = this.#all.filter((other) => other.sid === sid && other.claimant !== undefined);
     return claims.filter((other) => other !== stream).length;
   }
@@ -274,19 +274,19 @@ export class MergeQueue {
     if (!isLost && !begins) return noServers;
     const missed = isLost ? [entry.to] : this.#refusingServers(stream);
     const isSure = !isLost || isRefused(record) || (entry.kind === "broken" && this.#isRefusedSoon(entry.to, ms));
-    const died = isSure ? missed.filter((sid) => this.#mayBeGone(sid) && this.#isMissed(sid, record.sid)) : [];
+    const died = isSure ? missed.filter((sid) => this.#mayBeGone(sid) && this.#isReallyDown(sid, record.sid)) : [];
     for (const sid of died) this.#dead.add(sid);
     if (this.#leader === undefined || !died.includes(this.#leader)) return died;
-    const mute = this.#silentAfterLeaderDied(entry.kind === "start");
-    for (const sid of mute) this.#dead.add(sid);
-    return [...died, ...mute];
+    const silent = this.#silentAfterLeaderDied(entry.kind === "start");
+    for (const sid of silent) this.#dead.add(sid);
+    return [...died, ...silent];
   }
 
   /**
    * Checks whether server `sid` is really down, given that server `by` failed to connect to it. If `by` has never
    * reached `sid` while another server is connected, `by` probably just has a wrong address.
    */
-  #isMissed(sid: number, by: number): boolean {
+  #isReallyDown(sid: number, by: number): boolean {
     if (this.#links.get(by)?.has(sid) !== false) return true;
     return ![...this.#links].some(([other, links]) => links.get(sid) && this.#nextOf(other)?.entry.kind !== "start");
   }
@@ -297,7 +297,7 @@ export class MergeQueue {
    * @param isLater true if the leader died some time ago. Only then does a log that simply ends count as a death.
    */
   #silentAfterLeaderDied(isLater: boolean): number[] {
-    return [...this.#holders.keys()].filter((sid) => {
+    return [...this.#currentStreams.keys()].filter((sid) => {
       const next = this.#nextOf(sid);
       return !this.#dead.has(sid) && (next ? next.entry.kind === "start" : isLater && !this.#isHeard(sid));
     });
@@ -312,7 +312,7 @@ export class MergeQueue {
 
   /** Returns a server's next unmerged log record, skipping the configuration messages that precede a process start. */
   #nextOf(sid: number): LogRecord | undefined {
-    const { records = [], at = 0 } = this.#holderOf(sid) ?? {};
+    const { records = [], at = 0 } = this.#currentStreamOf(sid) ?? {};
     for (let next = at; next < Math.min(records.length, at + maxAhead); next++) {
       const record = records[next] as LogRecord;
       if (record.entry.kind === "start") return record;
@@ -341,14 +341,14 @@ export class MergeQueue {
 
   /** Checks whether a server's process logs nothing more: it has no log, its log has ended, or a restart comes next. */
   #isSilent(sid: number): boolean {
-    if (!this.#holderOf(sid)) return !this.#unclaimed.has(sid);
+    if (!this.#currentStreamOf(sid)) return !this.#unstarted.has(sid);
     const next = this.#nextOf(sid);
     return !next || next.entry.kind === "start";
   }
 
   #isRefusedSoon(to: number, ms: number): boolean {
     for (const record of this.#refused.get(to) ?? []) {
-      if (record.ms - this.#aheadMs(record.sid) <= ms + soonMs) return true;
+      if (record.ms - this.#aheadMs(record.sid) <= ms + refusalWindowMs) return true;
     }
     return false;
   }

@@ -27,7 +27,7 @@ export class StateInference {
    * The latest "New election" record that is still waiting for the server's first vote. That vote's electionEpoch is
    * then stored in `#rounds`.
    */
-  #latest: LogRecord | undefined;
+  #electionAwaitingVote: LogRecord | undefined;
   readonly #rounds = new WeakMap<LogRecord, number>();
 
   #state: PeerState | undefined;
@@ -52,7 +52,7 @@ export class StateInference {
   readonly #held: LogRecord[] = [];
   readonly #voters = new Set<number>();
   /** The highest vote count known to be short of a majority, because the server kept waiting at that count. */
-  #tooFew = 1;
+  #maxMinorityCount = 1;
 
   constructor(sid: number) {
     this.#sid = sid;
@@ -60,21 +60,21 @@ export class StateInference {
   }
 
   /** Previews a record, to learn which kinds of message the log contains. Call it for each record before `take`. */
-  expect(record: LogRecord): void {
+  preview(record: LogRecord): void {
     const { entry } = record;
     if (entry.kind === "notification") {
       if (entry.state === "OBSERVING") this.#voters.delete(entry.from);
       else this.#voters.add(entry.from);
-      if (this.#latest && !this.#logsStart && this.#isOwn(entry))
-        this.#rounds.set(this.#latest, entry.vote.electionEpoch);
-      if (this.#isOwn(entry)) this.#latest = undefined;
+      if (this.#electionAwaitingVote && !this.#logsStart && this.#isOwn(entry))
+        this.#rounds.set(this.#electionAwaitingVote, entry.vote.electionEpoch);
+      if (this.#isOwn(entry)) this.#electionAwaitingVote = undefined;
     } else if (!voteKinds.has(entry.kind)) this.#logsOtherEntries = true;
     this.#logsVotes ||= voteKinds.has(entry.kind);
     if (entry.kind === "start") this.#logsStart = true;
     else if (entry.kind === "state" || entry.kind === "phase") this.#logsState = true;
     else if (entry.kind === "look") {
       this.#logsLook = true;
-      this.#latest = record;
+      this.#electionAwaitingVote = record;
     }
   }
 
@@ -87,11 +87,11 @@ export class StateInference {
       this.#held.push(record);
       return;
     }
-    const unsaid = this.#before(record);
-    if (unsaid.length > 0 || this.#held.length > 0) {
+    const inferred = this.#inferBefore(record);
+    if (inferred.length > 0 || this.#held.length > 0) {
       // The server chose its leader before the held notifications arrived, so the inferred state goes first.
-      const decided = unsaid.splice(0, unsaid[0]?.entry.kind === "state" ? 1 : 0);
-      all.push(...decided, ...this.#held.splice(0), ...unsaid);
+      const decided = inferred.splice(0, inferred[0]?.entry.kind === "state" ? 1 : 0);
+      all.push(...decided, ...this.#held.splice(0), ...inferred);
     }
     all.push(record);
   }
@@ -107,11 +107,13 @@ export class StateInference {
     return isLater && entry.vote.electionEpoch <= this.#round && this.#majority() !== undefined;
   }
 
-  #before(record: LogRecord): LogRecord[] {
+  #inferBefore(record: LogRecord): LogRecord[] {
     const { entry } = record;
     switch (entry.kind) {
       case "notification":
-        return entry.myState === "LOOKING" ? this.#look(record, entry) : this.#hear(record, entry);
+        return entry.myState === "LOOKING"
+          ? this.#receiveWhileLooking(record, entry)
+          : this.#receiveWhileNotLooking(record, entry);
       case "start":
         this.#start();
         return [];
@@ -119,13 +121,13 @@ export class StateInference {
         // The minNotificationInterval message is logged only at startup, so it can replace a missing start line.
         return entry.which === "max" || this.#logsStart ? [] : [...this.#decide(record), ...this.#startAt(record)];
       case "look": {
-        const isAgain = this.#impliesRestart(this.#rounds.get(record));
-        const unsaid = [...this.#decide(record, !isAgain), ...(isAgain ? this.#startAt(record) : [])];
+        const isRestart = this.#impliesRestart(this.#rounds.get(record));
+        const inferred = [...this.#decide(record, !isRestart), ...(isRestart ? this.#startAt(record) : [])];
         this.#begin();
-        return unsaid;
+        return inferred;
       }
       case "timeout":
-        this.#wait();
+        this.#noteStillWaiting();
         return [];
       case "left":
         this.#hasLeft = true;
@@ -155,34 +157,34 @@ export class StateInference {
   }
 
   /** Handles a notification received while the server is not LOOKING. */
-  #hear(record: LogRecord, { myState }: Notification): LogRecord[] {
+  #receiveWhileNotLooking(record: LogRecord, { myState }: Notification): LogRecord[] {
     // Until the server has voted in a new election, "my state" may still show its old state, so ignore that field.
     const isLate = this.#state === "LOOKING" && this.#vote === undefined && myState !== "OBSERVING";
     const isNews = this.#state === undefined || this.#state === "LOOKING";
-    return this.#logsState || isLate || !isNews ? [] : [this.#become(myState, record)];
+    return this.#logsState || isLate || !isNews ? [] : [this.#inferState(myState, record)];
   }
 
   /** Handles a notification that the server received while LOOKING. The notification may be the server's own vote. */
-  #look(record: LogRecord, heard: Notification): LogRecord[] {
+  #receiveWhileLooking(record: LogRecord, heard: Notification): LogRecord[] {
     const { vote } = heard;
     const { leader, electionEpoch } = vote;
-    const unsaid: LogRecord[] = [];
+    const inferred: LogRecord[] = [];
     const isLater = record.ms >= (this.#last?.ms ?? record.ms) + finalizeMs;
-    if (electionEpoch > this.#round && isLater) unsaid.push(...this.#decide(record));
+    if (electionEpoch > this.#round && isLater) inferred.push(...this.#decide(record));
     if (this.#isOwn(heard)) {
       // An identical vote is only a resend. In a new election, the zxid or an epoch would differ.
       const isSame = this.#vote !== undefined && isEqual(vote, this.#vote);
-      if (isSame && isLater) this.#wait();
+      if (isSame && isLater) this.#noteStillWaiting();
       // A server that receives a higher electionEpoch adopts it and may vote for itself again. That is not a new
       // election.
-      const follows = electionEpoch > this.#round && this.#hasHeard(electionEpoch);
-      const isFirst = leader === this.#sid && !isSame && !follows;
+      const adoptsEpoch = electionEpoch > this.#round && this.#hasHeard(electionEpoch);
+      const isFirst = leader === this.#sid && !isSame && !adoptsEpoch;
       if (isFirst && this.#vote && !this.#logsLook)
-        unsaid.push(...this.#decide(record, !this.#impliesRestart(electionEpoch)));
+        inferred.push(...this.#decide(record, !this.#impliesRestart(electionEpoch)));
       if (isFirst && this.#vote && !this.#logsLook && !this.#logsState) this.#isBegun = false;
-      if (!this.#isBegun && this.#begins(vote, record)) {
-        if (this.#impliesRestart(electionEpoch)) unsaid.push(...this.#startAt(record));
-        unsaid.push({ ...record, entry: { kind: "look", zxid: vote.zxid, isInferred: true } });
+      if (!this.#isBegun && this.#startsElection(vote, record)) {
+        if (this.#impliesRestart(electionEpoch)) inferred.push(...this.#startAt(record));
+        inferred.push({ ...record, entry: { kind: "look", zxid: vote.zxid, isInferred: true } });
         this.#begin();
       }
       this.#vote = vote;
@@ -191,7 +193,7 @@ export class StateInference {
     // The received votes are needed only to infer missing state lines or "New election" lines.
     if (!this.#logsState || !this.#logsLook) this.#heard.set(heard.from, heard);
     this.#last = record;
-    return unsaid;
+    return inferred;
   }
 
   #isOwn({ from, state, myState }: Notification): boolean {
@@ -213,7 +215,7 @@ export class StateInference {
   }
 
   /** Checks whether the server's own vote starts an election whose "New election" line is missing. */
-  #begins({ leader }: Notification["vote"], { tickMs }: LogRecord): boolean {
+  #startsElection({ leader }: Notification["vote"], { tickMs }: LogRecord): boolean {
     if (this.#state === "LOOKING") return true;
     // A normal log may begin in the middle of an election, so its first vote need not start one. An excerpt with only
     // votes or without timestamps is assumed to begin at an election's start.
@@ -247,8 +249,8 @@ export class StateInference {
   }
 
   /** Notes that the server kept waiting, so the highest vote count so far is not a majority. */
-  #wait(): void {
-    this.#tooFew = Math.max(this.#tooFew, this.#topCandidate()[1]);
+  #noteStillWaiting(): void {
+    this.#maxMinorityCount = Math.max(this.#maxMinorityCount, this.#topCandidate()[1]);
   }
 
   /**
@@ -258,16 +260,16 @@ export class StateInference {
    */
   #decide(next: LogRecord | undefined, isSure = false): LogRecord[] {
     if (this.#logsState || this.#state !== "LOOKING" || !this.#last) return [];
-    const [most, count] = this.#topCandidate();
-    const leader = this.#majority() ?? (isSure && count > 1 ? most : undefined);
+    const [topCandidate, count] = this.#topCandidate();
+    const leader = this.#majority() ?? (isSure && count > 1 ? topCandidate : undefined);
     if (leader === undefined) return [];
-    return [this.#become(leader === this.#sid ? "LEADING" : this.#vote ? "FOLLOWING" : "OBSERVING", next)];
+    return [this.#inferState(leader === this.#sid ? "LEADING" : this.#vote ? "FOLLOWING" : "OBSERVING", next)];
   }
 
   /** Returns the candidate that has a majority of the received votes, if any. */
   #majority(): number | undefined {
     const [leader, count] = this.#topCandidate();
-    return count > this.#tooFew && 2 * count > this.#voters.size ? leader : undefined;
+    return count > this.#maxMinorityCount && 2 * count > this.#voters.size ? leader : undefined;
   }
 
   /** Returns the candidate with the most received votes, and their number. */
@@ -280,7 +282,7 @@ export class StateInference {
   }
 
   /** Creates a record for an inferred state change, timed between the election's last notification and `next`. */
-  #become(state: PeerState, next: LogRecord | undefined): LogRecord {
+  #inferState(state: PeerState, next: LogRecord | undefined): LogRecord {
     const last = this.#last ?? next;
     if (!last) throw new Error("a server found a leader in no line");
     this.#end(state);

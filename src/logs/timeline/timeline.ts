@@ -67,7 +67,7 @@ export class Timeline {
    *
    * @param logs the indexes of the logs
    */
-  part(logs: readonly number[]): Timeline {
+  subset(logs: readonly number[]): Timeline {
     const parts = logs.flatMap((at) => {
       const log = this.#logs[at];
       return log ? [prependRecords(this.#streams.held(at), log.batches)] : [];
@@ -77,20 +77,20 @@ export class Timeline {
 
   /** Yields all log records chronologically, in batches. An empty batch means that a live log has no new data yet. */
   async *read(): AsyncGenerator<readonly TimedRecord[]> {
-    const isShort = ({ done, held }: Log) => !done && held < this.#window;
+    const needsRefill = ({ done, held }: Log) => !done && held < this.#window;
     // The logs whose buffers need refilling.
-    let short = new Set(this.#logs.filter(isShort));
+    let needRefill = new Set(this.#logs.filter(needsRefill));
     let unfinished = this.#logs.filter(({ done }) => !done).length;
     for (;;) {
       const batch: TimedRecord[] = [];
       const waiting = this.#isPaused ? 0 : this.#window >> 1;
-      let isOpen = [...short].every(({ held }) => held > waiting);
+      let isOpen = [...needRefill].every(({ held }) => held > waiting);
       while (isOpen) {
         const timed = this.#streams.take();
         if (!timed) break;
         const log = this.#logs[this.#streams.log] as Log;
         log.held--;
-        if (isShort(log)) short.add(log);
+        if (needsRefill(log)) needRefill.add(log);
         isOpen = log.done || log.held > waiting;
         batch.push(timed);
       }
@@ -98,10 +98,10 @@ export class Timeline {
       if (this.#isPaused) yield [];
       this.#isPaused = false;
       if (unfinished === 0) return;
-      const toFill = [...short].sort((a, b) => a.index - b.index);
+      const toFill = [...needRefill].sort((a, b) => a.index - b.index);
       for (const log of toFill) await this.#fill(log);
       unfinished -= toFill.filter(({ done }) => done).length;
-      short = new Set(toFill.filter(isShort));
+      needRefill = new Set(toFill.filter(needsRefill));
     }
   }
 

@@ -148,13 +148,13 @@ export const flightFontSize = 14;
  * The positions to try for a message's label, as fractions of the way from sender to receiver. A message that has not
  * arrived yet is placed nearer to its sender.
  */
-const restingPlaces = {
+const labelPositions = {
   sent: [0.25, 0.18, 0.33, 0.12, 0.42, 0.5, 0.6, 0.7],
   arrived: [0.66, 0.58, 0.5, 0.74, 0.42, 0.34, 0.26, 0.18],
 };
 
 /** If a scene has more messages than this, their lines are thin, and either all labels are shortened or none. */
-export const maxSingleFlights = 12;
+export const maxUncrowdedFlights = 12;
 
 /**
  * Places each message's label so that it covers no server or other label. A label that does not fit is shortened or
@@ -165,12 +165,12 @@ export function placeFlights(
   cuts: readonly CutLink[],
   layout: ClusterLayout,
 ): PlacedFlight[] {
-  const isCrowd = flights.length > maxSingleFlights;
+  const isCrowd = flights.length > maxUncrowdedFlights;
   const paths = flights.map((flight) => {
     const hasOpposite = flights.some(({ from, to }) => from === flight.to && to === flight.from);
     const offset = hasOpposite && flight.fate !== "lost" ? layout.radius / (isCrowd ? 7 : 4) : 0;
     const [start, rim] = lineBetween(layout, flight.from, flight.to, offset);
-    return { flight, start, end: flight.fate === "lost" ? findBreak(start, rim, layout) : rim };
+    return { flight, start, end: flight.fate === "lost" ? findLossPoint(start, rim, layout) : rim };
   });
   // Place the labels of lost messages last, so that the other messages get the best positions.
   paths.sort((a, b) => Number(a.flight.fate === "lost") - Number(b.flight.fate === "lost"));
@@ -184,7 +184,7 @@ export function placeFlights(
     const placed: PlacedFlight[] = [];
     for (const path of paths) {
       const { flight, start, end } = path;
-      const places = restingPlaces[flight.fate === "sent" ? "sent" : "arrived"].map((part) => along(start, end, part));
+      const places = labelPositions[flight.fate === "sent" ? "sent" : "arrived"].map((part) => along(start, end, part));
       const texts = flight.fate === "lost" && isCrowd ? [] : forms.flatMap((form) => flight[form] ?? []);
       const labels = texts.flatMap((text) => places.map((place) => ({ text, box: labelBox(text, place) })));
       const dot = { text: "", box: labelBox("", flight.fate === "lost" ? end : (places[0] ?? end)) };
@@ -211,7 +211,7 @@ function labelBox(text: string, { x, y }: Point): Box {
  * Returns the point at which a lost message stops. A message across a partition stops at the edge of the sender's side.
  * Any other message stops halfway.
  */
-function findBreak(start: Point, end: Point, { sides }: ClusterLayout): Point {
+function findLossPoint(start: Point, end: Point, { sides }: ClusterLayout): Point {
   const own = sides.find(({ x, width }) => Math.abs(start.x - x) <= width / 2);
   if (!own || Math.abs(end.x - own.x) <= own.width / 2) return along(start, end, 0.5);
   const edge = own.x + (Math.sign(end.x - start.x) * own.width) / 2;
@@ -223,11 +223,11 @@ function isFree(box: Box, taken: readonly Box[], { centres, radius, width }: Clu
     [Math.abs(x - box.x) - box.width / 2, Math.abs(y - box.y) - box.height / 2] as const;
   const overlaps = (other: Box) => gapsTo(other)[0] < other.width / 2 + 1 && gapsTo(other)[1] < other.height / 2 + 1;
   const coversServer = (centre: Point) =>
-    Math.hypot(...gapsTo(centre).map((gap) => Math.max(0, gap))) < radius - 3 || overlaps(logLabelBox(centre, radius));
+    Math.hypot(...gapsTo(centre).map((gap) => Math.max(0, gap))) < radius - 3 || overlaps(zxidLabelBox(centre, radius));
   return Math.abs(box.x - width / 2) <= (width - box.width) / 2 && !taken.some(overlaps) && !centres.some(coversServer);
 }
 
 /** Returns the space available for a server's zxid label, on the bottom edge of its circle. */
-export function logLabelBox({ x, y }: Point, radius: number): Box {
+export function zxidLabelBox({ x, y }: Point, radius: number): Box {
   return { x, y: y + radius - 1, width: radius * 1.7, height: 17 };
 }

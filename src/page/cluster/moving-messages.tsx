@@ -12,13 +12,13 @@ import {
   type ClusterLayout,
   distance,
   flightFontSize,
-  maxSingleFlights,
+  maxUncrowdedFlights,
   type PlacedFlight,
   type Point,
   placeFlights,
 } from "./layout.ts";
 
-interface Look {
+interface MessageStyle {
   readonly colour: Colour;
   /** The text colour on a filled label. If absent, the label has only an outline. */
   readonly onColour?: Colour;
@@ -27,7 +27,7 @@ interface Look {
 }
 
 /** The style for each outcome of a message, such as adopted or lost. The shapes differ too, for colour-blind users. */
-const looks: Readonly<Record<Fate, Look>> = {
+const messageStyles: Readonly<Record<Fate, MessageStyle>> = {
   sent: { colour: "text" },
   adopted: { colour: "changed", onColour: "onChanged", end: "arrow" },
   rejected: { colour: "quiet", end: "bar" },
@@ -40,7 +40,7 @@ export function Flights({ scene, layout }: { readonly scene: Scene; readonly lay
   const { flights = [], network } = scene;
   const placed = useMemo(() => placeFlights(flights, network?.cuts ?? [], layout), [scene, layout]);
   const keyOf = ({ flight }: PlacedFlight) => `${flight.from} ${flight.to}`;
-  const isThin = flights.length > maxSingleFlights;
+  const isThin = flights.length > maxUncrowdedFlights;
   return (
     <g>
       {placed.map((one) => (
@@ -48,7 +48,7 @@ export function Flights({ scene, layout }: { readonly scene: Scene; readonly lay
           key={keyOf(one)}
           fate={one.flight.fate}
           start={one.start}
-          end={looks[one.flight.fate].end ? one.end : one.box}
+          end={messageStyles[one.flight.fate].end ? one.end : one.box}
           isThin={isThin}
         />
       ))}
@@ -67,7 +67,7 @@ interface TrailProps {
 }
 
 function Trail({ fate, start, end, isThin }: TrailProps) {
-  const { colour, end: mark } = looks[fate];
+  const { colour, end: mark } = messageStyles[fate];
   const isDotted = mark === "bar" || mark === "cross";
   const stroke = { ...paintAttributes("none", colour), "stroke-linecap": "round" } as const;
   const stop = mark === "arrow" ? along(end, start, 8 / (distance(start, end) || 1)) : end;
@@ -81,7 +81,11 @@ function Trail({ fate, start, end, isThin }: TrailProps) {
       />
       {mark === "arrow" && <path d={arrowheadPath(start, end, isThin ? 8 : 13)} {...paintAttributes(colour)} />}
       {mark === "bar" && (
-        <path d={`M${beside(start, end, 2, 7)}L${beside(start, end, 2, -7)}`} {...stroke} stroke-width={3.5} />
+        <path
+          d={`M${pointNearEnd(start, end, 2, 7)}L${pointNearEnd(start, end, 2, -7)}`}
+          {...stroke}
+          stroke-width={3.5}
+        />
       )}
       {mark === "cross" && <path d={crossPath(end.x, end.y, 5)} {...stroke} stroke-width={3} />}
     </g>
@@ -89,7 +93,7 @@ function Trail({ fate, start, end, isThin }: TrailProps) {
 }
 
 function Label({ flight: { from, to, fate }, start, box: { x, y, width, height }, text }: PlacedFlight) {
-  const { colour, onColour } = looks[fate];
+  const { colour, onColour } = messageStyles[fate];
   const isFilled = onColour !== undefined || text === "";
   return (
     // A lost message without a label ends up invisible, so that only its cross remains.
@@ -143,11 +147,11 @@ export function linePath(start: Point, end: Point): string {
 }
 
 export function arrowheadPath(start: Point, tip: Point, size = 13): string {
-  return `M${beside(start, tip, 0, 0)}L${beside(start, tip, size, size / 2)}L${beside(start, tip, size, -size / 2)}Z`;
+  return `M${pointNearEnd(start, tip, 0, 0)}L${pointNearEnd(start, tip, size, size / 2)}L${pointNearEnd(start, tip, size, -size / 2)}Z`;
 }
 
 /** Returns "x y" for the point `back` px before the end of a line and `aside` px to the side of it. */
-function beside(start: Point, end: Point, back: number, aside: number): string {
+function pointNearEnd(start: Point, end: Point, back: number, aside: number): string {
   const length = distance(start, end) || 1;
   const [dx, dy] = [(end.x - start.x) / length, (end.y - start.y) / length];
   return `${(end.x - dx * back - dy * aside).toFixed(1)} ${(end.y - dy * back + dx * aside).toFixed(1)}`;

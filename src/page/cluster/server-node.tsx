@@ -3,7 +3,7 @@ import type { BoardCell } from "../../render/election-table/table-types.ts";
 import { type Colour, paintAttributes } from "../../render/picture/colours.ts";
 import { shapeOf } from "../../render/picture/draw-table-cells.ts";
 import { drawCentredText, fitText } from "../../render/picture/text.ts";
-import { type ClusterLayout, logLabelBox } from "./layout.ts";
+import { type ClusterLayout, zxidLabelBox } from "./layout.ts";
 
 interface Props {
   readonly name: string;
@@ -25,12 +25,12 @@ const minRadius = { name: 12, state: 20, log: 31 };
 /** One server of the cluster drawing: a circle with its name and its state or vote. It is also a button. */
 export function ServerNode({ name, cell, column, layout, log, isWaiting, isMarked, onPick }: Props) {
   const { radius, centres } = layout;
-  const { fill, stroke, text: colour, width, dashes } = lookOf(cell);
+  const { fill, stroke, text: colour, width, dashes } = circleStyleOf(cell);
   const hasState = radius >= minRadius.state;
   const nameFit = fitText(onOneLine(name), {
     width: radius * 1.5,
     height: radius * 0.7,
-    most: radius * (hasState ? 0.42 : 0.7),
+    maxFontSize: radius * (hasState ? 0.42 : 0.7),
     isBold: true,
   });
   const room = radius * 1.72;
@@ -38,7 +38,7 @@ export function ServerNode({ name, cell, column, layout, log, isWaiting, isMarke
   const stateFit = fitText(chooseCellText(cell, room), {
     width: room,
     height: radius * 0.62,
-    most: radius * 0.42,
+    maxFontSize: radius * 0.42,
     isBold,
   });
   const texts = [
@@ -83,14 +83,14 @@ export function ServerNode({ name, cell, column, layout, log, isWaiting, isMarke
         </g>
       )}
       <g dangerouslySetInnerHTML={{ __html: texts.join(" ") }} />
-      {log !== undefined && radius >= minRadius.log && <LogLabel text={log} radius={radius} />}
+      {log !== undefined && radius >= minRadius.log && <ZxidLabel text={log} radius={radius} />}
     </g>
   );
 }
 
-function LogLabel({ text, radius }: { readonly text: string; readonly radius: number }) {
-  const { y, height, width: maxWidth } = logLabelBox({ x: 0, y: 0 }, radius);
-  const fit = fitText(onOneLine(text), { width: maxWidth - 8, height, most: 12, isBold: false });
+function ZxidLabel({ text, radius }: { readonly text: string; readonly radius: number }) {
+  const { y, height, width: maxWidth } = zxidLabelBox({ x: 0, y: 0 }, radius);
+  const fit = fitText(onOneLine(text), { width: maxWidth - 8, height, maxFontSize: 12, isBold: false });
   const width = fit.width + 10;
   return (
     <>
@@ -111,7 +111,7 @@ function onOneLine(text: string): string {
   return text.replaceAll(" ", "\u00a0");
 }
 
-interface Look {
+interface CircleStyle {
   readonly fill: Colour;
   readonly stroke: Colour;
   readonly text: Colour;
@@ -120,7 +120,7 @@ interface Look {
 }
 
 /** Returns the colours and outline of a server's circle. The colours match the server's cell in the election table. */
-function lookOf(cell: BoardCell): Look {
+function circleStyleOf(cell: BoardCell): CircleStyle {
   switch (shapeOf(cell)) {
     case "leads":
       return { fill: "leader", stroke: "leader", text: "onLeader", width: 5 };

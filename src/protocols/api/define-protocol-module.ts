@@ -22,6 +22,6 @@ export function defineProtocolModule<
   E extends UntimedEvent & Omit<OwnEvent, "t">,
   O,
   F extends Fact,
->(protocol: Protocol<S, M, E, O>, telling: Presenter<E & { readonly t: number }, F>): ProtocolModule {
-  return { protocol, presenter: telling };
+>(protocol: Protocol<S, M, E, O>, presenter: Presenter<E & { readonly t: number }, F>): ProtocolModule {
+  return { protocol, presenter };
 }

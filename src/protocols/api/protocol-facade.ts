@@ -74,7 +74,7 @@ export interface ExplainTools {
    */
   readonly argumentsFor: (cluster: Cluster) => readonly string[] | string;
   /** Tells the user that the trace is cut off after `line`, so its scenario is simulated again. */
-  readonly runsAgain: (line: number) => void;
+  readonly reportTruncatedTrace: (line: number) => void;
 }
 
 export interface ExplainResult {
@@ -97,10 +97,10 @@ export interface MeasuredRuns {
    * Simulates the cluster once and measures the run.
    *
    * @param seed the random seed for the network and the timers
-   * @param again true from the second run on; these runs are used only for statistics
+   * @param isRepeatRun true from the second run on; these runs are used only for statistics
    * @returns the measurements; `drawn` is true if the run used randomness
    */
-  run(seed: number, again?: true): { readonly run: Run; readonly drawn: boolean };
+  run(seed: number, isRepeatRun?: true): { readonly run: Run; readonly drawn: boolean };
 }
 
 export interface ProtocolService {

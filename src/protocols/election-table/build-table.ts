@@ -41,14 +41,16 @@ export function renderProtocolBoard<E extends OwnEvent>(
   const view = viewOf<ProtocolEvent<E>>(trace);
   const words = boardMessagesOf(language);
   const context: BoardContext<E> = { view, part, words, own: protocolBoardMessagesOf(language) };
-  const whole = view.segments.map((segment) => buildChapter(segment, context));
-  const asked = step === undefined ? whole : whole.filter(({ segment }) => segment.number === step);
+  const allSteps = view.segments.map((segment) => buildChapter(segment, context));
+  const requestedSteps = step === undefined ? allSteps : allSteps.filter(({ segment }) => segment.number === step);
   const shown =
-    full || step !== undefined ? asked : collapseChapters(asked, words, isSlide ? maxSlideRows : maxScreenRows);
-  const outcome = describeOutcome(asked, context);
+    full || step !== undefined
+      ? requestedSteps
+      : collapseChapters(requestedSteps, words, isSlide ? maxSlideRows : maxScreenRows);
+  const outcome = describeOutcome(requestedSteps, context);
   // The scenario's title describes the whole run, so omit it when only one of several steps is shown.
   const title = step === undefined || view.steps.length === 1 ? titleOf(trace.header, language) : undefined;
-  const subject = title ?? describeSubject(asked, context);
+  const subject = title ?? describeSubject(requestedSteps, context);
   const rows = [...firstRow(shown, context), ...shown.flatMap((chapter) => chapter.rows)];
   const counts = rows.some(({ count }) => count !== undefined) ? part.counts : undefined;
   const board = {
@@ -66,12 +68,12 @@ export function renderProtocolBoard<E extends OwnEvent>(
       board: isSlide ? addNetwork(board, trackNetwork(view, part.extraColumn !== undefined)) : board,
       join: (heads) => joinHeadings(heads, words.columns),
     },
-    ...part.below(asked.map(({ segment }) => segment)).map(sanitizeBlock),
+    ...part.below(requestedSteps.map(({ segment }) => segment)).map(sanitizeBlock),
     ...[
-      ...describeLeaderOverlaps(asked, context),
+      ...describeLeaderOverlaps(requestedSteps, context),
       // The headline above a long election table scrolls out of view, so repeat the result below the table.
       ...(rows.length > maxRowsWithoutRepeat ? [words.ends(outcome)] : []),
-      describeLeaderlessTime(asked, context),
+      describeLeaderlessTime(requestedSteps, context),
     ].flatMap((text): Block[] => (text === undefined ? [] : [{ kind: "line", text }])),
     ...buildFailedExpectationBlocks(trace, words.expected),
   ];

@@ -11,19 +11,19 @@ export const maxScreenRows = 20;
 const leadingStepCount = 3;
 
 /**
- * Shortens the election table to `most` rows. The last election keeps all its rows, and every other scenario step gets
+ * Shortens the election table to `maxRows` rows. The last election keeps all its rows, and every other scenario step gets
  * one row.
  */
 export function collapseChapters<E extends OwnEvent>(
   chapters: readonly Chapter<E>[],
   words: BoardMessages,
-  most: number,
+  maxRows: number,
 ): readonly Chapter<E>[] {
-  return foldChapters(chapters, most, {
+  return foldChapters(chapters, maxRows, {
     countRows: ({ rows }) => rows.length,
     electsLeader: ({ elected }) => elected.length > 0,
     toOneRow: (chapter) => collapseToOneRow(chapter, words),
-    leaveOut: (folded) => omitMiddleSteps(folded, words, most),
+    leaveOut: (folded) => omitMiddleSteps(folded, words, maxRows),
   });
 }
 
@@ -43,11 +43,11 @@ function collapseToOneRow<E extends OwnEvent>(chapter: Chapter<E>, words: BoardM
 function omitMiddleSteps<E extends OwnEvent>(
   chapters: readonly Chapter<E>[],
   words: BoardMessages,
-  most: number,
+  maxRows: number,
 ): Chapter<E>[] {
   const head = chapters.slice(0, leadingStepCount);
   let from = chapters.length - 1;
-  while (from > leadingStepCount + 1 && countRows([...head, ...chapters.slice(from - 1)]) < most) from--;
+  while (from > leadingStepCount + 1 && countRows([...head, ...chapters.slice(from - 1)]) < maxRows) from--;
   const [next, end] = [chapters[leadingStepCount], chapters[from - 1]];
   if (!next || !end) return [...chapters];
   const label = words.moreSteps(next.segment.number, end.segment.number);

@@ -48,15 +48,15 @@ export function describeLeaderOverlaps<E extends OwnEvent>(
   context: BoardContext<E>,
 ): string[] {
   const { view, part, own } = context;
-  const together = new Map<string, { readonly sids: readonly number[]; ms: number | undefined }>();
+  const overlapsByLeaders = new Map<string, { readonly sids: readonly number[]; ms: number | undefined }>();
   for (const overlap of view.overlaps.filter(endsIn(chapters, context))) {
     const sids = overlap.leaderships.map(({ sid }) => sid);
     const ms = lengthOf(overlap);
-    const known = together.get(sids.join());
-    if (!known) together.set(sids.join(), { sids, ms });
+    const known = overlapsByLeaders.get(sids.join());
+    if (!known) overlapsByLeaders.set(sids.join(), { sids, ms });
     else known.ms = known.ms === undefined || ms === undefined ? undefined : known.ms + ms;
   }
-  return [...together.values()].slice(0, 2).map(({ sids, ms }) => own.overlap(part.leaderTitle, sids, ms));
+  return [...overlapsByLeaders.values()].slice(0, 2).map(({ sids, ms }) => own.overlap(part.leaderTitle, sids, ms));
 }
 
 /** Describes how long there was no leader. Returns undefined if there always was one. */

@@ -30,8 +30,8 @@ export function findLeaderChanges<E extends AnyEvent>(view: TraceView<E>, segmen
     const elected = after.filter((sid) => !before.includes(sid));
     const left = before.filter((sid) => !after.includes(sid));
     const isStopped = left.every((sid) => view.servers.of(sid, last + 1)?.presence !== "up");
-    const isOfStep = segment.step !== undefined && t === segment.start && isStopped;
-    if (elected.length === 0 && (isOfStep || left.length === 0)) continue;
+    const isCausedByStep = segment.step !== undefined && t === segment.start && isStopped;
+    if (elected.length === 0 && (isCausedByStep || left.length === 0)) continue;
     const previous = changes.at(-1);
     const takesOver = previous?.elected.length === 0 && elected.length > 0 && t - previous.t <= takeoverWindowMs;
     if (takesOver) changes.pop();

@@ -35,13 +35,13 @@ export function buildChapter<E extends OwnEvent>(
   const { view, part, own } = context;
   const changes = findLeaderChanges(view, segment);
   const label = stepLabel(segment, context);
-  const ownRows = part.rows?.(segment) ?? [];
+  const protocolRows = part.rows?.(segment) ?? [];
   const drafts: PlannedRow[] = [
-    ...ownRows,
+    ...protocolRows,
     ...changes.map(({ index: began, electedAt, elected, left }) => {
       // Keep the rows in time order. Rows for the election itself, such as Raft terms, must come before the row of the
       // new leader.
-      const isBetween = ownRows.some((row) => row.index >= began && row.index < electedAt);
+      const isBetween = protocolRows.some((row) => row.index >= began && row.index < electedAt);
       const index = isBetween ? electedAt : began;
       return { index, label: elected.length > 0 ? (part.elected ?? own.elected)(elected) : own.stepsDown(left) };
     }),
@@ -96,16 +96,16 @@ function stepLabel<E extends OwnEvent>(
 /**
  * Returns one row of election table cells, showing the state just before the trace event at `index`.
  *
- * @param instead cells that override the normal ones, by sid
+ * @param overrides cells that override the normal ones, by sid
  */
 export function cellsAt<E extends OwnEvent>(
   index: number,
   context: BoardContext<E>,
-  instead?: ReadonlyMap<number, BoardCell>,
+  overrides?: ReadonlyMap<number, BoardCell>,
 ): BoardCell[] {
   const { view, part } = context;
   const sids = sidsOf(view.trace.header.cluster.servers);
-  const cells = sids.map((sid) => instead?.get(sid) ?? cellOf(sid, index, context));
+  const cells = sids.map((sid) => overrides?.get(sid) ?? cellOf(sid, index, context));
   return part.extraColumn ? [...cells, part.extraColumn.cell(index)] : cells;
 }
 
@@ -131,8 +131,8 @@ function describeCell<E extends OwnEvent>(
   const { presence, state, isCutOff } = status;
   if (presence === "stopped" || presence === "paused") return { text: words.holding[presence], tone: "gone" };
   if (presence === "failed") return { text: words.holding.down, tone: "gone" };
-  const told = part.cell?.(sid, status, index);
-  if (told) return told;
+  const protocolCell = part.cell?.(sid, status, index);
+  if (protocolCell) return protocolCell;
   if (state === "LEADING") return { text: words.holding.leads, tone: "leads" };
   if (isCutOff) return { text: own.cutOff, tone: "gone" };
   if (state === "FOLLOWING") return { text: words.holding.follows };

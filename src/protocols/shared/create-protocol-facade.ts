@@ -11,12 +11,12 @@ import { createTracePrinter } from "./trace-printer.ts";
  * Creates the object that simulates, prints and explains a protocol such as Raft. It is not used for ZooKeeper's own
  * election. An "actor" is a simulated server that reacts to messages and timers.
  *
- * @param part reads the protocol's options from the scenario
+ * @param extension reads the protocol's options from the scenario
  */
-export function createActorService(part: ProtocolExtension<unknown>, loaded: ProtocolModule): ProtocolService {
+export function createActorService(extension: ProtocolExtension<unknown>, loaded: ProtocolModule): ProtocolService {
   const { protocol, presenter } = loaded;
   const { name } = protocol;
-  const optionsOf = (cluster: Cluster) => part.options(cluster.parts?.[name], cluster);
+  const optionsOf = (cluster: Cluster) => extension.options(cluster.parts?.[name], cluster);
   const simulate: ProtocolService["simulate"] = (cluster, emit, options) =>
     runProtocol(protocol, cluster, optionsOf(cluster), emit, options);
   return {

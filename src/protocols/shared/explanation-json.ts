@@ -77,43 +77,46 @@ interface JsonOptions {
   readonly brief?: true | undefined;
   readonly cutAfter: number | undefined;
   /** Converts a trace line number to its line number in the input file. */
-  readonly placeOf: (line: number) => number;
+  readonly toInputLine: (line: number) => number;
 }
 
 /** Renders an explanation as one JSON document, with zxids as `"0x…"` strings. */
 export function renderExplanationJson(
   explanation: ProtocolExplanation<Fact>,
   trace: ProtocolTrace,
-  asked: JsonOptions,
+  options: JsonOptions,
 ): string {
   const envelope: Envelope = { type: "explanation", version: 1, protocol: trace.header.protocol };
-  const told =
-    asked.format === "json" ? toLegacyJson(explanation, trace, asked) : toDocument(explanation, trace, asked);
+  const body =
+    options.format === "json" ? toLegacyJson(explanation, trace, options) : toDocument(explanation, trace, options);
   const hex = (_: string, value: unknown) => (typeof value === "bigint" ? hexZxid(value) : value);
-  return `${escapeJsonForTerminal(JSON.stringify({ ...envelope, ...told }, hex, 2))}\n`;
+  return `${escapeJsonForTerminal(JSON.stringify({ ...envelope, ...body }, hex, 2))}\n`;
 }
 
 function toLegacyJson(
   { answer, parts, today }: ProtocolExplanation<Fact>,
   { result }: ProtocolTrace,
-  { brief, cutAfter, placeOf }: JsonOptions,
+  { brief, cutAfter, toInputLine }: JsonOptions,
 ): Omit<ProtocolExplanationJson<Fact>, keyof Envelope> {
-  const placed = <S extends Statement<Fact>>(told: S): S => ({ ...told, lines: told.lines.map(placeOf) });
+  const withInputLines = <S extends Statement<Fact>>(told: S): S => ({ ...told, lines: told.lines.map(toInputLine) });
   return {
-    answer: placed(answer),
+    answer: withInputLines(answer),
     ...(cutAfter !== undefined && { cutAfter }),
-    ...(!brief && { parts: parts.map((part) => ({ ...part, told: part.told.map(placed) })), today, result }),
+    ...(!brief && { parts: parts.map((part) => ({ ...part, told: part.told.map(withInputLines) })), today, result }),
   };
 }
 
 function toDocument(
   { answer, parts, today }: ProtocolExplanation<Fact>,
   { header, result }: ProtocolTrace,
-  { brief, cutAfter, placeOf }: JsonOptions,
+  { brief, cutAfter, toInputLine }: JsonOptions,
 ): Omit<FullDocument<Fact>, keyof Envelope> | Omit<BriefDocument<Fact>, keyof Envelope> {
-  const proven = ({ fact, lines }: Statement<Fact>): FactWithLines<Fact> => ({ ...fact, events: lines.map(placeOf) });
+  const withLines = ({ fact, lines }: Statement<Fact>): FactWithLines<Fact> => ({
+    ...fact,
+    events: lines.map(toInputLine),
+  });
   const short = {
-    answer: proven(answer),
+    answer: withLines(answer),
     unknown: cutAfter === undefined ? [] : [{ kind: "cut", line: cutAfter } as const],
     ...(result?.expect && { expect: { leader: expectedLeader(header), met: result.expect === "met" } }),
   };
@@ -123,7 +126,7 @@ function toDocument(
     step: stepOf(heading),
     ...(at !== undefined && { start: at }),
     heading,
-    facts: told.map(({ label, ...one }) => ({ ...proven(one), ...(label !== undefined && { label }) })),
+    facts: told.map(({ label, ...one }) => ({ ...withLines(one), ...(label !== undefined && { label }) })),
   }));
   return { ...short, parts: told, today, result };
 }

@@ -32,12 +32,12 @@ import { checkStep } from "../api/validate-step-option.ts";
 import { renderExplanationJson } from "./explanation-json.ts";
 
 /**
- * A trace with the line number of each event in the input (`places`). If the trace is truncated, `cutAfter` is its last
+ * A trace with the line number of each event in the input (`inputLines`). If the trace is truncated, `cutAfter` is its last
  * usable line.
  */
 interface LocatedTrace {
   readonly trace: ProtocolTrace;
-  readonly places: readonly number[];
+  readonly inputLines: readonly number[];
   readonly cutAfter: number | undefined;
 }
 
@@ -53,37 +53,41 @@ export async function explainActorProtocol(
   style: () => Style,
 ): Promise<ExplainResult> {
   const { step } = options;
-  const placed = source.kind === "trace" ? await readTrace(source) : simulateTrace(simulate, source.cluster);
-  checkStep(step, viewOf(placed.trace));
-  const explanation = replaceAnswerIfTruncated(presenter.explain(placed.trace), placed.trace);
-  const met = placed.trace.result?.expect !== "failed";
+  const located = source.kind === "trace" ? await readTrace(source) : simulateTrace(simulate, source.cluster);
+  checkStep(step, viewOf(located.trace));
+  const explanation = replaceAnswerIfTruncated(presenter.explain(located.trace), located.trace);
+  const met = located.trace.result?.expect !== "failed";
   const { format, brief } = options;
   if (format === "json" || format === "document") {
-    const asked = { format, brief, cutAfter: placed.cutAfter, placeOf: inputLineMapper(placed) };
-    return { text: renderExplanationJson(selectStep(explanation, step), placed.trace, asked), met };
+    const jsonOptions = { format, brief, cutAfter: located.cutAfter, toInputLine: inputLineMapper(located) };
+    return { text: renderExplanationJson(selectStep(explanation, step), located.trace, jsonOptions), met };
   }
-  const look = style();
-  const { messages } = look;
+  const outputStyle = style();
+  const { messages } = outputStyle;
   const { language } = messages;
   const words = protocolMessagesOf(language);
   const cut = (fact: Fact) => words.atCut(presenter.leaderTitle(language), (fact as TruncatedTraceFact).leading);
   const all = { ...presenter.words(language), cut };
-  const { cutAfter } = placed;
+  const { cutAfter } = located;
   const frame = explanationMessagesOf(language);
   const cutText = cutAfter === undefined ? undefined : frame.cut(cutAfter);
-  const print = (blocks: Block[]) => renderBlocks(blocks, options.format, look);
+  const print = (blocks: Block[]) => renderBlocks(blocks, options.format, outputStyle);
   // `--source` needs the full explanation, because the short one cannot cite trace lines.
   if (presenter.short && !options.full && !options.source) {
     const short = presenter.short.words(language);
     // In a truncated trace any server might still win, so do not explain why a server lost.
-    const others = placed.trace.result ? presenter.short.others(placed.trace, language) : [];
-    const story = { ...formatShortExplanation(explanation, { all, short }, placed.trace, step), others, cut: cutText };
-    if (options.brief) return { text: formatBrief(story.answer, cutText, language), met };
-    return { text: print(buildShortExplanationBlocks(story, frame, messages)), met };
+    const others = located.trace.result ? presenter.short.others(located.trace, language) : [];
+    const shortText = {
+      ...formatShortExplanation(explanation, { all, short }, located.trace, step),
+      others,
+      cut: cutText,
+    };
+    if (options.brief) return { text: formatBrief(shortText.answer, cutText, language), met };
+    return { text: print(buildShortExplanationBlocks(shortText, frame, messages)), met };
   }
-  const told = formatFullExplanation(selectStep(explanation, step), all, placed);
-  if (options.brief) return { text: formatBrief(told.answer.text, cutText, language), met };
-  const blocks = buildFullExplanationBlocks(told, {
+  const fullText = formatFullExplanation(selectStep(explanation, step), all, located);
+  if (options.brief) return { text: formatBrief(fullText.answer.text, cutText, language), met };
+  const blocks = buildFullExplanationBlocks(fullText, {
     messages,
     words,
     frame,
@@ -126,7 +130,7 @@ function simulateTrace(simulate: ProtocolService["simulate"], cluster: Cluster):
     keepsEvents: true,
   }) as ProtocolResult;
   const trace = { header: traceHeader(cluster), events, result };
-  return { trace, places: events.map((_, at) => at + 2), cutAfter: undefined };
+  return { trace, inputLines: events.map((_, at) => at + 2), cutAfter: undefined };
 }
 
 async function readTrace({ name, lines }: Extract<Source, { kind: "trace" }>): Promise<LocatedTrace> {
@@ -134,7 +138,7 @@ async function readTrace({ name, lines }: Extract<Source, { kind: "trace" }>): P
   let result: ProtocolResult | undefined;
   let cutAfter: number | undefined;
   const events: ProtocolEvent[] = [];
-  const places: number[] = [];
+  const inputLines: number[] = [];
   let last = 1;
   try {
     for await (const batch of lines) {
@@ -144,7 +148,7 @@ async function readTrace({ name, lines }: Extract<Source, { kind: "trace" }>): P
         else if (isResult(line)) result = line as ProtocolResult;
         else {
           events.push(line as ProtocolEvent);
-          places.push(place);
+          inputLines.push(place);
         }
       }
     }
@@ -154,15 +158,15 @@ async function readTrace({ name, lines }: Extract<Source, { kind: "trace" }>): P
     cutAfter = Math.max(last, error.fault[0] === "cutLine" ? error.line - 1 : error.line);
   }
   if (!header) throw new Error("a trace was read to its end without a header");
-  return { trace: { header, events, result }, places, cutAfter };
+  return { trace: { header, events, result }, inputLines, cutAfter };
 }
 
 /**
  * Returns a function that maps trace line numbers to line numbers in the input file. They differ if the file also
  * contains other text.
  */
-function inputLineMapper({ places }: LocatedTrace): (line: number) => number {
-  return (line) => places[line - 2] ?? line;
+function inputLineMapper({ inputLines }: LocatedTrace): (line: number) => number {
+  return (line) => inputLines[line - 2] ?? line;
 }
 
 /**
@@ -177,7 +181,7 @@ function formatShortExplanation(
 ): Omit<ShortExplanationText, "others" | "cut"> {
   const told = new Set<string>();
   const isNew = (rule: string) => !told.has(rule) && told.add(rule).has(rule);
-  const say = (fact: Fact): string[] => {
+  const formatFact = (fact: Fact): string[] => {
     const word = short[fact.kind] ?? all[fact.kind];
     if (!word) throw new Error(`no words for a fact of kind ${fact.kind}`);
     const text = word(fact, isNew);
@@ -188,42 +192,47 @@ function formatShortExplanation(
     .map((part, at) => ({
       number: at + 1,
       // Remove duplicates: several Kafka partitions can produce the same sentence.
-      sentences: [...new Set([part.heading, ...part.told.map(({ fact }) => fact)].flatMap(say))],
+      sentences: [...new Set([part.heading, ...part.told.map(({ fact }) => fact)].flatMap(formatFact))],
     }));
   // Sentences that belong to no scenario step become closing notes. Skip those with a label: they say why a server
   // lost, and are printed separately.
-  const asides = parts.flatMap(({ at, told: all }) => (at === undefined ? all.filter(({ label }) => !label) : []));
+  const closingNotes = parts.flatMap(({ at, told: all }) =>
+    at === undefined ? all.filter(({ label }) => !label) : [],
+  );
   return {
-    answer: say(answer.fact).join(""),
+    answer: formatFact(answer.fact).join(""),
     steps: steps.filter(({ number }) => step === undefined || number === step),
-    notes: [...asides.map(({ fact }) => fact), ...today].flatMap(say),
+    notes: [...closingNotes.map(({ fact }) => fact), ...today].flatMap(formatFact),
     unexpected: result?.expect === "failed" ? { expected: expectedLeader(header), found: result.leader } : undefined,
-    isLed: result ? result.leader !== null : true,
+    hasLeader: result ? result.leader !== null : true,
   };
 }
 
 function formatFullExplanation(
   explanation: ProtocolExplanation<Fact>,
   words: FactMessages<Fact>,
-  placed: LocatedTrace,
+  located: LocatedTrace,
 ): FullExplanationText {
   const { answer, parts, today } = explanation;
-  const { header, result } = placed.trace;
-  const say = (fact: Fact) => {
+  const { header, result } = located.trace;
+  const formatFact = (fact: Fact) => {
     const word = words[fact.kind];
     if (!word) throw new Error(`no words for a fact of kind ${fact.kind}`);
     return sanitize(word(fact));
   };
-  const told = ({ fact, lines }: Statement<Fact>) => ({ text: say(fact), lines: lines.map(inputLineMapper(placed)) });
+  const told = ({ fact, lines }: Statement<Fact>) => ({
+    text: formatFact(fact),
+    lines: lines.map(inputLineMapper(located)),
+  });
   return {
     answer: told(answer),
     parts: parts.map((part) => ({
-      heading: say(part.heading),
+      heading: formatFact(part.heading),
       ...(part.at !== undefined && { at: part.at }),
       told: part.told.map((one) => ({ ...told(one), ...(one.label !== undefined && { label: sanitize(one.label) }) })),
     })),
-    today: today.map(say),
-    cutAfter: placed.cutAfter,
+    today: today.map(formatFact),
+    cutAfter: located.cutAfter,
     unexpected: result?.expect === "failed" ? { expected: expectedLeader(header), found: result.leader } : undefined,
   };
 }

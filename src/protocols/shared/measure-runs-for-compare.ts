@@ -16,14 +16,14 @@ export function createMeasuredRuns(
   options: unknown,
 ): MeasuredRuns {
   const header = traceHeader(cluster);
-  const opening = createInitialState(protocol, cluster, options);
+  const initialState = createInitialState(protocol, cluster, options);
   return {
     run: (seed, again) => {
       let drawn = false;
-      const measuring = new RunMeter(cluster.leader);
+      const meter = new RunMeter(cluster.leader);
       const events: ProtocolEvent[] = [];
       const emit = (event: ProtocolEvent) => {
-        measuring.add(event);
+        meter.add(event);
         events.push(event);
       };
       const observer: RunListener = {
@@ -33,11 +33,11 @@ export function createMeasuredRuns(
         drawn: () => {
           drawn = true;
         },
-        vacant: (eligible) => measuring.vacant(eligible),
+        vacant: (eligible) => meter.vacant(eligible),
       };
-      const result = runProtocol(protocol, withSeed(cluster, seed), options, emit, observer, opening);
+      const result = runProtocol(protocol, withSeed(cluster, seed), options, emit, observer, initialState);
       const summary = presenter.summary({ header, events, result });
-      return { run: measuring.finish(result, { ...summary, eligible: result.eligible }), drawn };
+      return { run: meter.finish(result, { ...summary, eligible: result.eligible }), drawn };
     },
   };
 }

@@ -52,10 +52,10 @@ export function createTracePrinter(
         presenter.columns,
       );
     if (format === "animation") return JSON.stringify(animationsOf(presenter, trace));
-    const look = style();
-    const { messages } = look;
+    const outputStyle = style();
+    const { messages } = outputStyle;
     const { language } = messages;
-    const signs = symbolsFor(look.ascii);
+    const signs = symbolsFor(outputStyle.ascii);
     const { full = false, step } = options;
     if (presenter.board && (isPicture(format) || !options.messages)) {
       checkStep(step, viewOf(trace));
@@ -65,17 +65,17 @@ export function createTracePrinter(
           words: boardMessagesOf(language),
           full,
         });
-      return printBoard(board, { format, command: options.command }, look);
+      return printBoard(board, { format, command: options.command }, outputStyle);
     }
-    const tell = (segment: Segment<ProtocolEvent>) => presenter.section(segment, trace, language, signs);
+    const renderSegment = (segment: Segment<ProtocolEvent>) => presenter.section(segment, trace, language, signs);
     const words = protocolMessagesOf(language);
-    const blocks = buildProtocolTableBlocks(trace, tell, {
+    const blocks = buildProtocolTableBlocks(trace, renderSegment, {
       messages,
       words,
       signs,
-      office: presenter.leaderTitle(language),
+      leaderTitle: presenter.leaderTitle(language),
     });
-    return renderBlocks(blocks, format, look);
+    return renderBlocks(blocks, format, outputStyle);
   }
 }
 

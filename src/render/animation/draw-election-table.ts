@@ -53,11 +53,11 @@ export function drawBoard(animation: Animation, rows: readonly BoardRow[], avail
   const count = animation.columns.length;
   const minWidth = minLaneWidthOf(animation);
   const left = (available - labels.width) / count >= Math.max(minLaneBesideLabels, minWidth) ? labels.width : 0;
-  const each = Math.max(minWidth, (available - left) / count);
-  const width = left + each * count;
+  const columnWidth = Math.max(minWidth, (available - left) / count);
+  const width = left + columnWidth * count;
   const lanes = {
-    lane: (column: number) => left + each * (column + 0.5),
-    cellWidth: Math.min(134, each - (each < minLaneWithComparisons ? 4 : 12)),
+    lane: (column: number) => left + columnWidth * (column + 0.5),
+    cellWidth: Math.min(134, columnWidth - (columnWidth < minLaneWithComparisons ? 4 : 12)),
   };
   let y = 0;
   const markup = rows.map((row, at) => {
@@ -82,13 +82,13 @@ export function drawBoard(animation: Animation, rows: readonly BoardRow[], avail
         return drawCell({ ...cell, text }, column, { place, layout, isEnd: false });
       }),
       ...(isBeside
-        ? drawRowLabel(row, top + rowHeight / 2, { left: 0, room: left - 10, height: rowHeight + 8, size: 16 })
+        ? drawRowLabel(row, top + rowHeight / 2, { left: 0, maxWidth: left - 10, height: rowHeight + 8, size: 16 })
         : lines.map((line, number) => drawLabelLine(row, line, start.top + (number + 1) * labels.lineHeight - 2))),
     ];
     return svgElement("g", {}, ...parts);
   });
   const headings = animation.columns.map((name, column) => {
-    const fit = fitText(name, { width: each - 4, height: 26, most: 17, isBold: true });
+    const fit = fitText(name, { width: columnWidth - 4, height: 26, maxFontSize: 17, isBold: true });
     return drawCentredText(fit, { x: lanes.lane(column), y: 15, weight: 700 });
   });
   return {
@@ -124,7 +124,7 @@ function minLaneWidthOf(animation: Animation): number {
   const known = minLaneWidths.get(animation);
   if (known !== undefined) return known;
   const texts = new Set(animation.rows.flatMap(({ cells }) => cells.map((cell) => chooseCellText(cell, 0))));
-  const widths = [...texts].map((text) => fitText(text, { width: 1, height: 9, most: 9, isBold: false }));
+  const widths = [...texts].map((text) => fitText(text, { width: 1, height: 9, maxFontSize: 9, isBold: false }));
   const needed = widths.reduce((most, { size }) => Math.max(most, 9 / size + 10), minLane);
   minLaneWidths.set(animation, Math.min(needed, 112));
   return Math.min(needed, 112);

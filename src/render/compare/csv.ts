@@ -21,7 +21,7 @@ const numbers = ["withoutLeaderMs", "twoLeadersMs", "twoLeadersUntil", "messages
 const runColumns = ["runs", "leaders", "writes", ...numbers.map(medianName), ...numbers.map(worstName)];
 
 /** The CSV columns about outages. They come last, so that the columns of earlier releases keep their positions. */
-const service = ["withoutServiceMs", "withoutServiceUntil"] as const;
+const outageColumns = ["withoutServiceMs", "withoutServiceUntil"] as const;
 
 /**
  * Renders a comparison as CSV (RFC 4180), one line per protocol. If there were several runs, columns for the median and
@@ -60,18 +60,24 @@ function fieldsOf(row: Row, decides: ReadonlyMap<string, string>) {
 }
 
 function runFields({ count, leaders, writes, median, worst }: Runs) {
-  const led = leaders.map(({ leader, runs }) => `${leader ?? "none"}:${runs}`).join(" ");
-  const became = writes.map(({ write, runs }) => `${write}:${runs}`).join(" ");
-  return [count, led, became, ...numbers.map((name) => median[name]), ...numbers.map((name) => worst[name])];
+  const leaderCounts = leaders.map(({ leader, runs }) => `${leader ?? "none"}:${runs}`).join(" ");
+  const writeCounts = writes.map(({ write, runs }) => `${write}:${runs}`).join(" ");
+  return [
+    count,
+    leaderCounts,
+    writeCounts,
+    ...numbers.map((name) => median[name]),
+    ...numbers.map((name) => worst[name]),
+  ];
 }
 
 function serviceColumns(several: boolean): string[] {
-  return service.flatMap((name) => [name, ...(several ? [medianName(name), worstName(name)] : [])]);
+  return outageColumns.flatMap((name) => [name, ...(several ? [medianName(name), worstName(name)] : [])]);
 }
 
 function serviceFields(row: Row) {
   const { runs } = row;
-  return service.flatMap((name) => [row[name], ...(runs ? [runs.median[name], runs.worst[name]] : [])]);
+  return outageColumns.flatMap((name) => [row[name], ...(runs ? [runs.median[name], runs.worst[name]] : [])]);
 }
 
 function medianName(name: keyof Numbers): string {

@@ -16,9 +16,9 @@ export function buildStatisticsBlocks(
   { compare, signs }: ComparisonContext,
 ): Block[] {
   const all = rows.filter((row): row is WithRuns => row.runs !== undefined);
-  const drawn = all.filter(({ runs }) => runs.chance && runs.count > 1);
-  const differing = drawn.filter(({ runs }) => !isAlike(runs));
-  const alike = drawn.filter(({ runs }) => isAlike(runs)).map(({ protocol }) => protocol);
+  const randomized = all.filter(({ runs }) => runs.chance && runs.count > 1);
+  const differing = randomized.filter(({ runs }) => !isAlike(runs));
+  const alike = randomized.filter(({ runs }) => isAlike(runs)).map(({ protocol }) => protocol);
   const fixed = all.filter(({ runs }) => !runs.chance).map(({ protocol }) => protocol);
   if (all.length === 0) return [];
   return [

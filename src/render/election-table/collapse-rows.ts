@@ -6,7 +6,7 @@ export const maxSlideRows = 9;
 /**
  * The functions that a protocol supplies to shorten its election table. `C` is one scenario step with its table rows.
  */
-export interface Folding<C> {
+export interface RowCollapser<C> {
   readonly countRows: (chapter: C) => number;
   readonly electsLeader: (chapter: C) => boolean;
   readonly toOneRow: (chapter: C) => C;
@@ -21,7 +21,7 @@ export interface Folding<C> {
  * Shortens an election table to `maxRows` by collapsing scenario steps (`chapters`) to one row each. The last election
  * stays in full. The steps before it are collapsed first.
  */
-export function foldChapters<C>(chapters: readonly C[], maxRows: number, folding: Folding<C>): readonly C[] {
+export function foldChapters<C>(chapters: readonly C[], maxRows: number, folding: RowCollapser<C>): readonly C[] {
   const { countRows, electsLeader, toOneRow, leaveOut } = folding;
   const fits = (some: readonly C[]) => some.reduce((sum, chapter) => sum + countRows(chapter), 0) <= maxRows;
   if (fits(chapters)) return chapters;

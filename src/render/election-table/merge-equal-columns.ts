@@ -16,15 +16,15 @@ function columnKeyOf({ rows }: Board, column: number): string {
 /**
  * Groups the columns that have identical cells.
  *
- * @param neighbours whether to group only adjacent columns
+ * @param adjacentOnly whether to group only adjacent columns
  */
-export function findEqualColumns(board: Board, neighbours: boolean): number[][] {
+export function findEqualColumns(board: Board, adjacentOnly: boolean): number[][] {
   const groups: number[][] = [];
   const known = new Map<string, number[]>();
   board.columns.forEach((_, column) => {
     const key = columnKeyOf(board, column);
     const group = known.get(key);
-    if (group && (!neighbours || group === groups.at(-1))) group.push(column);
+    if (group && (!adjacentOnly || group === groups.at(-1))) group.push(column);
     else {
       const columns = [column];
       groups.push(columns);
@@ -37,17 +37,17 @@ export function findEqualColumns(board: Board, neighbours: boolean): number[][] 
 /**
  * Merges columns that have identical cells.
  *
- * @param neighbours whether to merge only adjacent columns
+ * @param adjacentOnly whether to merge only adjacent columns
  */
-export function mergeEqualColumns(board: Board, join: HeaderJoiner, neighbours: boolean): Board {
-  const groups = findEqualColumns(board, neighbours);
+export function mergeEqualColumns(board: Board, join: HeaderJoiner, adjacentOnly: boolean): Board {
+  const groups = findEqualColumns(board, adjacentOnly);
   if (groups.length === board.columns.length) return board;
-  const placeOf = (column: number) => groups.findIndex((columns) => columns.includes(column));
+  const mergedIndexOf = (column: number) => groups.findIndex((columns) => columns.includes(column));
   return {
     ...board,
     columns: groups.map((columns) => join(columns.map((column) => board.columns[column] ?? ""))),
     rows: board.rows.map((row) => ({
-      ...remapArrows(row, placeOf),
+      ...remapArrows(row, mergedIndexOf),
       cells: row.cells.length === 0 ? [] : groups.flatMap(mergedCellOf(row)),
     })),
   };
@@ -57,16 +57,19 @@ export function mergeEqualColumns(board: Board, join: HeaderJoiner, neighbours: 
  * Points a row's vote arrows to the merged columns. `network` is dropped, because one merged column can hold servers
  * from both sides of a partition.
  */
-function remapArrows({ network: _, ...row }: BoardRow, placeOf: (column: number) => number): BoardRow {
+function remapArrows({ network: _, ...row }: BoardRow, mergedIndexOf: (column: number) => number): BoardRow {
   const { taken, elected } = row;
-  const once = (columns: readonly number[]) => [...new Set(columns.map(placeOf))];
+  const once = (columns: readonly number[]) => [...new Set(columns.map(mergedIndexOf))];
   const arrows = new Map(
-    taken?.map((vote) => [placeOf(vote.to), { ...vote, from: placeOf(vote.from), to: placeOf(vote.to) }]),
+    taken?.map((vote) => [
+      mergedIndexOf(vote.to),
+      { ...vote, from: mergedIndexOf(vote.from), to: mergedIndexOf(vote.to) },
+    ]),
   );
   return {
     ...row,
     ...(taken && { taken: [...arrows.values()].filter(({ from, to }) => from !== to) }),
-    ...(elected && { elected: { ...elected, leader: placeOf(elected.leader), voters: once(elected.voters) } }),
+    ...(elected && { elected: { ...elected, leader: mergedIndexOf(elected.leader), voters: once(elected.voters) } }),
   };
 }
 

@@ -62,22 +62,22 @@ function describeNetwork(
   const reached = sids.map((sid) => new Set(split.sideOf(sid) ?? sids));
   const shareGroup = (a: number, b: number) => reached[a]?.has(sids[b] ?? -1) === true;
   const carries = (a: number, b: number) => shareGroup(a, b) && !split.isCut(sids[a] ?? -1, sids[b] ?? -1);
-  const left = new Set(sids.keys());
+  const unassigned = new Set(sids.keys());
   const sides: number[][] = [];
-  for (const first of left) {
+  for (const first of unassigned) {
     const side = new Set([first]);
     for (const member of side) {
-      left.delete(member);
-      for (const other of left) if (shareGroup(member, other)) side.add(other);
+      unassigned.delete(member);
+      for (const other of unassigned) if (shareGroup(member, other)) side.add(other);
     }
     sides.push([...side].sort((a, b) => a - b));
   }
   const cuts = sides.flatMap((side) =>
     side.flatMap((a, at) =>
       side.slice(at + 1).flatMap((b): CutLink[] => {
-        const [forth, back] = [carries(a, b), carries(b, a)];
-        if (forth && back) return [];
-        return [forth ? { from: b, to: a, isOneWay: true } : { from: a, to: b, isOneWay: back }];
+        const [carriesForward, carriesBackward] = [carries(a, b), carries(b, a)];
+        if (carriesForward && carriesBackward) return [];
+        return [carriesForward ? { from: b, to: a, isOneWay: true } : { from: a, to: b, isOneWay: carriesBackward }];
       }),
     ),
   );

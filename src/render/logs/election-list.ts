@@ -127,17 +127,17 @@ function fitColumns(
 ): number[] {
   const room = Math.max(width - number - when - took - 8, 20);
   const half = Math.floor(room / 2);
-  const least = Math.min(looking, Math.max(half, room - outcome));
-  return [number, when, least, Math.min(outcome, room - least), took];
+  const lookingWidth = Math.min(looking, Math.max(half, room - outcome));
+  return [number, when, lookingWidth, Math.min(outcome, room - lookingWidth), took];
 }
 
 function lookingText({ looking }: ElectionSummary, words: LogMessages, messages: TableMessages): string {
-  const said = ({ reason, detail = "" }: (typeof looking)[number]) => (reason === "left" ? sanitize(detail) : "");
-  const groups = groupBy(looking, (one) => `${one.reason} ${said(one)}`);
+  const detailOf = ({ reason, detail = "" }: (typeof looking)[number]) => (reason === "left" ? sanitize(detail) : "");
+  const groups = groupBy(looking, (one) => `${one.reason} ${detailOf(one)}`);
   return groups
     .map((group) => {
       const sids = group.map(({ sid }) => sid);
-      return words.why(sids, messages.because(group[0].reason, [0, 0], said(group[0])));
+      return words.why(sids, messages.because(group[0].reason, [0, 0], detailOf(group[0])));
     })
     .join(words.between);
 }

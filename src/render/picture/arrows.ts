@@ -28,7 +28,7 @@ export function drawVoteArrows(
         arrowhead(lane(to), top, "changed"),
         badge(why, {
           ...{ x: lane(to), y: above + gap * 0.56, colour: "changed", isFilled: closest },
-          ...{ room: cellWidth + 8, high: gap * 0.5 },
+          ...{ maxWidth: cellWidth + 8, maxHeight: gap * 0.5 },
         }),
       ]),
     ];
@@ -61,7 +61,7 @@ export function drawElectionArrows(
     arrowhead(down, top, "leader"),
     badge(count, {
       ...{ x: down, y: above + gap * 0.38, colour: "leader", isFilled: true },
-      ...{ room: cellWidth + 8, high: gap * 0.36 },
+      ...{ maxWidth: cellWidth + 8, maxHeight: gap * 0.36 },
     }),
     ...notes,
   ];
@@ -85,16 +85,16 @@ function slashes(x: number, y: number): string {
 interface Badge {
   readonly x: number;
   readonly y: number;
-  /** The maximum width in px. `high` is the maximum height. */
-  readonly room: number;
-  readonly high: number;
+  /** The maximum width in px. `maxHeight` is the maximum height. */
+  readonly maxWidth: number;
+  readonly maxHeight: number;
   readonly colour: "changed" | "leader";
   readonly isFilled: boolean;
 }
 
-function badge(words: string, { x, y, room, high, colour, isFilled }: Badge): string {
+function badge(words: string, { x, y, maxWidth, maxHeight, colour, isFilled }: Badge): string {
   if (words === "") return "";
-  const fit = fitText(words, { width: room - 14, height: high - 6, most: 17, isBold: true });
+  const fit = fitText(words, { width: maxWidth - 14, height: maxHeight - 6, maxFontSize: 17, isBold: true });
   const [width, height] = [fit.width + 14, fit.height + 9];
   const own = colour === "leader" ? "onLeader" : "onChanged";
   const box = { x: x - width / 2, y: y - height / 2, width, height, rx: Math.min(height / 2, 13) };

@@ -19,7 +19,7 @@ export function drawLifelines(above: BoardRow, row: BoardRow, place: RowPosition
 interface LabelSpace {
   readonly left: number;
   /** The maximum width of the label, in px. */
-  readonly room: number;
+  readonly maxWidth: number;
   readonly height: number;
   readonly size: number;
 }
@@ -31,15 +31,15 @@ const labelScales = [1, 0.9, 0.8, 0.72];
 export function drawRowLabel(
   { label, within }: BoardRow,
   middle: number,
-  { left, room, height, size: full }: LabelSpace,
+  { left, maxWidth, height, size: full }: LabelSpace,
 ): string[] {
-  const ways = labelScales.map((times) => {
+  const variants = labelScales.map((times) => {
     const size = full * times * (within ? 0.85 : 1);
-    const most = Math.max(1, Math.floor(height / (size + 2)));
-    return { size, parts: wrapToEmWidth(label, room / size, most, !within) };
+    const maxLines = Math.max(1, Math.floor(height / (size + 2)));
+    return { size, parts: wrapToEmWidth(label, maxWidth / size, maxLines, !within) };
   });
   const isWhole = ({ parts }: { parts: readonly string[] }) => !parts.some((line) => line.endsWith("…"));
-  const { size, parts } = ways.find(isWhole) ?? (ways.at(-1) as (typeof ways)[0]);
+  const { size, parts } = variants.find(isWhole) ?? (variants.at(-1) as (typeof variants)[0]);
   return parts.map((line, at) =>
     drawText(line, {
       x: left,
@@ -63,12 +63,16 @@ export function drawCell(cell: BoardCell, column: number, { place, layout, isEnd
   const shape = shapeOf(cell);
   const isLeader = shape === "leads";
   const taller = isLeader && isEnd ? 4 : 0;
-  const high = place.bottom - place.top + 2 * taller;
+  const cellHeight = place.bottom - place.top + 2 * taller;
   const [x, y] = [lane(column) - cellWidth / 2, place.top - taller];
-  const box = { x, y, width: cellWidth, height: high, ...shapeAttributes(cell, shape, isEnd, high) };
+  const box = { x, y, width: cellWidth, height: cellHeight, ...shapeAttributes(cell, shape, isEnd, cellHeight) };
   const isStrong = isLeader || cell.changed === true;
   const room = { width: cellWidth - Math.min(10, cellWidth / 6), height: place.bottom - place.top - 10 };
-  const fit = fitText(cell.text, { ...room, most: Math.min(24, (place.bottom - place.top) * 0.57), isBold: isStrong });
+  const fit = fitText(cell.text, {
+    ...room,
+    maxFontSize: Math.min(24, (place.bottom - place.top) * 0.57),
+    isBold: isStrong,
+  });
   const colour: Colour = isLeader
     ? isEnd
       ? "onLeader"

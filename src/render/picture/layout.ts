@@ -53,8 +53,8 @@ export function maxSideLabelHeight(rows: readonly RowPosition[], at: number): nu
  */
 export function computeLayout({ columns, counts, rows }: Board, top: number, bottom: number): Layout {
   const lanes = width - 2 * margin - labelWidth - (counts === undefined ? 0 : countWidth);
-  const each = lanes / Math.max(columns.length, 1);
-  const own = rows.map((row, at) => {
+  const columnWidth = lanes / Math.max(columns.length, 1);
+  const baseGaps = rows.map((row, at) => {
     if (at === 0) return 0;
     return row.elected
       ? gaps.elected
@@ -62,21 +62,21 @@ export function computeLayout({ columns, counts, rows }: Board, top: number, bot
         ? gaps.taken
         : gaps.plain + heightOfCuts(findNewCuts(row, rows[at - 1]));
   });
-  const sum = own.reduce((all, gap) => all + gap, 0);
+  const sum = baseGaps.reduce((all, gap) => all + gap, 0);
   const room = minHeight - bottom - top;
   const isTight = sum + minRowHeight * rows.length > room && sum * tight.gap + tight.row * rows.length <= room;
-  const high = isTight ? tight.row : Math.max(minRowHeight, Math.min(maxRowHeight, (room - sum) / rows.length));
-  const left = room - sum - high * rows.length;
-  const wider = sum === 0 ? 1 : Math.min(maxGapScale, Math.max(isTight ? tight.gap : 1, 1 + left / sum));
+  const rowHeight = isTight ? tight.row : Math.max(minRowHeight, Math.min(maxRowHeight, (room - sum) / rows.length));
+  const spareHeight = room - sum - rowHeight * rows.length;
+  const gapScale = sum === 0 ? 1 : Math.min(maxGapScale, Math.max(isTight ? tight.gap : 1, 1 + spareHeight / sum));
   const places: RowPosition[] = [];
   let y = top;
-  for (const gap of own.map((one) => one * wider)) {
-    places.push({ top: y + gap, bottom: y + gap + high, gap });
-    y += gap + high;
+  for (const gap of baseGaps.map((one) => one * gapScale)) {
+    places.push({ top: y + gap, bottom: y + gap + rowHeight, gap });
+    y += gap + rowHeight;
   }
   return {
-    lane: (column) => margin + labelWidth + each * (column + 0.5),
-    cellWidth: Math.min(136, each - 14),
+    lane: (column) => margin + labelWidth + columnWidth * (column + 0.5),
+    cellWidth: Math.min(136, columnWidth - 14),
     rows: places,
     height: Math.max(minHeight, y + bottom),
   };

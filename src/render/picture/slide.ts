@@ -136,7 +136,7 @@ function titleLines(title: string): string[] {
 
 function heads({ columns }: Board, { lane, cellWidth }: Layout, top: number): string[] {
   return columns.map((name, column) => {
-    const fit = fitText(name, { width: cellWidth + 10, height: 34, most: 22, isBold: true });
+    const fit = fitText(name, { width: cellWidth + 10, height: 34, maxFontSize: 22, isBold: true });
     return drawCentredText(fit, { x: lane(column), y: top - 13 - Math.max(fit.height, 22) / 2, weight: 700 });
   });
 }
@@ -150,7 +150,7 @@ function withoutCounts({ counts: _, rows, ...board }: Board): Board {
 
 /** Draws a row's vote count in the last column. A count that decides the election is highlighted. */
 function drawCount(text: string, y: number, decides: boolean): string {
-  const fit = fitText(text, { width: countWidth - 4, height: 26, most: 18, isBold: true });
+  const fit = fitText(text, { width: countWidth - 4, height: 26, maxFontSize: 18, isBold: true });
   const look = decides ? ({ weight: 700, colour: "leader" } as const) : ({ weight: 500, colour: "quiet" } as const);
   return drawCentredText(fit, { x: width - margin - countWidth / 2, y, ...look });
 }
@@ -167,7 +167,7 @@ function rowParts(board: Board, row: BoardRow, at: number, layout: Layout): stri
     ...(above ? [...drawLifelines(above, row, place, layout), ...drawCuts(findNewCuts(row, above), gap, layout)] : []),
     ...drawRowLabel(row, middle, {
       left: margin,
-      room: row.cells.length === 0 ? width - 2 * margin : labelWidth - 14,
+      maxWidth: row.cells.length === 0 ? width - 2 * margin : labelWidth - 14,
       height: maxSideLabelHeight(layout.rows, at),
       size: 20,
     }),

@@ -36,8 +36,8 @@ export function emWidth(text: string, bold = false): number {
   return bold ? width * 1.08 : width;
 }
 
-/** Wraps text into at most `most` lines that are `em` wide. Excess text and overlong words are truncated with "…". */
-export function wrapToEmWidth(text: string, em: number, most: number, bold = false): string[] {
+/** Wraps text into at most `maxLines` lines that are `em` wide. Excess text and overlong words are truncated with "…". */
+export function wrapToEmWidth(text: string, em: number, maxLines: number, bold = false): string[] {
   const found: string[] = [];
   // Chinese may break between any two characters, but not before punctuation.
   const words = text.match(/[\u2e80-\u9fff](?:[，。、：；）」！？]*)|[^\s\u2e80-\u9fff]+[、。]*\s*|\s+/gu) ?? [];
@@ -50,9 +50,9 @@ export function wrapToEmWidth(text: string, em: number, most: number, bold = fal
     line += word;
   }
   if (line.trim() !== "") found.push(line.trimEnd());
-  const shown = found.slice(0, most);
+  const shown = found.slice(0, maxLines);
   return shown
-    .map((one, at) => (at === most - 1 && found.length > most ? `${one}…` : one))
+    .map((one, at) => (at === maxLines - 1 && found.length > maxLines ? `${one}…` : one))
     .map((one) => cut(one, em, bold));
 }
 

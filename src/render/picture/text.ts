@@ -31,7 +31,7 @@ interface TextBox {
   readonly width: number;
   readonly height: number;
   /** The maximum font size, in px. */
-  readonly most: number;
+  readonly maxFontSize: number;
   readonly isBold: boolean;
 }
 
@@ -46,11 +46,11 @@ export interface FittedText {
 }
 
 /** Chooses the font size at which text fits into a box. If one line would be too small to read, it tries two lines. */
-export function fitText(words: string, { width, height, most, isBold }: TextBox): FittedText {
+export function fitText(words: string, { width, height, maxFontSize, isBold }: TextBox): FittedText {
   const splits = [...words.matchAll(/ /g)].map(({ index }) => [words.slice(0, index), words.slice(index + 1)]);
   const fitLines = (lines: readonly string[]): FittedText => {
     const em = Math.max(...lines.map((line) => emWidth(line, isBold)));
-    const size = Math.min(most, width / em, height / (1 + (lines.length - 1) * lineHeight));
+    const size = Math.min(maxFontSize, width / em, height / (1 + (lines.length - 1) * lineHeight));
     return { lines, size, width: em * size, height: size * (1 + (lines.length - 1) * lineHeight) };
   };
   const one = fitLines([words]);

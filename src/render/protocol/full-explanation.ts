@@ -28,7 +28,7 @@ export interface FullExplanationText {
   readonly unexpected: { readonly expected: number | null; readonly found: number | null } | undefined;
 }
 
-interface Frame {
+interface RenderContext {
   readonly messages: TableMessages;
   readonly words: ProtocolMessages;
   readonly frame: ExplanationMessages;
@@ -41,7 +41,7 @@ interface Frame {
  */
 export function buildFullExplanationBlocks(
   { answer, parts, today, cutAfter, unexpected }: FullExplanationText,
-  { messages, words, frame, source }: Frame,
+  { messages, words, frame, source }: RenderContext,
 ): Block[] {
   const note = ({ lines }: TextWithEvidence) =>
     source && lines.length > 0 ? { note: formatLineRanges(lines, words) } : {};

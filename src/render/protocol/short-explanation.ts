@@ -19,12 +19,12 @@ export interface ShortExplanationText {
   /** The expected and the actual leader, if they differ. */
   readonly unexpected: { readonly expected: number | null; readonly found: number | null } | undefined;
   /** False if the run ends without a leader. */
-  readonly isLed: boolean;
+  readonly hasLeader: boolean;
 }
 
 /** Lays out the short explanation: the answer, what happened, and why the other servers do not lead. */
 export function buildShortExplanationBlocks(
-  { answer, steps, others, notes, cut, unexpected, isLed }: ShortExplanationText,
+  { answer, steps, others, notes, cut, unexpected, hasLeader }: ShortExplanationText,
   words: ExplanationMessages,
   messages: TableMessages,
 ): Block[] {
@@ -41,7 +41,7 @@ export function buildShortExplanationBlocks(
     blocks.push({ kind: "subheading", text: words.unknown });
     blocks.push({ kind: "entry", text: cut });
   }
-  if (others.length > 0) blocks.push({ kind: "subheading", text: isLed ? words.whyNot : words.whyNobody });
+  if (others.length > 0) blocks.push({ kind: "subheading", text: hasLeader ? words.whyNot : words.whyNobody });
   for (const { sids, text } of others) blocks.push({ kind: "entry", label: words.servers(sids), text });
   for (const text of notes) blocks.push({ kind: "line", text, tone: "quiet" });
   return blocks;

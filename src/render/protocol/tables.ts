@@ -10,34 +10,34 @@ import { buildClusterTitleBlock, buildHeadingBlock } from "../headings.ts";
 import type { Block } from "../output-block-types.ts";
 import type { Symbols } from "../style.ts";
 
-interface Frame {
+interface RenderContext {
   readonly messages: TableMessages;
   readonly words: ProtocolMessages;
   readonly signs: Symbols;
   /** What the protocol calls the elected server: leader, controller or master. */
-  readonly office: string;
+  readonly leaderTitle: string;
 }
 
 /**
  * Lays out a trace as a title, one section per step, and the result.
  *
- * @param tell renders the protocol's tables for one step
+ * @param renderSegment renders the protocol's tables for one step
  */
 export function buildProtocolTableBlocks(
   trace: ProtocolTrace,
-  tell: (segment: Segment<ProtocolEvent>) => readonly Block[],
-  { messages, words, signs, office }: Frame,
+  renderSegment: (segment: Segment<ProtocolEvent>) => readonly Block[],
+  { messages, words, signs, leaderTitle }: RenderContext,
 ): Block[] {
   const { header, result } = trace;
   const { cluster, protocol } = header;
   const { segments, steps } = viewOf(trace);
   const servers = [sanitize(protocol), words.servers(cluster.servers.length)];
-  const inOffice = cluster.leader == null ? [] : [words.inOffice(office, cluster.leader)];
+  const inOffice = cluster.leader == null ? [] : [words.inOffice(leaderTitle, cluster.leader)];
   const blocks: Block[] = [buildClusterTitleBlock(cluster, [...servers, ...inOffice], messages, signs)];
   for (const segment of segments) {
     blocks.push(
       buildHeadingBlock(segment, segment.number, steps.length, messages),
-      ...tell(segment).map(sanitizeBlock),
+      ...renderSegment(segment).map(sanitizeBlock),
     );
   }
   if (!result) return blocks;
@@ -46,7 +46,7 @@ export function buildProtocolTableBlocks(
     .leadersAt(trace.events.length)
     .map(({ sid }) => sid);
   const others = leaders.filter((sid) => sid !== result.leader).sort((a, b) => a - b);
-  blocks.push({ kind: "heading", text: words.end(office, result.leader, others, states) });
+  blocks.push({ kind: "heading", text: words.end(leaderTitle, result.leader, others, states) });
   if (result.expect) {
     const met = result.expect === "met";
     const text = messages.expected(met, expectedLeader(header), result.leader);

@@ -55,13 +55,13 @@ export function applyFlags(base: Description | undefined, flags: ScenarioFlags):
   const faults: LocatedError[] = [...(base?.faults ?? [])];
   if (entries) data.servers = setFields(entries, values, written.epoch, faults);
   else if (values.servers) data.servers = values.servers[0];
-  const isOrdered = values.leader === undefined && !values.steps?.some(({ flag }) => flag === "start");
-  const pods = isOrdered ? base?.pods : undefined;
+  const keepsStartOrder = values.leader === undefined && !values.steps?.some(({ flag }) => flag === "start");
+  const pods = keepsStartOrder ? base?.pods : undefined;
   const setupSteps = base?.implied?.includes("steps") ? written.steps : undefined;
-  const steps = setInitialLeader(data, values, base?.pods ? resetToPodOrder(data, pods, base.off) : setupSteps);
+  const steps = setLeaderAndSteps(data, values, base?.pods ? resetToPodOrder(data, pods, base.off) : setupSteps);
   setNetwork(data, values);
   // Keep what a deployment file says about missing containers, unless flags change the servers or how they start.
-  const keepsContainers = isOrdered && !values.servers;
+  const keepsContainers = keepsStartOrder && !values.servers;
   const notices = base?.notices?.filter(({ kind }) => keepsContainers || kind !== "external-servers");
   const lettered = findLetteredServers(
     flags.servers === undefined ? [] : toAsciiPunctuation(flags.servers).split(/\s*,\s*/),
@@ -199,7 +199,7 @@ function dropStaleAcceptedEpoch(server: Data, defaultEpoch: unknown): Data {
  * @param setupSteps generated steps that are kept, such as `fail` for a server that the input marks as down
  * @returns for each step, the flag that produced it, or undefined for a generated step
  */
-function setInitialLeader(
+function setLeaderAndSteps(
   data: Data,
   { leader, steps: values = [] }: FlagValues,
   setupSteps: unknown,
@@ -210,16 +210,18 @@ function setInitialLeader(
   if (leader !== undefined) data.leader = leader;
   // A server named in `--start` is not running yet, so it cannot be the initial leader.
   else if (isStarted(data.leader)) delete data.leader;
-  const down = adaptSetupSteps(data, setupSteps, hadLeader);
+  const adaptedSetupSteps = adaptSetupSteps(data, setupSteps, hadLeader);
   // A scenario without a leader may begin with a partition. The servers then start after it, so that they are separated
   // from the beginning.
   const startsSplit = steps[0]?.flag === "partition" && typeof data.leader !== "number";
   if (startsSplit && !steps.some(({ flag }) => flag === "start")) {
     const starts =
-      down.length > 0 ? down : [{ start: sidsIn(data.servers).filter((sid) => ![data.down].flat().includes(sid)) }];
+      adaptedSetupSteps.length > 0
+        ? adaptedSetupSteps
+        : [{ start: sidsIn(data.servers).filter((sid) => ![data.down].flat().includes(sid)) }];
     steps.splice(1, 0, ...starts.map((step) => ({ flag: "partition", step }) as const));
   }
-  const before = steps.some(({ step }) => "start" in step) ? [] : down;
+  const before = steps.some(({ step }) => "start" in step) ? [] : adaptedSetupSteps;
   if (steps.length + before.length > 0) data.steps = [...before, ...steps.map(({ step }) => step)];
   else if (setupSteps) delete data.steps;
   return [...before.map(() => undefined), ...steps];

@@ -9,15 +9,15 @@ import type { ScenarioFlags, StepFlag } from "./apply-flags.ts";
  */
 export function flagsFromCluster({ servers, leader, steps, network }: Cluster): ScenarioFlags | undefined {
   const sids = servers.map(({ sid }) => sid);
-  const isCounted = sids.every((sid, index) => sid === index + 1);
+  const hasDefaultSids = sids.every((sid, index) => sid === index + 1);
   const hasOwnEpochs = servers.some(({ zxid, epoch }) => epoch !== epochOf(zxid));
   const observers = servers.flatMap(({ sid, role }) => (role === "observer" ? [sid] : []));
-  const made = stepFlags(leader === null ? withoutFullStart(steps, sids) : steps);
+  const flagSteps = stepFlags(leader === null ? withoutFullStart(steps, sids) : steps);
   const { latency, loss, seed, slow, cut } = network;
   if (slow || cut) return undefined;
   return (
-    made && {
-      servers: isCounted ? String(sids.length) : sids.join(","),
+    flagSteps && {
+      servers: hasDefaultSids ? String(sids.length) : sids.join(","),
       ...(servers.some(({ zxid }) => zxid !== 0n) && {
         zxid: joinUnlessAllEqual(servers.map(({ zxid }) => shortZxid(zxid))),
       }),
@@ -27,7 +27,7 @@ export function flagsFromCluster({ servers, leader, steps, network }: Cluster): 
       ...((latency.min !== 1 || latency.max !== 1) && { latency: `${latency.min}-${latency.max}` }),
       ...(loss > 0 && { loss: String(loss) }),
       ...(seed !== 1 && { seed: String(seed) }),
-      ...(made.length > 0 && { steps: made }),
+      ...(flagSteps.length > 0 && { steps: flagSteps }),
     }
   );
 }

@@ -25,8 +25,8 @@ const release = "release";
  */
 export function applyProtocol(base: Description, protocol: string): Description {
   if (!isMapping(base.data)) return base;
-  const { protocol: meant = "zookeeper", ...data } = base.data;
-  if (meant !== protocol) for (const field of ["expect", "source"]) delete data[field];
+  const { protocol: originalProtocol = "zookeeper", ...data } = base.data;
+  if (originalProtocol !== protocol) for (const field of ["expect", "source"]) delete data[field];
   return {
     ...base,
     data: { ...data, protocol },
@@ -39,8 +39,12 @@ export function applyProtocol(base: Description, protocol: string): Description 
  *
  * @throws {InputError} if a setting is malformed or names a field that cannot be set
  */
-export function applySettings(base: Description, texts: readonly string[], parts: ProtocolExtensions): Description {
-  const settings = texts.map((text) => readSetting(text, parts));
+export function applySettings(
+  base: Description,
+  texts: readonly string[],
+  extensions: ProtocolExtensions,
+): Description {
+  const settings = texts.map((text) => readSetting(text, extensions));
   let { data } = base;
   if (!isMapping(data)) return base;
   for (const { path, value } of settings) data = withValueAt(data, path, value);
@@ -54,15 +58,15 @@ export function applySettings(base: Description, texts: readonly string[], parts
  */
 export function findProtocolSettings(
   texts: readonly string[],
-  parts: ProtocolExtensions,
+  extensions: ProtocolExtensions,
 ): { readonly protocol: string; readonly name: string }[] {
   return texts
-    .map((text) => readSetting(text, parts).path)
+    .map((text) => readSetting(text, extensions).path)
     .filter(([field]) => field !== timing && field !== release)
     .map((path) => ({ protocol: String(path[0]), name: formatPath(path) }));
 }
 
-function readSetting(text: string, parts: ProtocolExtensions): Setting {
+function readSetting(text: string, extensions: ProtocolExtensions): Setting {
   const [, name = "", written] = /^([^=]*)=(.*)$/s.exec(text) ?? [];
   const path = parsePath(name);
   const [flag] = /^(?:servers|leader|zxid|epoch|latency|loss|seed)$/.exec(String(path.at(-1))) ?? [];
@@ -72,7 +76,7 @@ function readSetting(text: string, parts: ProtocolExtensions): Setting {
   if (written === undefined || path.length < (path[0] === release ? 1 : 2)) {
     throw new InputError([{ path: "--set", fault: ["expected", ["setting"], ["written", quote(text)]] }]);
   }
-  const known = [...Object.keys(parts), timing, release];
+  const known = [...Object.keys(extensions), timing, release];
   if (!known.includes(String(path[0]))) {
     throw new InputError([
       { path: `--set ${formatPath(path)}`, fault: unknownNameErrorCode("field", String(path[0]), known) },

@@ -25,7 +25,7 @@ const knownFields: ReadonlySet<string> = new Set([
 ]);
 
 /** Detects an ordinary sentence that was mistaken for YAML's `key: value` because it contains a colon. */
-function isQuestion(data: unknown, text: string): boolean {
+function isSentenceWithColon(data: unknown, text: string): boolean {
   const isField = (name: string) =>
     knownFields.has(name) || (!/\s/.test(name) && findClosestWord(name, [...knownFields]) !== undefined);
   return isMapping(data) && !Object.keys(data).some(isField) && isSentence(text);
@@ -44,7 +44,7 @@ export async function readYamlScenario(text: string, file: string): Promise<Desc
     throw new InputError(errors.map((error) => ({ file, ...positionAt(text, error.offset), fault: error.fault })));
   }
   // An ordinary sentence is valid YAML too: a string, or `key: value` if it has a colon.
-  if (typeof data === "string" || isQuestion(data, text)) return readProseOnly(text, file);
+  if (typeof data === "string" || isSentenceWithColon(data, text)) return readProseOnly(text, file);
   return {
     // A `steps` list that is too long was not parsed. Use a list of nulls of the same length, so that validation
     // rejects it.

@@ -6,7 +6,7 @@ export const maxSteps = 10_000;
 /** Maximum number of entries in a list of slow or cut links. */
 export const maxLinks = 10_000;
 /** Maximum number of zxids in one server's `log` field. */
-export const maxLog = 10_000;
+export const maxLogEntries = 10_000;
 /** Maximum sid. ZooKeeper uses a Java long, but a JSON number is exact only up to this value. */
 export const maxSid = Number.MAX_SAFE_INTEGER;
 /** Maximum for one duration, in ms: about 24 days of virtual time. */

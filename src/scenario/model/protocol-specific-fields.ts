@@ -68,11 +68,11 @@ export const zookeeperOnlyFields: readonly IgnorableField[] = [
 ];
 
 /** Returns the step commands of all protocols, keyed by command name. */
-export function collectStepCommands(parts: ProtocolExtensions): Readonly<Record<string, StepCommand>> {
-  return Object.assign({}, ...Object.values(parts).map(({ commands }) => commands));
+export function collectStepCommands(extensions: ProtocolExtensions): Readonly<Record<string, StepCommand>> {
+  return Object.assign({}, ...Object.values(extensions).map(({ commands }) => commands));
 }
 
 /** Returns the valid values of a scenario's `protocol` field. */
-export function protocolNames(parts: ProtocolExtensions): string[] {
-  return ["zookeeper", ...Object.keys(parts)];
+export function protocolNames(extensions: ProtocolExtensions): string[] {
+  return ["zookeeper", ...Object.keys(extensions)];
 }

@@ -4,19 +4,19 @@
  * The letters and Chinese characters that can name a server: A is sid 1 and J is sid 10. The letters stop at J, so that
  * the S in `S3` is not read as a server.
  */
-const orders = ["abcdefghij", "甲乙丙丁戊己庚辛壬癸", "一二三四五六七八九十"] as const;
+const letterSequences = ["abcdefghij", "甲乙丙丁戊己庚辛壬癸", "一二三四五六七八九十"] as const;
 
-const kind = "(?:server|zookeeper|zk|node|host|machine|peer|no\\.|服务器|伺服器|节点|節點|机器|機器|主机|主機)";
-const unit = `\\s{0,3}(?:[号號台](?:${kind}|[机機])?)`;
-const namePrefix = new RegExp(`(?<![\\p{L}\\p{N}_])(?:${kind}[\\s_-]{0,3}|\\p{L}+-?|#)(?=\\d)`, "giu");
+const serverNoun = "(?:server|zookeeper|zk|node|host|machine|peer|no\\.|服务器|伺服器|节点|節點|机器|機器|主机|主機)";
+const unit = `\\s{0,3}(?:[号號台](?:${serverNoun}|[机機])?)`;
+const namePrefix = new RegExp(`(?<![\\p{L}\\p{N}_])(?:${serverNoun}[\\s_-]{0,3}|\\p{L}+-?|#)(?=\\d)`, "giu");
 const nameSuffix = new RegExp(`(?<=\\d)${unit}`, "giu");
 const letter = new RegExp(
-  `(?<![\\p{L}\\p{N}._:/-])(?:第|${kind}[\\s_-]{0,3})?([${orders.join("")}])(?:${unit})?(?![\\p{L}\\p{N}_:/-]|\\.\\w)`,
+  `(?<![\\p{L}\\p{N}._:/-])(?:第|${serverNoun}[\\s_-]{0,3})?([${letterSequences.join("")}])(?:${unit})?(?![\\p{L}\\p{N}_:/-]|\\.\\w)`,
   "giu",
 );
 
 function sidOfLetter(name: string): string {
-  return String(1 + Math.max(...orders.map((order) => order.indexOf(name.toLowerCase()))));
+  return String(1 + Math.max(...letterSequences.map((order) => order.indexOf(name.toLowerCase()))));
 }
 
 /** Replaces each server name in the text with its sid: `S3`, `zk-3`, `3号` and `C` all become 3. */
@@ -28,12 +28,12 @@ export function replaceNamesWithSids(text: string): string {
 }
 
 /** Captures the number in a host name such as `zk3.example.com` or `zk3:2181`. IP addresses do not match. */
-const address = /^[^\d:=.]*[^\d:=.-]-?(\d{1,16})(?:[.:][\w.:-]*)?$/u;
+const hostNamePattern = /^[^\d:=.]*[^\d:=.-]-?(\d{1,16})(?:[.:][\w.:-]*)?$/u;
 
 /** Returns the sid in a server name, as a string of digits. Returns undefined if the name implies no sid. */
 export function sidFromName(name: string): string | undefined {
   const plain = replaceNamesWithSids(name);
-  return /^\d{1,16}$/.test(plain) ? plain : address.exec(name)?.[1];
+  return /^\d{1,16}$/.test(plain) ? plain : hostNamePattern.exec(name)?.[1];
 }
 
 /** A server's name in the input, and the sid that it was given. */

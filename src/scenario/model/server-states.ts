@@ -69,8 +69,8 @@ export function parseStatusWords(cell: string): ReportedStatus | undefined {
     .filter((part) => part.trim() !== "");
   const found = parts.map(parseStatusPhrase);
   if (found.includes(undefined) || found.length === 0) return undefined;
-  const standing: ReportedStatus = Object.assign({}, ...found);
-  return formerPrefix.test(text) && !standing.isDown ? undefined : standing;
+  const status: ReportedStatus = Object.assign({}, ...found);
+  return formerPrefix.test(text) && !status.isDown ? undefined : status;
 }
 
 /**
@@ -92,18 +92,18 @@ function parseStatusPhrase(part: string): ReportedStatus | undefined {
     .filter((word) => word !== "" && !filler.test(word));
   const found = significant.map((word) => words.find(([pattern]) => pattern.test(word))?.[1]);
   const roles = new Set(found.flatMap((one) => one?.role ?? []));
-  const ends = new Set(found.flatMap((one) => one?.isDown ?? []));
-  const isClear = found.length > 0 && !found.includes(undefined) && roles.size < 2 && ends.size < 2;
+  const downValues = new Set(found.flatMap((one) => one?.isDown ?? []));
+  const isClear = found.length > 0 && !found.includes(undefined) && roles.size < 2 && downValues.size < 2;
   return isClear ? Object.assign({}, ...found) : undefined;
 }
 
 /**
  * Parses a cell of a status column. An empty yes/no cell means no. Returns undefined if the value is not recognized.
  */
-export function parseStatusCell(question: StatusColumn, cell: string): ReportedStatus | undefined {
-  if (question === "type") return parseStatusWords(cell);
+export function parseStatusCell(column: StatusColumn, cell: string): ReportedStatus | undefined {
+  if (column === "type") return parseStatusWords(cell);
   const text = cell.normalize("NFKC").trim().toLowerCase();
-  const { yes, no } = answers[question];
-  if (yes.test(text)) return statusByAnswer[question].yes;
-  return no.test(text) ? statusByAnswer[question].no : undefined;
+  const { yes, no } = answers[column];
+  if (yes.test(text)) return statusByAnswer[column].yes;
+  return no.test(text) ? statusByAnswer[column].no : undefined;
 }

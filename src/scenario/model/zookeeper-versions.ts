@@ -4,7 +4,7 @@ import type { Release } from "./cluster.ts";
  * Says which release is simulated for which ZooKeeper versions. For example, `[[4, 1], "3.8.0"]` means that versions up
  * to 3.8.4 and 3.9.1 are simulated as 3.8.0.
  */
-const changes: readonly (readonly [upTo: readonly [eight: number, nine: number], first: Release])[] = [
+const releaseRanges: readonly (readonly [upTo: readonly [eight: number, nine: number], first: Release])[] = [
   [[4, 1], "3.8.0"],
   [[6, 2], "3.8.5"],
   [[6, Number.POSITIVE_INFINITY], "3.9.3"],
@@ -20,5 +20,5 @@ export function findEquivalentRelease(version: unknown): unknown {
   const [minor = 0, patch = 0] = numbers.slice(1).map(Number);
   if (minor < 8) return "3.8.0";
   if (minor > 9) return "3.9.3";
-  return changes.find(([[eight, nine]]) => patch <= (minor === 8 ? eight : nine))?.[1] ?? version;
+  return releaseRanges.find(([[eight, nine]]) => patch <= (minor === 8 ? eight : nine))?.[1] ?? version;
 }

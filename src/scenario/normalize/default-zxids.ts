@@ -16,7 +16,7 @@ export function fillUnknownZxids(
     const last = parseZxid(log?.at(-1) ?? zxid ?? 0);
     return typeof last === "bigint" ? [last] : [];
   });
-  const highest = known.reduce((most, zxid) => (zxid > most ? zxid : most), 0n);
+  const highest = known.reduce((max, zxid) => (zxid > max ? zxid : max), 0n);
   return servers.map((server, index) => {
     if (server.zxid !== unknownZxid) return server;
     if (known.length === 0) report({ path: ["servers", index, "zxid"], fault: ["noOtherZxid"] });
@@ -34,8 +34,8 @@ export function findAssumedZxids(
   cluster: Cluster,
 ): { readonly sids: number[]; readonly zxid: bigint } | undefined {
   const written = isMapping(data) && Array.isArray(data["servers"]) ? data["servers"].filter(isMapping) : [];
-  const open = new Set(written.filter(({ zxid }) => zxid === unknownZxid).map(({ sid }) => sid));
-  const servers = cluster.servers.filter(({ sid }) => open.has(sid));
+  const unknownSids = new Set(written.filter(({ zxid }) => zxid === unknownZxid).map(({ sid }) => sid));
+  const servers = cluster.servers.filter(({ sid }) => unknownSids.has(sid));
   const [first] = servers;
   return first && { sids: servers.map(({ sid }) => sid), zxid: first.zxid };
 }

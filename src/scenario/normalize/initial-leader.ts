@@ -6,7 +6,7 @@ import type { Path } from "../../errors/field-path.ts";
 import { summarizeSids } from "../../errors/quote-value.ts";
 import type { Server, Step } from "../model/cluster.ts";
 import type { ValidationIssue } from "../model/unvalidated-scenario.ts";
-import { checkNamed, type ServerCondition } from "./step-preconditions.ts";
+import { checkSidList, type ServerCondition } from "./step-preconditions.ts";
 
 type Report = (finding: ValidationIssue) => void;
 
@@ -41,18 +41,18 @@ function startsImplicitly({ leader, down, steps }: InitialSetup): boolean {
  * - with an initial leader, it crashes the servers in `down`
  * - without one, it starts the servers that are not in `down`, unless the user's steps do the starting
  */
-export function implicitFirstSteps(opening: InitialSetup): Step[] {
-  const { leader, down, servers } = opening;
+export function implicitFirstSteps(setup: InitialSetup): Step[] {
+  const { leader, down, servers } = setup;
   if (leader !== null) return down.length === 0 ? [] : [{ action: { kind: "fail", sids: [...down] } }];
   const sids = servers.map(({ sid }) => sid).filter((sid) => !down.includes(sid));
-  return startsImplicitly(opening) ? [{ action: { kind: "start", sids } }] : [];
+  return startsImplicitly(setup) ? [{ action: { kind: "start", sids } }] : [];
 }
 
 /** Returns whether each server is up, down or not yet started when the user's first step begins, in sid order. */
-export function initialConditions(opening: InitialSetup): Map<number, ServerCondition> {
-  const { leader, down, servers, steps } = opening;
+export function initialConditions(setup: InitialSetup): Map<number, ServerCondition> {
+  const { leader, down, servers, steps } = setup;
   const started = firstStartSteps(steps);
-  const others: ServerCondition = leader !== null || startsImplicitly(opening) ? "up" : "absent";
+  const others: ServerCondition = leader !== null || startsImplicitly(setup) ? "up" : "absent";
   const conditionOf = (sid: number): ServerCondition => {
     if (down.includes(sid)) return leader === null ? "absent" : "down";
     return started.has(sid) ? "absent" : others;
@@ -64,10 +64,10 @@ export function initialConditions(opening: InitialSetup): Map<number, ServerCond
  * Validates a scenario's `down` list. Each sid must exist and appear only once, and at least one server must be left to
  * start.
  */
-export function checkDownServers(opening: InitialSetup, report: Report): void {
-  const { down, servers } = opening;
-  checkNamed(["down"], down, new Map(servers.map((server) => [server.sid, server])), report);
-  if (startsImplicitly(opening) && servers.every(({ sid }) => down.includes(sid))) {
+export function checkDownServers(setup: InitialSetup, report: Report): void {
+  const { down, servers } = setup;
+  checkSidList(["down"], down, new Map(servers.map((server) => [server.sid, server])), report);
+  if (startsImplicitly(setup) && servers.every(({ sid }) => down.includes(sid))) {
     report({ path: ["down"], fault: ["allDown"] });
   }
 }

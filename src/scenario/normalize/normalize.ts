@@ -28,13 +28,13 @@ import { checkCommitted } from "./validate-epochs-and-logs.ts";
 /**
  * Validates a scenario and returns its cluster with all defaults applied.
  *
- * @param parts the options and steps that protocols such as Raft add to the scenario format
+ * @param extensions the options and steps that protocols such as Raft add to the scenario format
  * @throws {InputError} listing the problems in input order
  */
-export function normalize(description: Description, parts: ProtocolExtensions): Cluster {
-  const cluster = normalizeForAnyProtocol(description, parts);
+export function normalize(description: Description, extensions: ProtocolExtensions): Cluster {
+  const cluster = normalizeForAnyProtocol(description, extensions);
   // Run the protocol's own checks last, because they need the complete cluster.
-  checkProtocolSupport(cluster, description, parts);
+  checkProtocolSupport(cluster, description, extensions);
   return cluster;
 }
 
@@ -44,11 +44,11 @@ export function normalize(description: Description, parts: ProtocolExtensions): 
  * @param description the unvalidated scenario, used for error locations
  * @throws {InputError} if the protocol does not support the cluster
  */
-export function checkProtocolSupport(cluster: Cluster, description: Description, parts: ProtocolExtensions): void {
+export function checkProtocolSupport(cluster: Cluster, description: Description, extensions: ProtocolExtensions): void {
   const findings: ValidationIssue[] = [];
   const steps = isMapping(description.data) ? description.data["steps"] : undefined;
-  const written = Array.isArray(steps) ? steps.length : 0;
-  checkProtocolOptions(cluster, written, parts, (finding) => findings.push(finding));
+  const writtenStepCount = Array.isArray(steps) ? steps.length : 0;
+  checkProtocolOptions(cluster, writtenStepCount, extensions, (finding) => findings.push(finding));
   throwIfInvalid(description, findings);
 }
 
@@ -72,11 +72,11 @@ export function normalizeForAnyProtocol(description: Description, parts: Protoco
   if (areValid("servers", "steps")) checkWriteTargets(steps, servers, report);
   if (areValid("steps")) checkCrashPoints(steps, report);
   if (areValid("servers")) checkCuts(data.steps ?? [], servers, report);
-  const opening = { leader, down: data.down ?? [], servers, steps };
+  const setup = { leader, down: data.down ?? [], servers, steps };
   if (areValid("servers", "leader", "down", "steps")) {
-    checkDownServers(opening, report);
+    checkDownServers(setup, report);
     if (leader !== null) checkInitialLeader(leader, servers, steps, describePath, report);
-    const conditions = checkStepPreconditions(initialConditions(opening), steps, parts, report);
+    const conditions = checkStepPreconditions(initialConditions(setup), steps, parts, report);
     const expected = areValid("expect") ? data.expect?.leader : null;
     if (typeof expected === "number") checkExpectedLeader(expected, servers, conditions, report);
   }
@@ -85,19 +85,19 @@ export function normalizeForAnyProtocol(description: Description, parts: Protoco
   const timing = normalizeTiming(data.timing, report);
 
   throwIfInvalid(description, findings);
-  const own = extractProtocolFields(data, parts);
+  const protocolFields = extractProtocolFields(data, parts);
   return {
     ...(data.title !== undefined && data.title !== "" && { title: normalizeTitle(data.title) }),
     ...(data.source !== undefined && { source: oneLine(data.source) }),
     ...(data.protocol !== undefined && data.protocol !== "zookeeper" && { protocol: data.protocol }),
-    ...(Object.keys(own).length > 0 && { parts: own }),
+    ...(Object.keys(protocolFields).length > 0 && { parts: protocolFields }),
     servers,
     leader,
     ...(committed !== undefined && { committed }),
     commitLogCount: data.commitLogCount ?? defaultCommitLogCount,
     ...(data.release !== undefined && data.release !== defaultRelease && { release: data.release }),
     until: data.until ?? "established",
-    steps: [...implicitFirstSteps(opening), ...completePartitions(steps, servers)],
+    steps: [...implicitFirstSteps(setup), ...completePartitions(steps, servers)],
     network,
     timing,
     ...(data.expect && { expect: { leader: data.expect.leader } }),
@@ -110,14 +110,14 @@ export const maxReportedErrors = 100;
 function throwIfInvalid(description: Description, findings: readonly ValidationIssue[]): void {
   // Prefer errors in fields that the user wrote. An error in a generated field is usually just a consequence.
   const written = findings.filter(({ path }) => !description.implied?.some((field) => field === path[0]));
-  const own = written.length > 0 ? written : findings;
-  const reported = own.slice(0, maxReportedErrors).map((finding) => located(finding, description));
+  const relevant = written.length > 0 ? written : findings;
+  const reported = relevant.slice(0, maxReportedErrors).map((finding) => located(finding, description));
   const faults = [...description.faults, ...rewriteFlagErrors(reported)];
   if (faults.length === 0) return;
-  const more = own.length - reported.length;
+  const omittedCount = relevant.length - reported.length;
   throw new InputError([
     ...sortErrors(faults),
-    ...(more > 0 ? [{ fault: ["moreProblems", String(more)] } as const] : []),
+    ...(omittedCount > 0 ? [{ fault: ["moreProblems", String(omittedCount)] } as const] : []),
   ]);
 }
 

@@ -10,31 +10,32 @@ import type { ValidationIssue } from "../model/unvalidated-scenario.ts";
  * Returns the scenario's protocol-specific fields, such as `raft:`, keyed by protocol name. `data` must have passed the
  * schema check.
  */
-export function extractProtocolFields(data: object, parts: ProtocolExtensions): Record<string, unknown> {
-  return Object.fromEntries(Object.entries(data).filter(([field]) => Object.hasOwn(parts, field)));
+export function extractProtocolFields(data: object, extensions: ProtocolExtensions): Record<string, unknown> {
+  return Object.fromEntries(Object.entries(data).filter(([field]) => Object.hasOwn(extensions, field)));
 }
 
 /**
  * Reports an error for each feature of the cluster that the selected protocol does not support.
  *
- * @param written the number of steps that the user wrote, not counting a generated first step
+ * @param writtenStepCount the number of steps that the user wrote, not counting a generated first step
  */
 export function checkProtocolOptions(
   cluster: Cluster,
-  written: number,
-  parts: ProtocolExtensions,
+  writtenStepCount: number,
+  extensions: ProtocolExtensions,
   report: (finding: ValidationIssue) => void,
 ): void {
-  const implied = cluster.steps.length - written;
+  const generatedStepCount = cluster.steps.length - writtenStepCount;
   try {
-    resolveProtocolOptions(cluster, parts);
+    resolveProtocolOptions(cluster, extensions);
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    for (const { path = "", fault } of error.faults) report({ path: inDescription(parsePath(path), implied), fault });
+    for (const { path = "", fault } of error.faults)
+      report({ path: toWrittenPath(parsePath(path), generatedStepCount), fault });
   }
 }
 
-function inDescription(path: Path, implied: number): Path {
+function toWrittenPath(path: Path, implied: number): Path {
   const [field, index, ...rest] = path;
   return field === "steps" && typeof index === "number" ? [field, index - implied, ...rest] : path;
 }

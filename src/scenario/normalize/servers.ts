@@ -32,7 +32,7 @@ export function normalizeServers(
   const list = fillUnknownZxids(listServers(description.servers ?? []), report);
   checkSids(list, describePath, report);
   const hierarchical = checkGroups(list, report);
-  if (!list.some(votes)) {
+  if (!list.some(isVoter)) {
     report({ path: ["servers"], fault: ["onlyObservers"] });
   }
   const initialLeader = list.find(({ sid }) => sid === description.leader);
@@ -110,17 +110,19 @@ function checkSids(
  * QuorumHierarchical.parse, weights require groups, and either all participants have a group or none does.
  */
 function checkGroups(list: readonly ServerData[], report: (finding: ValidationIssue) => void): boolean {
-  const hierarchical = list.some((server) => votes(server) && server.group !== undefined);
-  const without = list.filter((server) => votes(server) && server.group === undefined).map((server) => server.sid);
+  const hierarchical = list.some((server) => isVoter(server) && server.group !== undefined);
+  const sidsWithoutGroup = list
+    .filter((server) => isVoter(server) && server.group === undefined)
+    .map((server) => server.sid);
   for (const [index, server] of list.entries()) {
     const path = ["servers", index];
-    if (!votes(server)) {
+    if (!isVoter(server)) {
       for (const field of ["weight", "group"] as const) {
         if (server[field] === undefined) continue;
         report({ path: [...path, field], fault: ["observerWith", server.sid, field] });
       }
-    } else if (hierarchical && server.sid === without[0]) {
-      report({ path, fault: ["groupless", without] });
+    } else if (hierarchical && server.sid === sidsWithoutGroup[0]) {
+      report({ path, fault: ["groupless", sidsWithoutGroup] });
     } else if (!hierarchical && server.weight !== undefined) {
       report({ path: [...path, "weight"], fault: ["weightAlone"] });
     }
@@ -128,6 +130,6 @@ function checkGroups(list: readonly ServerData[], report: (finding: ValidationIs
   return hierarchical;
 }
 
-function votes(server: ServerData): boolean {
+function isVoter(server: ServerData): boolean {
   return server.role !== "observer";
 }

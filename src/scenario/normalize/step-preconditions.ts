@@ -49,21 +49,21 @@ const impossibleSteps: Record<Change, Partial<Record<ServerCondition, Reason>>> 
 export function checkStepPreconditions(
   before: ReadonlyMap<number, ServerCondition>,
   steps: readonly Step[],
-  parts: ProtocolExtensions,
+  extensions: ProtocolExtensions,
   report: (finding: ValidationIssue) => void,
 ): Map<number, ServerCondition> {
-  const commands = collectStepCommands(parts);
+  const commands = collectStepCommands(extensions);
   const conditions = new Map(before);
   for (const [index, { action }] of steps.entries()) {
     const path = ["steps", index, action.kind];
     if (action.kind === "partition") {
-      for (const [group, sids] of action.groups.entries()) checkNamed([...path, group], sids, conditions, report);
+      for (const [group, sids] of action.groups.entries()) checkSidList([...path, group], sids, conditions, report);
     } else if (action.kind === "cut") {
       // Nothing to check here: `checkCuts` validates the links of a `cut` step.
     } else if (action.kind === "write") {
-      checkNamed([...path, "reach"], action.reach ?? [], conditions, report);
+      checkSidList([...path, "reach"], action.reach ?? [], conditions, report);
     } else if ("sids" in action) {
-      for (const { sid, at } of checkNamed(path, action.sids, conditions, report)) {
+      for (const { sid, at } of checkSidList(path, action.sids, conditions, report)) {
         const condition = conditions.get(sid) ?? "absent";
         const reason = impossibleSteps[action.kind][condition];
         if (reason) report({ path: at, fault: [reason, sid] });
@@ -79,7 +79,7 @@ export function checkStepPreconditions(
 }
 
 /** Reports unknown and repeated sids, and returns the valid ones with their paths. */
-export function checkNamed(
+export function checkSidList(
   path: Path,
   sids: readonly number[],
   known: ReadonlyMap<number, unknown>,

@@ -70,13 +70,13 @@ export function checkCommitted(
   const zxid = shortZxid(committed);
   const lacks = (server: Server) => !hasTransaction(server, committed);
   const voters = servers.filter(({ role }) => role === "participant");
-  const having = voters.length - voters.filter(lacks).length;
-  const need = majorityOf(voters.length);
+  const votersWithTransaction = voters.length - voters.filter(lacks).length;
+  const majority = majorityOf(voters.length);
   const path = ["committed"];
   if (servers.every(lacks)) {
     report({ path, fault: ["committedNowhere", zxid] });
-  } else if (having < need && voters.every(({ group }) => group === undefined)) {
-    report({ path, fault: ["committedShort", zxid, having, voters.length, need] });
+  } else if (votersWithTransaction < majority && voters.every(({ group }) => group === undefined)) {
+    report({ path, fault: ["committedShort", zxid, votersWithTransaction, voters.length, majority] });
   } else if (servers.some((server) => server.sid === leader && lacks(server))) {
     report({ path, fault: ["committedAhead", zxid, leader ?? 0] });
   }

@@ -8,7 +8,17 @@ import { describeValue } from "../../errors/quote-value.ts";
 import { hexZxidPattern, maxEpoch, pairZxidPattern, parseZxid } from "../../zxid.ts";
 import { releases } from "../model/cluster.ts";
 import { unknownZxid } from "../model/defaults.ts";
-import { maxCount, maxLinks, maxLog, maxMs, maxSeed, maxServers, maxSid, maxSteps, maxTicks } from "../model/limits.ts";
+import {
+  maxCount,
+  maxLinks,
+  maxLogEntries,
+  maxMs,
+  maxSeed,
+  maxServers,
+  maxSid,
+  maxSteps,
+  maxTicks,
+} from "../model/limits.ts";
 import { type ProtocolExtensions, protocolNames } from "../model/protocol-specific-fields.ts";
 import { parseStatusWords, statusWords } from "../model/server-states.ts";
 import { cutLinksSchema, linkSchema } from "./link-schema.ts";
@@ -69,7 +79,7 @@ const lastZxid = either(
  * Builds the error for an invalid `role`. For an unknown word, it also suggests words such as "leader" and "down",
  * which the importers accept.
  */
-const otherRole = issueMessage(({ input }: { input: unknown }) => {
+const invalidRoleMessage = issueMessage(({ input }: { input: unknown }) => {
   const isKnown = typeof input !== "string" || parseStatusWords(input) !== undefined;
   return ["expected", isKnown ? ["either", "participant", "observer"] : ["oneOf", statusWords], describeValue(input)];
 });
@@ -82,7 +92,7 @@ const server = objectSchema(
     epoch: optional(epoch, "The server's currentEpoch. Default: the top-level epoch, or else the zxid's upper 32 bits"),
     acceptedEpoch: optional(epoch, "The highest epoch that the server has accepted from a leader. Default: its epoch"),
     log: optional(
-      listSchema(zxid, ["zxidList", '["1:7", "1:8"]'], maxLog, 0),
+      listSchema(zxid, ["zxidList", '["1:7", "1:8"]'], maxLogEntries, 0),
       "The zxids that the server has logged since its last snapshot. Default: the same history as the other servers, up to its own zxid",
     ),
     snapshot: optional(zxid, "The last zxid in the server's latest snapshot. Default: all its data is in the log"),
@@ -91,7 +101,7 @@ const server = objectSchema(
       "The server's logical clock. Its first election uses this value plus one. Default: 0, or 1 if the server is running under an initial leader",
     ),
     role: optional(
-      v.picklist(["participant", "observer"], otherRole),
+      v.picklist(["participant", "observer"], invalidRoleMessage),
       "A participant votes, an observer does not. Default: participant",
     ),
     weight: optional(integer(0, maxCount), "The weight of the server's vote in a hierarchical quorum. Default: 1"),
@@ -110,17 +120,17 @@ const servers = either(
   ]),
   (input) => {
     if (typeof input === "number") return count;
-    return Array.isArray(input) ? listSchema(server, ["servers"], maxServers) : noServers;
+    return Array.isArray(input) ? listSchema(server, ["servers"], maxServers) : invalidServers;
   },
 );
-const noServers = reject((input) => ["expected", ["serversOrCount"], describeValue(input)]);
+const invalidServers = reject((input) => ["expected", ["serversOrCount"], describeValue(input)]);
 
 const range = v.strictTuple([ms, ms], expectedMessage(["latencyRange"]));
 const latency = either(v.union([ms, range]), (input) => {
   if (typeof input === "number") return ms;
-  return Array.isArray(input) && input.length === 2 ? range : noLatency;
+  return Array.isArray(input) && input.length === 2 ? range : invalidLatency;
 });
-const noLatency = reject((input) => ["expected", ["latency"], describeValue(input)]);
+const invalidLatency = reject((input) => ["expected", ["latency"], describeValue(input)]);
 
 const probability = expectedMessage(["probability"]);
 const loss = v.pipe(v.number(probability), v.minValue(0, probability), v.maxValue(1, probability));
@@ -151,8 +161,8 @@ const timing = objectSchema(["objectSuchAs", "{ tickTime: 2000 }"], {
   maxNotificationInterval: optional(positiveMs, "The longest notification timeout in ms. Default: 60000"),
 });
 
-const noLeader = integer(0, maxSid, "sidOrNull");
-const leader = either(v.nullable(sid), (input) => (input === null ? v.null() : noLeader));
+const leaderSid = integer(0, maxSid, "sidOrNull");
+const leader = either(v.nullable(sid), (input) => (input === null ? v.null() : leaderSid));
 
 const expect = objectSchema(
   ["objectSuchAs", "{ leader: 2 }"],
@@ -172,8 +182,8 @@ function protocolSchema(names: readonly string[]) {
 }
 
 /** Builds the schema of a whole scenario. The field order is the order in the generated JSON Schema. */
-function clusterSchema(parts: ProtocolExtensions, step: ReturnType<typeof stepSchema>["step"]) {
-  const own = Object.entries(parts).map(([name, { schema }]) => [
+function clusterSchema(extensions: ProtocolExtensions, step: ReturnType<typeof stepSchema>["step"]) {
+  const protocolFields = Object.entries(extensions).map(([name, { schema }]) => [
     name,
     optional(schema, `Options that apply only to the protocol ${name}`),
   ]);
@@ -182,7 +192,10 @@ function clusterSchema(parts: ProtocolExtensions, step: ReturnType<typeof stepSc
     {
       title: optional(title, "A one-line title for the scenario"),
       source: optional(text, "The source of the example, such as an article"),
-      protocol: optional(protocolSchema(protocolNames(parts)), "The election protocol to simulate. Default: zookeeper"),
+      protocol: optional(
+        protocolSchema(protocolNames(extensions)),
+        "The election protocol to simulate. Default: zookeeper",
+      ),
       servers: required(servers, "The configured servers"),
       epoch: optional(epoch, "The epoch of every server that does not set its own"),
       leader: optional(
@@ -225,17 +238,17 @@ function clusterSchema(parts: ProtocolExtensions, step: ReturnType<typeof stepSc
       $schema: optional(text, "The location of this schema, for editors"),
       // Add one field per protocol, such as `raft`. The cast hides these fields from TypeScript, because their types
       // are not known here.
-      ...(Object.fromEntries(own) as Record<never, v.GenericSchema>),
+      ...(Object.fromEntries(protocolFields) as Record<never, v.GenericSchema>),
     },
     { servers: ["serversOrCount"] },
   );
 }
 
-function descriptionSchema(parts: ProtocolExtensions) {
-  const { step, named } = stepSchema(parts);
-  const own = Object.fromEntries(Object.entries(parts).map(([name, { schema }]) => [name, schema]));
+function descriptionSchema(extensions: ProtocolExtensions) {
+  const { step, named } = stepSchema(extensions);
+  const protocolSchemas = Object.fromEntries(Object.entries(extensions).map(([name, { schema }]) => [name, schema]));
   return {
-    cluster: clusterSchema(parts, step),
+    cluster: clusterSchema(extensions, step),
     named: {
       ...{
         title,
@@ -253,7 +266,7 @@ function descriptionSchema(parts: ProtocolExtensions) {
         step,
       },
       ...named,
-      ...(own as Record<never, typeof step>),
+      ...(protocolSchemas as Record<never, typeof step>),
     },
   };
 }
@@ -266,9 +279,9 @@ const schemaCache = new WeakMap<ProtocolExtensions, DescriptionSchema>();
  * Returns the scenario schema, including the protocols' own fields. The result is cached. `cluster` is the root schema,
  * and `named` holds the schemas for JSON Schema's `$defs`.
  */
-export function buildClusterSchema(parts: ProtocolExtensions): DescriptionSchema {
-  const schema = schemaCache.get(parts) ?? descriptionSchema(parts);
-  schemaCache.set(parts, schema);
+export function buildClusterSchema(extensions: ProtocolExtensions): DescriptionSchema {
+  const schema = schemaCache.get(extensions) ?? descriptionSchema(extensions);
+  schemaCache.set(extensions, schema);
   return schema;
 }
 

@@ -8,11 +8,11 @@ import { buildClusterSchema } from "./cluster-schema.ts";
  * The schema checks each field by itself. `readScenario` makes further checks, for example that sids are unique and
  * that the leader exists.
  *
- * @param parts the extensions of the protocols that a scenario may use
+ * @param extensions the extensions of the protocols that a scenario may use
  */
-export async function clusterJsonSchema(parts: ProtocolExtensions): Promise<object> {
+export async function clusterJsonSchema(extensions: ProtocolExtensions): Promise<object> {
   const { toJsonSchema } = await import("@valibot/to-json-schema");
-  const { cluster, named } = buildClusterSchema(parts);
+  const { cluster, named } = buildClusterSchema(extensions);
   const definitions = Object.fromEntries(Object.entries(named).map(([name, part]) => [name, part.getter(undefined)]));
   const { $schema, $defs, ...schema } = toJsonSchema(cluster.getter(undefined), {
     target: "draft-2020-12",

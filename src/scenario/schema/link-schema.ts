@@ -6,24 +6,24 @@ import { maxLinks } from "../model/limits.ts";
 import { either, listSchema, objectSchema, optional, reject, required, sid } from "./valibot-helpers.ts";
 
 const pair = v.strictTuple([sid, sid]);
-const noPair = reject((input) => ["expected", ["sidPair", "[1, 2]"], describeValue(input)]);
-const twoSids = either(pair, (input) => (Array.isArray(input) && input.length === 2 ? pair : noPair));
+const invalidPair = reject((input) => ["expected", ["sidPair", "[1, 2]"], describeValue(input)]);
+const twoSids = either(pair, (input) => (Array.isArray(input) && input.length === 2 ? pair : invalidPair));
 
 /**
  * Returns the schema of a link: one direction with `from` and `to`, or both directions with `between`.
  *
  * @param example a valid link, shown in error messages
- * @param more additional fields of the link
+ * @param extraFields additional fields of the link
  */
-export function linkSchema<More extends v.ObjectEntries>(example: string, more: More) {
+export function linkSchema<More extends v.ObjectEntries>(example: string, extraFields: More) {
   const oneWay = objectSchema(["objectSuchAs", example], {
     from: optional(sid, "The sid of the sending server. Default: every server"),
     to: optional(sid, "The sid of the receiving server. Default: every server"),
-    ...more,
+    ...extraFields,
   });
   const bothWays = objectSchema(["objectSuchAs", example], {
     between: required(twoSids, "The sids at the two ends of the link. Applies to both directions"),
-    ...more,
+    ...extraFields,
   });
   return either(v.union([oneWay, bothWays]), (input) =>
     isMapping(input) && Object.hasOwn(input, "between") ? bothWays : oneWay,

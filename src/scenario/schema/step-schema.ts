@@ -27,10 +27,10 @@ const sids = listSchema(sid, ["sidList", "[3]"], maxServers);
  * A schema that rejects a step such as `start: 1,2`. It is unclear whether those servers start together or one after
  * another.
  */
-const order = reject((input) => ["startUnclear", describeValue(input)]);
-const started = either(sids, (input) => (typeof input === "string" && /[,+]/.test(input) ? order : sids));
+const ambiguousStart = reject((input) => ["startUnclear", describeValue(input)]);
+const started = either(sids, (input) => (typeof input === "string" && /[,+]/.test(input) ? ambiguousStart : sids));
 const groups = listSchema(sids, ["sidLists", "[[1, 2], [3]]"], maxServers);
-const on = v.literal(true, expectedMessage(["written", "true"]));
+const literalTrue = v.literal(true, expectedMessage(["written", "true"]));
 const transactions = integer(1, maxCount, "transactions");
 const example = "{ n: 2, reach: [3] }";
 const reachedSids = v.pipe(
@@ -59,15 +59,15 @@ const forMs = optional(
   "Run the next step after this many ms of virtual time. Default: when the cluster has settled",
 );
 
-const what: MessagePart = ["step", "{ fail: [3] }"];
+const stepExample: MessagePart = ["step", "{ fail: [3] }"];
 
 /** The schema of each kind of step that all protocols share, keyed by action name. */
 const commonShapes = {
-  start: objectSchema(what, {
+  start: objectSchema(stepExample, {
     start: required(started, "Starts these servers together, in the LOOKING state"),
     for: forMs,
   }),
-  fail: objectSchema(what, {
+  fail: objectSchema(stepExample, {
     fail: required(sids, "Crashes these servers. Messages in flight to and from them are lost"),
     at: optional(
       v.picklist(crashPoints, expectedMessage(["oneOf", crashPoints])),
@@ -75,33 +75,39 @@ const commonShapes = {
     ),
     for: forMs,
   }),
-  restart: objectSchema(what, {
+  restart: objectSchema(stepExample, {
     restart: required(sids, "Restarts these crashed servers with the data that they had logged"),
     for: forMs,
   }),
-  wipe: objectSchema(what, {
+  wipe: objectSchema(stepExample, {
     wipe: required(sids, "Erases the disks of these servers, which must be down"),
     for: forMs,
   }),
-  pause: objectSchema(what, { pause: required(sids, "Pauses these servers. Their sockets stay open"), for: forMs }),
-  resume: objectSchema(what, { resume: required(sids, "Resumes these paused servers"), for: forMs }),
-  partition: objectSchema(what, {
+  pause: objectSchema(stepExample, {
+    pause: required(sids, "Pauses these servers. Their sockets stay open"),
+    for: forMs,
+  }),
+  resume: objectSchema(stepExample, { resume: required(sids, "Resumes these paused servers"), for: forMs }),
+  partition: objectSchema(stepExample, {
     partition: required(groups, "Splits the network. Only servers in the same group can reach each other"),
     for: forMs,
   }),
-  cut: objectSchema(what, { cut: required(cutLinksSchema, "Blocks these links until the next heal step"), for: forMs }),
-  heal: objectSchema(what, {
-    heal: required(on, "Restores all links, except those listed in network.cut"),
+  cut: objectSchema(stepExample, {
+    cut: required(cutLinksSchema, "Blocks these links until the next heal step"),
     for: forMs,
   }),
-  write: objectSchema(what, {
+  heal: objectSchema(stepExample, {
+    heal: required(literalTrue, "Restores all links, except those listed in network.cut"),
+    for: forMs,
+  }),
+  write: objectSchema(stepExample, {
     write: required(
       written,
       "The leader proposes this many transactions, and commits them once a quorum has logged them",
     ),
     for: forMs,
   }),
-  wait: objectSchema(what, { wait: required(ms, "Lets this much virtual time pass, in ms"), for: forMs }),
+  wait: objectSchema(stepExample, { wait: required(ms, "Lets this much virtual time pass, in ms"), for: forMs }),
 };
 
 /** Builds the schema of a `command` step's value: exactly one of the given commands, with its argument. */
@@ -123,16 +129,16 @@ function commandSchema(commands: Readonly<Record<string, StepCommand>>) {
 }
 
 /** Returns the schemas of all kinds of step, including `command` if any protocol defines commands. */
-function shapesWith(parts: ProtocolExtensions) {
-  const commands = collectStepCommands(parts);
+function shapesWith(extensions: ProtocolExtensions) {
+  const commands = collectStepCommands(extensions);
   if (Object.keys(commands).length === 0) return commonShapes;
   const command = required(commandSchema(commands), "A protocol-specific command, written as { name: argument }");
-  return { ...commonShapes, command: objectSchema(what, { command, for: forMs }) };
+  return { ...commonShapes, command: objectSchema(stepExample, { command, for: forMs }) };
 }
 
 /** Returns the schema of one step, and the sub-schemas that JSON Schema lists under `$defs`. */
-export function stepSchema(parts: ProtocolExtensions) {
-  const shapes = shapesWith(parts);
+export function stepSchema(extensions: ProtocolExtensions) {
+  const shapes = shapesWith(extensions);
   const byKind = new Map(Object.entries(shapes));
   const kinds = [...byKind.keys()];
   const step = either(v.union([...byKind.values()]), (input) => {
@@ -147,7 +153,7 @@ export type StepData = v.InferOutput<ReturnType<typeof stepSchema>["step"]>;
 
 function notOneAction(kinds: readonly string[]): v.GenericSchema {
   return reject((input) => {
-    if (!isMapping(input)) return ["expected", what, describeValue(input)];
+    if (!isMapping(input)) return ["expected", stepExample, describeValue(input)];
     const words = Object.keys(input).filter((word) => word !== "for");
     const actions = words.filter((word) => kinds.includes(word));
     if (actions.length > 1) return ["severalActions", actions];

@@ -55,7 +55,7 @@ export function objectSchema<Entries extends v.ObjectEntries>(
 ) {
   // Reject every unknown field; valibot's strictObject would report only the first. The message lists the valid names,
   // and `validate-against-schema.ts` turns it into the real error.
-  const known = v.never(
+  const unknownField = v.never(
     Object.keys(entries)
       .filter((name) => !name.startsWith("$"))
       .join(" "),
@@ -64,9 +64,9 @@ export function objectSchema<Entries extends v.ObjectEntries>(
     const key = String(issue.path?.[0]?.key);
     return ["missingField", required[key] ?? ["value"]];
   });
-  const shape = v.objectWithRest(entries, known, missing);
-  const other = reject((input) => ["expected", what, describeValue(input)]);
-  return either(v.strictObject(entries), (input) => (isMapping(input) ? shape : other));
+  const shape = v.objectWithRest(entries, unknownField, missing);
+  const notAnObject = reject((input) => ["expected", what, describeValue(input)]);
+  return either(v.strictObject(entries), (input) => (isMapping(input) ? shape : notAnObject));
 }
 
 type RangePhrase = "integer" | "sid" | "sidOrNull" | "serverCount" | "transactions" | "milliseconds" | "ticks";

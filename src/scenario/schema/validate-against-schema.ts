@@ -18,7 +18,7 @@ interface ShapeCheck {
   findings: ValidationIssue[];
 }
 
-export function checkShape(data: unknown, parts: ProtocolExtensions): ShapeCheck {
+export function checkShape(data: unknown, extensions: ProtocolExtensions): ShapeCheck {
   if (!isMapping(data)) {
     const fault = ["expected", ["clusterDescription"], describeValue(data)] as const;
     return { data: {}, broken: new Set(["servers"]), findings: [{ path: [], fault }] };
@@ -26,19 +26,19 @@ export function checkShape(data: unknown, parts: ProtocolExtensions): ShapeCheck
   if (hasTooManySteps(data)) {
     // The `steps` list is too long, so leave it out. The schema would validate every step before noticing the length.
     const { steps, ...others } = data;
-    const rest = checkShape(others, parts);
+    const rest = checkShape(others, extensions);
     const tooMany: ValidationIssue = { path: ["steps"], fault: ["tooManySteps", maxSteps, steps.length] };
     return { data: rest.data, broken: new Set([...rest.broken, "steps"]), findings: [...rest.findings, tooMany] };
   }
-  const result = v.safeParse(buildClusterSchema(parts).cluster, data, { abortPipeEarly: true });
+  const result = v.safeParse(buildClusterSchema(extensions).cluster, data, { abortPipeEarly: true });
   if (result.success) return { data: result.output, broken: new Set(), findings: [] };
   const issues: readonly v.BaseIssue<unknown>[] = result.issues;
   const broken = new Set(
     issues.filter((issue) => issue.type !== "never").map((issue) => String(pathOfIssue(issue)[0])),
   );
-  const sound = Object.entries(result.output as object).filter(([key]) => !broken.has(key));
+  const validEntries = Object.entries(result.output as object).filter(([key]) => !broken.has(key));
   return {
-    data: Object.fromEntries(sound) as Partial<ClusterData>,
+    data: Object.fromEntries(validEntries) as Partial<ClusterData>,
     broken,
     findings: mergeRelatedIssues(issues.map(toValidationIssue), data),
   };

@@ -27,7 +27,7 @@ const columns: readonly Column[] = [...fields, "counter", ...statusColumns];
  * The aliases for each table column, such as "myid" for `sid`, in lower case and without spaces or punctuation. If a
  * table uses two aliases of one field, the earlier alias in this list wins.
  */
-const names: Readonly<Partial<Record<Column, readonly string[]>>> = {
+const columnAliases: Readonly<Partial<Record<Column, readonly string[]>>> = {
   sid: `myid id serverid nodeid 服务器id 伺服器id 节点id 節點id 编号 編號 服务器编号 server node 服务器 伺服器 节点 節點 机器 機器 machine`.split(
     " ",
   ),
@@ -45,9 +45,9 @@ const names: Readonly<Partial<Record<Column, readonly string[]>>> = {
 
 const newest = "last|latest|newest|max|highest|logged|committed|最大|最新|最后|最後|最近|已?提交|的";
 const write = "zxid|txn|tx|transaction|write|事务|事務|交易|写入|寫入";
-const itsId = "id|number|no|value|值|编号|編號|序号|序號|号|號";
+const idSuffix = "id|number|no|value|值|编号|編號|序号|序號|号|號";
 /** Matches the many names for the last zxid: `last txn`, `最大事务编号`, `transaction id`. */
-const lastWrite = new RegExp(`^(?:(?:${newest})+(?:${write})(?:${itsId})?|(?:${write})(?:${itsId}))s?$`);
+const lastWrite = new RegExp(`^(?:(?:${newest})+(?:${write})(?:${idSuffix})?|(?:${write})(?:${idSuffix}))s?$`);
 
 function normalizeColumnName(name: string): string {
   return name.toLowerCase().replace(/[^\p{L}\p{N}]/gu, "");
@@ -64,8 +64,8 @@ export function matchColumnName(name: string): { readonly column: Column; readon
   for (const part of [name, ...(bracketedExplanation.exec(name) ?? []).slice(1)].map(normalizeColumnName)) {
     const column = columns.find((one) => one.toLowerCase() === part);
     if (column) return { column, rank: 0 };
-    const other = columns.find((one) => names[one]?.includes(part));
-    if (other) return { column: other, rank: 1 + (names[other] ?? []).indexOf(part) };
+    const other = columns.find((one) => columnAliases[one]?.includes(part));
+    if (other) return { column: other, rank: 1 + (columnAliases[other] ?? []).indexOf(part) };
     if (lastWrite.test(part)) return { column: "zxid", rank: 2 };
   }
   return undefined;
@@ -90,7 +90,7 @@ const unknown = /^(?:|[-–—?？/]|n\/?a|null|none|unknown|未知|不详|不�
 export function parseCellValue(field: Field, cell: string, name = ""): unknown {
   const text = cell.normalize("NFKC").trim();
   if (field === "zxid" && unknown.test(text)) return unknownZxid;
-  const named = field === "sid" ? sidFromName(text) : field === "epoch" ? ofEpoch.exec(text)?.[1] : undefined;
+  const named = field === "sid" ? sidFromName(text) : field === "epoch" ? labelledEpoch.exec(text)?.[1] : undefined;
   const digits = wholeNumber(text) ?? named;
   if (hexadecimal.test(name) && /^[\da-f]+$/i.test(digits ?? text)) return `0x${digits ?? text}`;
   // Return other values as text. A zxid written as `1-3` becomes `1:3` (epoch:counter).
@@ -100,7 +100,7 @@ export function parseCellValue(field: Field, cell: string, name = ""): unknown {
 }
 
 /** Matches an epoch with a label: `e1`, `epoch 1`, `第1届`. */
-const ofEpoch = /^(?:e|epoch|第|纪元|紀元)\s*(\d{1,10})(?:届|屆|代|个?纪元)?$/i;
+const labelledEpoch = /^(?:e|epoch|第|纪元|紀元)\s*(\d{1,10})(?:届|屆|代|个?纪元)?$/i;
 
 /**
  * Returns the digits of an integer written as `8`, `8.0`, `4,294,967,304` or `4.294967304E+09`. Returns undefined for

@@ -60,21 +60,21 @@ export function parseNumberWithUnit(field: string, text: string): unknown {
 /**
  * Converts strings such as `30s` or `S3` to numbers, anywhere inside the value of a scenario field.
  *
- * @param made a cache of converted objects, because YAML aliases can repeat one object many times
+ * @param cache a cache of converted objects, because YAML aliases can repeat one object many times
  */
-export function convertUnits(field: string, value: unknown, made = new Map<string, Map<object, unknown>>()): unknown {
+export function convertUnits(field: string, value: unknown, cache = new Map<string, Map<object, unknown>>()): unknown {
   if (typeof value === "string") return parseNumberWithUnit(field, value);
   if (typeof value !== "object" || value === null) return value;
-  const inField = made.get(kindOf(field) ?? "") ?? new Map<object, unknown>();
-  made.set(kindOf(field) ?? "", inField);
+  const inField = cache.get(kindOf(field) ?? "") ?? new Map<object, unknown>();
+  cache.set(kindOf(field) ?? "", inField);
   const known = inField.get(value);
   if (known !== undefined) return known;
   const plain = Array.isArray(value)
-    ? value.map((item) => convertUnits(field, item, made))
+    ? value.map((item) => convertUnits(field, item, cache))
     : Object.fromEntries(
         Object.entries(value).map(([key, item]) => [
           key,
-          unconvertedFields.includes(key) ? item : convertUnits(key, item, made),
+          unconvertedFields.includes(key) ? item : convertUnits(key, item, cache),
         ]),
       );
   inField.set(value, plain);

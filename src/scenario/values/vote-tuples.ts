@@ -69,11 +69,11 @@ export function detectTupleOrder(
   if (sids || !second) return first;
   if (first?.length !== 2 || first[0] !== "sid") return undefined;
   // The votes could be (sid, zxid) or (zxid, sid). Prefer the order that gives sids 1 to n, and otherwise (sid, zxid).
-  const counted = fitting.find((order) => {
+  const orderWithSidsOneToN = fitting.find((order) => {
     const own = votes.map((vote) => Number(vote[order.indexOf("sid")]));
     return own.every((sid) => sid >= 1 && sid <= own.length);
   });
-  return counted ?? first;
+  return orderWithSidsOneToN ?? first;
 }
 
 /** Adds a note for the user that says how votes with three numbers were read, for example as (epoch, zxid, sid). */

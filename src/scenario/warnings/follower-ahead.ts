@@ -13,13 +13,13 @@ export interface FollowersAhead {
  * epoch. If there are none, returns those with a higher zxid.
  */
 export function findFollowersAhead({ leader, servers, steps }: Cluster): FollowersAhead | undefined {
-  const first = servers.find(({ sid }) => sid === leader);
-  if (!first) return undefined;
+  const initialLeader = servers.find(({ sid }) => sid === leader);
+  if (!initialLeader) return undefined;
   const later = new Set(steps.flatMap(({ action }) => (action.kind === "start" ? action.sids : [])));
   const followers = servers.filter(({ sid, role }) => role === "participant" && !later.has(sid));
-  const newerEpoch = followers.filter(({ epoch }) => epoch > first.epoch);
-  const newerWrites = followers.filter(({ zxid }) => compareZxids(zxid, first.zxid) > 0);
+  const newerEpoch = followers.filter(({ epoch }) => epoch > initialLeader.epoch);
+  const newerWrites = followers.filter(({ zxid }) => compareZxids(zxid, initialLeader.zxid) > 0);
   const ahead = newerEpoch.length > 0 ? newerEpoch : newerWrites;
   if (ahead.length === 0) return undefined;
-  return { sids: ahead.map(({ sid }) => sid), leader: first.sid, by: newerEpoch.length > 0 ? "epoch" : "zxid" };
+  return { sids: ahead.map(({ sid }) => sid), leader: initialLeader.sid, by: newerEpoch.length > 0 ? "epoch" : "zxid" };
 }

@@ -6,11 +6,11 @@ import type { ProtocolExtensions } from "../model/protocol-specific-fields.ts";
  *
  * @param data scenario data that has passed the schema check
  */
-export function findIgnoredFields(data: unknown, protocol: string, parts: ProtocolExtensions): string[] {
-  const part = parts[protocol];
+export function findIgnoredFields(data: unknown, protocol: string, extensions: ProtocolExtensions): string[] {
+  const extension = extensions[protocol];
   const used = collectUsedNames(data);
-  const commands = commandsIn(data).filter((name) => !Object.hasOwn(part?.commands ?? {}, name));
-  return [...(part?.ignores ?? []).filter((word) => used.has(word)), ...new Set(commands)];
+  const commands = commandsIn(data).filter((name) => !Object.hasOwn(extension?.commands ?? {}, name));
+  return [...(extension?.ignores ?? []).filter((word) => used.has(word)), ...new Set(commands)];
 }
 
 /** Collects all field and step names that the scenario uses, plus `observer` if it has an observer. */

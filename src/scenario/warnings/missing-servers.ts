@@ -21,10 +21,11 @@ export function findMissingServers(
 ): MissingServers | undefined {
   const [first, ...others] = steps;
   const sids = servers.map(({ sid }) => sid);
-  const isWhole = first?.action.kind === "start" && first.action.sids.length === sids.length && others.length === 0;
-  if (!isTable || leader !== null || !isWhole || sids.length < 2) return undefined;
-  const [least = 0, most = 0] = [sids[0], sids.at(-1)];
-  const of = most % 2 === 0 ? most + 1 : most;
+  const startsAllServers =
+    first?.action.kind === "start" && first.action.sids.length === sids.length && others.length === 0;
+  if (!isTable || leader !== null || !startsAllServers || sids.length < 2) return undefined;
+  const [lowestSid = 0, highestSid = 0] = [sids[0], sids.at(-1)];
+  const of = highestSid % 2 === 0 ? highestSid + 1 : highestSid;
   // The guess assumes that sids start at 1. Warn only if the listed servers would still be a majority.
-  return least > 0 && of > sids.length && sids.length * 2 > of ? { sids, of } : undefined;
+  return lowestSid > 0 && of > sids.length && sids.length * 2 > of ? { sids, of } : undefined;
 }

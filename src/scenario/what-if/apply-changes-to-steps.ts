@@ -16,7 +16,8 @@ export function applyChangesToSteps(cluster: Cluster, changes: readonly Change[]
   if (start) steps = reorder(steps, start.order, leader);
   for (const change of changes) {
     if (change.field === "up") steps = keepServerUp(steps, change.sid, leader);
-    if (change.field === "down") steps = without(steps, change.sid, ["start", "fail", "restart", "pause", "resume"]);
+    if (change.field === "down")
+      steps = removeServerFromSteps(steps, change.sid, ["start", "fail", "restart", "pause", "resume"]);
   }
   const down = changes.flatMap((change) => (change.field === "down" ? [change.sid] : []));
   if (leader === null && !steps.some(({ action }) => action.kind === "start")) {
@@ -34,10 +35,10 @@ function reorder(steps: readonly Step[], order: readonly (readonly number[])[], 
   if (last < 0) {
     throw new InputError([{ path: `${whatIfFlag}: start`, fault: ["nobodyStarts", leader ?? 0] }]);
   }
-  const left = order.map((sids): Step => ({ action: { kind: "start", sids: [...sids] } }));
+  const remaining = order.map((sids): Step => ({ action: { kind: "start", sids: [...sids] } }));
   return steps.flatMap((step, index) => {
     if (step.action.kind !== "start") return [step];
-    const next = left.splice(0, index === last ? left.length : 1);
+    const next = remaining.splice(0, index === last ? remaining.length : 1);
     const limit = step.forMs === undefined ? {} : { forMs: step.forMs };
     return next.map((one, place) => (place === 0 ? { ...one, ...limit } : one));
   });
@@ -48,8 +49,8 @@ function reorder(steps: readonly Step[], order: readonly (readonly number[])[], 
  * If there is an initial leader, the server runs from the beginning.
  */
 function keepServerUp(steps: readonly Step[], sid: number, leader: number | null): Step[] {
-  if (leader !== null) return without(steps, sid, ["start", "fail", "restart", "wipe"]);
-  const kept = without(steps, sid, ["fail", "restart", "wipe"]);
+  if (leader !== null) return removeServerFromSteps(steps, sid, ["start", "fail", "restart", "wipe"]);
+  const kept = removeServerFromSteps(steps, sid, ["fail", "restart", "wipe"]);
   const named = kept.some(({ action }) => action.kind === "start" && action.sids.includes(sid));
   const first = kept.findIndex(({ action }) => action.kind === "start");
   if (named || first < 0) return kept;
@@ -62,7 +63,7 @@ function keepServerUp(steps: readonly Step[], sid: number, leader: number | null
 type Kind = Extract<Step["action"], { sids: number[] }>["kind"];
 
 /** Removes the server from all steps of the given kinds. */
-function without(steps: readonly Step[], sid: number, kinds: readonly Kind[]): Step[] {
+function removeServerFromSteps(steps: readonly Step[], sid: number, kinds: readonly Kind[]): Step[] {
   return steps.flatMap((step, index) => {
     const { action } = step;
     if (!("sids" in action) || !kinds.includes(action.kind) || !action.sids.includes(sid)) return [step];

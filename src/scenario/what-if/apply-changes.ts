@@ -14,16 +14,16 @@ import { whatIfFlag } from "./parse-changes.ts";
 /**
  * Returns the cluster with the changes applied. Drops `expect`, `title` and `source`, which describe the original.
  *
- * @param parts the options and steps that protocols such as Raft add to the scenario format
+ * @param extensions the options and steps that protocols such as Raft add to the scenario format
  * @throws {InputError} listing every problem if the changed cluster is invalid
  */
-export function applyChanges(cluster: Cluster, changes: readonly Change[], parts: ProtocolExtensions): Cluster {
+export function applyChanges(cluster: Cluster, changes: readonly Change[], extensions: ProtocolExtensions): Cluster {
   const { title, source, expect, ...rest } = cluster;
   checkServers(cluster, changes);
   const servers = cluster.servers.map((server) => changeServer(server, changes));
   const steps = applyChangesToSteps(cluster, changes);
-  const place = (path: Path): InputLocation => ({ path: changedAt(path, servers, changes) ?? whatIfFlag });
-  return normalize({ data: serializeCluster({ ...rest, servers, steps }), faults: [], place }, parts);
+  const place = (path: Path): InputLocation => ({ path: describeChangeAt(path, servers, changes) ?? whatIfFlag });
+  return normalize({ data: serializeCluster({ ...rest, servers, steps }), faults: [], place }, extensions);
 }
 
 function checkServers({ servers }: Cluster, changes: readonly Change[]): void {
@@ -41,18 +41,21 @@ function checkServers({ servers }: Cluster, changes: readonly Change[]): void {
 
 function changeServer(server: Server, changes: readonly Change[]): Server {
   const own = changes.filter((change) => change.field !== "start" && change.sid === server.sid);
-  const becomes = own.some((change) => change.field === "role" && change.value === "observer");
+  const becomesObserver = own.some((change) => change.field === "role" && change.value === "observer");
   // A server that becomes an observer loses its weight and group, because observers cannot have them.
-  const { weight, group, ...bare } = server;
+  const { weight, group, ...withoutWeightAndGroup } = server;
   const values = own.flatMap((change) => ("value" in change ? [[change.field, change.value] as const] : []));
-  return withHistory({ ...(becomes ? bare : server), ...Object.fromEntries(values) }, server);
+  return updateDependentFields(
+    { ...(becomesObserver ? withoutWeightAndGroup : server), ...Object.fromEntries(values) },
+    server,
+  );
 }
 
 /**
  * Keeps a server consistent after `--what-if` has changed it. A new zxid removes `log` and `snapshot`. `acceptedEpoch`
  * changes along with `epoch` if the two were equal, and is never lower than `epoch`.
  */
-function withHistory(changed: Server, before: Server): Server {
+function updateDependentFields(changed: Server, before: Server): Server {
   const { log, snapshot, ...others } = changed;
   const acceptedEpoch =
     before.acceptedEpoch === before.epoch ? changed.epoch : Math.max(before.acceptedEpoch, changed.epoch);
@@ -62,7 +65,7 @@ function withHistory(changed: Server, before: Server): Server {
 /**
  * Returns the change that set a server's field, such as "--what-if: 4.zxid=9", for use in an error about that field.
  */
-function changedAt(
+function describeChangeAt(
   [list, index, field]: Path,
   servers: readonly Server[],
   changes: readonly Change[],

@@ -19,7 +19,7 @@ type Field = (typeof fields)[number];
  * Matches the separator between `--what-if` changes: `;`, or a space or comma before the next change. `start=1,2` is
  * not split.
  */
-const between = /\s*;\s*|(?:\s*,\s*|\s+)(?=\d+\.|[a-z])/i;
+const changeSeparator = /\s*;\s*|(?:\s*,\s*|\s+)(?=\d+\.|[a-z])/i;
 /** Matches the parts of a `--what-if` value that may be server names: before `.field`, and after `start=`. */
 const namesOfServers = /[\p{L}\p{N}_-]+(?=\.[a-z])|(?<=\bstart=)[\p{L}\p{N}+,_-]+/giu;
 const example = "4.zxid=9";
@@ -35,7 +35,7 @@ export function parseChanges(text: string): Change[] {
   const parts = toAsciiPunctuation(text)
     .replace(/\s*([=.+])\s*/g, "$1")
     .replace(namesOfServers, replaceNamesWithSids)
-    .split(between)
+    .split(changeSeparator)
     .filter((part) => part !== "");
   if (parts.length === 0) faults.push(expected(whatIfFlag, ["change", example], ["nothing"]));
   for (const part of parts) {

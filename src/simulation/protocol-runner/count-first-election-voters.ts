@@ -7,7 +7,7 @@ import { Links } from "../network-links.ts";
  *
  * @param up the servers that are up before the first step
  */
-export function countFirstElectors(cluster: Cluster, up: readonly number[]): number {
+export function countFirstElectionVoters(cluster: Cluster, up: readonly number[]): number {
   const { leader, network, steps } = cluster;
   const [step] = steps;
   if (!step || step.forMs !== undefined || network.loss === 1 || Links.of(cluster) !== null) return 0;

@@ -67,9 +67,9 @@ export class Network<M> {
   }
 
   /** Drops the messages in flight to and from a crashed server. */
-  drop(gone: Address): void {
+  drop(crashed: Address): void {
     this.#inFlight.replace((envelope) => {
-      if (envelope.from !== gone && envelope.to !== gone) return envelope;
+      if (envelope.from !== crashed && envelope.to !== crashed) return envelope;
       if (isAwaited(envelope)) this.#awaited--;
       return undefined;
     });
@@ -85,17 +85,17 @@ export class Network<M> {
     const envelopes = this.#inFlight.take();
     for (const envelope of envelopes) if (isAwaited(envelope)) this.#awaited--;
     if (envelopes.length < 2) return envelopes;
-    return interleave(batchesOf(envelopes), this.#random);
+    return interleave(groupByConnection(envelopes), this.#random);
   }
 }
 
-/** Up to this many messages, `batchesOf` uses a linear search, which is faster than building maps. */
-const fewEnvelopes = 32;
+/** Up to this many messages, `groupByConnection` uses a linear search, which is faster than building maps. */
+const maxLinearSearchLength = 32;
 
 /** Groups messages by sender and receiver. The groups are in the order of their first messages. */
-function batchesOf<M>(envelopes: readonly Envelope<M>[]): Envelope<M>[][] {
+function groupByConnection<M>(envelopes: readonly Envelope<M>[]): Envelope<M>[][] {
   const batches: Envelope<M>[][] = [];
-  const byEnds = envelopes.length > fewEnvelopes ? new Map<Address, Map<Address, Envelope<M>[]>>() : null;
+  const byEnds = envelopes.length > maxLinearSearchLength ? new Map<Address, Map<Address, Envelope<M>[]>>() : null;
   for (const envelope of envelopes) {
     const { from, to } = envelope;
     const batch = byEnds ? byEnds.get(from)?.get(to) : batches.find((one) => one[0]?.from === from && one[0].to === to);

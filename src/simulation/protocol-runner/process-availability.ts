@@ -7,7 +7,7 @@ import type { Address } from "./protocol-interface.ts";
  * Tracks which simulated processes are up, which are paused, and which can reach each other. A process is a server, or
  * the ZooKeeper service that some protocols rely on. That service is always up.
  */
-export class Presence {
+export class ProcessAvailability {
   readonly #up: Set<Address>;
   readonly #paused = new Set<Address>();
   /** The processes that are paused or have only just resumed. They handle no messages or timers. */

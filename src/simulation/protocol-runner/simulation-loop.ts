@@ -8,7 +8,7 @@ import { Links } from "../network-links.ts";
 import { createSeededRandom } from "../random.ts";
 import type { InitialState, TimerEffect } from "./initial-state.ts";
 import { type Envelope, isAwaited, Network } from "./network.ts";
-import { Presence } from "./process-availability.ts";
+import { ProcessAvailability } from "./process-availability.ts";
 import type {
   Address,
   ClusterView,
@@ -47,9 +47,9 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   readonly #cluster: Cluster;
   readonly #ensemble: Ensemble<O>;
   readonly #report: Reporter<M, E>;
-  readonly #observer: RunListener | undefined;
+  readonly #listener: RunListener | undefined;
   readonly #states: Map<Address, S>;
-  readonly #presence: Presence;
+  readonly #availability: ProcessAvailability;
   readonly #timers: Timers;
   readonly #network: Network<M>;
   readonly #random: () => number;
@@ -61,34 +61,34 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   /** Number of trace lines produced so far by `wait` steps and `for` durations. */
   #waitLines = 0;
   #now = 0;
-  #lastNews = 0;
+  #lastChangeMs = 0;
   #inputs = 0;
 
   constructor(
     protocol: Protocol<S, M, E, O>,
     cluster: Cluster,
-    opening: InitialState<S, M, E, O>,
+    initialState: InitialState<S, M, E, O>,
     emit?: Emit,
-    observer?: RunListener,
+    listener?: RunListener,
   ) {
     this.#protocol = protocol;
     this.#cluster = cluster;
-    this.#ensemble = opening.ensemble;
-    this.#report = new Reporter(emit, observer?.messages !== false);
-    this.#observer = observer;
-    const onDraw = observer?.drawn;
+    this.#ensemble = initialState.ensemble;
+    this.#report = new Reporter(emit, listener?.messages !== false);
+    this.#listener = listener;
+    const onDraw = listener?.drawn;
     const links = Links.of(cluster);
     this.#hasLinks = links !== null;
     this.#network = new Network(cluster.network, links, onDraw);
     this.#random = createSeededRandom((cluster.network.seed ^ seedOfTimers) >>> 0, onDraw);
-    this.#states = new Map(opening.states);
-    this.#presence = new Presence(opening.up, links);
-    this.#timers = new Timers(this.#presence.stalled);
-    const places = new Map<string, number>();
-    for (const { address, timer } of opening.timers) {
+    this.#states = new Map(initialState.states);
+    this.#availability = new ProcessAvailability(initialState.up, links);
+    this.#timers = new Timers(this.#availability.stalled);
+    const fractions = new Map<string, number>();
+    for (const { address, timer } of initialState.timers) {
       const { together } = timer;
-      if (together !== undefined && !places.has(together)) places.set(together, this.#random());
-      this.#setTimer(address, timer, together === undefined ? undefined : places.get(together));
+      if (together !== undefined && !fractions.has(together)) fractions.set(together, this.#random());
+      this.#setTimer(address, timer, together === undefined ? undefined : fractions.get(together));
     }
   }
 
@@ -97,13 +97,13 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
     const { action, forMs } = step;
     this.#report.step(this.#now, step, index);
     const begin = this.#now;
-    this.#lastNews = begin;
+    this.#lastChangeMs = begin;
     this.#begin(action);
-    this.#observe();
+    this.#reportMissingLeader();
     this.#runDueEvents();
     if (action.kind === "wait") this.#advance(index, begin, action.ms);
     if (forMs !== undefined) this.#advance(index, begin, forMs);
-    else this.#settle(this.#observer?.untilRest === true && index === this.#cluster.steps.length - 1);
+    else this.#settle(this.#listener?.untilRest === true && index === this.#cluster.steps.length - 1);
   }
 
   /**
@@ -113,7 +113,7 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   #begin(action: Action): void {
     // Before a leader is paused, let it send the writes that so far went to only some servers (`reach`).
     if (action.kind === "pause") {
-      for (const sid of action.sids) if (this.#presence.runs(sid)) this.#dispatch(sid, { kind: "release" });
+      for (const sid of action.sids) if (this.#availability.runs(sid)) this.#dispatch(sid, { kind: "release" });
     }
     if (action.kind !== "write") {
       this.#act(action);
@@ -124,10 +124,10 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
     this.#act(action);
   }
 
-  #observe(): void {
-    if (!this.#observer?.vacant) return;
+  #reportMissingLeader(): void {
+    if (!this.#listener?.vacant) return;
     const { leader, eligible } = this.#outcome();
-    if (leader === null) this.#observer.vacant(eligible);
+    if (leader === null) this.#listener.vacant(eligible);
   }
 
   #act(action: Action): void {
@@ -144,24 +144,24 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
         for (const sid of action.sids) this.#wipe(sid);
         break;
       case "pause":
-        for (const sid of action.sids) this.#presence.pause(sid);
+        for (const sid of action.sids) this.#availability.pause(sid);
         this.#timers.recheck();
         break;
       case "resume":
         for (const sid of action.sids) {
-          this.#presence.resume(sid);
+          this.#availability.resume(sid);
           this.#catchingUp.add(this.#now + catchUpMs, sid);
         }
         break;
       case "partition":
-        this.#presence.partition(action.groups);
+        this.#availability.partition(action.groups);
         break;
       case "cut":
-        this.#presence.cut(action.links);
+        this.#availability.cut(action.links);
         break;
       case "heal":
-        this.#presence.heal();
-        this.#release();
+        this.#availability.heal();
+        this.#deliverBacklog();
         break;
       case "write":
         this.#write(action.count, action.reach);
@@ -175,23 +175,23 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   }
 
   #dispatchToAll(input: Input<M>): void {
-    for (const address of this.#states.keys()) if (this.#presence.runs(address)) this.#dispatch(address, input);
+    for (const address of this.#states.keys()) if (this.#availability.runs(address)) this.#dispatch(address, input);
   }
 
   #start(sid: number, reason: "start" | "restart"): void {
     // The server may still be marked as up, if it shut itself down or ignored a stop command. Crash it first.
-    if (this.#presence.isUp(sid)) {
+    if (this.#availability.isUp(sid)) {
       this.#crash(sid);
       this.#disconnect(sid);
     }
-    this.#presence.start(sid);
+    this.#availability.start(sid);
     this.#timers.recheck();
     this.#dispatch(sid, { kind: "start", reason });
   }
 
   #wipe(sid: number): void {
     // A server that ignored a command to stop is still up. Crash it before its disk is erased.
-    if (this.#presence.isUp(sid)) {
+    if (this.#availability.isUp(sid)) {
       this.#crash(sid);
       this.#disconnect(sid);
     }
@@ -202,7 +202,7 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   #crash(sid: number): void {
     const state = this.#state(sid);
     const { state: from } = this.#protocol.status(state);
-    this.#presence.end(sid);
+    this.#availability.end(sid);
     this.#timers.clear(sid);
     this.#network.drop(sid);
     this.#backlog.drop(sid);
@@ -211,29 +211,29 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   }
 
   /**
-   * Notifies every process connected to the crashed server `gone` that the connection broke. A paused process is
+   * Notifies every process connected to the crashed server `crashed` that the connection broke. A paused process is
    * notified when it resumes.
    */
-  #disconnect(gone: number): void {
+  #disconnect(crashed: number): void {
     for (const address of this.#states.keys()) {
-      if (!this.#presence.isUp(address) || !this.#presence.reachable(address, gone)) continue;
-      if (this.#presence.handles(address)) this.#dispatch(address, { kind: "disconnected", from: gone });
-      else this.#backlog.addBroken(address, gone);
+      if (!this.#availability.isUp(address) || !this.#availability.reachable(address, crashed)) continue;
+      if (this.#availability.handles(address)) this.#dispatch(address, { kind: "disconnected", from: crashed });
+      else this.#backlog.addBroken(address, crashed);
     }
   }
 
   /** Gives a resumed server the events it missed: first its timers, then broken connections and messages. */
   #catchUp(sid: number): void {
-    if (!this.#presence.catchUp(sid)) return;
+    if (!this.#availability.catchUp(sid)) return;
     this.#timers.recheck();
-    this.#expire();
-    for (const gone of this.#backlog.takeBroken(sid)) this.#dispatch(sid, { kind: "disconnected", from: gone });
-    this.#release();
+    this.#fireDueTimers();
+    for (const crashed of this.#backlog.takeBroken(sid)) this.#dispatch(sid, { kind: "disconnected", from: crashed });
+    this.#deliverBacklog();
   }
 
   #write(count: number, reach: readonly number[] | undefined): void {
     for (const [address, state] of this.#states) {
-      if (!this.#presence.runs(address) || !this.#takesWrites(state)) continue;
+      if (!this.#availability.runs(address) || !this.#takesWrites(state)) continue;
       this.#dispatch(address, { kind: "write", count, ...(reach && { reach }) });
     }
   }
@@ -244,10 +244,10 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   }
 
   /** Delivers the messages that waited for a paused or unreachable receiver, if they can get through now. */
-  #release(): void {
+  #deliverBacklog(): void {
     this.#network.redeliver(
       this.#now,
-      this.#backlog.take((envelope) => this.#presence.canRead(envelope)),
+      this.#backlog.take((envelope) => this.#availability.canRead(envelope)),
     );
   }
 
@@ -255,23 +255,23 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
     while (this.#nextTime() <= this.#now) {
       if (this.#catchingUp.next() <= this.#now) for (const sid of this.#catchingUp.take()) this.#catchUp(sid);
       if (this.#network.next() <= this.#now) for (const envelope of this.#network.take()) this.#deliver(envelope);
-      this.#expire();
+      this.#fireDueTimers();
     }
   }
 
   #deliver(envelope: Envelope<M>): void {
-    if (!this.#presence.isUp(envelope.to)) return;
-    if (!this.#presence.canRead(envelope)) {
+    if (!this.#availability.isUp(envelope.to)) return;
+    if (!this.#availability.canRead(envelope)) {
       this.#backlog.add(envelope);
       return;
     }
-    if (isAwaited(envelope)) this.#lastNews = this.#now;
+    if (isAwaited(envelope)) this.#lastChangeMs = this.#now;
     this.#dispatch(envelope.to, { kind: "message", from: envelope.from, message: envelope.message });
   }
 
-  #expire(): void {
+  #fireDueTimers(): void {
     for (const { address, name } of this.#timers.take(this.#now)) {
-      if (this.#presence.runs(address)) this.#dispatch(address, { kind: "timer", name });
+      if (this.#availability.runs(address)) this.#dispatch(address, { kind: "timer", name });
     }
   }
 
@@ -295,7 +295,7 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
         this.#timers.cancel(address, effect.name);
         break;
       case "event": {
-        if (!effect.redundant) this.#lastNews = this.#now;
+        if (!effect.redundant) this.#lastChangeMs = this.#now;
         this.#report.event(this.#now, effect.event);
       }
     }
@@ -305,7 +305,7 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
     const { to, message } = effect;
     const heartbeat = effect.heartbeat === true;
     // The receiver is down, so the connection is refused.
-    if (!this.#presence.isUp(to)) return;
+    if (!this.#availability.isUp(to)) return;
     if (!heartbeat) this.#report.message(this.#now, from, effect);
     this.#network.send(this.#now, { from, to, message, heartbeat, redundant: effect.redundant === true });
   }
@@ -313,11 +313,11 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   /**
    * Schedules a process's timer.
    *
-   * @param place chooses the delay if `ms` is a range: 0 for its minimum, just under 1 for its maximum; random by
+   * @param fraction chooses the delay if `ms` is a range: 0 for its minimum, just under 1 for its maximum; random by
    * default
    */
-  #setTimer(address: Address, { name, ms, awaited }: TimerEffect<M, E>, place?: number): void {
-    const delay = typeof ms === "number" ? ms : ms[0] + Math.floor((place ?? this.#random()) * (ms[1] - ms[0] + 1));
+  #setTimer(address: Address, { name, ms, awaited }: TimerEffect<M, E>, fraction?: number): void {
+    const delay = typeof ms === "number" ? ms : ms[0] + Math.floor((fraction ?? this.#random()) * (ms[1] - ms[0] + 1));
     this.#timers.set(address, name, this.#now + delay, awaited && this.#now);
   }
 
@@ -343,11 +343,11 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
       // Do not count trace lines during the first `quietMs`, because the step may cause an election then. The limit is
       // meant for idle waiting, and one election of 1,001 servers has millions of lines.
       if (next > begin + quietMs) this.#waitLines += this.#report.lines - linesBefore;
-      if (inputs.exceedsLimit(next, this.#inputs, this.#lastNews)) {
+      if (inputs.exceedsLimit(next, this.#inputs, this.#lastChangeMs)) {
         throw new InputError([{ fault: ["waitTooLong", index + 1, ms, maxInputs] }]);
       }
-      if (!this.#observer?.keepsEvents) continue;
-      if (this.#waitLines > maxKeptWaitLines || lines.exceedsLimit(next, this.#waitLines, this.#lastNews)) {
+      if (!this.#listener?.keepsEvents) continue;
+      if (this.#waitLines > maxKeptWaitLines || lines.exceedsLimit(next, this.#waitLines, this.#lastChangeMs)) {
         throw new InputError([{ fault: ["waitTraceTooLong", index + 1, ms, maxKeptWaitLines] }]);
       }
     }
@@ -362,9 +362,9 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   #settle(untilRest: boolean): void {
     const quietMs = this.#protocol.quietMs(this.#ensemble);
     for (;;) {
-      if (untilRest && this.#lastNews === this.#now && this.#atRest()) break;
+      if (untilRest && this.#lastChangeMs === this.#now && this.#atRest()) break;
       const next = this.#nextTime();
-      const quiet = this.#network.idle ? this.#lastNews + quietMs : Number.POSITIVE_INFINITY;
+      const quiet = this.#network.idle ? this.#lastChangeMs + quietMs : Number.POSITIVE_INFINITY;
       if (next === Number.POSITIVE_INFINITY) break;
       if (next >= quiet && !this.#timers.awaited(quiet)) break;
       this.#now = next;
@@ -391,7 +391,7 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   }
 
   #view(): ClusterView<S> {
-    const { runs: running, reachable } = this.#presence;
+    const { runs: running, reachable } = this.#availability;
     return { states: this.#states, running, reachable };
   }
 

@@ -9,7 +9,7 @@ interface Timer {
    */
   readonly awaitedSince: number | undefined;
   /** A sequence number. Timers that are due at the same time fire in the order they were set. */
-  readonly place: number;
+  readonly sequence: number;
 }
 
 /** The timers of all simulated processes. The list is unsorted, because it is short and most timers never fire. */
@@ -30,7 +30,7 @@ export class Timers {
   }
 
   set(address: Address, name: string, due: number, awaitedSince?: number): void {
-    const timer: Timer = { address, name, due, awaitedSince, place: this.#sequence++ };
+    const timer: Timer = { address, name, due, awaitedSince, sequence: this.#sequence++ };
     const at = this.#find(address, name);
     const before = this.#timers[at];
     if (before) this.#timers[at] = timer;
@@ -92,6 +92,6 @@ export class Timers {
     for (const timer of this.#timers) (timer.due <= now && !this.#isStalled(timer.address) ? due : left).push(timer);
     this.#timers = left;
     this.recheck();
-    return due.sort((a, b) => a.due - b.due || a.place - b.place);
+    return due.sort((a, b) => a.due - b.due || a.sequence - b.sequence);
   }
 }

@@ -16,9 +16,9 @@ export class Reporter<M extends Message, E extends UntimedEvent> {
   /** Caches the last message sent and its JSON content, so that a broadcast to many servers is converted only once. */
   #last: { readonly message: M; readonly said: Pick<MessageEvent, "content"> } | undefined;
 
-  constructor(emit: Emit | undefined, tellsMessages: boolean) {
+  constructor(emit: Emit | undefined, emitsMessages: boolean) {
     this.#emit = emit;
-    this.#emitsMessages = tellsMessages;
+    this.#emitsMessages = emitsMessages;
   }
 
   /** The number of messages sent so far, excluding heartbeats. */

@@ -22,20 +22,20 @@ export class Backlog<M> {
     return readable;
   }
 
-  /** Records that the paused process at `address` must later be told that server `gone` has crashed. */
-  addBroken(address: Address, gone: number): void {
-    this.#broken.set(address, [...(this.#broken.get(address) ?? []), gone]);
+  /** Records that the paused process at `address` must later be told that server `crashed` has crashed. */
+  addBroken(address: Address, crashed: number): void {
+    this.#broken.set(address, [...(this.#broken.get(address) ?? []), crashed]);
   }
 
   takeBroken(address: Address): readonly number[] {
-    const gone = this.#broken.get(address) ?? [];
+    const crashed = this.#broken.get(address) ?? [];
     this.#broken.delete(address);
-    return gone;
+    return crashed;
   }
 
   /** Drops all messages to and from a crashed server. */
-  drop(gone: number): void {
-    this.#broken.delete(gone);
-    this.#envelopes = this.#envelopes.filter(({ from, to }) => from !== gone && to !== gone);
+  drop(crashed: number): void {
+    this.#broken.delete(crashed);
+    this.#envelopes = this.#envelopes.filter(({ from, to }) => from !== crashed && to !== crashed);
   }
 }

@@ -1,13 +1,13 @@
 import type { MembersEvent, TraceCluster, TraceServer } from "../format/events.ts";
 
-type Lists = Pick<MembersEvent, "voters" | "observers">;
+type MemberLists = Pick<MembersEvent, "voters" | "observers">;
 
 /**
  * Updates the servers' roles after a membership change. A removed server becomes an "observer" with `member: false`.
  */
 export function applyMembership<Server extends Pick<TraceServer, "sid" | "role" | "member">>(
   servers: readonly Server[],
-  { voters, observers = [] }: Lists,
+  { voters, observers = [] }: MemberLists,
 ): Server[] {
   return servers.map(({ member: _, ...server }) => {
     const role = voters.includes(server.sid) ? "participant" : "observer";
@@ -16,6 +16,6 @@ export function applyMembership<Server extends Pick<TraceServer, "sid" | "role" 
   });
 }
 
-export function applyMembershipToCluster(cluster: TraceCluster, lists: Lists): TraceCluster {
+export function applyMembershipToCluster(cluster: TraceCluster, lists: MemberLists): TraceCluster {
   return { ...cluster, servers: applyMembership(cluster.servers, lists) };
 }

@@ -9,7 +9,7 @@ export interface Link {
 
 /** Parses a list of links, skipping invalid items. */
 export function parseLinks(value: unknown): Link[] {
-  return mappingsIn(value).flatMap(({ from, to }) => {
+  return objectsIn(value).flatMap(({ from, to }) => {
     const link = { ...(typeof from === "number" && { from }), ...(typeof to === "number" && { to }) };
     return "from" in link || "to" in link ? [link] : [];
   });
@@ -18,7 +18,7 @@ export function parseLinks(value: unknown): Link[] {
 /** Returns the links that never work: the scenario's `network` settings cut them, or give them 100% loss. */
 export function initiallyCutLinks(cluster: TraceCluster): Link[] {
   const { cut, slow } = networkOf(cluster);
-  return [...parseLinks(cut), ...parseLinks(mappingsIn(slow).filter(({ loss }) => loss === 1))];
+  return [...parseLinks(cut), ...parseLinks(objectsIn(slow).filter(({ loss }) => loss === 1))];
 }
 
 export function linkConnects(link: Link, from: number, to: number): boolean {
@@ -27,16 +27,16 @@ export function linkConnects(link: Link, from: number, to: number): boolean {
 
 /** Returns a link's minimum and maximum latency in ms, or undefined if the link uses the network's default. */
 export function linkLatency(cluster: TraceCluster, from: number, to: number): readonly [number, number] | undefined {
-  const slow = mappingsIn(networkOf(cluster)["slow"]).filter(({ latency }) => latency !== undefined);
+  const slow = objectsIn(networkOf(cluster)["slow"]).filter(({ latency }) => latency !== undefined);
   const own = slow.findLast((entry) => parseLinks([entry]).some((link) => linkConnects(link, from, to)));
   const [min, max = min] = [own?.["latency"]].flat();
   return typeof min === "number" && typeof max === "number" ? [min, max] : undefined;
 }
 
 function networkOf({ network }: TraceCluster): Readonly<Record<string, unknown>> {
-  return mappingsIn([network])[0] ?? {};
+  return objectsIn([network])[0] ?? {};
 }
 
-function mappingsIn(value: unknown): Readonly<Record<string, unknown>>[] {
+function objectsIn(value: unknown): Readonly<Record<string, unknown>>[] {
   return Array.isArray(value) ? value.filter((item) => typeof item === "object" && item !== null) : [];
 }

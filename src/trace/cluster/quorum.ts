@@ -32,9 +32,9 @@ interface MajorityVoters {
 }
 
 /** Caches the voters of each cluster. The value is null if the cluster uses a hierarchical quorum. */
-const singleVotes = new WeakMap<TraceCluster, MajorityVoters | null>();
+const majorityVotersCache = new WeakMap<TraceCluster, MajorityVoters | null>();
 
-function singleVotesOf({ servers }: TraceCluster): MajorityVoters | null {
+function findMajorityVoters({ servers }: TraceCluster): MajorityVoters | null {
   const participants = servers.filter(({ role }) => role === "participant");
   const voters = participants.filter(({ group, weight }) => group !== undefined || weight !== 0);
   if (voters.some(({ group }) => group !== undefined)) return null;
@@ -56,11 +56,11 @@ export function isQuorum({ have, need }: Support): boolean {
 /** Counts how many votes `supporters` have in the cluster, and how many a quorum needs. Non-voters are ignored. */
 export function supportOf(cluster: TraceCluster, supporters: Iterable<number>): Support {
   const supporting = new Set(supporters);
-  const known = singleVotes.get(cluster);
-  const single = known === undefined ? singleVotesOf(cluster) : known;
-  if (known === undefined) singleVotes.set(cluster, single);
-  if (single) {
-    const { voters, guessed } = single;
+  const cached = majorityVotersCache.get(cluster);
+  const majority = cached === undefined ? findMajorityVoters(cluster) : cached;
+  if (cached === undefined) majorityVotersCache.set(cluster, majority);
+  if (majority) {
+    const { voters, guessed } = majority;
     let have = 0;
     for (const sid of voters) if (supporting.has(sid)) have++;
     const [need, of] = [majorityOf(voters.length), voters.length];

@@ -2,8 +2,8 @@
 import * as v from "valibot";
 
 export const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
-export const integerFrom = (least: number, description: string) =>
-  v.pipe(v.number(), v.safeInteger(), v.minValue(least), v.description(description));
+export const integerFrom = (min: number, description: string) =>
+  v.pipe(v.number(), v.safeInteger(), v.minValue(min), v.description(description));
 export const nonNegativeInteger = (description: string) => integerFrom(0, description);
 
 export const sid = nonNegativeInteger("server id (myid)");

@@ -14,7 +14,7 @@ import {
 } from "./schema-fields.ts";
 
 const electionEpoch = nonNegativeInteger("the logical clock that identifies the election");
-const itsElectionEpoch = integerFrom(
+const senderElectionEpoch = integerFrom(
   -1,
   "the sender's logical clock, which identifies the election; -1 if it has none yet",
 );
@@ -61,7 +61,7 @@ const send = v.looseObject({
   t: time,
   sid,
   to: sid,
-  electionEpoch: itsElectionEpoch,
+  electionEpoch: senderElectionEpoch,
   round,
   vote,
   state: peerState,
@@ -74,7 +74,7 @@ const receive = v.looseObject({
   t: time,
   sid,
   from: sid,
-  electionEpoch: itsElectionEpoch,
+  electionEpoch: senderElectionEpoch,
   round,
   vote,
   state: peerState,

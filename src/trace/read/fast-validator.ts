@@ -22,7 +22,7 @@ export function createFastValidator(schema: LineSchema): FastValidator {
     overrideAction: ({ valibotAction, jsonSchema }) =>
       valibotAction === zxidTransform ? { ...jsonSchema, format: "zxid" } : undefined,
   });
-  return checkOf(json);
+  return buildValidator(json);
 }
 
 /** The supported JSON Schema keywords. A schema with any other keyword is left to valibot. */
@@ -31,7 +31,7 @@ const keywords = new Set([
   ...["items", "properties", "required", "propertyNames", "additionalProperties"],
 ]);
 
-function checkOf(schema: JsonSchema): FastValidator {
+function buildValidator(schema: JsonSchema): FastValidator {
   if (Object.keys(schema).some((keyword) => !keywords.has(keyword))) return deferToValibot;
   if (schema.anyOf) return anyOf(schema.anyOf as JsonSchema[]);
   if (schema.const !== undefined) return oneOf([schema.const]);
@@ -47,7 +47,7 @@ function checkOf(schema: JsonSchema): FastValidator {
     case "string":
       return string(schema);
     case "array":
-      return array(checkOf(schema.items as JsonSchema));
+      return array(buildValidator(schema.items as JsonSchema));
     case "object":
       return schema.properties ? object(schema) : record(schema);
     default:
@@ -58,11 +58,11 @@ function checkOf(schema: JsonSchema): FastValidator {
 function anyOf(schemas: readonly JsonSchema[]): FastValidator {
   // Leave a union of several object or array types to valibot. Trying the first type could modify the value.
   if (schemas.filter(({ type }) => type === "object" || type === "array").length > 1) return deferToValibot;
-  const checks = schemas.map(checkOf);
+  const checks = schemas.map(buildValidator);
   return (value) => {
     for (const check of checks) {
-      const made = check(value);
-      if (made !== undefined) return made;
+      const converted = check(value);
+      if (converted !== undefined) return converted;
     }
     return undefined;
   };
@@ -93,9 +93,9 @@ function array(check: FastValidator): FastValidator {
   return (value) => {
     if (!Array.isArray(value)) return undefined;
     for (let at = 0; at < value.length; at++) {
-      const made = check(value[at]);
-      if (made === undefined) return undefined;
-      value[at] = made;
+      const converted = check(value[at]);
+      if (converted === undefined) return undefined;
+      value[at] = converted;
     }
     return value;
   };
@@ -104,24 +104,24 @@ function array(check: FastValidator): FastValidator {
 /** Builds a check for an object that has only the fields named in the schema. */
 function object({ properties = {}, required = [] }: JsonSchema): FastValidator {
   const fields = Object.entries(properties).map(([key, schema]) => {
-    return { key, isRequired: required.includes(key), check: checkOf(schema as JsonSchema) };
+    return { key, isRequired: required.includes(key), check: buildValidator(schema as JsonSchema) };
   });
   return (value) => {
     if (typeof value !== "object" || value === null) return undefined;
     const found = value as Record<string, unknown>;
-    let known = 0;
+    let knownFieldCount = 0;
     for (const { key, isRequired, check } of fields) {
-      const before = found[key];
-      if (before === undefined) {
+      const original = found[key];
+      if (original === undefined) {
         if (isRequired) return undefined;
         continue;
       }
-      const made = check(before);
-      if (made === undefined) return undefined;
-      if (made !== before) found[key] = made;
-      known++;
+      const converted = check(original);
+      if (converted === undefined) return undefined;
+      if (converted !== original) found[key] = converted;
+      knownFieldCount++;
     }
-    return Object.keys(found).length === known ? found : undefined;
+    return Object.keys(found).length === knownFieldCount ? found : undefined;
   };
 }
 

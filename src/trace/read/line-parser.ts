@@ -13,7 +13,7 @@ import type { JsonFragment } from "./split-json.ts";
 /** Parses trace lines and validates each against the schema for its type. */
 export class LineParser {
   readonly #schemas: ReadonlyMap<string, LineSchema>;
-  #checks: ReadonlyMap<string, FastValidator> = new Map();
+  #fastValidators: ReadonlyMap<string, FastValidator> = new Map();
 
   constructor(schemas: ReadonlyMap<string, LineSchema>) {
     this.#schemas = schemas;
@@ -21,28 +21,30 @@ export class LineParser {
 
   /** Builds the fast validators. This takes a few ms, and halves the time per line. */
   async enableFastValidation(): Promise<void> {
-    if (this.#checks.size > 0) return;
+    if (this.#fastValidators.size > 0) return;
     const { createFastValidator } = await import("./fast-validator.ts");
-    this.#checks = new Map([...this.#schemas].map(([type, schema]) => [type, createFastValidator(schema)]));
+    this.#fastValidators = new Map([...this.#schemas].map(([type, schema]) => [type, createFastValidator(schema)]));
   }
 
   /**
    * Parses and validates one line.
    *
-   * @param mayBeCut if true, invalid JSON is reported as a truncated trace
+   * @param mayBeTruncated if true, invalid JSON is reported as a truncated trace
    * @returns undefined if the line's type is unknown; a newer zk-elect may have written it
    * @throws TraceError if the line is invalid
    */
-  parse(piece: JsonFragment, mayBeCut: boolean): TraceLine | undefined {
-    const value = parseJson(piece, mayBeCut);
+  parse(fragment: JsonFragment, mayBeTruncated: boolean): TraceLine | undefined {
+    const value = parseJson(fragment, mayBeTruncated);
     const type = typeof value === "object" && value !== null && "type" in value ? value.type : undefined;
-    if (typeof type !== "string") throw new TraceError(piece.line, "type", ["noType"]);
+    if (typeof type !== "string") throw new TraceError(fragment.line, "type", ["noType"]);
     const schema = this.#schemas.get(type);
     if (!schema) return undefined;
-    const check = this.#checks.get(type);
-    if (!check) return maskDetail(validate(schema, value, piece.line));
+    const check = this.#fastValidators.get(type);
+    if (!check) return maskDetail(validate(schema, value, fragment.line));
     // The fast check may have modified the value before giving up, so parse the text again.
-    return maskDetail((check(value) as TraceLine | undefined) ?? validate(schema, JSON.parse(piece.text), piece.line));
+    return maskDetail(
+      (check(value) as TraceLine | undefined) ?? validate(schema, JSON.parse(fragment.text), fragment.line),
+    );
   }
 }
 
@@ -56,12 +58,12 @@ function maskDetail(line: TraceLine): TraceLine {
     : line;
 }
 
-function parseJson({ text, line }: JsonFragment, mayBeCut: boolean): unknown {
+function parseJson({ text, line }: JsonFragment, mayBeTruncated: boolean): unknown {
   if (isJsonTooDeep(text)) throw new TraceError(line, "", ["deepJson", maxDepth]);
   try {
     return JSON.parse(text);
   } catch {
-    throw new TraceError(line, "", ["cutLine"], mayBeCut);
+    throw new TraceError(line, "", ["cutLine"], mayBeTruncated);
   }
 }
 
@@ -72,12 +74,12 @@ function validate(schema: LineSchema, value: unknown, line: number): TraceLine {
 }
 
 /** Restores the original field order of a validated value, because valibot puts the known fields first. */
-function restoreFieldOrder(read: unknown, written: unknown): unknown {
-  if (read === written || typeof read !== "object" || read === null) return read;
-  const [made, before] = [read as Record<string, unknown>, written as Record<string, unknown>];
-  if (Array.isArray(read)) return read.map((item, at) => restoreFieldOrder(item, before[at]));
-  const keys = Object.keys(before).filter((key) => Object.hasOwn(made, key));
-  return Object.fromEntries(keys.map((key) => [key, restoreFieldOrder(made[key], before[key])]));
+function restoreFieldOrder(validated: unknown, original: unknown): unknown {
+  if (validated === original || typeof validated !== "object" || validated === null) return validated;
+  const [validatedFields, originalFields] = [validated as Record<string, unknown>, original as Record<string, unknown>];
+  if (Array.isArray(validated)) return validated.map((item, at) => restoreFieldOrder(item, originalFields[at]));
+  const keys = Object.keys(originalFields).filter((key) => Object.hasOwn(validatedFields, key));
+  return Object.fromEntries(keys.map((key) => [key, restoreFieldOrder(validatedFields[key], originalFields[key])]));
 }
 
 /** Formats the location of a validation error, such as `cluster.servers[0].zxid`. */

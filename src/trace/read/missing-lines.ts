@@ -26,11 +26,11 @@ export type Gap = ServerGap | VoteGap;
  */
 export class GapFinder {
   #states = new Map<number, ServerState>();
-  readonly #voteless = new Set<number>();
-  #votes = false;
+  readonly #awaitingInitialVote = new Set<number>();
+  #isZooKeeper = false;
   /** Missing lines are reported only for simulations, because a trace from logs is never complete. */
   #isSimulation = false;
-  #received = 0;
+  #receiveCount = 0;
   #first: Gap | undefined;
 
   /** The first place where trace lines are missing, or undefined if there is none. Read it after adding all lines. */
@@ -43,48 +43,52 @@ export class GapFinder {
     if (isHeader(line)) {
       this.#states = initialServerStates(line.cluster);
       this.#isSimulation = line.source === "simulation";
-      this.#votes = line.protocol === "zookeeper";
+      this.#isZooKeeper = line.protocol === "zookeeper";
       // Skip observers in other protocols. Some treat them like ordinary servers, so their initial state is unknown.
       for (const { sid, role } of line.cluster.servers)
-        if (!this.#votes && role === "observer") this.#states.delete(sid);
+        if (!this.#isZooKeeper && role === "observer") this.#states.delete(sid);
     } else if (isResult(line)) {
-      for (const { sid, state } of line.servers) this.#expect(sid, this.#mayBe(sid, state), place);
+      for (const { sid, state } of line.servers) this.#recordGapUnless(sid, this.#matchesState(sid, state), place);
       const count = "notifications" in line ? Number(line.notifications) : 0;
       // If a trace has no `receive` events at all, they were omitted on purpose.
-      if (this.#isSimulation && this.#received > 0 && this.#received < count)
-        this.#first ??= { votes: this.#received, of: count };
+      if (this.#isSimulation && this.#receiveCount > 0 && this.#receiveCount < count)
+        this.#first ??= { votes: this.#receiveCount, of: count };
     } else if (line.type === "receive") {
-      this.#received++;
+      this.#receiveCount++;
     } else if (line.type === "vote" && "sid" in line && "by" in line) {
-      if (line.by === "initial") this.#voteless.delete(line.sid as number);
+      if (line.by === "initial") this.#awaitingInitialVote.delete(line.sid as number);
     } else if (line.type === "state") {
       const { sid, from, to } = line as RoleEvent;
       const isDecided = from === "LOOKING" && to !== "DOWN";
-      this.#expect(sid, this.#mayBe(sid, from) && !(isDecided && this.#voteless.has(sid)), place);
+      this.#recordGapUnless(
+        sid,
+        this.#matchesState(sid, from) && !(isDecided && this.#awaitingInitialVote.has(sid)),
+        place,
+      );
       this.#states.set(sid, to);
-      if (this.#votes && to === "LOOKING") this.#voteless.add(sid);
-      else this.#voteless.delete(sid);
+      if (this.#isZooKeeper && to === "LOOKING") this.#awaitingInitialVote.add(sid);
+      else this.#awaitingInitialVote.delete(sid);
     }
   }
 
-  #mayBe(sid: number, state: ServerState): boolean {
+  #matchesState(sid: number, state: ServerState): boolean {
     return (this.#states.get(sid) ?? state) === state;
   }
 
-  #expect(sid: number, isSo: boolean, place: number): void {
-    if (!isSo && this.#isSimulation) this.#first ??= { sid, place };
+  #recordGapUnless(sid: number, isConsistent: boolean, place: number): void {
+    if (!isConsistent && this.#isSimulation) this.#first ??= { sid, place };
   }
 }
 
-/** Yields the batches of trace lines unchanged. At the end, calls `found` if lines have been removed from the trace. */
+/** Yields the batches of trace lines unchanged. At the end, calls `onGap` if lines have been removed from the trace. */
 export async function* watchForGaps<Line extends { readonly line: AnyLine; readonly place: number }>(
   batches: AsyncIterable<readonly Line[]>,
-  found: (gap: Gap) => void,
+  onGap: (gap: Gap) => void,
 ): AsyncGenerator<readonly Line[]> {
   const gaps = new GapFinder();
   for await (const batch of batches) {
     for (const { line, place } of batch) gaps.add(line, place);
     yield batch;
   }
-  if (gaps.first) found(gaps.first);
+  if (gaps.first) onGap(gaps.first);
 }

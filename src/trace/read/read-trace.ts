@@ -63,7 +63,7 @@ export async function* readTraceInBatches(
   const reader = new LineReader();
   let count = 0;
   let place = 0;
-  for await (const batch of pieces(chunks)) {
+  for await (const batch of splitIntoFragments(chunks)) {
     if (count > fastValidationThreshold) await reader.enableFastValidation();
     count += batch.length;
     const lines: NumberedTraceLine<AnyLine>[] = [];
@@ -74,7 +74,7 @@ export async function* readTraceInBatches(
         if (line?.type === "trace") {
           const known = await schemasOf(line.protocol);
           if ("fault" in known) throw new TraceError(piece.line, "protocol", known.fault);
-          reader.expect(known.own);
+          reader.useProtocolSchemas(known.own);
         }
         if (line && !unwanted.has(line.type)) lines.push({ line, place });
       }
@@ -90,11 +90,11 @@ export async function* readTraceInBatches(
 /** Parses lines and checks that they form one trace: a header, then events, then a result. */
 class LineReader {
   #parser = new LineParser(lineSchemas([]));
-  #previous: TraceLine["type"] | undefined = undefined;
-  #last = 0;
+  #previousType: TraceLine["type"] | undefined = undefined;
+  #lastLineNumber = 0;
 
   /** Adds the protocol's own schemas, once the header has named the protocol. */
-  expect(own: readonly LineSchema[]): void {
+  useProtocolSchemas(own: readonly LineSchema[]): void {
     this.#parser = new LineParser(lineSchemas(own));
   }
 
@@ -105,33 +105,33 @@ class LineReader {
 
   /** Parses the next line. Returns undefined for a type that this version does not know. */
   read(piece: JsonFragment): TraceLine | undefined {
-    this.#last = piece.line;
-    const previous = this.#previous;
-    if (previous === undefined && !headerStart.test(piece.text)) throw withoutHeader(piece);
-    const line = this.#parser.parse(piece, this.#endsBy(piece));
+    this.#lastLineNumber = piece.line;
+    const previous = this.#previousType;
+    if (previous === undefined && !headerStart.test(piece.text)) throw missingHeaderError(piece);
+    const line = this.#parser.parse(piece, this.#mayBeTruncated(piece));
     if (previous === undefined && line?.type !== "trace") throw notATrace(piece.line);
     if (!line) return undefined;
     if (previous !== undefined && line.type === "trace") {
       throw new TraceError(piece.line, "", ["secondHeader"]);
     }
     if (previous === "result") throw new TraceError(piece.line, "", ["afterResult"]);
-    this.#previous = line.type;
+    this.#previousType = line.type;
     return line;
   }
 
   /** Throws at the end of the input if the trace is empty or has no result. */
   end(): void {
-    if (this.#previous === undefined) {
+    if (this.#previousType === undefined) {
       throw new TraceError(1, "", ["emptyTrace"]);
     }
-    if (this.#previous !== "result") {
-      throw new TraceError(this.#last, "", ["cutTrace"], true);
+    if (this.#previousType !== "result") {
+      throw new TraceError(this.#lastLineNumber, "", ["cutTrace"], true);
     }
   }
 
   /** Checks whether this JSON fragment may be the incomplete last line of a truncated trace. */
-  #endsBy({ text, open }: JsonFragment): boolean {
-    return open && this.#previous !== undefined && (this.#previous !== "result" || text === "");
+  #mayBeTruncated({ text, isUnterminated }: JsonFragment): boolean {
+    return isUnterminated && this.#previousType !== undefined && (this.#previousType !== "result" || text === "");
   }
 }
 
@@ -144,7 +144,7 @@ function notATrace(line: number): TraceError {
   return new TraceError(line, "", ["notTrace", header]);
 }
 
-function withoutHeader({ text, line }: JsonFragment): TraceError {
+function missingHeaderError({ text, line }: JsonFragment): TraceError {
   try {
     const { t, type } = JSON.parse(text) as { readonly t?: unknown; readonly type?: unknown };
     if (typeof t === "number") return new TraceError(line, "", ["headless", header]);
@@ -155,7 +155,7 @@ function withoutHeader({ text, line }: JsonFragment): TraceError {
   return notATrace(line);
 }
 
-async function* pieces(chunks: AsyncIterable<string> | Iterable<string>): AsyncGenerator<JsonFragment[]> {
+async function* splitIntoFragments(chunks: AsyncIterable<string> | Iterable<string>): AsyncGenerator<JsonFragment[]> {
   let begin = "";
   let splitter: Splitter | undefined;
   for await (const chunk of chunks) {
@@ -168,7 +168,7 @@ async function* pieces(chunks: AsyncIterable<string> | Iterable<string>): AsyncG
     const isObject = /^\s*\{/.test(begin);
     if (!/^\s*[{[]/.test(begin) && begin.length < maxPreambleLength) continue;
     // Wait for the whole first line. It shows whether the input has one JSON object per line or is pretty-printed.
-    if (isObject && !begin.trimStart().includes("\n") && begin.length < longLine) continue;
+    if (isObject && !begin.trimStart().includes("\n") && begin.length < maxFirstLineLength) continue;
     splitter = splitterOf(stripByteOrderMark(begin));
     yield* splitter.take(stripByteOrderMark(begin));
     begin = "";
@@ -183,7 +183,7 @@ async function* pieces(chunks: AsyncIterable<string> | Iterable<string>): AsyncG
 /** The maximum length of other text before a pasted trace, in UTF-16 units. */
 const maxPreambleLength = 4096;
 /** The first line shows whether the input is NDJSON. Wait for at most this many UTF-16 units of it. */
-const longLine = 1 << 16;
+const maxFirstLineLength = 1 << 16;
 
 function stripByteOrderMark(begin: string): string {
   return begin.replace(/^\uFEFF/, "");
@@ -203,9 +203,9 @@ function plainSplitterOf(begin: string): Splitter {
   return isCompleteJson(begin.trimStart().split("\n", 1)[0] ?? "") ? new LineSplitter() : objectSplitter();
 }
 
-/** Checks whether a line is one complete JSON value. A line longer than `longLine` is assumed to be one. */
+/** Checks whether a line is one complete JSON value. A line longer than `maxFirstLineLength` is assumed to be one. */
 function isCompleteJson(line: string): boolean {
-  if (line.length >= longLine) return true;
+  if (line.length >= maxFirstLineLength) return true;
   try {
     JSON.parse(line);
     return true;

@@ -5,7 +5,7 @@ export interface JsonFragment {
   readonly text: string;
   readonly line: number;
   /** True if the value may be truncated: the input ends inside it, or no line break follows it. */
-  readonly open: boolean;
+  readonly isUnterminated: boolean;
 }
 
 /** Splits text that arrives in arbitrary chunks into batches of JSON fragments. */
@@ -46,13 +46,13 @@ export class LineSplitter implements Splitter {
     yield pieces;
   }
 
-  #add(text: string, open: boolean, pieces: JsonFragment[]): void {
-    if (text.trim() !== "") pieces.push({ text, line: this.#line, open });
+  #add(text: string, isUnterminated: boolean, pieces: JsonFragment[]): void {
+    if (text.trim() !== "") pieces.push({ text, line: this.#line, isUnterminated });
   }
 }
 
 /** Buffers the whole input and splits it at the end. */
-class WholeSplitter implements Splitter {
+class BufferingSplitter implements Splitter {
   readonly #split: (text: string) => JsonFragment[];
   #text = "";
 
@@ -71,13 +71,13 @@ class WholeSplitter implements Splitter {
   }
 }
 
-export const arraySplitter = (): Splitter => new WholeSplitter(splitArray);
+export const arraySplitter = (): Splitter => new BufferingSplitter(splitArray);
 
 /**
  * Creates a splitter for consecutive JSON objects in any layout: pretty-printed by `jq .`, all on one line, separated
  * by commas, or wrapped by a terminal.
  */
-export const objectSplitter = (): Splitter => new WholeSplitter(splitObjects);
+export const objectSplitter = (): Splitter => new BufferingSplitter(splitObjects);
 
 /**
  * Creates a splitter for a trace pasted from a web page or an email. It first removes extras such as `>` quote marks.
@@ -85,14 +85,14 @@ export const objectSplitter = (): Splitter => new WholeSplitter(splitObjects);
  * @param splitterOf chooses the splitter for the cleaned text
  */
 export const pastedTextSplitter = (splitterOf: (text: string) => Splitter): Splitter =>
-  new WholeSplitter((copied) => {
+  new BufferingSplitter((copied) => {
     const text = extractJsonLines(stripPasteArtifacts(copied));
     const splitter = splitterOf(text);
     return [...splitter.take(text), ...splitter.end()].flat();
   });
 
 /** Removes line breaks, which JSON never needs. A terminal may have wrapped a line in the middle of a word. */
-function joined(text: string): string {
+function removeLineBreaks(text: string): string {
   return text.replace(/\r?\n/g, "");
 }
 
@@ -110,10 +110,14 @@ function splitObjects(text: string): JsonFragment[] {
     else if (token === "}" || token === "]") depth--;
     else if (token === "\n") line++;
     if (begin < 0 || depth > 0) continue;
-    pieces.push({ text: joined(text.slice(begin, index + token.length)), line: beginLine, open: false });
+    pieces.push({
+      text: removeLineBreaks(text.slice(begin, index + token.length)),
+      line: beginLine,
+      isUnterminated: false,
+    });
     begin = -1;
   }
-  if (begin >= 0) pieces.push({ text: joined(text.slice(begin)), line: beginLine, open: true });
+  if (begin >= 0) pieces.push({ text: removeLineBreaks(text.slice(begin)), line: beginLine, isUnterminated: true });
   return pieces;
 }
 
@@ -128,8 +132,8 @@ function splitArray(text: string): JsonFragment[] {
   let quoted = false;
   let begin = -1;
   let beginLine = 1;
-  const end = (at: number, open: boolean) => {
-    if (begin >= 0) pieces.push({ text: text.slice(begin, at).trimEnd(), line: beginLine, open });
+  const end = (at: number, isUnterminated: boolean) => {
+    if (begin >= 0) pieces.push({ text: text.slice(begin, at).trimEnd(), line: beginLine, isUnterminated });
     begin = -1;
   };
   for (let at = 0; at < text.length; at++) {
@@ -156,6 +160,6 @@ function splitArray(text: string): JsonFragment[] {
   }
   end(text.length, depth > 0);
   // An array without its closing bracket is truncated, even if all its elements are complete.
-  if (depth > 0) pieces.push({ text: "", line, open: true });
+  if (depth > 0) pieces.push({ text: "", line, isUnterminated: true });
   return pieces;
 }

@@ -7,16 +7,16 @@ import type { AnyEvent, RoleEvent } from "../format/protocol-events.ts";
  */
 export class LeadershipTracker {
   /** The servers whose last state is LEADING, including paused ones. */
-  readonly #appointed: Set<number>;
+  readonly #inLeadingState: Set<number>;
   readonly #paused = new Set<number>();
   readonly #leaders: Set<number>;
-  #expected: boolean;
+  #hasStarted: boolean;
 
   /** @param initial the leaders before the first event */
   constructor(initial: Iterable<number>) {
-    this.#appointed = new Set(initial);
-    this.#leaders = new Set(this.#appointed);
-    this.#expected = this.#leaders.size > 0;
+    this.#inLeadingState = new Set(initial);
+    this.#leaders = new Set(this.#inLeadingState);
+    this.#hasStarted = this.#leaders.size > 0;
   }
 
   get count(): number {
@@ -30,7 +30,7 @@ export class LeadershipTracker {
 
   /** True if the cluster has no leader. Always false until the first server is running. */
   get isVacant(): boolean {
-    return this.#expected && this.#leaders.size === 0;
+    return this.#hasStarted && this.#leaders.size === 0;
   }
 
   add(event: AnyEvent): void {
@@ -40,26 +40,26 @@ export class LeadershipTracker {
 
   #handleState({ sid, to }: RoleEvent): void {
     if (to === "DOWN") this.#paused.delete(sid);
-    else this.#expected = true;
-    if (to === "LEADING") this.#appointed.add(sid);
-    else this.#appointed.delete(sid);
-    this.#review(sid);
+    else this.#hasStarted = true;
+    if (to === "LEADING") this.#inLeadingState.add(sid);
+    else this.#inLeadingState.delete(sid);
+    this.#updateLeaders(sid);
   }
 
   #handleStep({ action }: StepEvent): void {
-    if (action["start"]) this.#expected = true;
+    if (action["start"]) this.#hasStarted = true;
     for (const sid of parseSidList(action["pause"])) {
       this.#paused.add(sid);
-      this.#review(sid);
+      this.#updateLeaders(sid);
     }
     for (const sid of parseSidList(action["resume"])) {
       this.#paused.delete(sid);
-      this.#review(sid);
+      this.#updateLeaders(sid);
     }
   }
 
-  #review(sid: number): void {
-    if (this.#appointed.has(sid) && !this.#paused.has(sid)) this.#leaders.add(sid);
+  #updateLeaders(sid: number): void {
+    if (this.#inLeadingState.has(sid) && !this.#paused.has(sid)) this.#leaders.add(sid);
     else this.#leaders.delete(sid);
   }
 }

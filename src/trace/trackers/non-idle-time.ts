@@ -10,7 +10,7 @@ import type { AnyEvent } from "../format/protocol-events.ts";
 export class ActiveTimeClock {
   #now = 0;
   /** The latest trace timestamp that the clock has advanced to, in ms. */
-  #counted = 0;
+  #lastTimestamp = 0;
   /** The trace timestamp at which the current `wait` step ends. Idle time is counted until then. */
   #waitUntil = 0;
 
@@ -26,20 +26,20 @@ export class ActiveTimeClock {
    */
   add(event: AnyEvent): number {
     const { t, type } = event;
-    const passed = this.to(type === "settled" ? Math.min(t, this.#waitUntil) : t);
-    if (type === "settled") this.#counted = t;
+    const elapsed = this.advanceTo(type === "settled" ? Math.min(t, this.#waitUntil) : t);
+    if (type === "settled") this.#lastTimestamp = t;
     if (type === "step") {
       const { wait } = (event as StepEvent).action;
       this.#waitUntil = t + (typeof wait === "number" ? wait : 0);
     }
-    return passed;
+    return elapsed;
   }
 
   /** Advances the clock to trace time `t`, such as the end of the trace, and returns the elapsed ms. */
-  to(t: number): number {
-    const passed = Math.max(0, t - this.#counted);
-    this.#counted = Math.max(t, this.#counted);
-    this.#now += passed;
-    return passed;
+  advanceTo(t: number): number {
+    const elapsed = Math.max(0, t - this.#lastTimestamp);
+    this.#lastTimestamp = Math.max(t, this.#lastTimestamp);
+    this.#now += elapsed;
+    return elapsed;
   }
 }

@@ -66,7 +66,7 @@ export interface Revival {
 }
 
 /** When a server reached a quorum and when it decided, in its latest election. */
-interface Candidacy {
+interface ElectionProgress {
   /** When the server's vote reached a quorum, in ms without idle periods (see `ActiveTimeClock`). */
   readonly quorum?: number;
   readonly decided?: number;
@@ -86,27 +86,27 @@ export class OutageTracker {
   readonly #reachability: Reachability;
   readonly #following = new Map<number, number>();
   readonly #serving = new Set<number>();
-  readonly #candidacies = new Map<number, Candidacy>();
+  readonly #candidacies = new Map<number, ElectionProgress>();
   /** Maps each sid to the leader that it elected during the outage. Example: "3 5" is server 3 in electionEpoch 5. */
   readonly #choices = new Map<number, string>();
-  readonly #failed = new Set<string>();
+  readonly #failedChoices = new Set<string>();
   /** The times at which newly elected leaders failed before serving clients, during the current outage. */
-  #failures: number[] = [];
+  #failureTimes: number[] = [];
   #noticed: { readonly at: number; readonly reason: StateEvent["reason"] } | undefined;
-  #enoughAt: number | undefined;
-  #isEnough = true;
+  #quorumPossibleAt: number | undefined;
+  #isQuorumPossible = true;
   readonly #outages: Outage[] = [];
-  #served: number | undefined;
+  #servingLeader: number | undefined;
   /** When the current outage began. `t` is the trace timestamp, and `at` is the time without idle periods. */
-  #lost: { readonly at: number; readonly t: number } | undefined;
+  #outageStart: { readonly at: number; readonly t: number } | undefined;
   /** The timestamp of the latest event. Events with the same timestamp are evaluated together. */
   #t = Number.NEGATIVE_INFINITY;
   /** The current scenario step, with its 1-based number and its start time. */
   #step: { readonly number: number; readonly action: StepAction; readonly at: number } | undefined;
   /** True if the cluster did not recover by itself: a scenario step ended while the outage was still going on. */
-  #isStuck = false;
+  #needsScenarioStep = false;
   /** True if a `wait` step ran during the current outage. The scenario then specifies how long the outage lasts. */
-  #isTimed = false;
+  #hadWaitStep = false;
   #changed = true;
   #reachChanged = false;
 
@@ -118,7 +118,7 @@ export class OutageTracker {
     if (leader === undefined || cluster["until"] === "elected") return;
     this.#serving.add(leader);
     for (const [sid, state] of states) if (state !== "DOWN" && state !== "LOOKING") this.#following.set(sid, leader);
-    this.#review();
+    this.#updateOutage();
   }
 
   get outages(): readonly Outage[] {
@@ -131,12 +131,12 @@ export class OutageTracker {
   }
 
   /** True during an outage: a leader has served before, but none does now. */
-  get isLost(): boolean {
-    return this.#lost !== undefined;
+  get isInOutage(): boolean {
+    return this.#outageStart !== undefined;
   }
 
   get isServed(): boolean {
-    return this.#served !== undefined;
+    return this.#servingLeader !== undefined;
   }
 
   add(event: TraceEvent): void {
@@ -145,15 +145,15 @@ export class OutageTracker {
     if (type === "send" || type === "receive" || type === "timeout") return;
     const { t } = event;
     if (t > this.#t || type === "step" || type === "settled") {
-      this.#review();
+      this.#updateOutage();
       this.#t = t;
     }
     this.#clock.add(event);
     if (type === "step") {
       const { index, action } = event;
       this.#step = { number: index + 1, action, at: this.#clock.now };
-      if (this.isLost && action["wait"] !== undefined) this.#isTimed = true;
-    } else if (type === "settled") this.#isStuck = this.isLost;
+      if (this.isInOutage && action["wait"] !== undefined) this.#hadWaitStep = true;
+    } else if (type === "settled") this.#needsScenarioStep = this.isInOutage;
     if (this.#reachability.add(event)) this.#reachChanged = true;
     switch (type) {
       case "state":
@@ -182,7 +182,7 @@ export class OutageTracker {
 
   /** Call this at the end of the trace. It checks whether the last events started or ended an outage. */
   finish(): void {
-    this.#review();
+    this.#updateOutage();
   }
 
   #handleState({ sid, to, reason }: StateEvent): void {
@@ -192,7 +192,7 @@ export class OutageTracker {
     this.#serving.delete(sid);
     this.#candidacies.delete(sid);
     // "quorum-never" means that this leader never had a quorum. If a log began with it, it only seemed to serve.
-    if (reason === "quorum-never" && sid === this.#served) this.#served = undefined;
+    if (reason === "quorum-never" && sid === this.#servingLeader) this.#servingLeader = undefined;
     const { now } = this.#clock;
     if (to === "LOOKING") this.#noticed ??= { at: now, reason };
     const choice = this.#choices.get(sid);
@@ -200,9 +200,9 @@ export class OutageTracker {
     this.#choices.delete(sid);
     // Record a failed leader only once, even if several servers give up on it. Also record the leader's own timeout
     // ("quorum-never"), which can come much later.
-    if (this.#failed.has(choice) && reason !== "quorum-never") return;
-    this.#failed.add(choice);
-    this.#failures.push(now);
+    if (this.#failedChoices.has(choice) && reason !== "quorum-never") return;
+    this.#failedChoices.add(choice);
+    this.#failureTimes.push(now);
   }
 
   #handleTally({ sid, quorum }: TallyEvent): void {
@@ -211,7 +211,7 @@ export class OutageTracker {
 
   #handleDecision({ sid, leader, via, t, electionEpoch }: DecideEvent): void {
     // Choosing a leader can end an outage but never start one, so check again only if no leader is serving.
-    if (this.#served === undefined) this.#changed = true;
+    if (this.#servingLeader === undefined) this.#changed = true;
     this.#following.set(sid, leader);
     if (via !== "quorum") return;
     this.#choices.set(sid, `${leader} ${electionEpoch}`);
@@ -226,17 +226,18 @@ export class OutageTracker {
   }
 
   /** Starts or ends an outage, depending on whether a leader is serving clients now. */
-  #review(): void {
+  #updateOutage(): void {
     const { now } = this.#clock;
     if (this.#changed || this.#reachChanged) {
-      const before = this.#served;
-      this.#served = [...this.#serving].find((sid) => this.#serves(sid));
-      const isNew = before !== undefined && this.#served === undefined;
-      if (isNew) this.#lost = { at: now, t: this.#t };
-      if (this.#lost !== undefined && (isNew || this.#reachChanged)) this.#countServers(now, isNew);
-      if (this.#lost !== undefined && this.#served !== undefined) this.#end(this.#lost, this.#served, now);
+      const before = this.#servingLeader;
+      this.#servingLeader = [...this.#serving].find((sid) => this.#serves(sid));
+      const isNew = before !== undefined && this.#servingLeader === undefined;
+      if (isNew) this.#outageStart = { at: now, t: this.#t };
+      if (this.#outageStart !== undefined && (isNew || this.#reachChanged)) this.#updateQuorumPossible(now, isNew);
+      if (this.#outageStart !== undefined && this.#servingLeader !== undefined)
+        this.#endOutage(this.#outageStart, this.#servingLeader, now);
     }
-    if (this.#served !== undefined) this.#forget();
+    if (this.#servingLeader !== undefined) this.#clearElectionData();
     this.#changed = false;
     this.#reachChanged = false;
   }
@@ -251,25 +252,25 @@ export class OutageTracker {
   }
 
   /** Records whether the running servers could form a quorum, and since when. */
-  #countServers(now: number, isNew: boolean): void {
+  #updateQuorumPossible(now: number, isNew: boolean): void {
     const isEnough = this.#reachability.sides.some((sids) => this.#isQuorum(sids));
-    if (isNew) this.#enoughAt = undefined;
-    else if (isEnough && !this.#isEnough) this.#enoughAt = now;
-    this.#isEnough = isEnough;
+    if (isNew) this.#quorumPossibleAt = undefined;
+    else if (isEnough && !this.#isQuorumPossible) this.#quorumPossibleAt = now;
+    this.#isQuorumPossible = isEnough;
   }
 
-  #end(lost: { readonly at: number; readonly t: number }, leader: number, now: number): void {
+  #endOutage(lost: { readonly at: number; readonly t: number }, leader: number, now: number): void {
     const { quorum, decided, decidedAt } = this.#candidacies.get(leader) ?? {};
     const until = decided ?? now;
     const moments = [
-      ...[this.#noticed?.at, this.#enoughAt, this.#failures.findLast((at) => at <= until)],
+      ...[this.#noticed?.at, this.#quorumPossibleAt, this.#failureTimes.findLast((at) => at <= until)],
       ...(decided === undefined ? [] : [quorum, decided]),
     ];
-    const step = this.#isStuck ? this.#step : undefined;
-    const revived = this.#isTimed ? undefined : step;
+    const step = this.#needsScenarioStep ? this.#step : undefined;
+    const recoveryStep = this.#hadWaitStep ? undefined : step;
     // Convert the timestamps in `moments` into the durations of the outage's phases. A phase that did not occur has
     // length 0.
-    let { at } = revived ?? lost;
+    let { at } = recoveryStep ?? lost;
     const [noticedMs = 0, tooFewMs = 0, vainMs = 0, votesMs = 0, waitMs = 0] = moments.map((moment = at) => {
       const begun = at;
       at = Math.min(Math.max(at, moment), now);
@@ -282,7 +283,7 @@ export class OutageTracker {
       ended: this.#t,
       ms: now - lost.at,
       endedBy: step?.number ?? null,
-      ...(revived && { revival: { action: revived.action, ms: now - revived.at } }),
+      ...(recoveryStep && { revival: { action: recoveryStep.action, ms: now - recoveryStep.at } }),
       reason: this.#noticed?.reason,
       noticedMs,
       tooFewMs,
@@ -291,19 +292,19 @@ export class OutageTracker {
       waitMs,
       servingMs: now - at,
     });
-    this.#lost = undefined;
-    this.#isStuck = false;
-    this.#isTimed = false;
+    this.#outageStart = undefined;
+    this.#needsScenarioStep = false;
+    this.#hadWaitStep = false;
   }
 
   /** Clears what was recorded about the last election, so that it does not affect the next outage. */
-  #forget(): void {
+  #clearElectionData(): void {
     this.#noticed = undefined;
-    this.#enoughAt = undefined;
-    if (this.#candidacies.size + this.#choices.size + this.#failed.size === 0) return;
+    this.#quorumPossibleAt = undefined;
+    if (this.#candidacies.size + this.#choices.size + this.#failedChoices.size === 0) return;
     this.#candidacies.clear();
     this.#choices.clear();
-    this.#failed.clear();
-    this.#failures = [];
+    this.#failedChoices.clear();
+    this.#failureTimes = [];
   }
 }

@@ -31,27 +31,27 @@ export class Reachability {
   }
 
   /** Checks whether a server is up, is not paused, and has not been marked as unreachable with `silence`. */
-  runs(sid: number): boolean {
+  isRunning(sid: number): boolean {
     return this.#up.has(sid) && !this.#paused.has(sid) && !this.#silent.has(sid);
   }
 
   /** Returns the running servers that `sid` can reach, including itself. Empty if it is not running. */
   reachedBy(sid: number): number[] {
-    if (!this.runs(sid)) return [];
-    return (this.#split.reachedBy(sid) ?? [...this.#up]).filter((other) => this.runs(other));
+    if (!this.isRunning(sid)) return [];
+    return (this.#split.reachedBy(sid) ?? [...this.#up]).filter((other) => this.isRunning(other));
   }
 
   /** Checks whether a server is running and can reach the external ZooKeeper that some protocols use. */
   reachesZooKeeper(sid: number): boolean {
-    return this.runs(sid) && this.#split.reachesZooKeeper(sid);
+    return this.isRunning(sid) && this.#split.reachesZooKeeper(sid);
   }
 
   /** The running servers, grouped by their side of the network. There is one group if the network is intact. */
   get sides(): number[][] {
-    const running = [...this.#up].filter((sid) => this.runs(sid));
+    const running = [...this.#up].filter((sid) => this.isRunning(sid));
     if (this.#split.isWhole) return [running];
     return [...new Set(running.map((sid) => this.#split.reachedBy(sid) ?? running))].map((side) =>
-      side.filter((sid) => this.runs(sid)),
+      side.filter((sid) => this.isRunning(sid)),
     );
   }
 

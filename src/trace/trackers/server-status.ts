@@ -45,20 +45,21 @@ export function trackServerStatuses(
 ): ServerTimeline<ServerStatus> {
   const { cluster } = header;
   let split = NetworkSplit.atFirst(cluster);
-  const reachAtFirst = reachIn(split, cluster);
+  const initialReachOf = createReachLookup(split, cluster);
   const states = findInitialStates(cluster, events);
   const silences = findSilentServers(header, events, states, end);
   const now = new Map(
     [...states].map(([sid, state]): [number, ServerStatus] => {
       // A log may begin with two leaders, if the old one has not noticed the new one. Treat the old one as frozen or
       // cut off.
-      const isOld = header.source === "log" && state === "LEADING" && cluster.leader != null && sid !== cluster.leader;
+      const isReplacedLeader =
+        header.source === "log" && state === "LEADING" && cluster.leader != null && sid !== cluster.leader;
       const presence = state === "DOWN" ? "off" : "up";
-      return [sid, { presence, state, ...reachAtFirst(sid), ...(isOld && { isUnheard: true }) }];
+      return [sid, { presence, state, ...initialReachOf(sid), ...(isReplacedLeader && { isUnheard: true }) }];
     }),
   );
   const timeline = new ServerTimeline(now);
-  const become = (sid: number, index: number, change: (before: ServerStatus) => ServerStatus) => {
+  const updateStatus = (sid: number, index: number, change: (before: ServerStatus) => ServerStatus) => {
     const after = change(now.get(sid) ?? { presence: "off", state: "DOWN", isCutOff: false });
     now.set(sid, after);
     timeline.change(sid, index, after);
@@ -66,22 +67,23 @@ export function trackServerStatuses(
   events.forEach((event, index) => {
     if (event.type === "state") {
       const change = event as RoleEvent;
-      become(change.sid, index, (before) => afterState(before, change));
+      updateStatus(change.sid, index, (before) => afterState(before, change));
     } else if (event.type === "step") {
       const { action } = event as StepEvent;
       for (const sid of parseSidList(action["pause"]))
-        become(sid, index, (before) => ({ ...before, presence: "paused" }));
-      for (const sid of parseSidList(action["resume"])) become(sid, index, (before) => ({ ...before, presence: "up" }));
+        updateStatus(sid, index, (before) => ({ ...before, presence: "paused" }));
+      for (const sid of parseSidList(action["resume"]))
+        updateStatus(sid, index, (before) => ({ ...before, presence: "up" }));
       const before = split;
       split = split.after(action);
       if (split === before) return;
-      const reachOfEach = reachIn(split, cluster);
+      const reachOfEach = createReachLookup(split, cluster);
       for (const sid of [...now.keys()]) {
-        become(sid, index, ({ reaches: _, ...before }) => ({ ...before, ...reachOfEach(sid) }));
+        updateStatus(sid, index, ({ reaches: _, ...before }) => ({ ...before, ...reachOfEach(sid) }));
       }
     }
     for (const { sid, kind } of silences.get(index) ?? []) {
-      become(sid, index, (before) => ({
+      updateStatus(sid, index, (before) => ({
         ...before,
         ...(kind === "gone" ? { presence: "failed" } : { isUnheard: true }),
       }));
@@ -93,13 +95,13 @@ export function trackServerStatuses(
 /** Returns each server's initial state from the header, or DOWN if its first state change is from DOWN. */
 function findInitialStates(cluster: TraceCluster, events: readonly AnyEvent[]): Map<number, ServerState> {
   const states = initialServerStates(cluster);
-  const told = new Set<number>();
+  const seenSids = new Set<number>();
   for (const event of events) {
-    if (told.size === states.size) break;
+    if (seenSids.size === states.size) break;
     if (event.type !== "state") continue;
     const { sid, from } = event as RoleEvent;
-    if (!told.has(sid) && from === "DOWN") states.set(sid, from);
-    told.add(sid);
+    if (!seenSids.has(sid) && from === "DOWN") states.set(sid, from);
+    seenSids.add(sid);
   }
   return states;
 }
@@ -123,7 +125,7 @@ function presenceAfter({ presence }: ServerStatus, to: ServerState, reason: stri
 }
 
 /** Returns a function that tells which servers a given server can reach, and whether they are too few for a quorum. */
-function reachIn(
+function createReachLookup(
   split: NetworkSplit,
   cluster: TraceCluster,
 ): (sid: number) => Pick<ServerStatus, "reaches" | "isCutOff"> {

@@ -36,28 +36,28 @@ export function findSilentServers(
   end = events.at(-1)?.t ?? 0,
 ): ReadonlyMap<number, readonly Silence[]> {
   if (source !== "log") return new Map();
-  const sides = new FollowedLeaders(cluster, states);
-  const ahead = new Map<number, RoleEvent[]>();
+  const followedLeaders = new FollowedLeaders(cluster, states);
+  const upcomingChanges = new Map<number, RoleEvent[]>();
   for (const event of [...events].reverse()) {
     if (event.type !== "state") continue;
     const change = event as RoleEvent;
-    const later = ahead.get(change.sid);
+    const later = upcomingChanges.get(change.sid);
     if (later) later.push(change);
-    else ahead.set(change.sid, [change]);
+    else upcomingChanges.set(change.sid, [change]);
   }
-  const elected = [...ahead.values()].flat().filter(({ to }) => to === "LEADING");
+  const elected = [...upcomingChanges.values()].flat().filter(({ to }) => to === "LEADING");
   const silent = new Set<number>();
   const found = new Map<number, readonly Silence[]>();
   for (const [index, event] of events.entries()) {
     if (event.type === "state") {
       const { sid } = event as RoleEvent;
-      ahead.get(sid)?.pop();
+      upcomingChanges.get(sid)?.pop();
       silent.delete(sid);
     }
-    if (!sides.add(event)) continue;
-    const begun = sides.left().flatMap((sid): Silence[] => {
+    if (!followedLeaders.add(event)) continue;
+    const newSilences = followedLeaders.findUnawareServers().flatMap((sid): Silence[] => {
       if (silent.has(sid)) return [];
-      const next = ahead.get(sid)?.at(-1);
+      const next = upcomingChanges.get(sid)?.at(-1);
       // A leader that never had a quorum is waiting for followers, not frozen.
       if (next?.reason === "quorum-never") return [];
       const until = next?.t ?? end;
@@ -66,7 +66,7 @@ export function findSilentServers(
       silent.add(sid);
       return [{ sid, kind: next?.to === "DOWN" && next.reason === "crash" ? "gone" : "unheard" }];
     });
-    if (begun.length > 0) found.set(index, begun);
+    if (newSilences.length > 0) found.set(index, newSilences);
   }
   return found;
 }
@@ -77,12 +77,12 @@ class FollowedLeaders {
   readonly #states: Map<number, ServerState>;
   readonly #leaders = new Map<number, number>();
   /** The current leaders that have had a quorum of followers at some point. */
-  readonly #followed = new Set<number>();
-  readonly #deserted = new Set<number>();
+  readonly #leadersThatHadQuorum = new Set<number>();
+  readonly #leadersThatLostFollower = new Set<number>();
   /** The leaders that were elected in this trace and have not started serving clients yet. */
   readonly #starting = new Set<number>();
   /** The followers that have not noticed that their leader stopped leading. */
-  readonly #behind = new Set<number>();
+  readonly #staleFollowers = new Set<number>();
 
   constructor(cluster: TraceCluster, states: ReadonlyMap<number, ServerState>) {
     this.#cluster = cluster;
@@ -95,10 +95,10 @@ class FollowedLeaders {
   /** Applies an event. Returns true if it may have changed any server's leader. */
   add(any: AnyEvent): boolean {
     const event = any as RoleEvent | DecideEvent | PhaseEvent;
-    if (event.type === "decide") this.#follow(event);
-    else if (event.type === "phase") this.#enter(event);
+    if (event.type === "decide") this.#handleDecision(event);
+    else if (event.type === "phase") this.#handlePhase(event);
     else if (any.type === "members") this.#cluster = applyMembershipToCluster(this.#cluster, any as never);
-    else if (event.type === "state") this.#become(event);
+    else if (event.type === "state") this.#handleState(event);
     else return false;
     this.#noteFollowed();
     return true;
@@ -110,37 +110,39 @@ class FollowedLeaders {
    * - followers whose leader has stepped down;
    * - a leader that has lost its quorum, and its remaining followers.
    */
-  left(): number[] {
-    const deserted = [...this.#followed].flatMap((leader) => {
+  findUnawareServers(): number[] {
+    const deserted = [...this.#leadersThatHadQuorum].flatMap((leader) => {
       const side = this.#sideOf(leader);
-      return this.#deserted.has(leader) && !this.#starting.has(leader) && !this.#isQuorum(side) ? side : [];
+      return this.#leadersThatLostFollower.has(leader) && !this.#starting.has(leader) && !this.#isQuorum(side)
+        ? side
+        : [];
     });
-    return [...this.#behind, ...deserted];
+    return [...this.#staleFollowers, ...deserted];
   }
 
-  #follow({ sid, leader }: DecideEvent): void {
+  #handleDecision({ sid, leader }: DecideEvent): void {
     this.#leaders.set(sid, leader);
-    this.#behind.delete(sid);
+    this.#staleFollowers.delete(sid);
   }
 
-  #enter({ sid, phase, detail }: PhaseEvent): void {
+  #handlePhase({ sid, phase, detail }: PhaseEvent): void {
     this.#leaders.set(sid, detail.leader);
     if (phase === "broadcast") this.#starting.delete(detail.leader);
   }
 
-  #become({ sid, to, reason }: RoleEvent): void {
+  #handleState({ sid, to, reason }: RoleEvent): void {
     const leader = this.#leaders.get(sid);
-    if (to === "LOOKING" && leader !== undefined && leader !== sid) this.#deserted.add(leader);
-    if (this.#states.get(sid) === "LEADING" && this.#followed.delete(sid)) {
-      for (const other of this.#sideOf(sid)) if (other !== sid) this.#behind.add(other);
+    if (to === "LOOKING" && leader !== undefined && leader !== sid) this.#leadersThatLostFollower.add(leader);
+    if (this.#states.get(sid) === "LEADING" && this.#leadersThatHadQuorum.delete(sid)) {
+      for (const other of this.#sideOf(sid)) if (other !== sid) this.#staleFollowers.add(other);
     }
-    this.#behind.delete(sid);
+    this.#staleFollowers.delete(sid);
     this.#states.set(sid, to as ServerState);
     if (to === "LOOKING" || to === "DOWN") this.#leaders.delete(sid);
     if (to !== "LEADING") return;
     this.#leaders.set(sid, sid);
-    this.#followed.delete(sid);
-    this.#deserted.delete(sid);
+    this.#leadersThatHadQuorum.delete(sid);
+    this.#leadersThatLostFollower.delete(sid);
     if (reason === "elected") this.#starting.add(sid);
     else this.#starting.delete(sid);
     // After a reconfiguration, all servers follow the new leader without a `decide` event.
@@ -149,14 +151,15 @@ class FollowedLeaders {
 
   #noteFollowed(): void {
     for (const leader of new Set(this.#leaders.values())) {
-      if (this.#states.get(leader) === "LEADING" && this.#isQuorum(this.#sideOf(leader))) this.#followed.add(leader);
+      if (this.#states.get(leader) === "LEADING" && this.#isQuorum(this.#sideOf(leader)))
+        this.#leadersThatHadQuorum.add(leader);
     }
   }
 
   #sideOf(leader: number): number[] {
-    return [...this.#leaders].flatMap(([sid, whom]) => {
+    return [...this.#leaders].flatMap(([sid, followedLeader]) => {
       const state = this.#states.get(sid);
-      return whom === leader && state !== "LOOKING" && state !== "DOWN" ? [sid] : [];
+      return followedLeader === leader && state !== "LOOKING" && state !== "DOWN" ? [sid] : [];
     });
   }
 

@@ -67,7 +67,7 @@ export class TraceView<E extends AnyEvent = AnyEvent> {
   #segments: readonly Segment<E>[] | undefined = undefined;
   #indexes: ReadonlyMap<string, readonly number[]> | undefined = undefined;
   readonly #byType = new Map<string, readonly Occurrence<E>[]>();
-  #led: Leaderships | undefined = undefined;
+  #cachedLeaderships: Leaderships | undefined = undefined;
   #servers: ServerTimeline<ServerStatus> | undefined = undefined;
   /** The cluster after each membership change. `index` is the index of the `members` event. */
   #clusters: readonly { readonly index: number; readonly cluster: TraceCluster }[] | undefined = undefined;
@@ -100,7 +100,7 @@ export class TraceView<E extends AnyEvent = AnyEvent> {
 
   /** All events of the trace, split into one range per scenario step, plus one for any events before the first step. */
   get segments(): readonly Segment<E>[] {
-    this.#segments ??= this.#cut();
+    this.#segments ??= this.#splitIntoSegments();
     return this.#segments;
   }
 
@@ -115,8 +115,8 @@ export class TraceView<E extends AnyEvent = AnyEvent> {
     { from, to }: Range = { from: 0, to: this.trace.events.length },
   ): readonly Occurrence<EventOf<E, T>>[] {
     const all = this.#byType.get(type) ?? this.#allOf(type);
-    const first = firstAt(all, from);
-    const end = firstAt(all, to);
+    const first = countBeforeIndex(all, from);
+    const end = countBeforeIndex(all, to);
     return (first === 0 && end === all.length ? all : all.slice(first, end)) as readonly Occurrence<EventOf<E, T>>[];
   }
 
@@ -153,7 +153,7 @@ export class TraceView<E extends AnyEvent = AnyEvent> {
    * @param before the initial values, by sid
    * @param change returns the fields that an event changes, or undefined for no change
    */
-  follow<T extends object>(
+  trackPerServer<T extends object>(
     before: ReadonlyMap<number, T>,
     change: (event: E & { readonly sid: number }, now: T) => Partial<T> | undefined,
   ): ServerTimeline<T> {
@@ -185,14 +185,14 @@ export class TraceView<E extends AnyEvent = AnyEvent> {
   }
 
   get #leaderships(): Leaderships {
-    if (!this.#led) {
+    if (!this.#cachedLeaderships) {
       const initial = [...this.servers.at(0)].flatMap(([sid, { state }]) => (state === "LEADING" ? [sid] : []));
-      this.#led = findLeaderships(this.trace.events, initial, (index) => this.occurrence(index));
+      this.#cachedLeaderships = findLeaderships(this.trace.events, initial, (index) => this.occurrence(index));
     }
-    return this.#led;
+    return this.#cachedLeaderships;
   }
 
-  #cut(): Segment<E>[] {
+  #splitIntoSegments(): Segment<E>[] {
     const { events, result } = this.trace;
     const begins = events.flatMap(({ type }, index) => (index === 0 || type === "step" ? [index] : []));
     let number = 0;
@@ -248,7 +248,7 @@ function indexesByType(events: readonly AnyEvent[]): Map<string, number[]> {
 }
 
 /** Counts the events in `all` that come before the event at `index`, using binary search. */
-function firstAt(all: readonly Occurrence[], index: number): number {
+function countBeforeIndex(all: readonly Occurrence[], index: number): number {
   let low = 0;
   let high = all.length;
   while (low < high) {

@@ -52,7 +52,7 @@ export function findLeaderships(
   const overlaps: Overlap[] = [];
   const vacancies: Span[] = [];
   const terms = new Map<number, number>();
-  let now: Open<Leadership>[] = [];
+  let current: Open<Leadership>[] = [];
   let began: Occurrence | undefined;
   let vacant = false;
 
@@ -64,11 +64,11 @@ export function findLeaderships(
   /** Records the period that has just ended, if it had several leaders or none. */
   const close = (ended: Occurrence | undefined) => {
     if (ended && ended.event.t === (began?.event.t ?? 0)) return;
-    if (now.length > 1) overlaps.push({ leaderships: now, began, ended });
+    if (current.length > 1) overlaps.push({ leaderships: current, began, ended });
     if (vacant) vacancies.push({ began, ended });
   };
 
-  now = tracker.leaders.map((sid) => begin(sid, undefined));
+  current = tracker.leaders.map((sid) => begin(sid, undefined));
   events.forEach((event, index) => {
     if (event.type !== "state" && event.type !== "step") return;
     tracker.add(event);
@@ -77,13 +77,14 @@ export function findLeaderships(
       if (to === "LEADING" && term !== undefined) terms.set(sid, term);
     }
     const leaders = new Set(tracker.leaders);
-    const stay = now.filter(({ sid }) => leaders.has(sid));
-    if (stay.length === now.length && stay.length === leaders.size && vacant === tracker.isVacant) return;
+    const continuing = current.filter(({ sid }) => leaders.has(sid));
+    if (continuing.length === current.length && continuing.length === leaders.size && vacant === tracker.isVacant)
+      return;
     const at = occurrence(index);
     close(at);
-    for (const leadership of now) if (!stay.includes(leadership)) leadership.ended = at;
-    for (const { sid } of stay) leaders.delete(sid);
-    now = [...stay, ...[...leaders].map((sid) => begin(sid, at))];
+    for (const leadership of current) if (!continuing.includes(leadership)) leadership.ended = at;
+    for (const { sid } of continuing) leaders.delete(sid);
+    current = [...continuing, ...[...leaders].map((sid) => begin(sid, at))];
     began = at;
     vacant = tracker.isVacant;
   });

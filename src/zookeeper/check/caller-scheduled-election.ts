@@ -145,7 +145,7 @@ export class ManualElection {
         report?.send(clock.now, to.sid, notification, false);
         this.#hold(to, notification);
       });
-      processes.loop();
+      processes.deliverLoopback();
     }
     this.#emptyNetwork();
   }

@@ -10,8 +10,8 @@ import { down, noMessage, type ServerEntry, ServerTable, type Transition } from 
 interface Queue {
   readonly messages: readonly number[];
   readonly rest: number;
-  /** A cache: `longer[m]` is the id of this queue with message `m` appended. */
-  readonly longer: number[];
+  /** A cache: `afterAppend[m]` is the id of this queue with message `m` appended. */
+  readonly afterAppend: number[];
 }
 
 /** How many more faults a run may have, and which connections have already delayed a message. */
@@ -107,7 +107,7 @@ export class ElectionModel implements Model {
       return false;
     let budget = state[this.#budgetAt] as number;
     if (kind === "loss" || kind === "timeout" || kind === "crash") budget = this.#spend(budget, kind);
-    if (kind !== "crash" && kind !== "restart") budget = this.#overtake(state, budget, connection);
+    if (kind !== "crash" && kind !== "restart") budget = this.#markSkippedAsSlow(state, budget, connection);
     if (budget === exceeded) return false;
 
     for (let at = 0; at < state.length; at++) next[at] = state[at] as number;
@@ -146,7 +146,7 @@ export class ElectionModel implements Model {
    *
    * @param connection the connection that delivers, or -1 for a timer
    */
-  #overtake(state: Uint16Array, budget: number, connection: number): number {
+  #markSkippedAsSlow(state: Uint16Array, budget: number, connection: number): number {
     if (this.#bounds.slow === undefined || budget === exceeded) return budget;
     if (this.#budgets.get(budget).slow.includes(connection)) return budget;
     const ahead = connection < 0 ? this.#start.connections.length : connection;
@@ -211,9 +211,9 @@ export class ElectionModel implements Model {
   }
 
   #enqueue(state: Uint16Array, connection: number, message: number): void {
-    const { messages, longer } = this.#queues.get(state[this.#queuesAt + connection]);
-    longer[message] ??= this.#queueOf([...messages, message]);
-    state[this.#queuesAt + connection] = longer[message];
+    const { messages, afterAppend } = this.#queues.get(state[this.#queuesAt + connection]);
+    afterAppend[message] ??= this.#queueOf([...messages, message]);
+    state[this.#queuesAt + connection] = afterAppend[message];
   }
 
   #dequeue(state: Uint16Array, connection: number): number {
@@ -224,7 +224,7 @@ export class ElectionModel implements Model {
 
   #queueOf(messages: readonly number[]): number {
     const rest = messages.length > 0 ? this.#queueOf(messages.slice(1)) : emptyQueue;
-    return this.#queues.idOf(String(messages), { messages, rest, longer: [] });
+    return this.#queues.idOf(String(messages), { messages, rest, afterAppend: [] });
   }
 
   #budgetOf(faults: Budget["faults"], slow: readonly number[]): number {

@@ -59,7 +59,7 @@ export function findElectionStart(cluster: Cluster): ElectionStart {
         .map(({ sid, history }) => ({ sid, data: dataOf(history) })),
       connections: voters.flatMap((sender, from) =>
         voters.flatMap((receiver, to) => {
-          if (from === to || !network.carries(sender.index, receiver.index)) return [];
+          if (from === to || !network.isLinkIntact(sender.index, receiver.index)) return [];
           const inFlight = election.inFlight(sender.sid, receiver.sid);
           return [{ from, to, inFlight, lastSent: network.lastSent(sender.index, receiver.index) }];
         }),

@@ -51,10 +51,10 @@ export function stepElection(server: ServerState, input: ElectionInput): Result 
 /** Starts a new election with the server's initial vote (the beginning of lookForLeader). */
 function becomeLooking(server: ServerState, zxid: bigint, currentEpoch: number): Result {
   const { self } = server;
-  const vote: Vote = self.votes ? { leader: self.sid, zxid, peerEpoch: currentEpoch } : noVote;
+  const vote: Vote = self.canVote ? { leader: self.sid, zxid, peerEpoch: currentEpoch } : noVote;
   const votes = VoteSet.empty(self.verifier);
   const logicalClock = server.logicalClock + 1;
-  const fresh = server.round === 0 && server.peerState === "LOOKING";
+  const isFirstElection = server.round === 0 && server.peerState === "LOOKING";
   const state: ServerState = {
     self,
     peerState: "LOOKING",
@@ -63,7 +63,7 @@ function becomeLooking(server: ServerState, zxid: bigint, currentEpoch: number):
     proposal: vote,
     round: 1,
     // Before its first decision, a server's `current` vote is for itself (QuorumPeer.startLeaderElection).
-    current: fresh ? { vote, electionEpoch: logicalClock, round: 1 } : server.current,
+    current: isFirstElection ? { vote, electionEpoch: logicalClock, round: 1 } : server.current,
     recvset: votes,
     outofelection: votes,
     notTimeout: self.minNotificationInterval,
@@ -117,11 +117,11 @@ function receive(server: ServerState, n: Notification): Result {
   }
   if (server.peerState === "LOOKING") {
     const result = processQueued(server, sender, n);
-    if (n.state !== "LOOKING" || n.electionEpoch >= server.logicalClock || !server.self.votes) return result;
+    if (n.state !== "LOOKING" || n.electionEpoch >= server.logicalClock || !server.self.canVote) return result;
     return { state: result.state, effects: [...result.effects, answer(n, proposalNotification(server))] };
   }
   if (n.state !== "LOOKING") return withEffects(server, handled("ignored", "decided"));
-  if (!server.self.votes) return withEffects(server, handled("ignored", "observer"));
+  if (!server.self.canVote) return withEffects(server, handled("ignored", "observer"));
   return withEffects(server, handled("replied", "looking"), answer(n, decisionNotification(server)));
 }
 
@@ -153,7 +153,7 @@ function handleLookingVote(server: ServerState, sender: number, leader: number, 
   if (n.electionEpoch < server.logicalClock) {
     return keepPolling(
       server,
-      server.self.votes ? handled("replied", "electionEpoch") : handled("ignored", "observer"),
+      server.self.canVote ? handled("replied", "electionEpoch") : handled("ignored", "observer"),
     );
   }
   const newer = n.electionEpoch > server.logicalClock;

@@ -9,7 +9,7 @@ export interface ServerConfig {
   readonly sid: number;
   readonly verifier: QuorumVerifier;
   /** True if the server can vote, and false if it is an observer. */
-  readonly votes: boolean;
+  readonly canVote: boolean;
   /**
    * The first timeout, in ms, after which a LOOKING server resends its vote
    * (zookeeper.fastleader.minNotificationInterval). `maxNotificationInterval` and `finalizeWait` are also in ms.
@@ -85,7 +85,7 @@ export function initialServer(self: ServerConfig, current: CurrentVote): ServerS
 /** Returns the state that a server enters after choosing a leader (FastLeaderElection.setPeerState, learningState). */
 export function decidedState(self: ServerConfig, leader: number | null): PeerState {
   if (leader === self.sid) return "LEADING";
-  return self.votes ? "FOLLOWING" : "OBSERVING";
+  return self.canVote ? "FOLLOWING" : "OBSERVING";
 }
 
 /** Returns how long a LOOKING server waits for the next notification, in ms. */

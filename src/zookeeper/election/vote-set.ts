@@ -13,17 +13,17 @@ export type VoteEquality = "all" | "peerEpoch" | "leader";
  * The total weight of the voters that cast the same vote. LOOKING and decided voters are summed separately, because
  * ZooKeeper compares their votes differently.
  */
-interface Count {
+interface VoteTotal {
   readonly vote: Vote;
   readonly electionEpoch: number;
   readonly looking: Support;
   readonly decided: Support;
   /** Links to the total for another vote that proposes the same leader, but with a different zxid or epoch. */
-  readonly next: Count | undefined;
+  readonly next: VoteTotal | undefined;
 }
 
 /** Storage for up to 32 voters. Each voter has two slots: its last notification, and the totals of the votes for it. */
-type Chunk = readonly (Notification | Count | undefined)[];
+type Chunk = readonly (Notification | VoteTotal | undefined)[];
 
 const chunkBits = 5;
 const votersPerChunk = 1 << chunkBits;
@@ -45,23 +45,23 @@ export class VoteSet {
   }
 
   static empty(verifier: QuorumVerifier): VoteSet {
-    let empty = empties.get(verifier);
+    let empty = emptySets.get(verifier);
     if (!empty) {
       const voters = verifier.voters.length;
       const chunk: Chunk = new Array(2 * Math.min(voters, votersPerChunk)).fill(undefined);
       empty = new VoteSet(verifier, new Array(Math.ceil(voters / votersPerChunk)).fill(chunk));
-      empties.set(verifier, empty);
+      emptySets.set(verifier, empty);
     }
     return empty;
   }
 
   /** Returns the last notification from the voter with this index. */
   get(voter: number): Notification | undefined {
-    return this.#chunks[voter >> chunkBits]?.[cell(voter)] as Notification | undefined;
+    return this.#chunks[voter >> chunkBits]?.[slotOf(voter)] as Notification | undefined;
   }
 
-  #countsOf(leader: number): Count | undefined {
-    return this.#chunks[leader >> chunkBits]?.[cell(leader) + 1] as Count | undefined;
+  #countsOf(leader: number): VoteTotal | undefined {
+    return this.#chunks[leader >> chunkBits]?.[slotOf(leader) + 1] as VoteTotal | undefined;
   }
 
   /**
@@ -75,12 +75,17 @@ export class VoteSet {
     if (old && sameBallot(old, notification)) return this;
     const chunks = this.#chunks.slice();
     const next = new VoteSet(this.#verifier, chunks);
-    this.#writableChunk(chunks, voter)[cell(voter)] = notification;
+    this.#writableChunk(chunks, voter)[slotOf(voter)] = notification;
     if (old) {
       const before = this.#verifier.indexOf(old.vote.leader ?? -1) ?? 0;
-      this.#writableChunk(chunks, before)[cell(before) + 1] = this.#updateCount(next.#countsOf(before), voter, old, -1);
+      this.#writableChunk(chunks, before)[slotOf(before) + 1] = this.#updateCount(
+        next.#countsOf(before),
+        voter,
+        old,
+        -1,
+      );
     }
-    this.#writableChunk(chunks, leader)[cell(leader) + 1] = this.#updateCount(
+    this.#writableChunk(chunks, leader)[slotOf(leader) + 1] = this.#updateCount(
       next.#countsOf(leader),
       voter,
       notification,
@@ -90,19 +95,19 @@ export class VoteSet {
   }
 
   /** Returns a writable copy of the storage block that holds this voter. Each block is copied once per update. */
-  #writableChunk(chunks: Chunk[], voter: number): (Notification | Count | undefined)[] {
+  #writableChunk(chunks: Chunk[], voter: number): (Notification | VoteTotal | undefined)[] {
     const at = voter >> chunkBits;
     const chunk = chunks[at] ?? [];
-    if (chunk !== this.#chunks[at]) return chunk as (Notification | Count | undefined)[];
+    if (chunk !== this.#chunks[at]) return chunk as (Notification | VoteTotal | undefined)[];
     const copy = chunk.slice();
     chunks[at] = copy;
     return copy;
   }
 
   /** Adds (sign 1) or removes (sign -1) one voter's vote, and returns the updated list of vote totals. */
-  #updateCount(count: Count | undefined, voter: number, ballot: Notification, sign: 1 | -1): Count {
+  #updateCount(count: VoteTotal | undefined, voter: number, ballot: Notification, sign: 1 | -1): VoteTotal {
     const { vote, electionEpoch, state } = ballot;
-    if (count && !isFor(count, vote, electionEpoch)) {
+    if (count && !isTotalFor(count, vote, electionEpoch)) {
       return { ...count, next: this.#updateCount(count.next, voter, ballot, sign) };
     }
     const none = this.#verifier.none;
@@ -120,7 +125,7 @@ export class VoteSet {
    */
   supportOfProposal(leader: number, vote: Vote, electionEpoch: number): Support {
     for (let count = this.#countsOf(leader); count; count = count.next) {
-      if (isFor(count, vote, electionEpoch)) return sumSupport(count.looking, count.decided);
+      if (isTotalFor(count, vote, electionEpoch)) return sumSupport(count.looking, count.decided);
     }
     return this.#verifier.none;
   }
@@ -132,7 +137,7 @@ export class VoteSet {
   supportOfReport(leader: number, vote: Vote, electionEpoch: number, equality: VoteEquality): Support {
     let support = this.#verifier.none;
     for (let count = this.#countsOf(leader); count; count = count.next) {
-      const same = isFor(count, vote, electionEpoch);
+      const same = isTotalFor(count, vote, electionEpoch);
       if (same || reportsMatch(count.vote, vote, equality)) support = sumSupport(support, count.decided);
       if (same) support = sumSupport(support, count.looking);
     }
@@ -153,13 +158,13 @@ export class VoteSet {
 }
 
 /** One cached empty vote set per ensemble. Vote sets are immutable, so all servers can share it. */
-const empties = new WeakMap<QuorumVerifier, VoteSet>();
+const emptySets = new WeakMap<QuorumVerifier, VoteSet>();
 
-function cell(voter: number): number {
+function slotOf(voter: number): number {
   return 2 * (voter & (votersPerChunk - 1));
 }
 
-function isFor(count: Count, vote: Vote, electionEpoch: number): boolean {
+function isTotalFor(count: VoteTotal, vote: Vote, electionEpoch: number): boolean {
   return count.electionEpoch === electionEpoch && sameVote(count.vote, vote);
 }
 

@@ -63,7 +63,9 @@ export class ConclusionTracker {
     ];
     return {
       answer,
-      others: explainLosses(this.elections, answer).map((loss) => (silent.includes(loss.sid) ? unseen(loss) : loss)),
+      others: explainLosses(this.elections, answer).map((loss) =>
+        silent.includes(loss.sid) ? withUnknownReason(loss) : loss,
+      ),
       unknown,
       ...(result?.expect && { expect: { leader: expectedLeader(this.#header), met: result.expect === "met" } }),
     };
@@ -81,6 +83,6 @@ export class ConclusionTracker {
 }
 
 /** Replaces a server's reason for losing with "unknown", because the trace has no events of that server. */
-function unseen({ sid, winner }: Loss): Loss {
+function withUnknownReason({ sid, winner }: Loss): Loss {
   return { sid, criterion: "unknown", own: null, winner, comparison: undefined, events: [] };
 }

@@ -6,23 +6,23 @@ import type { EventIndex } from "./trackers/event-index.ts";
 import { comparisonOf } from "./trackers/vote-comparison.ts";
 
 /** Builds the explanation entries for what one server did in one election round, in the order of the events. */
-export function buildRoundFacts(row: Row, round: number, cluster: TraceCluster, notes: EventIndex): Fact[] {
-  const told = new Set<VoteEvent>();
+export function buildRoundFacts(row: Row, round: number, cluster: TraceCluster, eventIndex: EventIndex): Fact[] {
+  const explainedVotes = new Set<VoteEvent>();
   const facts: Fact[] = [];
   for (const heard of row.heard) {
-    const cast = notes.castOn(heard.event);
-    if (cast) told.add(cast);
-    facts.push(heardFact(heard, round, cast, notes));
+    const cast = eventIndex.castOn(heard.event);
+    if (cast) explainedVotes.add(cast);
+    facts.push(buildReceivedVoteFact(heard, round, cast, eventIndex));
   }
   const casts = row.cast ? [...row.castBefore, row.cast] : row.castBefore;
-  for (const cast of casts) if (!told.has(cast)) facts.push(castFact(cast, round, notes));
-  for (const tally of row.reached) facts.push(reachedFact(tally, round, cluster, notes));
+  for (const cast of casts) if (!explainedVotes.has(cast)) facts.push(buildVoteFact(cast, round, eventIndex));
+  for (const tally of row.reached) facts.push(buildQuorumReachedFact(tally, round, cluster, eventIndex));
   for (const cast of casts) {
-    const broken = notes.brokenBy(cast);
+    const broken = eventIndex.brokenBy(cast);
     if (!broken) continue;
     const { tally, by } = broken;
     const { sid, t } = cast;
-    const events = [tally, ...(by ? [by] : []), cast].map((event) => notes.lineOf(event));
+    const events = [tally, ...(by ? [by] : []), cast].map((event) => eventIndex.lineOf(event));
     const votes = { vote: tally.vote, better: cast.vote };
     facts.push({ kind: "wait-broken", sid, t, round, from: by?.from ?? null, ...votes, waited: t - tally.t, events });
   }
@@ -30,57 +30,58 @@ export function buildRoundFacts(row: Row, round: number, cluster: TraceCluster, 
 }
 
 /** Builds the explanation entry for an initial vote, or for a vote change whose cause is not in the trace. */
-function castFact(cast: VoteEvent, round: number, notes: EventIndex): Fact {
+function buildVoteFact(cast: VoteEvent, round: number, eventIndex: EventIndex): Fact {
   const { sid, t, vote, was, electionEpoch, by } = cast;
-  const here = { sid, t, round, events: [notes.lineOf(cast)] };
-  if (by === "initial" || was === null) return { kind: "initial-vote", ...here, electionEpoch, vote };
+  const common = { sid, t, round, events: [eventIndex.lineOf(cast)] };
+  if (by === "initial" || was === null) return { kind: "initial-vote", ...common, electionEpoch, vote };
   const comparison = comparisonOf(vote, was, by === "electionEpoch" ? undefined : by);
-  return { kind: "vote-changed", ...here, from: null, vote, was, comparison };
+  return { kind: "vote-changed", ...common, from: null, vote, was, comparison };
 }
 
-function reachedFact(tally: TallyEvent, round: number, cluster: TraceCluster, notes: EventIndex): Fact {
+function buildQuorumReachedFact(tally: TallyEvent, round: number, cluster: TraceCluster, eventIndex: EventIndex): Fact {
   const { sid, t, vote, supporters } = tally;
   const support = supportOf(cluster, supporters);
-  return { kind: "quorum-reached", sid, t, round, vote, supporters, support, events: [notes.lineOf(tally)] };
+  return { kind: "quorum-reached", sid, t, round, vote, supporters, support, events: [eventIndex.lineOf(tally)] };
 }
 
-function heardFact(
+function buildReceivedVoteFact(
   { event, against }: ReceivedVote,
   round: number,
   cast: VoteEvent | undefined,
-  notes: EventIndex,
+  eventIndex: EventIndex,
 ): Fact {
   const { sid, t, from, vote, state, outcome, by, electionEpoch } = event;
-  const here = { sid, t, round, from };
-  const events = [notes.lineOf(event)];
-  const both = cast ? [...events, notes.lineOf(cast)] : events;
+  const common = { sid, t, round, from };
+  const events = [eventIndex.lineOf(event)];
+  const eventsWithVote = cast ? [...events, eventIndex.lineOf(cast)] : events;
   if (by === "observer" || by === "member" || by === "zxid-unknown") {
-    return { kind: "not-counted", ...here, reason: by, answered: outcome === "replied", events };
+    return { kind: "not-counted", ...common, reason: by, answered: outcome === "replied", events };
   }
   if (state !== "LOOKING") {
     const { leader, peerEpoch } = vote;
     const joined = outcome === "joined";
-    return { kind: "reported", ...here, state, leader, peerEpoch, joined, reason: by, events };
+    return { kind: "reported", ...common, state, leader, peerEpoch, joined, reason: by, events };
   }
   if (by === "electionEpoch" && event.rule === undefined) {
-    return { kind: "older-election", ...here, vote, electionEpoch, answered: outcome === "replied", events };
+    return { kind: "older-election", ...common, vote, electionEpoch, answered: outcome === "replied", events };
   }
   if (by === "electionEpoch") {
     const comparison = comparisonOf(vote, against, event.rule);
     return {
       kind: "election-joined",
-      ...here,
+      ...common,
       electionEpoch,
       received: vote,
       vote: cast?.vote ?? null,
       comparison,
-      events: both,
+      events: eventsWithVote,
     };
   }
-  if (by === "equal") return { kind: "agreed", ...here, vote, events };
+  if (by === "equal") return { kind: "agreed", ...common, vote, events };
   // Both servers are LOOKING, so `by` is always a comparison rule. This test only narrows the type.
   const rule = by === "peerEpoch" || by === "zxid" || by === "sid" || by === "weight" ? by : undefined;
   const comparison = comparisonOf(vote, against, rule);
-  if (outcome === "adopted") return { kind: "vote-changed", ...here, vote, was: against, comparison, events: both };
-  return { kind: "vote-lost", ...here, vote, against, comparison, events };
+  if (outcome === "adopted")
+    return { kind: "vote-changed", ...common, vote, was: against, comparison, events: eventsWithVote };
+  return { kind: "vote-lost", ...common, vote, against, comparison, events };
 }

@@ -18,19 +18,19 @@ import type { EventIndex } from "./trackers/event-index.ts";
 export function buildPhaseFacts(
   section: Section,
   header: Header,
-  notes: EventIndex,
+  eventIndex: EventIndex,
 ): (DiscoveredFact | SynchronizedFact | AcknowledgedFact)[] {
   return [
-    ...section.epochs.flatMap((event) => buildDiscoveredFact(event, section, notes)),
-    ...section.phases.flatMap((event) => buildSynchronizedFact(event, section, notes)),
-    ...section.phases.flatMap((event) => buildAcknowledgedFact(event, section, header, notes)),
+    ...section.epochs.flatMap((event) => buildDiscoveredFact(event, section, eventIndex)),
+    ...section.phases.flatMap((event) => buildSynchronizedFact(event, section, eventIndex)),
+    ...section.phases.flatMap((event) => buildAcknowledgedFact(event, section, header, eventIndex)),
   ];
 }
 
-function buildDiscoveredFact(event: EpochEvent, { epochs, phases }: Section, notes: EventIndex): DiscoveredFact[] {
+function buildDiscoveredFact(event: EpochEvent, { epochs, phases }: Section, eventIndex: EventIndex): DiscoveredFact[] {
   const { sid, t, leader, file, epoch, heard } = event;
   if (file !== "acceptedEpoch" || sid !== leader || !heard) return [];
-  const most = Math.max(...heard.map((one) => one.epoch));
+  const highestEpoch = Math.max(...heard.map((one) => one.epoch));
   const accepted = epochs.filter(
     (other) => other.file === "acceptedEpoch" && other.leader === sid && other.sid !== sid && other.epoch === epoch,
   );
@@ -41,34 +41,39 @@ function buildDiscoveredFact(event: EpochEvent, { epochs, phases }: Section, not
     {
       kind: "discovered",
       ...{ sid, t, epoch, heard },
-      highest: heard.filter((one) => one.epoch === most).map((one) => one.sid),
+      highest: heard.filter((one) => one.epoch === highestEpoch).map((one) => one.sid),
       accepted: sidsOf(accepted),
       answered: answered !== undefined,
-      events: linesOf([event, ...accepted, ...(answered ? [answered] : [])], notes),
+      events: linesOf([event, ...accepted, ...(answered ? [answered] : [])], eventIndex),
     },
   ];
 }
 
-function buildSynchronizedFact(event: PhaseEvent, { epochs, phases }: Section, notes: EventIndex): SynchronizedFact[] {
+function buildSynchronizedFact(
+  event: PhaseEvent,
+  { epochs, phases }: Section,
+  eventIndex: EventIndex,
+): SynchronizedFact[] {
   const { sid, t, phase, detail } = event;
   const { leader, mode, why, from, zxid, discarded = [], received = [] } = detail;
   if (phase !== "synchronization" || sid === leader || mode === undefined) return [];
-  const line = notes.lineOf(event);
-  const wrote = epochs.find(
-    (other) => isCurrentEpochOf(other, leader) && other.sid === sid && notes.lineOf(other) > line,
+  const line = eventIndex.lineOf(event);
+  const epochWrite = epochs.find(
+    (other) => isCurrentEpochOf(other, leader) && other.sid === sid && eventIndex.lineOf(other) > line,
   );
   // TRUNC can leave removed writes in the learner's data tree. Real logs show this only when the learner starts
   // serving.
-  const serves = phases.find(
-    (other) => other.sid === sid && other.phase === "broadcast" && notes.lineOf(other) > line && other.detail.inTree,
+  const broadcastEvent = phases.find(
+    (other) =>
+      other.sid === sid && other.phase === "broadcast" && eventIndex.lineOf(other) > line && other.detail.inTree,
   );
-  const { inTree } = mode === "TRUNC" ? (serves?.detail ?? detail) : detail;
+  const { inTree } = mode === "TRUNC" ? (broadcastEvent?.detail ?? detail) : detail;
   return [
     {
       kind: "synchronized",
       ...{ sid, t, leader, mode, why, from, zxid, discarded, received, ...(inTree && { inTree }) },
-      written: wrote !== undefined,
-      events: linesOf([event, ...(wrote ? [wrote] : [])], notes),
+      written: epochWrite !== undefined,
+      events: linesOf([event, ...(epochWrite ? [epochWrite] : [])], eventIndex),
     },
   ];
 }
@@ -77,17 +82,17 @@ function buildAcknowledgedFact(
   event: PhaseEvent,
   section: Section,
   header: Header,
-  notes: EventIndex,
+  eventIndex: EventIndex,
 ): AcknowledgedFact[] {
   const { sid, phase, detail } = event;
   const { leader, epoch } = detail;
   if (phase !== "synchronization" || sid !== leader || epoch === undefined) return [];
-  const begins = section.phases.find(
+  const broadcastEvent = section.phases.find(
     (other) => other.sid === sid && other.phase === "broadcast" && other.detail.epoch === epoch,
   );
-  const until = begins ? notes.lineOf(begins) : Number.POSITIVE_INFINITY;
+  const until = broadcastEvent ? eventIndex.lineOf(broadcastEvent) : Number.POSITIVE_INFINITY;
   const written = section.epochs.filter(
-    (other) => isCurrentEpochOf(other, leader) && other.epoch === epoch && notes.lineOf(other) < until,
+    (other) => isCurrentEpochOf(other, leader) && other.epoch === epoch && eventIndex.lineOf(other) < until,
   );
   if (written.length === 0) return [];
   const sids = sidsOf(written);
@@ -96,8 +101,8 @@ function buildAcknowledgedFact(
       kind: "acknowledged",
       ...{ sid, epoch, sids },
       support: supportOf(header.cluster, sids),
-      established: begins !== undefined,
-      events: linesOf([...written, ...(begins ? [begins] : [])], notes),
+      established: broadcastEvent !== undefined,
+      events: linesOf([...written, ...(broadcastEvent ? [broadcastEvent] : [])], eventIndex),
     },
   ];
 }
@@ -107,7 +112,7 @@ function isCurrentEpochOf({ leader, file }: EpochEvent, of: number): boolean {
 }
 
 /** Lists the writes that were proposed during a scenario step and are still uncommitted at its end. */
-export function buildLoggedFacts({ batches, written }: Section, header: Header, notes: EventIndex): LoggedFact[] {
+export function buildLoggedFacts({ batches, written }: Section, header: Header, eventIndex: EventIndex): LoggedFact[] {
   return batches.flatMap(({ range, proposed, servers, committed }): LoggedFact[] => {
     if (!proposed || committed || !written.includes(proposed)) return [];
     const proofs = written.filter((event) => {
@@ -116,10 +121,10 @@ export function buildLoggedFacts({ batches, written }: Section, header: Header, 
     });
     const { sid, t } = proposed;
     const support = supportOf(header.cluster, servers);
-    return [{ kind: "logged", ...{ sid, t, range, sids: servers, support }, events: linesOf(proofs, notes) }];
+    return [{ kind: "logged", ...{ sid, t, range, sids: servers, support }, events: linesOf(proofs, eventIndex) }];
   });
 }
 
-function linesOf(events: readonly object[], notes: EventIndex): number[] {
-  return sortUnique(events.map((event) => notes.lineOf(event)));
+function linesOf(events: readonly object[], eventIndex: EventIndex): number[] {
+  return sortUnique(events.map((event) => eventIndex.lineOf(event)));
 }

@@ -56,8 +56,8 @@ export class Explainer {
     const { cluster, source } = elections.header;
     const context: PartContext = {
       header: this.#header,
-      notes: this.#notes,
-      account: this.#account,
+      eventIndex: this.#notes,
+      transactions: this.#account,
       sections: this.#story.close(result?.t),
       seen,
       elections,
@@ -85,18 +85,18 @@ export class Explainer {
  * Works out only who leads and why, for `explain --brief`. It stores no events, so it can handle a trace of any length.
  */
 export class BriefExplainer {
-  readonly #ledger: ElectionTracker;
+  readonly #elections: ElectionTracker;
 
   constructor(header: Header) {
-    this.#ledger = new ElectionTracker(header);
+    this.#elections = new ElectionTracker(header);
   }
 
   add(event: TraceEvent, line: number): void {
-    this.#ledger.add(event, line);
+    this.#elections.add(event, line);
   }
 
   finish(result: ResultEvent | undefined, line: number): Pick<Explanation, "answer" | "unknown"> {
-    if (result) this.#ledger.finish(result, line);
-    return { answer: buildAnswer(this.#ledger), unknown: result ? [] : [{ kind: "cut", line }] };
+    if (result) this.#elections.finish(result, line);
+    return { answer: buildAnswer(this.#elections), unknown: result ? [] : [{ kind: "cut", line }] };
   }
 }

@@ -17,8 +17,8 @@ import { canWin } from "./why-leader-won.ts";
 /** Trace-wide data that is needed to build each section of an explanation. */
 export interface PartContext {
   readonly header: Header;
-  readonly notes: EventIndex;
-  readonly account: TransactionTracker;
+  readonly eventIndex: EventIndex;
+  readonly transactions: TransactionTracker;
   readonly sections: readonly Section[];
   /** The servers that have at least one event in the trace. */
   readonly seen: ReadonlySet<number>;
@@ -26,31 +26,33 @@ export interface PartContext {
 }
 
 /** Builds the explanation of one scenario step or election: its cause, voting rounds, decisions and results. */
-export function buildPart(section: Section, index: number, whole: PartContext): Part {
-  const header = { ...whole.header, cluster: section.cluster };
-  const context = { ...whole, header };
-  const { notes, account, sections } = whole;
+export function buildPart(section: Section, index: number, traceContext: PartContext): Part {
+  const header = { ...traceContext.header, cluster: section.cluster };
+  const context = { ...traceContext, header };
+  const { eventIndex, transactions, sections } = traceContext;
   const { step, start, end, at, repeats, rounds, states } = section;
   const next = sections[index + 1];
-  const begins = beginOf(section, notes);
-  const ends = next ? beginOf(next, notes) : Number.POSITIVE_INFINITY;
+  const firstLine = firstLineOf(section, eventIndex);
+  const endLine = next ? firstLineOf(next, eventIndex) : Number.POSITIVE_INFINITY;
   const facts: Fact[] = [
-    ...startFacts(section, begins, notes),
-    ...rounds.flatMap((round) => round.rows.flatMap((row) => buildRoundFacts(row, round.round, header.cluster, notes))),
-    ...waitFacts(begins, ends, notes),
+    ...startFacts(section, firstLine, eventIndex),
+    ...rounds.flatMap((round) =>
+      round.rows.flatMap((row) => buildRoundFacts(row, round.round, header.cluster, eventIndex)),
+    ),
+    ...waitFacts(firstLine, endLine, eventIndex),
     ...decisionFacts(section, context),
-    ...buildPhaseFacts(section, header, notes),
-    ...afterFacts(section, context),
-    ...buildLoggedFacts(section, header, notes),
-    ...account.facts.filter(({ line }) => line >= begins && line < ends).map(({ fact }) => fact),
-    ...shortFacts(section, ends, context),
+    ...buildPhaseFacts(section, header, eventIndex),
+    ...buildEpochAndCommitFacts(section, context),
+    ...buildLoggedFacts(section, header, eventIndex),
+    ...transactions.facts.filter(({ line }) => line >= firstLine && line < endLine).map(({ fact }) => fact),
+    ...buildNoQuorumFacts(section, endLine, context),
   ];
   const down = [...states].flatMap(([sid, state]) =>
-    state === "DOWN" && !whole.elections.isUnknownAt(sid, ends - 1) ? [sid] : [],
+    state === "DOWN" && !traceContext.elections.isUnknownAt(sid, endLine - 1) ? [sid] : [],
   );
   return {
     number: index + 1,
-    step: step ? { index: step.index, action: step.action, events: [notes.lineOf(step)] } : null,
+    step: step ? { index: step.index, action: step.action, events: [eventIndex.lineOf(step)] } : null,
     start,
     end,
     ...(at !== undefined && { at }),
@@ -61,35 +63,48 @@ export function buildPart(section: Section, index: number, whole: PartContext): 
 }
 
 /** Returns the trace line on which a scenario step or election begins. */
-function beginOf({ step, looking }: Section, notes: EventIndex): number {
+function firstLineOf({ step, looking }: Section, eventIndex: EventIndex): number {
   const first = step ?? looking[0];
-  return first ? notes.lineOf(first) : 0;
+  return first ? eventIndex.lineOf(first) : 0;
 }
 
-function startFacts(section: Section, begins: number, notes: EventIndex): Fact[] {
+function startFacts(section: Section, firstLine: number, eventIndex: EventIndex): Fact[] {
   const crashed = section.crashed.map((event): Fact => {
     const { sid, t, from } = event;
-    return { kind: "crashed", sid, t, from, events: [notes.lineOf(event)] };
+    return { kind: "crashed", sid, t, from, events: [eventIndex.lineOf(event)] };
   });
   // Do not list a server as still LOOKING if the scenario step itself crashes it.
-  const gone = new Set(section.crashed.filter(({ t }) => t === section.start).map(({ sid }) => sid));
-  const still = section.stillLooking.filter(({ sid }) => !gone.has(sid));
+  const crashedByStep = new Set(section.crashed.filter(({ t }) => t === section.start).map(({ sid }) => sid));
+  const still = section.stillLooking.filter(({ sid }) => !crashedByStep.has(sid));
   const stillLooking = still.map(({ sid, electionEpoch, vote }): Fact => {
-    const looked = lastBeforeLine(notes.looked.get(sid), begins)?.line ?? 0;
-    const last = Math.max(looked, lastBeforeLine(notes.votes.get(sid), begins)?.line ?? 0);
+    const looked = lastBeforeLine(eventIndex.looked.get(sid), firstLine)?.line ?? 0;
+    const last = Math.max(looked, lastBeforeLine(eventIndex.votes.get(sid), firstLine)?.line ?? 0);
     return { kind: "still-looking", sid, electionEpoch, vote, events: last === 0 ? [] : [last] };
   });
   const looking = section.looking.map((event): Fact => {
     const { sid, t, from, reason, electionEpoch, detail } = event;
-    const lost = notes.lostLeader(event) ?? null;
-    const said = reason === "left" && detail !== undefined ? { detail } : {};
-    return { kind: "looking", sid, t, from, reason, lost, electionEpoch, ...said, events: [notes.lineOf(event)] };
+    const lost = eventIndex.lostLeader(event) ?? null;
+    const loggedReason = reason === "left" && detail !== undefined ? { detail } : {};
+    return {
+      kind: "looking",
+      sid,
+      t,
+      from,
+      reason,
+      lost,
+      electionEpoch,
+      ...loggedReason,
+      events: [eventIndex.lineOf(event)],
+    };
   });
   return [...crashed, ...stillLooking, ...looking];
 }
 
-function waitFacts(begins: number, ends: number, notes: EventIndex): Fact[] {
-  const here = notes.waits.slice(countBeforeLine(notes.waits, begins), countBeforeLine(notes.waits, ends));
+function waitFacts(firstLine: number, endLine: number, eventIndex: EventIndex): Fact[] {
+  const here = eventIndex.waits.slice(
+    countBeforeLine(eventIndex.waits, firstLine),
+    countBeforeLine(eventIndex.waits, endLine),
+  );
   const sids = sidsOf(here);
   return sids.map((sid): Fact => {
     const waits = here.filter((wait) => wait.sid === sid);
@@ -98,7 +113,7 @@ function waitFacts(begins: number, ends: number, notes: EventIndex): Fact[] {
 }
 
 function decisionFacts(section: Section, context: PartContext): Fact[] {
-  const { header, notes } = context;
+  const { header, eventIndex } = context;
   return section.decisions.map((event): Fact => {
     if (event.via === "joined") return joinedFact(event, context);
     const { sid, t, electionEpoch, round, leader, vote, supporters } = event;
@@ -106,41 +121,41 @@ function decisionFacts(section: Section, context: PartContext): Fact[] {
       kind: "decided",
       ...{ sid, t, electionEpoch, round, leader, vote, supporters },
       support: supportOf(header.cluster, supporters),
-      waited: notes.quietBefore(event),
+      waited: eventIndex.quietBefore(event),
       leaderState: leaderState(event, section, context),
-      events: [notes.lineOf(event)],
+      events: [eventIndex.lineOf(event)],
     };
   });
 }
 
 /** Returns the state of the leader that a server chose. That leader may have crashed before it could lead. */
-function leaderState(event: DecideEvent, section: Section, { notes, seen, elections }: PartContext): ServerState {
+function leaderState(event: DecideEvent, section: Section, { eventIndex, seen, elections }: PartContext): ServerState {
   const { leader, electionEpoch } = event;
   const decides = section.decisions.some(
     (other) => other.sid === leader && other.leader === leader && other.electionEpoch === electionEpoch,
   );
   // If the trace does not show the chosen leader's state, assume that it is LEADING.
-  const isUnknown = !seen.has(leader) || elections.isUnknownAt(leader, notes.lineOf(event));
-  return decides || isUnknown ? "LEADING" : notes.leaderStateAt(event);
+  const isUnknown = !seen.has(leader) || elections.isUnknownAt(leader, eventIndex.lineOf(event));
+  return decides || isUnknown ? "LEADING" : eventIndex.leaderStateAt(event);
 }
 
-function joinedFact(event: DecideEvent, { header, notes }: PartContext): JoinedFact {
+function joinedFact(event: DecideEvent, { header, eventIndex }: PartContext): JoinedFact {
   const { sid, t, electionEpoch, leader, supporters } = event;
-  const line = notes.lineOf(event);
-  const initial = notes.ownAt(event);
+  const line = eventIndex.lineOf(event);
+  const initial = eventIndex.ownAt(event);
   const own = initial && initial.vote.leader !== null ? initial.vote : null;
-  const elected = notes.electedVote(event);
+  const elected = eventIndex.electedVote(event);
   const able = header.cluster.servers.some((server) => server.sid === sid && canWin(server));
   return {
     kind: "joined",
     ...{ sid, t, electionEpoch, leader, told: supporters, own, elected: elected ?? null },
     wouldHaveWon: own && elected ? able && isBetterVote(own, elected) : undefined,
-    events: [...(initial ? [notes.lineOf(initial)] : []), line],
+    events: [...(initial ? [eventIndex.lineOf(initial)] : []), line],
   };
 }
 
 /** Lists the new epochs and the committed writes of one scenario step or election. */
-function afterFacts(section: Section, { notes, seen }: PartContext): Fact[] {
+function buildEpochAndCommitFacts(section: Section, { eventIndex, seen }: PartContext): Fact[] {
   const begun = section.phases.filter(({ phase }) => phase === "broadcast");
   const established = groupBy(begun, ({ detail }) => `${detail.leader} ${detail.epoch}`).flatMap((phases): Fact[] => {
     const [{ t, detail }] = phases;
@@ -149,11 +164,13 @@ function afterFacts(section: Section, { notes, seen }: PartContext): Fact[] {
     const sids = sidsOf(phases);
     // Skip servers that only joined an existing epoch: the trace has events of their leader, but it is not in `sids`.
     if (!sids.includes(leader) && seen.has(leader)) return [];
-    return [{ kind: "established", sid: leader, t, epoch, sids, events: phases.map((phase) => notes.lineOf(phase)) }];
+    return [
+      { kind: "established", sid: leader, t, epoch, sids, events: phases.map((phase) => eventIndex.lineOf(phase)) },
+    ];
   });
   const committed = section.commits.map((event): Fact => {
     const { sid, t, count, zxid, servers } = event;
-    return { kind: "committed", sid, t, count, zxid, sids: servers, events: [notes.lineOf(event)] };
+    return { kind: "committed", sid, t, count, zxid, sids: servers, events: [eventIndex.lineOf(event)] };
   });
   return [...established, ...committed];
 }
@@ -162,34 +179,34 @@ function afterFacts(section: Section, { notes, seen }: PartContext): Fact[] {
  * Explains why some servers still have no leader when a scenario step or election ends. Reports the support for each
  * vote, and whether enough servers are up.
  */
-function shortFacts(
+function buildNoQuorumFacts(
   { proposals, end, states }: Section,
-  ends: number,
-  { header, notes, elections }: PartContext,
+  endLine: number,
+  { header, eventIndex, elections }: PartContext,
 ): Fact[] {
   const observers = new Set(header.cluster.servers.filter(({ role }) => role === "observer").map(({ sid }) => sid));
   const groups = groupBy(
     proposals.filter(({ sid, vote }) => vote?.leader != null && !observers.has(sid)),
     ({ vote }) => `${vote?.leader} ${vote?.zxid} ${vote?.peerEpoch}`,
   );
-  const short = groups.flatMap((group) => shortFact(group, end, ends, header, notes));
-  const hasUnknown = header.cluster.servers.some(({ sid }) => elections.isUnknownAt(sid, ends - 1));
-  return short.some(({ pending }) => !pending) && !hasUnknown ? [...short, ...tooFew(states, header)] : short;
+  const short = groups.flatMap((group) => buildVoteSupportFact(group, end, endLine, header, eventIndex));
+  const hasUnknown = header.cluster.servers.some(({ sid }) => elections.isUnknownAt(sid, endLine - 1));
+  return short.some(({ pending }) => !pending) && !hasUnknown ? [...short, ...buildTooFewFacts(states, header)] : short;
 }
 
-function shortFact(
+function buildVoteSupportFact(
   group: readonly [Proposal, ...Proposal[]],
   end: number,
-  ends: number,
+  endLine: number,
   { cluster }: Header,
-  notes: EventIndex,
+  eventIndex: EventIndex,
 ): ShortFact[] {
   const size = ({ tally }: Proposal) => tally?.supporters.length ?? 0;
-  const { vote, tally } = group.reduce((most, other) => (size(other) > size(most) ? other : most));
+  const { vote, tally } = group.reduce((largest, other) => (size(other) > size(largest) ? other : largest));
   if (!tally || !vote) return [];
   const { supporters, quorum } = tally;
   const sids = sidsOf(group);
-  const began = sids.flatMap((sid) => lastBeforeLine(notes.looked.get(sid), ends)?.ms ?? []);
+  const began = sids.flatMap((sid) => lastBeforeLine(eventIndex.looked.get(sid), endLine)?.ms ?? []);
   const groups = groupSupportOf(cluster, supporters);
   return [
     {
@@ -197,13 +214,13 @@ function shortFact(
       ...{ sids, vote, supporters, support: supportOf(cluster, supporters), pending: quorum },
       ...(groups && { groups }),
       ms: end - Math.min(end, minOf(began)),
-      events: sortUnique(group.flatMap((proposal) => (proposal.tally ? [notes.lineOf(proposal.tally)] : []))),
+      events: sortUnique(group.flatMap((proposal) => (proposal.tally ? [eventIndex.lineOf(proposal.tally)] : []))),
     },
   ];
 }
 
 /** Returns an explanation entry if too few voters are running to form a quorum. */
-function tooFew(states: ReadonlyMap<number, ServerState>, { cluster }: Header): Fact[] {
+function buildTooFewFacts(states: ReadonlyMap<number, ServerState>, { cluster }: Header): Fact[] {
   const voters = cluster.servers.filter(({ role }) => role === "participant").map(({ sid }) => sid);
   const up = voters.filter((sid) => states.get(sid) !== "DOWN");
   const support = supportOf(cluster, up);

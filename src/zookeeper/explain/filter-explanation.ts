@@ -25,18 +25,18 @@ export function stepNumbers(parts: readonly Pick<Part, "step">[]): number[] {
  * Reduces an explanation to the selected servers, rounds or scenario step. Example: `--round 2` drops entries of other
  * rounds, and entries without a round.
  */
-export function filterExplanation(whole: Explanation, choice: FactFilter): Explanation {
-  const { server, round, step } = choice;
+export function filterExplanation(whole: Explanation, filter: FactFilter): Explanation {
+  const { server, round, step } = filter;
   const numbers = stepNumbers(whole.parts);
   const explanation =
     step === undefined ? whole : { ...whole, parts: whole.parts.filter((_, at) => numbers[at] === step) };
   if (server === undefined && round === undefined) return explanation;
-  const isAsked = (fact: Fact) =>
-    isAboutSelectedServer(fact, choice) && (round === undefined || isInRounds(roundOf(fact), choice));
+  const isSelected = (fact: Fact) =>
+    isAboutSelectedServer(fact, filter) && (round === undefined || isInRounds(roundOf(fact), filter));
   return {
     ...explanation,
-    parts: explanation.parts.map((part) => ({ ...part, facts: part.facts.filter(isAsked) })),
-    others: explanation.others.filter(({ sid }) => includesSelectedServer([sid], choice)),
+    parts: explanation.parts.map((part) => ({ ...part, facts: part.facts.filter(isSelected) })),
+    others: explanation.others.filter(({ sid }) => includesSelectedServer([sid], filter)),
   };
 }
 
@@ -51,10 +51,10 @@ export function isInRounds(round: number | undefined, { round: asked }: FactFilt
 
 /** Checks whether an entry of an explanation is about a server that the user selected with `--server`. */
 export function isAboutSelectedServer(fact: Fact, { server }: FactFilter): boolean {
-  return server === undefined || server.some((sid) => isOf(fact, sid));
+  return server === undefined || server.some((sid) => isAboutServer(fact, sid));
 }
 
-function isOf(fact: Fact, server: number): boolean {
+function isAboutServer(fact: Fact, server: number): boolean {
   if ("sid" in fact && fact.sid === server) return true;
   if (fact.kind === "committed-lost") return fact.wiped.includes(server);
   if (fact.kind === "refused") return fact.from === server;

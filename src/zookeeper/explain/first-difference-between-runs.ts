@@ -50,7 +50,7 @@ export function finalLeaderOf({ answer }: Explanation): number | null {
  * Among several of one kind, it returns the earliest, then the one with the lowest sid.
  */
 export function findFirstDivergence(one: Explanation, other: Explanation): FirstDivergence | null {
-  const votes = [castsOf(observersOf(one)), castsOf(observersOf(other))] as const;
+  const votes = [createVoteLister(observersOf(one)), createVoteLister(observersOf(other))] as const;
   const pairs = pairParts(one.parts, other.parts);
   for (const pair of pairs) {
     const found = divergenceIn(pair, votes) ?? divergenceIn(pair, [decisionsOf, decisionsOf], votes);
@@ -58,7 +58,7 @@ export function findFirstDivergence(one: Explanation, other: Explanation): First
   }
   const leaders = [finalLeaderOf(one), finalLeaderOf(other)] as const;
   if (leaders[0] !== leaders[1]) return { kind: "leader", leaders };
-  for (const aspect of [ruleOf, numbersOf]) {
+  for (const aspect of [ruleOf, epochAndZxidOf]) {
     for (const pair of pairs) {
       const found = divergenceIn(pair, votes, votes, aspect);
       if (found) return found;
@@ -86,11 +86,12 @@ function pairParts(ones: readonly Part[], others: readonly Part[]): Pair[] {
   let [a, b] = [0, 0];
   while (a < ones.length || b < others.length) {
     const [one, other] = [ones[a], others[b]];
-    const alone = one && other && !isSameStep(one, other) ? findExtraPart(ones.slice(a), others.slice(b)) : undefined;
-    const parts = [alone === "other" ? undefined : one, alone === "one" ? undefined : other] as const;
+    const extraSide =
+      one && other && !isSameStep(one, other) ? findExtraPart(ones.slice(a), others.slice(b)) : undefined;
+    const parts = [extraSide === "other" ? undefined : one, extraSide === "one" ? undefined : other] as const;
     pairs.push({ parts, down: [downAfter(parts[0], ones[a - 1]), downAfter(parts[1], others[b - 1])] });
-    if (alone !== "other") a++;
-    if (alone !== "one") b++;
+    if (extraSide !== "other") a++;
+    if (extraSide !== "one") b++;
   }
   return pairs;
 }
@@ -128,21 +129,21 @@ interface Act {
   readonly t: number;
   readonly round: number | null;
   readonly leader: number | null;
-  readonly deed: ServerAction;
+  readonly action: ServerAction;
 }
 
 /** Extracts the value to compare from a vote or decision, such as the chosen leader. */
-type Aspect = (act: Act) => string | number | null;
+type ComparedValue = (act: Act) => string | number | null;
 
-const chosenLeader: Aspect = ({ leader }) => leader;
+const chosenLeader: ComparedValue = ({ leader }) => leader;
 
 /** Returns the rule that made a server change its vote, or null for any other action. */
-const ruleOf: Aspect = ({ deed }) =>
-  deed.kind === "voted" && deed.fact.kind !== "initial-vote" ? (deed.fact.comparison?.rule ?? null) : null;
+const ruleOf: ComparedValue = ({ action }) =>
+  action.kind === "voted" && action.fact.kind !== "initial-vote" ? (action.fact.comparison?.rule ?? null) : null;
 
-const numbersOf: Aspect = ({ deed }) => {
-  if (deed.kind !== "voted" || !deed.fact.vote) return null;
-  const { peerEpoch, zxid } = deed.fact.vote;
+const epochAndZxidOf: ComparedValue = ({ action }) => {
+  if (action.kind !== "voted" || !action.fact.vote) return null;
+  const { peerEpoch, zxid } = action.fact.vote;
   return `${peerEpoch} ${zxid}`;
 };
 
@@ -153,7 +154,7 @@ type ActsOf = (part: Part) => Acts;
  * Returns a function that lists each server's votes in one scenario step or election. Of several vote changes in one
  * round, only the last is listed.
  */
-function castsOf(observers: ReadonlySet<number>): ActsOf {
+function createVoteLister(observers: ReadonlySet<number>): ActsOf {
   return ({ facts }) => {
     const acts = new Map<number, Act[]>();
     for (const fact of facts) {
@@ -163,7 +164,7 @@ function castsOf(observers: ReadonlySet<number>): ActsOf {
       const { sid, t, round, vote } = fact;
       const list = acts.get(sid) ?? [];
       if (fact.kind !== "initial-vote" && list.at(-1)?.round === round) list.pop();
-      acts.set(sid, [...list, { t, round, leader: vote.leader, deed: { kind: "voted", fact } }]);
+      acts.set(sid, [...list, { t, round, leader: vote.leader, action: { kind: "voted", fact } }]);
     }
     return acts;
   };
@@ -175,7 +176,7 @@ function decisionsOf({ facts }: Part): Acts {
   for (const fact of facts) {
     if (fact.kind !== "decided" && fact.kind !== "joined") continue;
     const { sid, t, leader } = fact;
-    acts.set(sid, [...(acts.get(sid) ?? []), { t, round: null, leader, deed: { kind: "settled", fact } }]);
+    acts.set(sid, [...(acts.get(sid) ?? []), { t, round: null, leader, action: { kind: "settled", fact } }]);
   }
   return acts;
 }
@@ -191,7 +192,7 @@ function divergenceIn(
   pair: Pair,
   actsOf: readonly [ActsOf, ActsOf],
   votes: readonly [ActsOf, ActsOf] = actsOf,
-  aspect: Aspect = chosenLeader,
+  aspect: ComparedValue = chosenLeader,
 ): FirstDivergence | undefined {
   const [one, other] = pair.parts;
   const [ones, others]: [Acts, Acts] = [one ? actsOf[0](one) : new Map(), other ? actsOf[1](other) : new Map()];
@@ -204,22 +205,26 @@ function divergenceIn(
   if (!first) return undefined;
   const { sid, act, acts } = first;
   // Returns what the server did in run 0 or run 1, in the round where the runs differ.
-  const deed = (side: 0 | 1): ServerAction => {
+  const actionInRun = (side: 0 | 1): ServerAction => {
     const own = acts[side];
-    return own && own.round === act.round ? own.deed : describeInaction(sid, act.t, pair, side, votes[side]);
+    return own && own.round === act.round ? own.action : describeInaction(sid, act.t, pair, side, votes[side]);
   };
   return {
     kind: "server",
     parts: [one?.number ?? null, other?.number ?? null],
     round: act.round,
     sid,
-    deeds: [deed(0), deed(1)],
+    deeds: [actionInRun(0), actionInRun(1)],
   };
 }
 
 type MismatchedActs = readonly [Act | undefined, Act | undefined];
 
-function findFirstMismatch(ones: readonly Act[], others: readonly Act[], aspect: Aspect): MismatchedActs | undefined {
+function findFirstMismatch(
+  ones: readonly Act[],
+  others: readonly Act[],
+  aspect: ComparedValue,
+): MismatchedActs | undefined {
   for (let at = 0; at < Math.max(ones.length, others.length); at++) {
     const [one, other] = [ones[at], others[at]];
     if ((one && aspect(one)) !== (other && aspect(other))) return [one, other];

@@ -9,18 +9,18 @@ import { endsMidElection } from "../timeline/unfinished-election.ts";
 import { ownVote, type VoteTracker } from "../timeline/vote-tracker.ts";
 
 /** Determines which server leads at the end of the trace and why, or why no server does. */
-export function buildAnswer(ledger: ElectionTracker): Answer {
-  const { header, result } = ledger;
-  const leader = findFinalLeader(ledger);
-  if (leader === null) return buildNoLeaderAnswer(ledger);
-  const won = ledger.electionOf(leader);
+export function buildAnswer(elections: ElectionTracker): Answer {
+  const { header, result } = elections;
+  const leader = findFinalLeader(elections);
+  if (leader === null) return buildNoLeaderAnswer(elections);
+  const won = elections.electionOf(leader);
   const resultLines = result ? [result.line] : [];
   if (!won) {
     const ofLog = header.source === "log" && { ofLog: true };
-    if (ledFromTheStart(leader, ledger)) return { kind: "in-office", leader, ...ofLog, events: resultLines };
-    const last = ledger.standings.get(leader)?.changed;
+    if (ledFromTheStart(leader, elections)) return { kind: "in-office", leader, ...ofLog, events: resultLines };
+    const last = elections.standings.get(leader)?.changed;
     // A gap in a log can make a leader change look like a reconfiguration, so check that the members really changed.
-    return last?.event.reason === "reconfigured" && ledger.hasChangedMembers
+    return last?.event.reason === "reconfigured" && elections.hasChangedMembers
       ? { kind: "unseen", leader, tookOver: true, events: [last.line, ...resultLines] }
       : { kind: "unseen", leader, events: resultLines };
   }
@@ -38,10 +38,10 @@ export function buildAnswer(ledger: ElectionTracker): Answer {
   const cast = field.sids.flatMap((sid) => won.standings.get(sid)?.initial?.line ?? []);
   const candidates = event.supporters.filter((sid) => servers.some((server) => server.sid === sid && canWin(server)));
   // Detects a server that the winner counted as a supporter, but that later changed its vote.
-  const hasMovedOn = (sid: number) => !field.sids.includes(sid) && won.standings.get(sid)?.vote !== undefined;
+  const hasChangedVote = (sid: number) => !field.sids.includes(sid) && won.standings.get(sid)?.vote !== undefined;
   const by = findDecidingField(
     field,
-    candidates.filter((sid) => !hasMovedOn(sid)),
+    candidates.filter((sid) => !hasChangedVote(sid)),
   );
   return {
     kind: "elected",
@@ -54,7 +54,7 @@ export function buildAnswer(ledger: ElectionTracker): Answer {
     // The winner was not the only candidate if another electable server supported it, even for a short time.
     by: by === "only" && candidates.some((sid) => sid !== leader) ? null : by,
     field,
-    inOffice: result?.event.leader === leader || isFollowedByQuorum(ledger, leader),
+    inOffice: result?.event.leader === leader || isFollowedByQuorum(elections, leader),
     events: sortUnique([...cast, ...events]),
   };
 }
@@ -75,8 +75,8 @@ function ledFromTheStart(leader: number, { header, hasElected }: ElectionTracker
 /** Compares the initial votes of all servers that ended up voting for the winner. */
 function compareInitialVotes({ decide, standings }: WonElection, servers: readonly TraceServer[]): Field {
   const { vote, leader, electionEpoch } = decide.event;
-  const able = servers.filter(canWin).flatMap(({ sid }) => standings.get(sid) ?? []);
-  const ownOf = ({ sid, vote: holds, decision, own, before }: VoteTracker) => {
+  const electable = servers.filter(canWin).flatMap(({ sid }) => standings.get(sid) ?? []);
+  const initialVoteIfSupporter = ({ sid, vote: holds, decision, own, before }: VoteTracker) => {
     if (sid === leader) return vote;
     if (sameVote(holds?.event.vote ?? null, vote)) return own;
     if (decision && sameVote(decision.event.vote, vote) && decision.event.electionEpoch === electionEpoch) return own;
@@ -84,8 +84,8 @@ function compareInitialVotes({ decide, standings }: WonElection, servers: readon
     const held = before?.vote?.event;
     return held && sameVote(held.vote, vote) && held.electionEpoch === electionEpoch ? ownVote(before.initial) : null;
   };
-  const compared = able.flatMap((standing) => {
-    const own = ownOf(standing);
+  const compared = electable.flatMap((standing) => {
+    const own = initialVoteIfSupporter(standing);
     return own ? [{ sid: standing.sid, own }] : [];
   });
   const highestEpoch = highest(compared, ({ own }) => BigInt(own.peerEpoch));
@@ -95,13 +95,13 @@ function compareInitialVotes({ decide, standings }: WonElection, servers: readon
     highestEpoch: sidsOf(highestEpoch),
     highestZxid: sidsOf(highestZxid),
     unable: sidsOf(servers.filter((server) => !canWin(server) && standings.get(server.sid)?.state !== "DOWN")),
-    everybody: able.every(({ sid, state }) => state === "DOWN" || compared.some((other) => other.sid === sid)),
+    everybody: electable.every(({ sid, state }) => state === "DOWN" || compared.some((other) => other.sid === sid)),
   };
 }
 
 function highest<T>(items: readonly T[], number: (item: T) => bigint): T[] {
-  const most = items.reduce((max, item) => (number(item) > max ? number(item) : max), 0n);
-  return items.filter((item) => number(item) === most);
+  const highestValue = items.reduce((max, item) => (number(item) > max ? number(item) : max), 0n);
+  return items.filter((item) => number(item) === highestValue);
 }
 
 /**
@@ -115,30 +115,30 @@ function findDecidingField({ sids, highestEpoch, highestZxid }: Field, supporter
   return highestZxid.length < 2 ? "zxid" : "sid";
 }
 
-function buildNoLeaderAnswer(ledger: ElectionTracker): Answer {
-  const { header, standings, result } = ledger;
+function buildNoLeaderAnswer(elections: ElectionTracker): Answer {
+  const { header, standings, result } = elections;
   const up = header.cluster.servers
     .filter((server) => server.role === "participant" && standings.get(server.sid)?.state !== "DOWN")
     .map(({ sid }) => sid);
   const looking = header.cluster.servers.filter(({ sid }) => standings.get(sid)?.state === "LOOKING");
-  const best = findBestSupportedVote(ledger);
+  const best = findBestSupportedVote(elections);
   const groups = groupSupportOf(header.cluster, up);
   // A log without an election may show that servers follow a leader, without naming that leader.
   const follows = [...standings.values()].some(({ state }) => state === "FOLLOWING" || state === "OBSERVING");
   const all = [...standings.values()];
   const votes = all.flatMap(({ vote }) => vote?.event.t ?? []);
-  const isOpen =
+  const isUnfinished =
     result !== undefined &&
     endsMidElection(header, {
       t: result.event.t,
       lastVote: votes.length === 0 ? undefined : Math.max(...votes),
       states: new Map(all.flatMap(({ sid, state, changed }) => (changed ? [[sid, state]] : []))),
     });
-  const hasNoElection = !ledger.hasElected && (!ledger.hasVotes || (looking.length === 0 && follows));
-  const isUnseen = header.source === "log" && (hasNoElection || (!isOpen && mayHaveQuorum(ledger, null)));
+  const hasNoElection = !elections.hasElected && (!elections.hasVotes || (looking.length === 0 && follows));
+  const isUnseen = header.source === "log" && (hasNoElection || (!isUnfinished && mayHaveQuorum(elections, null)));
   return {
     kind: "none",
-    ...(isOpen && { open: true }),
+    ...(isUnfinished && { open: true }),
     ...(isUnseen && { unseen: true }),
     looking: sidsOf(looking),
     up,

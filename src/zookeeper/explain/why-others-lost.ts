@@ -8,26 +8,28 @@ import { comparisonOf } from "./trackers/vote-comparison.ts";
 import { findBestSupportedVote } from "./why-leader-won.ts";
 
 /** Explains why each server other than the leader did not win the election. Gives one reason per server. */
-export function explainLosses(ledger: ElectionTracker, answer: Answer): Loss[] {
+export function explainLosses(elections: ElectionTracker, answer: Answer): Loss[] {
   const leader = answer.kind === "none" ? undefined : answer.leader;
-  const won = leader === undefined ? undefined : ledger.electionOf(leader);
+  const won = leader === undefined ? undefined : elections.electionOf(leader);
   // Use the members at the time of the election, including any that were removed later.
-  const { servers } = won?.cluster ?? ledger.header.cluster;
+  const { servers } = won?.cluster ?? elections.header.cluster;
   const others = servers.filter(({ sid }) => sid !== leader);
   return others
     .map((server) =>
-      won ? lossTo(server, won, isBack(server, ledger), ledger.header) : lossWithoutWinner(server, ledger, answer),
+      won
+        ? explainLossToLeader(server, won, isLookingAtEnd(server, elections), elections.header)
+        : lossWithoutWinner(server, elections, answer),
     )
     .map((loss): Loss => {
       // A server that has not yet appeared in the logs looks DOWN, but may be running. Report "unknown" for it.
-      const isUnknown = ledger.isUnknownAt(loss.sid, won?.decide.line ?? Number.POSITIVE_INFINITY);
+      const isUnknown = elections.isUnknownAt(loss.sid, won?.decide.line ?? Number.POSITIVE_INFINITY);
       return isUnknown && loss.criterion === "down" ? { ...loss, criterion: "unknown" } : loss;
     })
     .sort((a, b) => a.sid - b.sid);
 }
 
 /** Checks whether the logs end with this server LOOKING, which shows that it is running. */
-function isBack({ sid }: TraceServer, { header, standings }: ElectionTracker): boolean {
+function isLookingAtEnd({ sid }: TraceServer, { header, standings }: ElectionTracker): boolean {
   return header.source === "log" && standings.get(sid)?.state === "LOOKING";
 }
 
@@ -52,7 +54,7 @@ function findDisqualification(
 }
 
 /** Explains why a server lost to the elected leader: its vote was worse, or did not arrive in time. */
-function lossTo(
+function explainLossToLeader(
   server: TraceServer,
   { decide, standings, later, reach }: WonElection,
   isBack: boolean,
@@ -67,29 +69,29 @@ function lossTo(
   // Ignore a vote from a different election, because it never competed with the winner's vote.
   const { electionEpoch } = decide.event;
   const last = (decision ?? standing?.vote)?.event;
-  const isOfIt = decision?.event.leader === leader || last?.electionEpoch === electionEpoch;
-  const cast = state === "LOOKING" || isOfIt ? standing?.initial : undefined;
+  const isSameElection = decision?.event.leader === leader || last?.electionEpoch === electionEpoch;
+  const cast = state === "LOOKING" || isSameElection ? standing?.initial : undefined;
   const initial = crashed ? undefined : (cast ?? later.get(sid));
   const own = ownVote(initial);
   const events = sortLines(decide.line, ...(initial ? [initial.line] : []));
-  const against = { sid, own, winner, comparison: comparisonOf(own, winner), events };
-  const unable = findDisqualification(server, standing, state === "DOWN" && !initial, against);
-  if (unable) return unable;
+  const partialLoss = { sid, own, winner, comparison: comparisonOf(own, winner), events };
+  const disqualification = findDisqualification(server, standing, state === "DOWN" && !initial, partialLoss);
+  if (disqualification) return disqualification;
   const cut = standing && findCut(standing, leader, supporters, reach);
   const isCompared =
-    !cut || supporters.includes(sid) || wasHeard(sid, cut, initial?.line ?? 0, { leader, standings, reach });
-  if (own && !isBetterVote(own, winner) && isCompared) return { ...against, criterion: lostBy(own, winner) };
+    !cut || supporters.includes(sid) || didVoteArrive(sid, cut, initial?.line ?? 0, { leader, standings, reach });
+  if (own && !isBetterVote(own, winner) && isCompared) return { ...partialLoss, criterion: lostBy(own, winner) };
   // A server that voted for the winner or follows it was not cut off, even if the trace lacks its initial vote.
   if (!own && (supporters.includes(sid) || decision?.event.leader === leader))
-    return { ...against, criterion: "unknown" };
-  if (cut) return { ...against, criterion: "cut-off", how: cut.how, events: sortLines(...events, cut.line) };
-  if (!initial || !own) return { ...against, criterion: "unknown" };
+    return { ...partialLoss, criterion: "unknown" };
+  if (cut) return { ...partialLoss, criterion: "cut-off", how: cut.how, events: sortLines(...events, cut.line) };
+  if (!initial || !own) return { ...partialLoss, criterion: "unknown" };
   const latency = linkLatency(cluster, sid, leader);
   const began = initial.event.t;
   const leaderBegan = standings.get(leader)?.initial?.event.t;
   const isEarly = !latency && leaderBegan !== undefined && began < leaderBegan;
   return {
-    ...against,
+    ...partialLoss,
     criterion: "late",
     began,
     decided: t,
@@ -113,7 +115,7 @@ interface Cut {
  * Checks whether the vote of a server that was cut off from the leader still took part in the election. Example: a
  * third server could pass the vote on.
  */
-function wasHeard(
+function didVoteArrive(
   sid: number,
   { how, line }: Cut,
   cast: number,
@@ -124,11 +126,13 @@ function wasHeard(
   if (how === "pause" || how === "away") return false;
   return [...standings.values()].some((other) => {
     const isUp = other.state !== "DOWN" && !reach.paused.has(other.sid);
-    return isUp && other.sid !== sid && hears(other.sid, sid, reach) && hears(leader, other.sid, reach);
+    return (
+      isUp && other.sid !== sid && canReceiveFrom(other.sid, sid, reach) && canReceiveFrom(leader, other.sid, reach)
+    );
   });
 }
 
-function hears(to: number, from: number, { groups, links }: NetworkReach): boolean {
+function canReceiveFrom(to: number, from: number, { groups, links }: NetworkReach): boolean {
   return isOnOneSide(groups, from, to) && !links.isCut(from, to);
 }
 
@@ -158,33 +162,39 @@ function findCut(
 }
 
 /** Explains why a server is not the leader, if the trace has no leader or does not show the leader's election. */
-function lossWithoutWinner(server: TraceServer, ledger: ElectionTracker, answer: Answer): Loss {
+function lossWithoutWinner(server: TraceServer, elections: ElectionTracker, answer: Answer): Loss {
   const { sid } = server;
-  const standing = ledger.standings.get(sid);
-  const best = answer.kind === "none" ? findBestSupportedVote(ledger) : null;
+  const standing = elections.standings.get(sid);
+  const best = answer.kind === "none" ? findBestSupportedVote(elections) : null;
   // In real logs, ignore the vote of a server that is not LOOKING. It may still follow a leader that is gone.
-  const isVoting = standing?.state === "LOOKING" || ledger.header.source !== "log";
+  const isVoting = standing?.state === "LOOKING" || elections.header.source !== "log";
   const own = (isVoting && standing?.own) || null;
   const winner = best?.vote ?? null;
   const lines = [...(own && standing?.initial ? [standing.initial.line] : []), ...(best ? [best.line] : [])];
-  const against = { sid, own, winner, comparison: comparisonOf(own, winner), events: sortLines(...lines) };
-  const isLed = ledger.header.source === "log" && answer.kind !== "none";
+  const partialLoss = { sid, own, winner, comparison: comparisonOf(own, winner), events: sortLines(...lines) };
+  const logsShowLeader = elections.header.source === "log" && answer.kind !== "none";
   // If the server stopped only after the last election in the logs, it did not lose by being down.
-  const hasGone = isLed && (standing?.changed?.line ?? 0) > ledger.lastDecision && ledger.lastDecision > 0;
-  const unable = findDisqualification(server, standing, standing?.state === "DOWN" && !hasGone, against);
-  if (unable) return unable;
-  const joined = isLed ? explainLateJoin(standing, answer.leader) : undefined;
+  const stoppedAfterElection =
+    logsShowLeader && (standing?.changed?.line ?? 0) > elections.lastDecision && elections.lastDecision > 0;
+  const disqualification = findDisqualification(
+    server,
+    standing,
+    standing?.state === "DOWN" && !stoppedAfterElection,
+    partialLoss,
+  );
+  if (disqualification) return disqualification;
+  const joined = logsShowLeader ? explainLateJoin(standing, answer.leader) : undefined;
   if (joined) return joined;
   const tookOver = answer.kind === "unseen" && answer.tookOver && standing?.state !== "LOOKING";
-  if (answer.kind === "in-office" || tookOver) return { ...against, criterion: "no-election" };
-  if (answer.kind !== "none") return { ...against, criterion: "unknown" };
-  if (!winner || own?.leader === winner.leader) return { ...against, criterion: "short" };
-  const cut = standing && findCut(standing, winner.leader ?? sid, best?.supporters ?? [], ledger.reach);
+  if (answer.kind === "in-office" || tookOver) return { ...partialLoss, criterion: "no-election" };
+  if (answer.kind !== "none") return { ...partialLoss, criterion: "unknown" };
+  if (!winner || own?.leader === winner.leader) return { ...partialLoss, criterion: "short" };
+  const cut = standing && findCut(standing, winner.leader ?? sid, best?.supporters ?? [], elections.reach);
   // Report that the server had a worse vote, unless a partition or a cut link kept the votes from being compared.
   if (own && !isBetterVote(own, winner) && cut?.how !== "partition" && cut?.how !== "link")
-    return { ...against, criterion: lostBy(own, winner) };
-  if (cut) return { ...against, criterion: "cut-off", how: cut.how, events: sortLines(...lines, cut.line) };
-  return { ...against, criterion: own ? "short" : "unknown" };
+    return { ...partialLoss, criterion: lostBy(own, winner) };
+  if (cut) return { ...partialLoss, criterion: "cut-off", how: cut.how, events: sortLines(...lines, cut.line) };
+  return { ...partialLoss, criterion: own ? "short" : "unknown" };
 }
 
 /** If the server joined an existing leader, reports that it came too late. Otherwise returns undefined. */

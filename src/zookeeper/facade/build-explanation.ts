@@ -65,7 +65,7 @@ export function simulateAndExplain(cluster: Cluster): ExplainedRun {
  */
 export async function clusterOf(
   source: Source,
-  { normalize, runsAgain }: Pick<ExplainTools, "normalize" | "runsAgain">,
+  { normalize, reportTruncatedTrace }: Pick<ExplainTools, "normalize" | "reportTruncatedTrace">,
 ): Promise<Cluster | Explanation> {
   if (source.kind === "cluster") return source.cluster;
   let header: Header | undefined;
@@ -78,7 +78,7 @@ export async function clusterOf(
   if (!header || !explainer) throw new Error("a trace was read to its end without a header");
   if (header.check) throw new InputError([{ file: source.name, fault: ["counterexampleRerun"] }]);
   if (header.source === "log") return explainer.finish(end.result, end.line);
-  if (!end.result) runsAgain(end.line);
+  if (!end.result) reportTruncatedTrace(end.line);
   const { cluster } = toJson(header) as { cluster: unknown };
   const place = (path: Path) => ({ file: source.name, line: 1, ...pathToLocation(["cluster", ...path]) });
   return normalize({ data: cluster, faults: [], place });
@@ -103,7 +103,7 @@ interface EventSink {
   add(event: TraceEvent, line: number): void;
 }
 
-interface End {
+interface TraceEnd {
   /** The trace's final `result` line. Undefined if the trace is truncated. */
   readonly result: ResultEvent | undefined;
   /** The line number of the trace's result, or of the last line that could be read if the trace is truncated. */
@@ -113,7 +113,7 @@ interface End {
 /**
  * Simulates a scenario or reads a trace, and passes each event to the consumer that `start` creates from the header.
  */
-async function feed(source: Source, start: (header: Header) => EventSink): Promise<End> {
+async function feed(source: Source, start: (header: Header) => EventSink): Promise<TraceEnd> {
   if (source.kind === "trace") return feedTrace(source, start);
   return feedCluster(source.cluster, start(traceHeader(source.cluster)));
 }
@@ -130,7 +130,7 @@ function feedCluster(cluster: Cluster, sink: EventSink): { result: ResultEvent; 
 async function feedTrace(
   source: Extract<Source, { kind: "trace" }>,
   start: (header: Header) => EventSink,
-): Promise<End> {
+): Promise<TraceEnd> {
   let sink: EventSink | undefined;
   let last = 0;
   let result: ResultEvent | undefined;

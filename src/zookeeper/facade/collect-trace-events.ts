@@ -3,7 +3,7 @@ import type { Header, TraceEvent, TraceLine } from "../../trace/format/events.ts
 import { TraceView } from "../../trace/view/indexed-trace.ts";
 import type { ZooKeeperView } from "../../trace/view/typed-zookeeper-trace.ts";
 
-interface Gathered {
+interface CollectedEvents {
   readonly header: Header;
   readonly events: TraceEvent[];
   readonly lines: number[];
@@ -14,7 +14,7 @@ export function collectView(
   isShown: (type: TraceEvent["type"]) => boolean,
   print: (view: ZooKeeperView) => string,
 ): TracePrinter {
-  let trace: Gathered | undefined;
+  let trace: CollectedEvents | undefined;
   let number = 0;
   return {
     add: (any) => {

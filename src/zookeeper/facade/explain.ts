@@ -18,8 +18,8 @@ export async function explain(source: Source, asked: ExplainOptions, tools: Expl
   // "document" asks for the JSON that all protocols share. For ZooKeeper, that is the same as "json".
   const options = asked.format === "document" ? ({ ...asked, format: "json" } as const) : asked;
   if (options.whyNot !== undefined || options.whatIf !== undefined) return explainWithChanges(source, options, tools);
-  if (options.brief) return brief(source, options, tools);
-  if (isShort(options)) return short(source, options, tools);
+  if (options.brief) return explainBrief(source, options, tools);
+  if (isShort(options)) return explainShort(source, options, tools);
   const explanation = await buildExplanation(source, { condenses: options.format !== "json" });
   checkStep(options.step, { steps: explanation.parts.filter(({ step }) => step) });
   checkServers(options.server ?? [], explanation.servers);
@@ -33,7 +33,7 @@ function isShort({ format, full, server, round, source }: ExplainOptions): boole
   return format !== "json" && !full && server === undefined && round === undefined && !source;
 }
 
-async function short(source: Source, options: ExplainOptions, { style }: ExplainTools): Promise<ExplainResult> {
+async function explainShort(source: Source, options: ExplainOptions, { style }: ExplainTools): Promise<ExplainResult> {
   const { conclusion, view } = await buildConclusionWithView(source);
   checkStep(options.step, view);
   const look = style();
@@ -54,7 +54,7 @@ async function short(source: Source, options: ExplainOptions, { style }: Explain
 }
 
 /** Renders the one-line answer for `--brief`, without storing the events. */
-async function brief(source: Source, options: ExplainOptions, { style }: ExplainTools): Promise<ExplainResult> {
+async function explainBrief(source: Source, options: ExplainOptions, { style }: ExplainTools): Promise<ExplainResult> {
   const { answer, unknown, expect } = await buildBriefExplanation(source);
   const met = expect !== "failed";
   if (options.format === "json") return { text: renderExplanationJson({ answer, unknown }), met };

@@ -14,18 +14,18 @@ export class ZooKeeperSummary {
   readonly #history: HistoryTracker;
   readonly #rounds = new RoundCounter();
   readonly #outages: OutageTracker;
-  readonly #isServed: boolean;
+  readonly #simulatesZab: boolean;
   /** True if the scenario makes clear which writes were already committed before the trace began. */
-  readonly #knownBefore: boolean;
+  readonly #knowsInitialCommits: boolean;
   #lostLeader = false;
 
   constructor(header: Header) {
     this.#history = new HistoryTracker(header);
     this.#outages = new OutageTracker(header.cluster, initialServerStates(header.cluster));
     // With `until: elected`, the simulation stops before any server serves clients, so downtime cannot be measured.
-    this.#isServed = header.cluster["until"] !== "elected";
+    this.#simulatesZab = header.cluster["until"] !== "elected";
     const { leader, committed } = header.cluster;
-    this.#knownBefore = leader != null || committed !== undefined;
+    this.#knowsInitialCommits = leader != null || committed !== undefined;
   }
 
   add(event: TraceEvent): void {
@@ -41,8 +41,8 @@ export class ZooKeeperSummary {
       eligible: leader === null ? [] : [leader],
       watches: null,
       attempts: { count: this.#rounds.finish(), unit: "round" },
-      write: this.#write(leader),
-      ...(this.#isServed && this.#withoutService()),
+      write: this.#writeOutcome(leader),
+      ...(this.#simulatesZab && this.#withoutService()),
     };
   }
 
@@ -56,11 +56,11 @@ export class ZooKeeperSummary {
     };
   }
 
-  #write(leader: number | null): Summary["write"] {
+  #writeOutcome(leader: number | null): Summary["write"] {
     // Report what happened to writes only if a leader was lost. Writes that a joining server discards do not count.
     if (!this.#lostLeader) return "none";
     if (this.#history.committedLosses.length > 0) return "committed-lost";
-    const known = this.#history.batches().filter(({ proposed }) => proposed !== undefined || this.#knownBefore);
+    const known = this.#history.batches().filter(({ proposed }) => proposed !== undefined || this.#knowsInitialCommits);
     if (known.some((batch) => batchOutcomeOf(batch) === "committed-lost")) return "committed-lost";
     const lost = known.some((batch) => batchOutcomeOf(batch) === "lost");
     const kept = known.some(isCommittedByNewLeader);
@@ -77,9 +77,9 @@ function isCommittedByNewLeader({ committed }: Batch): boolean {
 }
 
 /** One period in which a server is LOOKING. */
-interface Search {
+interface LookingPeriod {
   /** The number of leaders that had been elected before this period began. */
-  readonly after: number;
+  readonly leadersBefore: number;
   /** The highest round in which the server has voted. */
   round: number;
 }
@@ -89,35 +89,35 @@ interface Search {
  * counts, but joining an existing leader does not.
  */
 class RoundCounter {
-  readonly #searches = new Map<number, Search>();
+  readonly #lookingPeriods = new Map<number, LookingPeriod>();
   /** The number of voting rounds of each election. The key is the number of leaders elected before that election. */
-  readonly #needed = new Map<number, number>();
+  readonly #roundsByElection = new Map<number, number>();
   #elected = 0;
 
   add(event: TraceEvent): void {
     if (event.type === "vote") {
-      const search = this.#searchOf(event.sid);
-      search.round = Math.max(search.round, event.round);
+      const period = this.#lookingPeriodOf(event.sid);
+      period.round = Math.max(period.round, event.round);
     } else if (event.type === "state" && event.from === "LOOKING") {
-      const search = this.#searchOf(event.sid);
-      this.#searches.delete(event.sid);
-      if (event.reason !== "joined" || search.after < this.#elected) this.#count(search);
+      const period = this.#lookingPeriodOf(event.sid);
+      this.#lookingPeriods.delete(event.sid);
+      if (event.reason !== "joined" || period.leadersBefore < this.#elected) this.#count(period);
       if (event.to === "LEADING") this.#elected++;
     }
   }
 
   finish(): number {
-    for (const search of this.#searches.values()) this.#count(search);
-    return [...this.#needed.values()].reduce((all, rounds) => all + rounds, 0);
+    for (const period of this.#lookingPeriods.values()) this.#count(period);
+    return [...this.#roundsByElection.values()].reduce((all, rounds) => all + rounds, 0);
   }
 
-  #searchOf(sid: number): Search {
-    const search = this.#searches.get(sid) ?? { after: this.#elected, round: 0 };
-    this.#searches.set(sid, search);
-    return search;
+  #lookingPeriodOf(sid: number): LookingPeriod {
+    const period = this.#lookingPeriods.get(sid) ?? { leadersBefore: this.#elected, round: 0 };
+    this.#lookingPeriods.set(sid, period);
+    return period;
   }
 
-  #count({ after, round }: Search): void {
-    this.#needed.set(after, Math.max(round, this.#needed.get(after) ?? 0));
+  #count({ leadersBefore, round }: LookingPeriod): void {
+    this.#roundsByElection.set(leadersBefore, Math.max(round, this.#roundsByElection.get(leadersBefore) ?? 0));
   }
 }

@@ -14,8 +14,8 @@ export function createRoundsPrinter(
 ): TracePrinter {
   let builder: RoundLogBuilder | undefined;
   return {
-    add: (any) => {
-      const line = any as TraceLine;
+    add: (anyLine) => {
+      const line = anyLine as TraceLine;
       if (line.type === "trace") {
         checkServers(server ?? [], line.cluster.servers);
         builder = new RoundLogBuilder(line, format !== "csv");
@@ -26,14 +26,14 @@ export function createRoundsPrinter(
   };
 
   function print(result: ResultEvent): string {
-    const story = builder?.finish(result);
-    if (!story) return "";
-    const all = story.sections.flatMap((section) => section.rounds.map(({ round }) => round));
-    checkRounds(rounds, all, "--rounds");
+    const roundLog = builder?.finish(result);
+    if (!roundLog) return "";
+    const roundNumbers = roundLog.sections.flatMap((section) => section.rounds.map(({ round }) => round));
+    checkRounds(rounds, roundNumbers, "--rounds");
     const selection: RoundSelection = { rounds, servers: server, phases };
-    if (format === "csv") return roundLogToCsv(story, selection);
-    const look = style();
-    const blocks = renderMessageTables(story, selection, look.messages, symbolsFor(look.ascii));
-    return renderBlocks(blocks, format, look);
+    if (format === "csv") return roundLogToCsv(roundLog, selection);
+    const outputStyle = style();
+    const blocks = renderMessageTables(roundLog, selection, outputStyle.messages, symbolsFor(outputStyle.ascii));
+    return renderBlocks(blocks, format, outputStyle);
   }
 }

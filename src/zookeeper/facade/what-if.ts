@@ -34,15 +34,16 @@ async function explainWhyNot(
   tools: ExplainTools,
 ): Promise<ExplainResult> {
   const found = await clusterOf(source, tools);
-  const what = "others" in found ? found : { cluster: found, before: simulateAndExplain(found), ...runnerOf(tools) };
-  const { servers, expect } = "others" in what ? what : what.before.explanation;
+  const baseline =
+    "others" in found ? found : { cluster: found, before: simulateAndExplain(found), ...runnerOf(tools) };
+  const { servers, expect } = "others" in baseline ? baseline : baseline.before.explanation;
   const known = servers.map((server) => server.sid);
   if (!known.includes(sid))
     throw new InputError([{ path: "--why-not", fault: ["noServer", sid, summarizeSids(known)] }]);
-  const answer = runWhyNot(what, sid);
-  const again = "others" in found ? [] : tools.argumentsFor(found);
+  const answer = runWhyNot(baseline, sid);
+  const rerunArguments = "others" in found ? [] : tools.argumentsFor(found);
   const blocks = (words: WhyNotMessages) =>
-    renderWhyNot(answer, (changes) => formatWhatIfCommand(again, changes), words);
+    renderWhyNot(answer, (changes) => formatWhatIfCommand(rerunArguments, changes), words);
   const json = () => renderExplanationJson(answer.before, {}, { whyNot: toWhyNotData(answer) });
   return { text: print(json, blocks, options, tools), met: expect?.met !== false };
 }
@@ -84,9 +85,9 @@ function print(
   { style }: ExplainTools,
 ): string {
   if (format === "json") return json();
-  const look = style();
-  const { messages } = look;
+  const outputStyle = style();
+  const { messages } = outputStyle;
   const { language } = messages;
   const words = { tables: messages, explain: explainMessagesOf(language), whatIf: whatIfMessagesOf(language) };
-  return renderBlocks(blocks(words), format, look);
+  return renderBlocks(blocks(words), format, outputStyle);
 }

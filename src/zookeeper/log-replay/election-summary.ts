@@ -7,7 +7,7 @@ import type { Outage } from "../../trace/trackers/outages.ts";
 /** Builds the summary of one election from its events. */
 export class ElectionSummarizer {
   readonly #looking = new Map<number, StateEvent>();
-  readonly #left = new Set<number>();
+  readonly #stillLooking = new Set<number>();
   /** The servers whose own logs show that they won this election and are still leading. */
   readonly #leading = new Set<number>();
   /** The servers that became followers in this election. The summary lists them if the logs do not name the leader. */
@@ -16,7 +16,7 @@ export class ElectionSummarizer {
   #end: LogPoint | undefined;
   #established: LogPoint | null = null;
   #electionEpoch = 0;
-  readonly #before: number | undefined;
+  readonly #previousLeader: number | undefined;
   #elected: DecideEvent | undefined;
   #decided: LogPoint | null = null;
   readonly #joined: DecideEvent[] = [];
@@ -24,7 +24,7 @@ export class ElectionSummarizer {
 
   /** @param before the leader before this election, if any */
   constructor(before?: number) {
-    this.#before = before;
+    this.#previousLeader = before;
   }
 
   /** Adds a trace event and its log record to the election's summary. `event.t` is in ms since 1970. */
@@ -43,8 +43,8 @@ export class ElectionSummarizer {
     if (to === "LOOKING") {
       this.#start ??= point;
       if (!this.#looking.has(sid)) this.#looking.set(sid, event);
-      this.#left.add(sid);
-    } else if (this.#left.delete(sid)) this.#end = point;
+      this.#stillLooking.add(sid);
+    } else if (this.#stillLooking.delete(sid)) this.#end = point;
     if (reason === "reconfigured" && to === "LEADING") this.#handedOver = { leader: sid, point };
     if (to !== "LEADING") this.#leading.delete(sid);
     else if (reason === "elected" && !event.inferred) this.#leading.add(sid);
@@ -62,7 +62,7 @@ export class ElectionSummarizer {
       number,
       start: this.#start,
       decided: this.#decided,
-      end: this.#left.size === 0 ? (this.#end ?? null) : null,
+      end: this.#stillLooking.size === 0 ? (this.#end ?? null) : null,
       looking: [...this.#looking.values()].map(({ sid, reason, detail }) => {
         return detail === undefined ? { sid, reason } : { sid, reason, detail };
       }),
@@ -94,19 +94,19 @@ export class ElectionSummarizer {
 
   #outcome(): ElectionSummary["outcome"] {
     const elected = this.#elected;
-    if (elected && elected.sid !== elected.leader && elected.leader === this.#before) {
+    if (elected && elected.sid !== elected.leader && elected.leader === this.#previousLeader) {
       // A slow server can reach a quorum with old votes for the current leader. That is a join, not a new election.
       const sids = [elected, ...this.#joined].map(({ sid }) => sid);
       return { kind: "joined", leader: elected.leader, sids: sortUnique(sids) };
     }
     if (elected) {
       const rivals = sortUnique([...this.#leading].filter((sid) => sid !== elected.leader));
-      const isAlone = rivals.length === 0 || !this.#leading.has(elected.leader);
+      const hasNoRivals = rivals.length === 0 || !this.#leading.has(elected.leader);
       return {
         kind: "elected",
         leader: elected.leader,
         supporters: elected.supporters,
-        ...(!isAlone && { rivals }),
+        ...(!hasNoRivals && { rivals }),
       };
     }
     const last = this.#joined.at(-1);

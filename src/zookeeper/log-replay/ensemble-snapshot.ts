@@ -67,18 +67,18 @@ function server(
   events: readonly TraceEvent[],
   { isKnown, wasRefused }: EnsembleInfo,
 ): TraceServer {
-  const was = before.servers.find(({ sid }) => sid === member.sid);
+  const previous = before.servers.find(({ sid }) => sid === member.sid);
   const initial = events.find((event) => event.type === "vote" && event.sid === member.sid && event.by === "initial");
-  const first = initial?.type === "vote" && initial.vote.leader !== null ? initial : undefined;
+  const initialVote = initial?.type === "vote" && initial.vote.leader !== null ? initial : undefined;
   // The logs show a server's zxid and epochs only in its votes. Without a vote, they are unknown.
-  const unknown = first === undefined && (was === undefined || was.leader === null);
-  const own = events.filter(
+  const unknown = initialVote === undefined && (previous === undefined || previous.leader === null);
+  const ownEvents = events.filter(
     (event) => ("sid" in event && event.sid === member.sid) || (event.type === "receive" && event.from === member.sid),
   );
   // A server that never appears in the logs may still be running. Only a refused connection proves that it is down.
-  const isUnseen = unknown && (was?.state ?? "DOWN") === "DOWN" && !own.some(({ type }) => type === "state");
-  const isStateKnown = isKnown(member.sid) && !(isUnseen && (own.length > 0 || !wasRefused(member.sid)));
-  const missing = [
+  const isUnseen = unknown && (previous?.state ?? "DOWN") === "DOWN" && !ownEvents.some(({ type }) => type === "state");
+  const isStateKnown = isKnown(member.sid) && !(isUnseen && (ownEvents.length > 0 || !wasRefused(member.sid)));
+  const guessedFields = [
     ...(inferred ? ["role"] : []),
     // A weight counts only within a group, and logs do not show groups. Without a group, mark the weight as a guess.
     ...(member.weight !== undefined && member.group === undefined ? ["weight"] : []),
@@ -87,17 +87,17 @@ function server(
   ];
   return {
     sid: member.sid,
-    zxid: first?.vote.zxid ?? was?.zxid ?? 0n,
+    zxid: initialVote?.vote.zxid ?? previous?.zxid ?? 0n,
     // A server without epoch files reports -1, which a scenario does not allow.
-    epoch: Math.max(0, first?.vote.peerEpoch ?? was?.currentEpoch ?? 0),
-    electionEpoch: Math.max(0, first ? first.electionEpoch - 1 : (was?.electionEpoch ?? 0)),
+    epoch: Math.max(0, initialVote?.vote.peerEpoch ?? previous?.currentEpoch ?? 0),
+    electionEpoch: Math.max(0, initialVote ? initialVote.electionEpoch - 1 : (previous?.electionEpoch ?? 0)),
     role: member.role,
     ...(member.weight !== undefined && { weight: member.weight }),
     ...(member.group !== undefined && { group: member.group }),
     ...(member.member === false && { member: false as const }),
-    state: was?.state ?? "DOWN",
+    state: previous?.state ?? "DOWN",
     // The list of guessed fields is written even if it is empty, because other programs read it.
-    inferred: missing,
+    inferred: guessedFields,
   };
 }
 

@@ -8,7 +8,7 @@ const joinsWithinMs = 1000;
 interface JoinAttempt {
   readonly ballot: Ballot;
   /** The vote for the existing leader, which the LOOKING server gets as a reply. */
-  readonly told: Ballot;
+  readonly leaderBallot: Ballot;
   readonly firstMs: number;
   readonly lastMs: number;
   /** The time between the last two notifications from the LOOKING server, in ms. */
@@ -28,11 +28,11 @@ export class InferredJoins {
   /**
    * Records a LOOKING notification from a server whose log is missing.
    *
-   * @param told the reply that the server gets: a vote for the existing leader
+   * @param leaderBallot the reply that the server gets: a vote for the existing leader
    */
-  look(sid: number, ballot: Ballot, told: Ballot, t: number, record: LogRecord): void {
+  look(sid: number, ballot: Ballot, leaderBallot: Ballot, t: number, record: LogRecord): void {
     const { firstMs, lastMs } = this.#attempts.get(sid) ?? { firstMs: t, lastMs: t };
-    this.#attempts.set(sid, { ballot, told, firstMs, lastMs: t, gapMs: t - lastMs, record });
+    this.#attempts.set(sid, { ballot, leaderBallot, firstMs, lastMs: t, gapMs: t - lastMs, record });
   }
 
   /** Forgets that a server was looking for the leader, because it has died or moved to another election. */
@@ -44,21 +44,21 @@ export class InferredJoins {
    * Assumes that a server has joined the leader once it stops sending LOOKING votes. The gap between resent votes
    * doubles each time, so a longer silence means that the server has stopped.
    */
-  settle(now: number): void {
+  emitCompletedJoins(now: number): void {
     for (const [sid, look] of this.#attempts) {
       const { firstMs, lastMs, gapMs } = look;
       if (lastMs - firstMs > joinsWithinMs && now - lastMs <= 2 * gapMs + joinsWithinMs) continue;
-      this.found(sid);
+      this.emitJoin(sid);
     }
   }
 
   /** Emits the events in which server `sid` joins the existing leader, if that server was trying to join. */
-  found(sid: number): void {
+  emitJoin(sid: number): void {
     const look = this.#attempts.get(sid);
     if (!look) return;
     this.#attempts.delete(sid);
-    const { ballot, told, lastMs: t, record } = look;
-    const { vote, electionEpoch } = told;
+    const { ballot, leaderBallot, lastMs: t, record } = look;
+    const { vote, electionEpoch } = leaderBallot;
     const { states, casts } = this.#context;
     const { leader } = vote;
     if (leader === null || leader === sid || states.get(sid) !== "LOOKING") return;

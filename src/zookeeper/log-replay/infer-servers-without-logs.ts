@@ -24,25 +24,25 @@ export class InferredServers {
   }
 
   /** Returns the last vote received from this server. */
-  lastOf(sid: number): Ballot | undefined {
+  lastVoteOf(sid: number): Ballot | undefined {
     return this.#last.get(sid);
   }
 
   /** Updates the state and vote of a server whose log is missing, from a notification that it sent. */
-  hear(sid: number, ballot: Ballot, state: PeerState, t: number, record: LogRecord): void {
+  handleNotification(sid: number, ballot: Ballot, state: PeerState, t: number, record: LogRecord): void {
     const last = this.#last.get(sid);
     if (last && last.electionEpoch > ballot.electionEpoch && state === "LOOKING") return;
-    if (state !== "LOOKING") this.#joins.found(sid);
+    if (state !== "LOOKING") this.#joins.emitJoin(sid);
     const { electionEpoch, vote } = ballot;
     const from = this.#context.states.get(sid) ?? "DOWN";
-    const again = state === "LOOKING" && last !== undefined && electionEpoch > last.electionEpoch;
+    const isNewElection = state === "LOOKING" && last !== undefined && electionEpoch > last.electionEpoch;
     // Ignore a late LOOKING vote: it was sent before the server decided, but arrived after the decision was known.
-    if (state === "LOOKING" && from !== "LOOKING" && from !== "DOWN" && !again) return;
+    if (state === "LOOKING" && from !== "LOOKING" && from !== "DOWN" && !isNewElection) return;
     this.#last.set(sid, ballot);
     this.#joins.forget(sid);
-    if (from !== state || again) this.#enter(sid, state, electionEpoch, t, record);
+    if (from !== state || isNewElection) this.#enter(sid, state, electionEpoch, t, record);
     if (state !== "LOOKING" || vote.leader === null) return;
-    const was = from === "LOOKING" && !again ? (last?.vote ?? null) : null;
+    const was = from === "LOOKING" && !isNewElection ? (last?.vote ?? null) : null;
     if (was && sameVote(was, vote)) return;
     this.#cast(sid, ballot, was, t, record);
   }
@@ -50,14 +50,14 @@ export class InferredServers {
   /**
    * Handles a server with a missing log that is LOOKING while the others already have a leader.
    *
-   * @param told the reply that the server gets: a vote for the existing leader
+   * @param leaderBallot the reply that the server gets: a vote for the existing leader
    */
-  look(sid: number, ballot: Ballot, look: InferredLooking, told: Ballot, t: number, record: LogRecord): void {
+  look(sid: number, ballot: Ballot, look: InferredLooking, leaderBallot: Ballot, t: number, record: LogRecord): void {
     const { electionEpoch, vote } = ballot;
     const from = this.#context.states.get(sid) ?? "DOWN";
     const was = look === "first" || from !== "LOOKING" ? null : (this.#last.get(sid)?.vote ?? null);
     this.#last.set(sid, ballot);
-    this.#joins.look(sid, ballot, told, t, record);
+    this.#joins.look(sid, ballot, leaderBallot, t, record);
     if (was === null) this.#enter(sid, "LOOKING", electionEpoch, t, record);
     else if (sameVote(was, vote)) return;
     if (vote.leader !== null) this.#cast(sid, ballot, was, t, record);
@@ -65,14 +65,14 @@ export class InferredServers {
 
   /** Emits a join for each server with a missing log that has stopped sending LOOKING votes by `now`. */
   settle(now: number): void {
-    this.#joins.settle(now);
+    this.#joins.emitCompletedJoins(now);
   }
 
   /**
    * Applies an election result to the servers whose logs are missing. The winner becomes LEADING, and its voters become
    * FOLLOWING.
    */
-  follow({ vote: { leader }, electionEpoch }: Ballot, t: number, record: LogRecord): void {
+  applyDecision({ vote: { leader }, electionEpoch }: Ballot, t: number, record: LogRecord): void {
     if (leader === null) return;
     for (const { sid } of this.#members) {
       if (this.#logged.has(sid) || this.#context.states.get(sid) === "DOWN") continue;
@@ -86,7 +86,7 @@ export class InferredServers {
   }
 
   /** Marks a server as DOWN because other servers can no longer connect to it. */
-  die(sid: number, t: number, record: LogRecord): void {
+  markDown(sid: number, t: number, record: LogRecord): void {
     this.#joins.forget(sid);
     this.#become(sid, "DOWN", this.#last.get(sid)?.electionEpoch ?? 0, t, record);
   }

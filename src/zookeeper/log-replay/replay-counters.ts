@@ -7,7 +7,7 @@ import type { Divergence } from "./server/log-vs-algorithm-mismatch.ts";
  * Counts the notifications, votes and decisions in real logs, and collects mismatches with the election algorithm.
  * Covers only the elections that the user selected.
  */
-export class ReplayTally implements ElectionListener {
+export class ReplayCounters implements ElectionListener {
   /** The elections in the logs that the user selected. `all` is the total number of elections found. */
   readonly elections: ElectionSummary[] = [];
   all = 0;
@@ -24,17 +24,20 @@ export class ReplayTally implements ElectionListener {
   readonly #onElection: (election: ElectionSummary) => void;
   /** True once all existing lines of live logs have been read. From then on, each election is reported as it ends. */
   #isLive = false;
-  #last = 0;
+  #lastReported = 0;
   /**
    * The servers whose latest choice of leader cannot be checked against the algorithm, and is therefore not counted.
    */
   readonly #uncheckable = new Set<number>();
-  #now = { notifications: 0, votes: 0, decisions: 0, divergences: [] as Divergence[] };
+  #current = { notifications: 0, votes: 0, decisions: 0, divergences: [] as Divergence[] };
 
-  /** @param told called with each selected election as soon as it ends; used only for live logs */
-  constructor(wanted: (election: ElectionSummary) => boolean, told: (election: ElectionSummary) => void = () => {}) {
+  /** @param onElection called with each selected election as soon as it ends; used only for live logs */
+  constructor(
+    wanted: (election: ElectionSummary) => boolean,
+    onElection: (election: ElectionSummary) => void = () => {},
+  ) {
     this.#wanted = wanted;
-    this.#onElection = told;
+    this.#onElection = onElection;
   }
 
   pause(summary: ElectionSummary | undefined): void {
@@ -43,21 +46,21 @@ export class ReplayTally implements ElectionListener {
   }
 
   #report(election: ElectionSummary): void {
-    if (election.number <= this.#last) return;
-    this.#last = election.number;
+    if (election.number <= this.#lastReported) return;
+    this.#lastReported = election.number;
     this.#onElection(election);
   }
 
   begin(): void {
-    this.#now = { notifications: 0, votes: 0, decisions: 0, divergences: [] };
+    this.#current = { notifications: 0, votes: 0, decisions: 0, divergences: [] };
   }
 
   event(event: TraceEvent): void {
     const { type } = event;
     if ((type !== "receive" && type !== "vote" && type !== "decide") || event.inferred) return;
-    if (type === "receive") this.#now.notifications++;
-    else if (type === "vote") this.#now.votes++;
-    else if (!this.#uncheckable.delete(event.sid)) this.#now.decisions++;
+    if (type === "receive") this.#current.notifications++;
+    else if (type === "vote") this.#current.votes++;
+    else if (!this.#uncheckable.delete(event.sid)) this.#current.decisions++;
   }
 
   end(summary: ElectionSummary | undefined): void {
@@ -65,15 +68,15 @@ export class ReplayTally implements ElectionListener {
     if (summary && !this.#wanted(summary)) return;
     if (summary) this.elections.push(summary);
     if (summary && this.#isLive) this.#report(summary);
-    this.notifications += this.#now.notifications;
-    this.votes += this.#now.votes;
-    this.decisions += this.#now.decisions;
-    this.divergences.push(...this.#now.divergences.filter(({ unknown }) => !unknown));
-    this.unknown += this.#now.divergences.filter(({ unknown }) => unknown).length;
+    this.notifications += this.#current.notifications;
+    this.votes += this.#current.votes;
+    this.decisions += this.#current.decisions;
+    this.divergences.push(...this.#current.divergences.filter(({ unknown }) => !unknown));
+    this.unknown += this.#current.divergences.filter(({ unknown }) => unknown).length;
   }
 
   divergence(divergence: Divergence): void {
-    this.#now.divergences.push(divergence);
+    this.#current.divergences.push(divergence);
     if (divergence.unknown && divergence.found.kind === "decide") this.#uncheckable.add(divergence.sid);
   }
 }

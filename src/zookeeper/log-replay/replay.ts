@@ -58,10 +58,10 @@ export class Replay {
   /** Events that are waiting to be sorted by time and emitted. */
   #events: { readonly t: number; readonly event: TraceEvent; readonly record: LogRecord }[] = [];
   /** The log records in which a server says that it is LEADING, among the records now being replayed. */
-  #leads: readonly AnnotatedRecord[] = [];
+  #leadingRecords: readonly AnnotatedRecord[] = [];
   /** The time of the last emitted event. Later events are never given an earlier time. */
-  #floor = Number.NEGATIVE_INFINITY;
-  readonly #last = new Map<Replica, number>();
+  #lastEmittedMs = Number.NEGATIVE_INFINITY;
+  readonly #lastRecordMs = new Map<Replica, number>();
 
   /** @param logged the sids of the servers whose logs are available */
   constructor(
@@ -85,12 +85,12 @@ export class Replay {
       established: new Map(),
       emit: (event, record) => {
         const own = event.t;
-        const t = Math.max(own, this.#floor);
+        const t = Math.max(own, this.#lastEmittedMs);
         this.#events.push({ t, event: clampElectionEpoch(t === own ? event : { ...event, t }), record });
       },
       leaderBesides: (sid, ms) => this.#leaderBesides(sid, ms),
       handedOver: (sid, t, record) => this.#handOver(sid, t, record),
-      decided: (ballot, t, record) => this.#inferred.follow(ballot, t, record),
+      decided: (ballot, t, record) => this.#inferred.applyDecision(ballot, t, record),
       diverge: listener.divergence,
     };
     this.#inferred = new InferredServers(this.#context, members, logged);
@@ -102,7 +102,7 @@ export class Replay {
 
   /** Replays a batch of records, which must be in chronological order. */
   run(records: readonly AnnotatedRecord[]): void {
-    this.#leads = records.filter(({ record: { entry }, claimant }) => claimant === 0 && isLead(entry));
+    this.#leadingRecords = records.filter(({ record: { entry }, claimant }) => claimant === 0 && isLead(entry));
     const queues = new Map<Replica, AnnotatedRecord[]>();
     for (const timed of records) {
       const replica = this.#replicaOf(timed);
@@ -111,14 +111,14 @@ export class Replay {
       else queues.set(replica, [timed]);
     }
     const all = [...queues].map(([replica, queue]) => ({ replica, ahead: new Lookahead(queue) }));
-    for (let next = this.#next(all); next; next = this.#next(all)) {
+    for (let next = this.#pickNextServer(all); next; next = this.#pickNextServer(all)) {
       const { head } = next.ahead;
       if (!head) throw new Error("a replay continued after its records had ended");
       const ms = this.#timeOf(head, next.replica);
       const timed = ms === head.ms ? head : { ...head, ms };
-      this.#last.set(next.replica, timed.ms);
+      this.#lastRecordMs.set(next.replica, timed.ms);
       this.#inferFromNotification(timed);
-      this.#change(timed);
+      this.#applyMembershipChange(timed);
       if (timed.died) for (const sid of timed.died) this.#die(sid, timed);
       const departed = this.#departures.get(timed.record);
       if (departed !== undefined) this.#die(departed, timed);
@@ -137,7 +137,7 @@ export class Replay {
    * arrive before it was cast.
    */
   #timeOf({ record: { sid, entry }, ms }: TimedRecord, replica: Replica): number {
-    const last = Math.max(ms, this.#floor, this.#last.get(replica) ?? ms);
+    const last = Math.max(ms, this.#lastEmittedMs, this.#lastRecordMs.get(replica) ?? ms);
     if (entry.kind !== "notification" || entry.from === sid) return last;
     return Math.max(last, this.#context.casts.timeOf(entry.from, ballotOf(entry), entry.state) ?? last);
   }
@@ -148,7 +148,7 @@ export class Replay {
     this.#events = [];
     events.sort((a, b) => a.t - b.t);
     for (const { event, record } of events) this.#listener.event(event, record);
-    this.#floor = events.at(-1)?.t ?? this.#floor;
+    this.#lastEmittedMs = events.at(-1)?.t ?? this.#lastEmittedMs;
   }
 
   /** Emits the remaining events at the end of the logs. */
@@ -163,7 +163,7 @@ export class Replay {
    */
   #handOver(leader: number, t: number, record: LogRecord): void {
     for (const [sid, state] of this.states) {
-      if (sid !== leader && state === "LEADING" && !this.#logged.has(sid)) this.#inferred.die(sid, t, record);
+      if (sid !== leader && state === "LEADING" && !this.#logged.has(sid)) this.#inferred.markDown(sid, t, record);
     }
     for (const replica of this.#replicas.values()) if (replica.sid !== leader) replica.follow(leader);
   }
@@ -173,21 +173,23 @@ export class Replay {
    * counts.
    */
   #leaderBesides(sid: number, ms: number): number | undefined {
-    const said = this.#leads.findLast(({ record, ms: at }) => record.sid !== sid && at <= ms + maxReorderMs);
+    const leadingRecord = this.#leadingRecords.findLast(
+      ({ record, ms: at }) => record.sid !== sid && at <= ms + maxReorderMs,
+    );
     const others = this.#members.filter((other) => other.sid !== sid && this.states.get(other.sid) === "LEADING");
-    return said?.record.sid ?? others[0]?.sid;
+    return leadingRecord?.record.sid ?? others[0]?.sid;
   }
 
-  #electorateOf(sid: number): Pick<ServerConfig, "verifier" | "votes"> {
+  #electorateOf(sid: number): Pick<ServerConfig, "verifier" | "canVote"> {
     const { verifier } = this.#context;
-    const isStranger = this.#members.some((one) => one.sid === sid && one.member === false);
-    if (!isStranger) return { verifier, votes: verifier.indexOf(sid) !== undefined };
+    const isNonMember = this.#members.some((one) => one.sid === sid && one.member === false);
+    if (!isNonMember) return { verifier, canVote: verifier.indexOf(sid) !== undefined };
     const own = this.#members.map((one) => (one.sid === sid ? { ...one, role: "participant" as const } : one));
-    return { verifier: verifierOf(own), votes: true };
+    return { verifier: verifierOf(own), canVote: true };
   }
 
   /** Applies the membership change that takes effect at this record, if there is one. */
-  #change({ record, ms }: TimedRecord): void {
+  #applyMembershipChange({ record, ms }: TimedRecord): void {
     const change = this.#changes.get(record);
     if (!change) return;
     const { voters, observers } = change;
@@ -199,8 +201,8 @@ export class Replay {
   }
 
   #die(sid: number, { ms, record }: TimedRecord): void {
-    if (this.#logged.has(sid)) this.#replicas.get(sid)?.die(ms, record, "crash");
-    else this.#inferred.die(sid, ms, record);
+    if (this.#logged.has(sid)) this.#replicas.get(sid)?.markDown(ms, record, "crash");
+    else this.#inferred.markDown(sid, ms, record);
   }
 
   /** Returns the current state and membership of every server. */
@@ -214,7 +216,7 @@ export class Replay {
     const looking = fle && this.states.get(sid) === "LOOKING";
     const ballot = looking
       ? { vote: fle.proposal, electionEpoch: fle.logicalClock }
-      : (replica?.decided ?? this.#inferred.lastOf(sid));
+      : (replica?.decided ?? this.#inferred.lastVoteOf(sid));
     const { leader = null, zxid = replica?.zxid ?? 0n, peerEpoch = replica?.currentEpoch ?? 0 } = ballot?.vote ?? {};
     return {
       sid,
@@ -241,7 +243,7 @@ export class Replay {
    * Picks the server whose next log record is the earliest. If possible, skips a server that is about to receive a vote
    * that has not been cast yet.
    */
-  #next<T extends { replica: Replica; ahead: Lookahead }>(all: readonly T[]): T | undefined {
+  #pickNextServer<T extends { replica: Replica; ahead: Lookahead }>(all: readonly T[]): T | undefined {
     const first = earliest(all);
     if (!first || this.#isReady(first.ahead.head as TimedRecord, all)) return first;
     return earliest(all.filter(({ ahead: { head } }) => head && this.#isReady(head, all))) ?? first;
@@ -272,12 +274,12 @@ export class Replay {
   #inferFromNotification({ record, ms, heard, claimant }: AnnotatedRecord): void {
     const { entry, sid } = record;
     if (entry.kind !== "notification" || claimant > 0 || this.#logged.has(entry.from)) return;
-    const told = heard && this.#replicas.get(sid)?.decided;
-    if (told) {
-      this.#inferred.look(entry.from, ballotOf(entry), heard, told, ms, record);
+    const leaderBallot = heard && this.#replicas.get(sid)?.decided;
+    if (leaderBallot) {
+      this.#inferred.look(entry.from, ballotOf(entry), heard, leaderBallot, ms, record);
       return;
     }
-    this.#inferred.hear(entry.from, ballotOf(entry), entry.state, ms, record);
+    this.#inferred.handleNotification(entry.from, ballotOf(entry), entry.state, ms, record);
   }
 }
 

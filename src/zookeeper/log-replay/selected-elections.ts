@@ -67,22 +67,22 @@ export class SelectedElections implements ElectionListener {
   }
 
   end(summary: ElectionSummary | undefined, after: Snapshot): void {
-    const stretch = { before: this.#before, events: this.#events, after };
+    const segment = { before: this.#before, events: this.#events, after };
     this.#events = [];
-    this.#last = stretch;
+    this.#last = segment;
     if (!summary) {
       // These events contain no election, but may show the leader going down. Append them to the last election shown.
       const last = this.#wanted ? undefined : this.#kept.pop();
-      if (last) this.#kept.push({ before: last.before, events: [...last.events, ...stretch.events], after });
+      if (last) this.#kept.push({ before: last.before, events: [...last.events, ...segment.events], after });
       return;
     }
     this.elections++;
     if (this.#wanted) {
-      if (this.#wanted(summary)) this.#kept.push(stretch);
+      if (this.#wanted(summary)) this.#kept.push(segment);
       return;
     }
-    if (summary.outcome.kind === "elected") this.#kept = [stretch];
-    else this.#kept.push(stretch);
+    if (summary.outcome.kind === "elected") this.#kept = [segment];
+    else this.#kept.push(segment);
     if (this.#kept.length > maxSegments) this.#kept.splice(1, 1);
   }
 
@@ -95,16 +95,19 @@ export class SelectedElections implements ElectionListener {
    *
    * @param summary describes the election in progress
    */
-  soFar(summary: ElectionSummary | undefined): { readonly before: Snapshot; readonly events: readonly SourcedEvent[] } {
+  eventsSoFar(summary: ElectionSummary | undefined): {
+    readonly before: Snapshot;
+    readonly events: readonly SourcedEvent[];
+  } {
     const kept = summary?.outcome.kind === "elected" ? [] : this.#kept;
-    const events = [...kept.flatMap((stretch) => stretch.events), ...this.#events];
+    const events = [...kept.flatMap((segment) => segment.events), ...this.#events];
     return { before: kept[0]?.before ?? this.#before, events };
   }
 
   /** Generates the trace of the selected elections. */
   *lines(known: EnsembleInfo): Generator<TraceLine> {
     const kept = this.#kept.length > 0 ? this.#kept : this.#last ? [this.#last] : [];
-    const events = kept.flatMap((stretch) => stretch.events);
+    const events = kept.flatMap((segment) => segment.events);
     const [before, after] = dropIdleNonMembers(
       kept[0]?.before ?? emptySnapshot,
       kept.at(-1)?.after ?? emptySnapshot,
@@ -137,7 +140,7 @@ export class AllElections implements ElectionListener {
   readonly #counts: EventCounts = { notifications: 0, rounds: new Map() };
   #before: Snapshot = emptySnapshot;
   /** Events held back until the first election ends, because the trace header is built from them. Null afterwards. */
-  #early: SourcedEvent[] | null = [];
+  #buffered: SourcedEvent[] | null = [];
   #start = 0;
   #end = 0;
   #after: Snapshot = emptySnapshot;
@@ -149,18 +152,18 @@ export class AllElections implements ElectionListener {
   }
 
   begin(before: Snapshot): void {
-    if (this.#early?.length === 0) this.#before = before;
+    if (this.#buffered?.length === 0) this.#before = before;
   }
 
   event(event: TraceEvent, record: LogRecord): void {
-    if (this.#early) this.#early.push({ event, record });
+    if (this.#buffered) this.#buffered.push({ event, record });
     else this.#writeEvent({ event, record });
   }
 
   end(summary: ElectionSummary | undefined, after: Snapshot): void {
     if (summary) this.elections++;
     this.#after = after;
-    if (this.#early && summary) this.#begin(this.#early);
+    if (this.#buffered && summary) this.#begin(this.#buffered);
   }
 
   divergence(divergence: Divergence): void {
@@ -173,16 +176,16 @@ export class AllElections implements ElectionListener {
 
   /** Writes the header and the buffered events. Later events are written immediately. */
   start(): void {
-    if (this.#early) this.#begin(this.#early);
+    if (this.#buffered) this.#begin(this.#buffered);
   }
 
   finish(): void {
-    if (this.#early) this.#begin(this.#early);
+    if (this.#buffered) this.#begin(this.#buffered);
     this.#write(buildLogTraceResult(this.#ensemble, this.#after, this.#counts, this.#end));
   }
 
   #begin(early: readonly SourcedEvent[]): void {
-    this.#early = null;
+    this.#buffered = null;
     this.#start = early[0]?.event.t ?? 0;
     const events = early.map(({ event }) => event);
     this.#write(buildLogTraceHeader(this.#ensemble, this.#before, events));

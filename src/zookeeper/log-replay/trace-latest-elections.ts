@@ -14,36 +14,36 @@ export class LiveElections implements ElectionListener {
   readonly #ensemble: EnsembleInfo;
   readonly #write: (line: TraceLine) => void;
   readonly #diverged: (divergence: Divergence) => void;
-  readonly #last: SelectedElections;
-  #all: AllElections | undefined;
+  readonly #latestElections: SelectedElections;
+  #stream: AllElections | undefined;
 
   constructor(known: EnsembleInfo, write: (line: TraceLine) => void, diverged: (divergence: Divergence) => void) {
     this.#ensemble = known;
     this.#write = write;
     this.#diverged = diverged;
-    this.#last = new SelectedElections(null, diverged);
+    this.#latestElections = new SelectedElections(null, diverged);
   }
 
   /** The number of elections found in the logs so far. */
   get elections(): number {
-    return this.#last.elections + (this.#all?.elections ?? 0);
+    return this.#latestElections.elections + (this.#stream?.elections ?? 0);
   }
 
   /** The number of elections included in the trace. */
   get shown(): number {
-    return this.#all ? this.elections : this.#last.shown;
+    return this.#stream ? this.elections : this.#latestElections.shown;
   }
 
   begin(before: Snapshot): void {
-    (this.#all ?? this.#last).begin(before);
+    (this.#stream ?? this.#latestElections).begin(before);
   }
 
   event(event: TraceEvent, record: LogRecord): void {
-    (this.#all ?? this.#last).event(event, record);
+    (this.#stream ?? this.#latestElections).event(event, record);
   }
 
   end(summary: ElectionSummary | undefined, after: Snapshot): void {
-    (this.#all ?? this.#last).end(summary, after);
+    (this.#stream ?? this.#latestElections).end(summary, after);
   }
 
   divergence(divergence: Divergence): void {
@@ -51,17 +51,17 @@ export class LiveElections implements ElectionListener {
   }
 
   pause(summary: ElectionSummary | undefined): void {
-    if (!this.#all && (summary || this.#last.shown > 0)) {
-      this.#all = new AllElections(this.#ensemble, this.#write, this.#diverged);
-      const { before, events } = this.#last.soFar(summary);
-      this.#all.begin(before);
-      for (const { event, record } of events) this.#all.event(event, record);
-      this.#all.start();
+    if (!this.#stream && (summary || this.#latestElections.shown > 0)) {
+      this.#stream = new AllElections(this.#ensemble, this.#write, this.#diverged);
+      const { before, events } = this.#latestElections.eventsSoFar(summary);
+      this.#stream.begin(before);
+      for (const { event, record } of events) this.#stream.event(event, record);
+      this.#stream.start();
     }
   }
 
   finish(): void {
-    if (this.#all) this.#all.finish();
-    else for (const line of this.#last.lines(this.#ensemble)) this.#write(line);
+    if (this.#stream) this.#stream.finish();
+    else for (const line of this.#latestElections.lines(this.#ensemble)) this.#write(line);
   }
 }

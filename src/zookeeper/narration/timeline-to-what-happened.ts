@@ -16,7 +16,7 @@ import type { LeaderOverlap, Timeline } from "../timeline/timeline.ts";
 import { describeElection, findElectingDecision, findWait } from "./election-results.ts";
 import { VoteChanges } from "./vote-changes.ts";
 import type { StepClaim, StepStatement, TwoLeadersClaim } from "./what-happened-item-types.ts";
-import { type Draft, StatementList, togetherMs } from "./what-happened-list-builder.ts";
+import { type DraftItem, mergeWindowMs, StatementList } from "./what-happened-list-builder.ts";
 
 export function narrateSteps(timeline: Timeline): StepStatement[] {
   const narrator = new StepNarrator(timeline);
@@ -41,18 +41,18 @@ class StepNarrator {
   readonly #tallies = new Map<number, Occurrence<TallyEvent>>();
   readonly #quorums = new Map<number, Occurrence<TallyEvent>>();
   /** The "S1 is LOOKING" item of each server that has not voted yet, by sid. Its first vote is added to that item. */
-  readonly #looking = new Map<number, Draft<"looking">>();
+  readonly #looking = new Map<number, DraftItem<"looking">>();
   /** The servers that change their state anywhere in the trace. */
-  readonly #changed: ReadonlySet<number>;
+  readonly #sidsWithStateEvents: ReadonlySet<number>;
   #list = new StatementList(0);
-  #outagesStated = 0;
-  #hasStatedBrokenWait = false;
+  #outagesListed = 0;
+  #hasListedBrokenWait = false;
   #hasServed: boolean;
 
   constructor(timeline: Timeline) {
     this.#timeline = timeline;
     this.#view = timeline.view;
-    this.#changed = new Set(timeline.view.ofType("state").map(({ event }) => event.sid));
+    this.#sidsWithStateEvents = new Set(timeline.view.ofType("state").map(({ event }) => event.sid));
     this.#changes = new VoteChanges(timeline.view);
     for (const term of timeline.terms)
       for (const one of [term.began, term.serving]) if (one) this.#terms.set(one.index, term);
@@ -69,7 +69,7 @@ class StepNarrator {
       this.#endOutages(index, segment, (ended) => ended < event.t);
       this.#add(event, index, segment);
       const overlap = this.#overlaps.get(index);
-      if (overlap) this.#state(describeOverlap(overlap), this.#view.occurrence(index), overlap.events);
+      if (overlap) this.#addItem(describeOverlap(overlap), this.#view.occurrence(index), overlap.events);
     });
     this.#finish(segment);
     return this.#list.statements.map(sortServers);
@@ -82,20 +82,23 @@ class StepNarrator {
       return;
     }
     const place = { index, line: this.#view.lineOf(index) };
-    const here = { event, ...place };
+    const occurrence = { event, ...place };
     if (event.type === "state") this.#changeState({ event, ...place }, segment);
     else if (event.type === "decide") this.#decide({ event, ...place }, segment);
     else if (event.type === "tally") this.#count({ event, ...place });
-    else if (event.type === "phase" && this.#terms.has(index)) this.#serve(event.sid, here, segment);
+    else if (event.type === "phase" && this.#terms.has(index)) this.#serve(event.sid, occurrence, segment);
     else if (event.type === "members") {
-      this.#state({ kind: "members", sids: sortUnique([...event.voters, ...(event.observers ?? [])]) }, here);
+      this.#addItem({ kind: "members", sids: sortUnique([...event.voters, ...(event.observers ?? [])]) }, occurrence);
     } else if (event.type === "step") {
-      this.#state({ kind: "step", action: event.action, leader: this.#view.leadersAt(index).at(-1)?.sid }, here);
+      this.#addItem(
+        { kind: "step", action: event.action, leader: this.#view.leadersAt(index).at(-1)?.sid },
+        occurrence,
+      );
     }
   }
 
   /** Adds an item to the "What happened" list, after any vote changes that are still waiting to be listed. */
-  #state<Claim extends StepClaim>(claim: Claim, first: Occurrence, lines?: readonly number[]) {
+  #addItem<Claim extends StepClaim>(claim: Claim, first: Occurrence, lines?: readonly number[]) {
     this.#changes.flush(this.#list);
     return this.#list.add(claim, first, lines);
   }
@@ -104,40 +107,44 @@ class StepNarrator {
    * Adds an item about one server to the "What happened" list, or merges it with a matching recent item. Example: "S1
    * is down" and "S2 is down" become one item.
    */
-  #stateTogether<Claim extends Extract<StepClaim, { sids: unknown }>>(
+  #addOrMergeItem<Claim extends Extract<StepClaim, { sids: unknown }>>(
     claim: Claim,
-    here: Occurrence<StateEvent | DecideEvent>,
-  ): Draft<Claim["kind"]> {
+    occurrence: Occurrence<StateEvent | DecideEvent>,
+  ): DraftItem<Claim["kind"]> {
     this.#changes.flush(this.#list);
     const fields = Object.entries(claim).filter(([, value]) => !Array.isArray(value));
-    const open = this.#list.findOpen<Claim["kind"]>(claim.kind, here.event, (other) =>
+    const open = this.#list.findMergeTarget<Claim["kind"]>(claim.kind, occurrence.event, (other) =>
       fields.every(([name, value]) => (other as Record<string, unknown>)[name] === value),
     );
-    if (!open) return this.#list.add(claim, here);
-    const { sids, events } = open as Draft<"seen">;
-    sids.push(here.event.sid);
-    events.push(here.line);
+    if (!open) return this.#list.add(claim, occurrence);
+    const { sids, events } = open as DraftItem<"seen">;
+    sids.push(occurrence.event.sid);
+    events.push(occurrence.line);
     return open;
   }
 
-  #changeState(here: Occurrence<StateEvent>, segment: ZooKeeperSegment): void {
-    const { sid, from, to, reason, inferred, t } = here.event;
+  #changeState(occurrence: Occurrence<StateEvent>, segment: ZooKeeperSegment): void {
+    const { sid, from, to, reason, inferred, t } = occurrence.event;
     const sids = [sid];
     if (to === "LOOKING") {
-      const before = this.#timeline.leaderOf(sid, here.index);
+      const before = this.#timeline.leaderOf(sid, occurrence.index);
       const leader = from === "FOLLOWING" || from === "OBSERVING" ? before : undefined;
       const others = reason === "quorum-lost" ? sidsOf(this.#view.trace.header.cluster.servers) : [];
-      const silent = others.filter((other) => this.#timeline.serverAt(other, here.index + 1).kind === "silent");
+      const silent = others.filter((other) => this.#timeline.serverAt(other, occurrence.index + 1).kind === "silent");
       this.#looking.set(
         sid,
-        this.#stateTogether({ kind: "looking", sids, from, reason, leader, votes: [], silent }, here),
+        this.#addOrMergeItem({ kind: "looking", sids, from, reason, leader, votes: [], silent }, occurrence),
       );
     } else if (to === "DOWN") {
       const isStep = t === segment.start && parseSidList(segment.step?.action["fail"]).includes(sid);
-      if (!isStep) this.#stateTogether({ kind: "down", sids, reason, wasLeading: from === "LEADING" }, here);
-    } else if (to === "LEADING") this.#lead(here);
-    else if (!inferred && this.#view.trace.events[here.index - 1]?.type !== "decide" && reason !== "reconfigured") {
-      this.#stateTogether({ kind: "seen", sids, state: to }, here);
+      if (!isStep) this.#addOrMergeItem({ kind: "down", sids, reason, wasLeading: from === "LEADING" }, occurrence);
+    } else if (to === "LEADING") this.#lead(occurrence);
+    else if (
+      !inferred &&
+      this.#view.trace.events[occurrence.index - 1]?.type !== "decide" &&
+      reason !== "reconfigured"
+    ) {
+      this.#addOrMergeItem({ kind: "seen", sids, state: to }, occurrence);
     }
     if (to !== "LOOKING") this.#looking.delete(sid);
     this.#changes.reset(sid);
@@ -159,58 +166,61 @@ class StepNarrator {
     const quorum = this.#quorums.get(sid);
     const isBroken =
       quorum && t > quorum.event.t && event.by !== "electionEpoch" && isBetterVote(vote, quorum.event.vote);
-    if (isBroken && !this.#hasStatedBrokenWait && quorum.event.vote.leader !== null) {
-      this.#hasStatedBrokenWait = true;
-      const here = this.#view.occurrence(index);
+    if (isBroken && !this.#hasListedBrokenWait && quorum.event.vote.leader !== null) {
+      this.#hasListedBrokenWait = true;
+      const occurrence = this.#view.occurrence(index);
       const claim = { kind: "wait-broken", sid, candidate: quorum.event.vote.leader, ms: t - quorum.event.t } as const;
-      this.#state(claim, here, [quorum.line, here.line]);
+      this.#addItem(claim, occurrence, [quorum.line, occurrence.line]);
     }
     this.#quorums.delete(sid);
     this.#tallies.delete(sid);
     this.#changes.add(event, index);
   }
 
-  #count(here: Occurrence<TallyEvent>): void {
-    const { sid, quorum } = here.event;
-    this.#tallies.set(sid, here);
+  #count(occurrence: Occurrence<TallyEvent>): void {
+    const { sid, quorum } = occurrence.event;
+    this.#tallies.set(sid, occurrence);
     if (!quorum) this.#quorums.delete(sid);
-    else if (!this.#quorums.has(sid)) this.#quorums.set(sid, here);
+    else if (!this.#quorums.has(sid)) this.#quorums.set(sid, occurrence);
   }
 
-  #lead(here: Occurrence<StateEvent>): void {
-    const { sid, reason } = here.event;
-    const term = this.#terms.get(here.index);
+  #lead(occurrence: Occurrence<StateEvent>): void {
+    const { sid, reason } = occurrence.event;
+    const term = this.#terms.get(occurrence.index);
     const decision = term && findElectingDecision(term, this.#timeline);
     if (!decision) {
       // Report a takeover by reconfiguration only if the member list really changed. A gap in a log can make an
       // ordinary leader change look like a reconfiguration.
       const isHandover = reason === "reconfigured" && this.#view.ofType("members").length > 0;
-      this.#state(
+      this.#addItem(
         isHandover ? { kind: "takes-over", leader: sid } : { kind: "seen", sids: [sid], state: "LEADING" },
-        here,
+        occurrence,
       );
       return;
     }
     const wait = findWait(decision, this.#timeline);
-    if (wait) this.#state(wait, here, wait.events);
-    this.#state(describeElection(decision, here.index + 1, this.#timeline), here, [decision.line, here.line]);
+    if (wait) this.#addItem(wait, occurrence, wait.events);
+    this.#addItem(describeElection(decision, occurrence.index + 1, this.#timeline), occurrence, [
+      decision.line,
+      occurrence.line,
+    ]);
   }
 
-  #decide(here: Occurrence<DecideEvent>, segment: ZooKeeperSegment): void {
-    const { sid, leader, via } = here.event;
+  #decide(occurrence: Occurrence<DecideEvent>, segment: ZooKeeperSegment): void {
+    const { sid, leader, via } = occurrence.event;
     if (sid === leader) return;
     // Check whether the server became an observer. Its `state` event is at index + 1, so read the state at index + 2.
-    const observes = this.#timeline.stateAt(sid, here.index + 2) === "OBSERVING";
+    const observes = this.#timeline.stateAt(sid, occurrence.index + 2) === "OBSERVING";
     if (via === "joined") {
-      this.#stateTogether({ kind: "joins", sids: [sid], leader, observes }, here);
+      this.#addOrMergeItem({ kind: "joins", sids: [sid], leader, observes }, occurrence);
       return;
     }
-    if (!observes && (this.#isAboutToLead(here, segment) || this.#addFollower(here))) return;
-    const isCounted = here.event.supporters.length > 0;
+    if (!observes && (this.#isAboutToLead(occurrence, segment) || this.#addFollower(occurrence))) return;
+    const isCounted = occurrence.event.supporters.length > 0;
     // The leader's state is known only if the trace has `state` events for that server.
-    const isShown = this.#changed.has(leader);
-    const leaderState = isShown ? this.#timeline.stateAt(leader, here.index) : undefined;
-    this.#stateTogether({ kind: "follows", sids: [sid], leader, leaderState, observes, isCounted }, here);
+    const isShown = this.#sidsWithStateEvents.has(leader);
+    const leaderState = isShown ? this.#timeline.stateAt(leader, occurrence.index) : undefined;
+    this.#addOrMergeItem({ kind: "follows", sids: [sid], leader, leaderState, observes, isCounted }, occurrence);
   }
 
   /**
@@ -219,7 +229,7 @@ class StepNarrator {
    */
   #isAboutToLead({ event: { sid, leader, t }, index }: Occurrence<DecideEvent>, { to }: ZooKeeperSegment): boolean {
     const term = this.#timeline.terms.find((one) => one.sid === leader && one.began && one.began.index > index);
-    if (!term?.began || term.began.index >= to || term.began.event.t - t > togetherMs) return false;
+    if (!term?.began || term.began.index >= to || term.began.event.t - t > mergeWindowMs) return false;
     const isFollowing = this.#timeline.leaderOf(sid, term.began.index) === leader;
     if (!isFollowing || !findElectingDecision(term, this.#timeline)) return false;
     // List the buffered vote changes now, because the follower's state change would discard its own. In a large
@@ -235,7 +245,7 @@ class StepNarrator {
   #addFollower({ event, line }: Occurrence<DecideEvent>): boolean {
     if (this.#isLarge) this.#changes.reset(event.sid);
     else this.#changes.flush(this.#list);
-    const elected = this.#list.findOpen("elected", event, ({ leader }) => leader === event.leader);
+    const elected = this.#list.findMergeTarget("elected", event, ({ leader }) => leader === event.leader);
     if (!elected || elected !== this.#list.statements.at(-1)) return false;
     elected.followers.push(event.sid);
     elected.events.push(line);
@@ -246,23 +256,23 @@ class StepNarrator {
     return this.#view.trace.header.cluster.servers.length > condenseThreshold;
   }
 
-  #serve(leader: number, here: Occurrence, { from }: ZooKeeperSegment): void {
-    const looking = this.#hasServed ? [] : this.#view.ofType("state", { from, to: here.index });
+  #serve(leader: number, occurrence: Occurrence, { from }: ZooKeeperSegment): void {
+    const looking = this.#hasServed ? [] : this.#view.ofType("state", { from, to: occurrence.index });
     const first = looking.find(({ event }) => event.to === "LOOKING");
-    const afterMs = first && here.event.t - first.event.t;
-    this.#state({ kind: "serves", leader, afterMs }, here, [...(first ? [first.line] : []), here.line]);
+    const afterMs = first && occurrence.event.t - first.event.t;
+    this.#addItem({ kind: "serves", leader, afterMs }, occurrence, [...(first ? [first.line] : []), occurrence.line]);
     this.#hasServed = true;
   }
 
   /** Adds the next outage to the "What happened" list if it ended before the trace event at `index`. */
   #endOutages(index: number, { step }: ZooKeeperSegment, hasEnded: (t: number) => boolean): void {
-    const outage = this.#timeline.service.outages[this.#outagesStated];
+    const outage = this.#timeline.service.outages[this.#outagesListed];
     if (!outage || index === 0 || !hasEnded(outage.ended)) return;
-    this.#outagesStated++;
+    this.#outagesListed++;
     const isResumed = outage.decided === undefined && parseSidList(step?.action["resume"]).includes(outage.leader);
     const last = this.#view.occurrence(index - 1);
     const first = this.#view.lineOf(this.#view.trace.events.findIndex(({ t }) => t >= outage.began));
-    this.#state({ kind: "outage", outage, isResumed }, last, sortUnique([first, last.line]));
+    this.#addItem({ kind: "outage", outage, isResumed }, last, sortUnique([first, last.line]));
   }
 
   #finish(segment: ZooKeeperSegment): void {
@@ -275,11 +285,11 @@ class StepNarrator {
     this.#changes.flush(this.#list);
     const { statements } = this.#list;
     const hasVoted = statements.some(({ kind }) => kind === "looking" || kind === "vote-changed");
-    if (settled?.event.repeats !== undefined) this.#state({ kind: "repeats", ms: settled.event.repeats }, settled);
-    else if (hasVoted && this.#view.trace.result) this.#stateMissingQuorum(to);
+    if (settled?.event.repeats !== undefined) this.#addItem({ kind: "repeats", ms: settled.event.repeats }, settled);
+    else if (hasVoted && this.#view.trace.result) this.#addNoQuorumItem(to);
   }
 
-  #stateMissingQuorum(moment: number): void {
+  #addNoQuorumItem(moment: number): void {
     if (moment === this.#timeline.end && this.#timeline.outcome.kind === "open") return;
     const tallies = [...this.#tallies.values()].filter(({ event }) => {
       return this.#timeline.serverAt(event.sid, moment).kind === "vote";
@@ -290,7 +300,7 @@ class StepNarrator {
       .map(({ event }) => supportOf(cluster, event.supporters))
       .reduce((most, other) => (other.have > most.have ? other : most));
     const claim = { kind: "no-quorum", sids: sidsOf(tallies.map(({ event }) => event)), support } as const;
-    this.#state(claim, this.#view.occurrence(moment - 1), [
+    this.#addItem(claim, this.#view.occurrence(moment - 1), [
       ...tallies.map(({ line }) => line),
       this.#view.lineBefore(moment),
     ]);

@@ -15,9 +15,9 @@ export class VoteChanges {
   /** The event index of each server's latest vote that has not been listed yet, by sid. */
   readonly #pending = new Map<number, number>();
   /** Each server's vote as last shown in the "What happened" list, by sid. */
-  readonly #stated = new Map<number, Vote>();
+  readonly #lastListed = new Map<number, Vote>();
   /** The servers that have moved to a higher electionEpoch since their vote was last listed. */
-  readonly #moved = new Set<number>();
+  readonly #joinedNewerElection = new Set<number>();
 
   constructor(view: ZooKeeperView) {
     this.#view = view;
@@ -25,7 +25,7 @@ export class VoteChanges {
 
   add({ sid, by }: VoteEvent, index: number): void {
     this.#pending.set(sid, index);
-    if (by === "electionEpoch") this.#moved.add(sid);
+    if (by === "electionEpoch") this.#joinedNewerElection.add(sid);
   }
 
   /**
@@ -35,9 +35,9 @@ export class VoteChanges {
    */
   reset(sid: number, vote?: Vote): void {
     this.#pending.delete(sid);
-    this.#moved.delete(sid);
-    if (vote) this.#stated.set(sid, vote);
-    else this.#stated.delete(sid);
+    this.#joinedNewerElection.delete(sid);
+    if (vote) this.#lastListed.set(sid, vote);
+    else this.#lastListed.delete(sid);
   }
 
   flush(list: StatementList): void {
@@ -46,18 +46,19 @@ export class VoteChanges {
     const changes = indexes.flatMap((index) => {
       const cast = this.#view.occurrence(index);
       const { sid, vote, electionEpoch } = cast.event as VoteEvent;
-      const was = this.#stated.get(sid);
+      const was = this.#lastListed.get(sid);
       const rule = was && findVoteRule(was, vote);
-      const newerElection = this.#moved.has(sid) ? electionEpoch : undefined;
+      const newerElection = this.#joinedNewerElection.has(sid) ? electionEpoch : undefined;
       this.reset(sid, vote);
       return was && !rule && newerElection === undefined ? [] : [{ cast, sid, vote, was, rule, newerElection }];
     });
     const groups = groupBy(changes, ({ vote, was, rule, newerElection }) =>
       [vote.leader, vote.zxid, vote.peerEpoch, was === undefined, rule, newerElection].join(" "),
     );
-    const summed = groups.length > maxGroups ? groups.splice(0, groups.length - 1).flat() : [];
+    const summarized = groups.length > maxGroups ? groups.splice(0, groups.length - 1).flat() : [];
     const linesOf = (some: typeof changes) => sortUnique(some.map(({ cast }) => cast.line));
-    if (summed[0]) list.add({ kind: "votes-changed", sids: sidsOf(summed) }, summed[0].cast, linesOf(summed));
+    if (summarized[0])
+      list.add({ kind: "votes-changed", sids: sidsOf(summarized) }, summarized[0].cast, linesOf(summarized));
     for (const group of groups) {
       const [{ cast, vote, rule, newerElection }] = group;
       const was = [...group].sort((a, b) => a.sid - b.sid).flatMap((change) => change.was ?? []);

@@ -2,14 +2,14 @@ import type { Occurrence } from "../../trace/view/event-position.ts";
 import type { StepClaim, StepStatement } from "./what-happened-item-types.ts";
 
 /** Similar events within this many ms of each other may be merged into one item of the "What happened" list. */
-export const togetherMs = 100;
+export const mergeWindowMs = 100;
 
 type Writable<T> = { -readonly [Field in keyof T]: T[Field] extends readonly (infer Item)[] ? Item[] : T[Field] };
 
 /**
  * A mutable item of the explanation's "What happened" list. More servers and trace lines can still be merged into it.
  */
-export type Draft<Kind extends StepClaim["kind"] = StepClaim["kind"]> = Writable<
+export type DraftItem<Kind extends StepClaim["kind"] = StepClaim["kind"]> = Writable<
   Extract<StepStatement, { kind: Kind }>
 >;
 
@@ -31,23 +31,23 @@ export class StatementList {
     const { t, at } = first.event as { t: number; at?: string };
     const statement = { ...claim, t, at, step: this.#step, events: [...lines] };
     this.statements.push(statement);
-    return statement as unknown as Draft<Claim["kind"]>;
+    return statement as unknown as DraftItem<Claim["kind"]>;
   }
 
   /**
    * Finds a recent item of the "What happened" list that this server's event can be merged into. Never looks back past
    * an item of another kind or about this server.
    */
-  findOpen<Kind extends StepClaim["kind"]>(
+  findMergeTarget<Kind extends StepClaim["kind"]>(
     kind: Kind,
     { sid, t }: { readonly sid: number; readonly t: number },
-    fits: (statement: Draft<Kind>) => boolean,
-  ): Draft<Kind> | undefined {
+    fits: (statement: DraftItem<Kind>) => boolean,
+  ): DraftItem<Kind> | undefined {
     for (let at = this.statements.length - 1; at >= 0; at--) {
       const statement = this.statements[at];
-      if (statement?.kind !== kind || t - statement.t > togetherMs) break;
+      if (statement?.kind !== kind || t - statement.t > mergeWindowMs) break;
       if ("sids" in statement && statement.sids.includes(sid)) break;
-      if (fits(statement as unknown as Draft<Kind>)) return statement as unknown as Draft<Kind>;
+      if (fits(statement as unknown as DraftItem<Kind>)) return statement as unknown as DraftItem<Kind>;
     }
     return undefined;
   }

@@ -56,7 +56,7 @@ export interface LossStatement extends LossReason, Proven {
 }
 
 /** If a server lost for one of these reasons, report that reason even if the server was also cut off by a partition. */
-const unable: ReadonlySet<LossReason["criterion"]> = new Set(["observer", "member", "weight", "down"]);
+const cannotWinAnyway: ReadonlySet<LossReason["criterion"]> = new Set(["observer", "member", "weight", "down"]);
 
 export function describeLosses(
   { answer, others }: Pick<Explanation, "answer" | "others">,
@@ -72,7 +72,7 @@ export function describeLosses(
     const side = isSplit && presence === "up" && reaches ? supportOf(view.clusterAt(moment), reaches) : undefined;
     // If the server's side of a partition has no quorum, report that as the reason. Its vote never reached the other
     // side.
-    const isCutOff = side !== undefined && !isQuorum(side) && !unable.has(reason.criterion);
+    const isCutOff = side !== undefined && !isQuorum(side) && !cannotWinAnyway.has(reason.criterion);
     if (isCutOff) reason = { ...reason, criterion: "side", side, ahead: undefined };
     else if (isAgreed && reason.criterion === "short") reason = { ...reason, criterion: "looking" };
     return { ...loss, reason, key: `${JSON.stringify(reason)} ${isCutOff ? reaches : ""}` };
@@ -128,8 +128,8 @@ function findBetterField(own: Vote, winner: Vote): LossReason["better"] {
   const field = firstDifference(own, winner);
   // If the server's zxid is from a later epoch than the winning vote, the server got those writes from the winner. They
   // do not make its vote better.
-  const isSince = field === "zxid" && epochOf(winner.zxid) < epochOf(own.zxid);
-  return field === "equal" || isSince || !isBetterVote(own, winner) ? undefined : field;
+  const isFromLaterEpoch = field === "zxid" && epochOf(winner.zxid) < epochOf(own.zxid);
+  return field === "equal" || isFromLaterEpoch || !isBetterVote(own, winner) ? undefined : field;
 }
 
 function findFieldAhead(criterion: Criterion, { zxid, sid }: NonNullable<Loss["comparison"]>): LossReason["ahead"] {

@@ -8,20 +8,20 @@ import { ZxidSet } from "./zxid-set.ts";
  * the scenario lists its `log`, it is that log and the snapshot before it.
  */
 export function buildInitialDisks({ servers }: TraceCluster): Map<number, ZxidSet> {
-  return new Map(servers.map((server) => [server.sid, diskBefore(server)]));
+  return new Map(servers.map((server) => [server.sid, initialDisk(server)]));
 }
 
-function diskBefore({ zxid, log, snapshot }: TraceServer): ZxidSet {
+function initialDisk({ zxid, log, snapshot }: TraceServer): ZxidSet {
   const [first] = log ?? [];
   if (log === undefined || first === undefined) return new ZxidSet([[0n, zxid]]);
   const shared = snapshot ?? first - 1n;
   const disk = new ZxidSet(shared < 0n ? [] : [[0n, shared]]);
-  for (const [start, end] of runs(log)) disk.add([start, end]);
+  for (const [start, end] of mergeIntoRanges(log)) disk.add([start, end]);
   return disk;
 }
 
 /** Merges consecutive zxids into ranges. */
-function runs(zxids: readonly bigint[]): ZxidRange[] {
+function mergeIntoRanges(zxids: readonly bigint[]): ZxidRange[] {
   const found: [bigint, bigint][] = [];
   for (const zxid of zxids) {
     const run = found.at(-1);
@@ -84,18 +84,18 @@ export type PossibleConfirmation = "quorum" | "observer" | "members";
 /**
  * Looks for evidence that a write was committed before the trace began, such as a quorum having it.
  *
- * @param had the servers that have the write when the trace begins
+ * @param sidsWithWrite the servers that have the write when the trace begins
  */
 export function findPossibleConfirmation(
   cluster: TraceCluster,
-  had: readonly number[],
+  sidsWithWrite: readonly number[],
 ): PossibleConfirmation | undefined {
   if (cluster.committed !== undefined) return undefined;
   const { servers } = cluster;
-  if (servers.some(({ sid, role }) => role === "observer" && had.includes(sid))) return "observer";
-  if (isQuorum(supportOf(cluster, had))) return "quorum";
+  if (servers.some(({ sid, role }) => role === "observer" && sidsWithWrite.includes(sid))) return "observer";
+  if (isQuorum(supportOf(cluster, sidsWithWrite))) return "quorum";
   const withData = { ...cluster, servers: servers.filter(({ zxid }) => zxid > 0n) };
-  return cluster.leader == null && isQuorum(supportOf(withData, had)) ? "members" : undefined;
+  return cluster.leader == null && isQuorum(supportOf(withData, sidsWithWrite)) ? "members" : undefined;
 }
 
 export function findServersWithRange(disks: ReadonlyMap<number, ZxidSet>, part: ZxidRange): number[] {

@@ -155,8 +155,8 @@ export class RoundLogBuilder {
    * already serves, they are shown under the current one.
    */
   #begin(sid: number, leader: number): void {
-    const there = sid === leader || this.#served.has(leader) ? undefined : this.#homes.get(leader);
-    this.#homes.set(sid, there ?? { section: this.#section, number: this.#opened });
+    const leaderSection = sid === leader || this.#served.has(leader) ? undefined : this.#homes.get(leader);
+    this.#homes.set(sid, leaderSection ?? { section: this.#section, number: this.#opened });
   }
 
   /**
@@ -164,8 +164,8 @@ export class RoundLogBuilder {
    * there too.
    */
   #follow(sid: number, leader: number): void {
-    const [own, there] = [this.#homes.get(sid), this.#homes.get(leader)];
-    if (there && own && there.number > own.number) this.#homes.set(sid, there);
+    const [own, leaderSection] = [this.#homes.get(sid), this.#homes.get(leader)];
+    if (leaderSection && own && leaderSection.number > own.number) this.#homes.set(sid, leaderSection);
   }
 
   #home(sid: number): Section {
@@ -221,9 +221,9 @@ export class RoundLogBuilder {
     const { crashed, decisions } = this.#section;
     const since = Math.max(event.t - simultaneousCrashMs, ...decisions.map(({ t }) => t));
     const first = crashed.findIndex(({ t }) => t > since);
-    const withIt = first < 0 ? [] : crashed.splice(first);
-    this.#open(withIt[0] ?? event);
-    this.#section.crashed.push(...withIt);
+    const simultaneous = first < 0 ? [] : crashed.splice(first);
+    this.#open(simultaneous[0] ?? event);
+    this.#section.crashed.push(...simultaneous);
   }
 
   #open({ t, at }: StateEvent | StepEvent, step?: StepEvent): void {

@@ -53,11 +53,11 @@ export class ServerProgress {
   /**
    * Records a vote that the server cast.
    *
-   * @param keeps if true, earlier votes of the same round are kept; otherwise this one replaces them
+   * @param keepsAll if true, earlier votes of the same round are kept; otherwise this one replaces them
    */
-  cast(event: VoteEvent, keeps: boolean): void {
+  cast(event: VoteEvent, keepsAll: boolean): void {
     const row = this.#row(event.round);
-    if (keeps && row.cast) row.castBefore.push(row.cast);
+    if (keepsAll && row.cast) row.castBefore.push(row.cast);
     else if (row.cast) this.#onDiscard?.(row.cast);
     row.cast = event;
     row.holds = event.vote;
@@ -94,13 +94,13 @@ export class ServerProgress {
    * Records a notification from another server in this server's vote table row.
    *
    * @param ofThisSection true if the sender cast the vote during the current scenario step or election
-   * @param keeps if false, the notification is only counted, unless it made the server change its vote or join a leader
+   * @param keepsAll if false, the notification is only counted, unless it made the server change its vote or join a leader
    */
-  hear(event: ReceiveEvent, ofThisSection: boolean, keeps: boolean): void {
+  hear(event: ReceiveEvent, ofThisSection: boolean, keepsAll: boolean): void {
     const row = this.#row(this.#roundOf(event, ofThisSection));
     row.heardCount++;
     const against = event.by === "electionEpoch" && event.rule ? this.#initial : this.#vote;
-    if (keeps) row.heard.push({ event, against });
+    if (keepsAll) row.heard.push({ event, against });
     else if (event.outcome === "adopted" || event.outcome === "joined") {
       if (row.heard[0]) this.#onDiscard?.(row.heard[0].event);
       row.heard[0] = { event, against };

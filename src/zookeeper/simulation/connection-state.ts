@@ -18,17 +18,17 @@ export interface ConnectionSide {
 }
 
 /** A learner's side of its connection to the leader. */
-export interface LeaderSide extends ConnectionSide {
+export interface ConnectionToLeader extends ConnectionSide {
   /** The virtual time in ms of the last packet from the leader. */
   heardAt: number;
 }
 
 /** The connection state of a server that has decided to lead or to follow. */
-export interface Leadership {
+export interface RoleConnections {
   /** When the server decided to lead or follow, in virtual ms. A leader resets it at each new Zab stage. */
   since: number;
   /** If this server is a learner, its end of the connection to the leader. Null until it has connected. */
-  leader: LeaderSide | null;
+  leader: ConnectionToLeader | null;
   /** If this server is a leader, its end of the connection to each learner. */
   readonly learners: Map<Node, ConnectionSide>;
   /** True if this server is a leader that has had a quorum of followers. */
@@ -38,21 +38,21 @@ export interface Leadership {
    */
   givesUpAt: number;
   /** If set, the server must start a new election for this reason, regardless of its connections. */
-  leaving: StateReason | undefined;
+  leaveReason: StateReason | undefined;
 }
 
-export function newLeadership(since: number): Leadership {
+export function newRoleConnections(since: number): RoleConnections {
   return {
     since,
     leader: null,
     learners: new Map(),
     established: false,
     givesUpAt: Number.POSITIVE_INFINITY,
-    leaving: undefined,
+    leaveReason: undefined,
   };
 }
 
 /** Checks whether a quorum has ever followed this leader. */
-export function isEstablished(node: Node, leadership: Leadership): boolean {
+export function isEstablished(node: Node, leadership: RoleConnections): boolean {
   return leadership.established || node.leader?.stage === "broadcast";
 }

@@ -1,5 +1,5 @@
 import type { Cluster } from "../../scenario/model/cluster.ts";
-import { isEstablished, type LeaderSide, type Leadership } from "./connection-state.ts";
+import { type ConnectionToLeader, isEstablished, type RoleConnections } from "./connection-state.ts";
 import type { Node } from "./simulated-server.ts";
 
 /** How many times a follower tries to connect to its leader (Learner.LeaderConnector.connectToLeader). */
@@ -12,7 +12,7 @@ const never = Number.POSITIVE_INFINITY;
  * Computes the timeouts between a leader and its learners: initLimit ticks while they synchronize, then syncLimit
  * ticks. Without Zab, only syncLimit applies.
  */
-export class TickLimits {
+export class ConnectionTimeouts {
   readonly #tickMs: number;
   readonly #syncMs: number;
   readonly #initMs: number;
@@ -29,7 +29,7 @@ export class TickLimits {
   }
 
   /** Returns how long the leader tolerates silence from a learner, in ms. */
-  silenceOf(learner: Node, { leader }: Node): number {
+  maxLearnerSilenceMs(learner: Node, { leader }: Node): number {
     const ready = !this.#simulatesZab || leader?.learners.get(learner.sid)?.stage === "ready";
     return ready ? this.#syncMs : this.#initMs;
   }
@@ -38,25 +38,25 @@ export class TickLimits {
    * Returns how long a serving learner tolerates silence from its leader, in ms. Infinity while it still synchronizes:
    * see `syncUntil`.
    */
-  silenceOfLeader(learner: Node): number {
+  maxLeaderSilenceMs(learner: Node): number {
     return servesAlready(learner) ? this.#syncMs : never;
   }
 
   /** Returns when a synchronizing learner gives up waiting for the leader's next packet (Learner's socket timeouts). */
-  syncUntil(node: Node, { heardAt }: LeaderSide): number {
+  syncUntil(node: Node, { heardAt }: ConnectionToLeader): number {
     if (servesAlready(node)) return never;
     return heardAt + (node.learner?.stage === "newleader" ? this.#syncMs : this.#initMs);
   }
 
   /** Returns the time at which a learner stops trying to connect to its chosen leader. */
-  connectUntil(node: Node, { since }: Leadership): number {
+  connectUntil(node: Node, { since }: RoleConnections): number {
     if (!this.#simulatesZab) return never;
     const triesMs = this.#isRefused(node) ? Math.min((connectTries - 1) * connectPauseMs, this.#initMs) : this.#initMs;
     return since + triesMs;
   }
 
   /** Returns when a new leader gives up waiting for a quorum of followers to answer, in virtual ms. */
-  quorumUntil({ since }: Leadership): number {
+  quorumUntil({ since }: RoleConnections): number {
     return this.#simulatesZab ? since + this.#initMs : never;
   }
 
@@ -66,7 +66,7 @@ export class TickLimits {
    *
    * @param from the earliest time to return
    */
-  nextLook({ since }: Leadership, from: number): number {
+  nextQuorumCheck({ since }: RoleConnections, from: number): number {
     return since + Math.max(1, Math.ceil((from - since) / this.#tickMs)) * this.#tickMs;
   }
 
@@ -74,20 +74,20 @@ export class TickLimits {
    * Returns when the leader will disconnect a learner that does not acknowledge a proposal sent now, in virtual ms. The
    * leader checks for syncLimit at each ping, twice per tick (LearnerHandler.ping, SyncLimitCheck).
    */
-  ackUntil({ since }: Leadership, now: number): number {
+  ackUntil({ since }: RoleConnections, now: number): number {
     const pingMs = this.#tickMs / 2;
     return since + Math.ceil((now + this.#syncMs - since) / pingMs) * pingMs;
   }
 
   /** Returns the time of the server's earliest timeout, or Infinity if none is pending. */
-  next(node: Node, leadership: Leadership): number {
+  next(node: Node, leadership: RoleConnections): number {
     let next = leadership.givesUpAt;
     for (const [learner, { silentSince }] of leadership.learners) {
-      if (silentSince !== undefined) next = Math.min(next, silentSince + this.silenceOf(learner, node));
+      if (silentSince !== undefined) next = Math.min(next, silentSince + this.maxLearnerSilenceMs(learner, node));
     }
     if (leadership.leader) {
       const { silentSince = never } = leadership.leader;
-      return Math.min(next, silentSince + this.silenceOfLeader(node), this.syncUntil(node, leadership.leader));
+      return Math.min(next, silentSince + this.maxLeaderSilenceMs(node), this.syncUntil(node, leadership.leader));
     }
     if (isEstablished(node, leadership)) return next;
     const leads = node.fle?.peerState === "LEADING";

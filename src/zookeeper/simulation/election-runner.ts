@@ -22,7 +22,7 @@ export interface Clock {
 }
 
 /** Runs the election state machine of every server: feeds it inputs and performs the resulting effects. */
-export class Processes {
+export class ElectionRunner {
   readonly #nodes: readonly Node[];
   readonly #bySid: ReadonlyMap<number, Node>;
   readonly #network: Network;
@@ -38,7 +38,7 @@ export class Processes {
    */
   readonly maxInputs: number;
   /** When a server last started an election, decided, or lengthened its timeout, in virtual ms. */
-  lastNews = 0;
+  lastProgressMs = 0;
   #inputs = 0;
   /**
    * Counts the state changes that could affect an election. If all LOOKING servers resend their votes and the count
@@ -46,7 +46,7 @@ export class Processes {
    */
   #changes = 0;
   /** The number of state changes (`#changes`) at each server's last timeout, by server index. */
-  readonly #sentAgainAt: number[];
+  readonly #changesAtLastTimeout: number[];
   /** The last notification that each server received from each sender. Recorded only on a lossy network. */
   readonly #lastReceived = new Map<Node, Map<number, Notification>>();
   readonly #rounds = new Map<number, number>();
@@ -65,7 +65,7 @@ export class Processes {
     this.#report = report;
     this.#onDecided = onDecided;
     this.maxInputs = inputsPerStep + inputsPerPair * nodes.length ** 2;
-    this.#sentAgainAt = new Array(nodes.length).fill(-1);
+    this.#changesAtLastTimeout = new Array(nodes.length).fill(-1);
   }
 
   /** Resets the input count for a new scenario step. `changes` is true if the step's action can affect an election. */
@@ -91,10 +91,10 @@ export class Processes {
 
   crash(node: Node): void {
     const { peerState, logicalClock } = this.#running(node);
-    const { failedWith } = node;
+    const { zxidAfterCrash } = node;
     this.#network.close(node.index);
     killProcess(node);
-    this.#report?.state(this.#clock.now, node, logicalClock, peerState, "crash", failedWith ?? undefined);
+    this.#report?.state(this.#clock.now, node, logicalClock, peerState, "crash", zxidAfterCrash ?? undefined);
   }
 
   pause(node: Node): void {
@@ -112,9 +112,9 @@ export class Processes {
   }
 
   /** Starts an election on the server, using its last zxid and currentEpoch. */
-  look(node: Node, reason: StateReason): void {
+  startElection(node: Node, reason: StateReason): void {
     const from = reason === "start" || reason === "restart" ? "DOWN" : (node.fle?.peerState ?? "DOWN");
-    this.lastNews = this.#clock.now;
+    this.lastProgressMs = this.#clock.now;
     this.#lastReceived.delete(node);
     this.#report?.forget(node);
     const input: ElectionInput = { kind: "look", zxid: node.history.zxid, currentEpoch: node.history.currentEpoch };
@@ -210,7 +210,7 @@ export class Processes {
   #decide(node: Node, via: "quorum" | "joined"): void {
     node.pollUntil = Number.POSITIVE_INFINITY;
     node.decided = node.fle?.current ?? null;
-    this.lastNews = this.#clock.now;
+    this.lastProgressMs = this.#clock.now;
     this.#changes++;
     const { logicalClock } = this.#running(node);
     this.#report?.state(this.#clock.now, node, logicalClock, "LOOKING", via === "quorum" ? "elected" : "joined");
@@ -223,7 +223,7 @@ export class Processes {
   }
 
   /** Delivers the notifications that arrive at the current time. */
-  arrive(): void {
+  deliverArrivals(): void {
     for (const { to, notification } of this.#network.arrivals()) {
       for (const index of to) {
         const node = this.#nodes[index];
@@ -233,7 +233,7 @@ export class Processes {
   }
 
   /** Fires the election timeouts that are due. */
-  expire(): void {
+  fireTimeouts(): void {
     for (const node of this.#nodes) {
       if (node.pollUntil <= this.#clock.now && !node.paused) this.timeOut(node);
     }
@@ -245,14 +245,14 @@ export class Processes {
    */
   timeOut(node: Node, delivered = this.#network.haveDelivered(node.index)): void {
     node.pollUntil = Number.POSITIVE_INFINITY;
-    this.#sentAgainAt[node.index] = this.#changes;
+    this.#changesAtLastTimeout[node.index] = this.#changes;
     const before = this.#running(node);
     this.#perform(node, before, this.#step(node, { kind: "timeout", delivered }));
-    if (node.fle?.notTimeout !== before.notTimeout) this.lastNews = this.#clock.now;
+    if (node.fle?.notTimeout !== before.notTimeout) this.lastProgressMs = this.#clock.now;
   }
 
   /** Delivers the notifications that servers sent to themselves. */
-  loop(): void {
+  deliverLoopback(): void {
     const due = this.#loopback;
     if (due.length === 0) return;
     this.#loopback = [];
@@ -275,7 +275,7 @@ export class Processes {
       this.#nodes,
       this.#network,
       (node, sender) => this.#lastReceived.get(node)?.get(sender.sid),
-      (node) => this.#sentAgainAt[node.index] === this.#changes,
+      (node) => this.#changesAtLastTimeout[node.index] === this.#changes,
     );
   }
 

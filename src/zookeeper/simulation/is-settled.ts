@@ -30,9 +30,9 @@ export function isSettled(
 
   function hasHeard(node: Node, sender: Node): boolean {
     const newest = newestFor(node, sender);
-    if (!newest || !network.carries(sender.index, node.index)) return true;
+    if (!newest || !network.isLinkIntact(sender.index, node.index)) return true;
     // A server that has decided sends only replies. If `node` cannot reach that server, no reply will come.
-    if (sender.fle?.peerState !== "LOOKING" && !network.carries(node.index, sender.index)) return true;
+    if (sender.fle?.peerState !== "LOOKING" && !network.isLinkIntact(node.index, sender.index)) return true;
     const last = heard(node, sender);
     return (
       last?.state === newest.state && last.electionEpoch === newest.electionEpoch && sameVote(last.vote, newest.vote)

@@ -4,20 +4,20 @@ import type { StateReason } from "../../trace/format/events.ts";
 import type { QuorumVerifier } from "../election/quorum.ts";
 import {
   type ConnectionSide,
+  type ConnectionToLeader,
   isEstablished,
-  type LeaderSide,
-  type Leadership,
-  newLeadership,
+  newRoleConnections,
+  type RoleConnections,
 } from "./connection-state.ts";
-import { TickLimits } from "./connection-timeouts.ts";
+import { ConnectionTimeouts } from "./connection-timeouts.ts";
 import type { Clock } from "./election-runner.ts";
 import { type Link, QuorumNetwork } from "./quorum-network.ts";
 import type { Node } from "./simulated-server.ts";
 import type { TraceReporter } from "./trace-reporter.ts";
 import { ZabRunner } from "./zab-runner.ts";
 
-/** Callbacks that `Ensemble` uses to tell the simulation that a server lost its leader, stopped, or started serving. */
-export interface EnsembleEvents {
+/** Callbacks that `LeaderConnections` uses to tell the simulation that a server lost its leader, stopped, or started serving. */
+export interface LeaderConnectionEvents {
   /** Called when the server has lost its leader or its quorum, and must start a new election. */
   look(node: Node, reason: StateReason): void;
   /** Called when a server must stop because the scenario crashes it at this point of synchronization. */
@@ -30,16 +30,16 @@ export interface EnsembleEvents {
  * Manages the connections between leaders and learners, and their timeouts. Servers notice a closed connection at once,
  * and a silent one after syncLimit ticks. `ZabRunner` handles the packets.
  */
-export class Ensemble {
+export class LeaderConnections {
   readonly #nodes: readonly Node[];
   readonly #verifier: QuorumVerifier;
-  readonly #limits: TickLimits;
+  readonly #limits: ConnectionTimeouts;
   readonly #simulatesZab: boolean;
   readonly #clock: Clock;
   readonly #carries: (from: number, to: number) => boolean;
-  readonly #events: EnsembleEvents;
+  readonly #events: LeaderConnectionEvents;
   readonly #bySid: ReadonlyMap<number, Node>;
-  readonly #leaderships = new Map<Node, Leadership>();
+  readonly #leaderships = new Map<Node, RoleConnections>();
   readonly #links: QuorumNetwork;
   readonly #zab: ZabRunner;
   /** True if a leader has just disconnected a learner, and the learner has not reacted yet. */
@@ -57,12 +57,12 @@ export class Ensemble {
     clock: Clock,
     carries: (from: number, to: number) => boolean,
     report: TraceReporter | undefined,
-    events: EnsembleEvents,
+    events: LeaderConnectionEvents,
   ) {
     this.#nodes = nodes;
     this.#bySid = new Map(nodes.map((node) => [node.sid, node]));
     this.#verifier = verifier;
-    this.#limits = new TickLimits(cluster, (node) => this.#isRefused(node));
+    this.#limits = new ConnectionTimeouts(cluster, (node) => this.#isRefused(node));
     this.#simulatesZab = cluster.until === "established";
     this.#clock = clock;
     this.#carries = carries;
@@ -75,7 +75,7 @@ export class Ensemble {
       linkFrom: (learner) => this.#leaderships.get(learner)?.leader?.link,
       refuse: (leader, learner) => this.#refuse(leader, learner),
       leave: (node, reason) => {
-        this.#leadershipOf(node).leaving = reason;
+        this.#leadershipOf(node).leaveReason = reason;
       },
       stops: (node) => events.stops(node),
       serves: (node, epoch) => events.serves(node, epoch),
@@ -84,12 +84,12 @@ export class Ensemble {
 
   /** Records that the server has decided to lead or to follow. */
   decided(node: Node): void {
-    this.#leaderships.set(node, newLeadership(this.#clock.now));
+    this.#leaderships.set(node, newRoleConnections(this.#clock.now));
     if (this.#simulatesZab) this.#zab.begin(node, node.fle?.current.vote.leader ?? -1);
   }
 
   /** Closes all of a server's connections when it starts a new election or crashes. */
-  left(node: Node): void {
+  closeConnections(node: Node): void {
     const leadership = this.#leaderships.get(node);
     if (!leadership) return;
     if (leadership.leader) this.#links.close(leadership.leader.link);
@@ -100,7 +100,7 @@ export class Ensemble {
 
   /** Sets up the initial leader and its learners before the simulation begins. */
   install(leader: Node, learners: readonly Node[], committed: bigint | undefined): void {
-    for (const node of [leader, ...learners]) this.#leaderships.set(node, newLeadership(0));
+    for (const node of [leader, ...learners]) this.#leaderships.set(node, newRoleConnections(0));
     for (const node of learners) this.#attach(node, leader);
     this.#leadershipOf(leader).established = true;
     this.#zab.install(leader, learners, committed);
@@ -174,7 +174,7 @@ export class Ensemble {
    * Returns when a leader will next disconnect a learner for not acknowledging a proposal, in virtual ms. Only
    * acknowledgements that the scenario holds back can be late. The scenario step does not wait for this timeout.
    */
-  nextAckLimit(): number {
+  nextAckTimeout(): number {
     let next = Number.POSITIVE_INFINITY;
     if (this.#heldFrom === null) return next;
     for (const [node, { learners }] of this.#leaderships) {
@@ -251,7 +251,7 @@ export class Ensemble {
     }
   }
 
-  #leadershipOf(node: Node): Leadership {
+  #leadershipOf(node: Node): RoleConnections {
     const leadership = this.#leaderships.get(node);
     if (!leadership) throw new Error(`server ${node.sid} has not decided on a leader`);
     return leadership;
@@ -271,7 +271,7 @@ export class Ensemble {
     return this.#cut(node, other) || !this.#carries(other.index, node.index);
   }
 
-  #reachableLearners(leader: Node, leadership: Leadership): Node[] {
+  #reachableLearners(leader: Node, leadership: RoleConnections): Node[] {
     return [...leadership.learners.keys()].filter((learner) => !this.#cannotReply(leader, learner));
   }
 
@@ -286,15 +286,16 @@ export class Ensemble {
   #reasonForElection(node: Node): StateReason | undefined {
     const leadership = this.#leaderships.get(node);
     if (!leadership) return undefined;
-    if (node.fle?.peerState === "LEADING") return this.#whyLeaderGivesUp(node, leadership) ?? leadership.leaving;
-    if (leadership.leader) return leadership.leaving ?? this.#learnerLosesLeader(node, leadership.leader);
+    if (node.fle?.peerState === "LEADING") return this.#whyLeaderGivesUp(node, leadership) ?? leadership.leaveReason;
+    if (leadership.leader) return leadership.leaveReason ?? this.#learnerLosesLeader(node, leadership.leader);
     return this.#clock.now >= this.#limits.connectUntil(node, leadership) ? "leader-unreachable" : undefined;
   }
 
-  #whyLeaderGivesUp(node: Node, leadership: Leadership): StateReason | undefined {
+  #whyLeaderGivesUp(node: Node, leadership: RoleConnections): StateReason | undefined {
     for (const [learner, side] of leadership.learners) {
       const isLate = side.ackUntil !== undefined && this.#clock.now >= side.ackUntil;
-      const isLost = isLate || this.#hasLostConnection(node, learner, side, this.#limits.silenceOf(learner, node));
+      const isLost =
+        isLate || this.#hasLostConnection(node, learner, side, this.#limits.maxLearnerSilenceMs(learner, node));
       if (!isLost) continue;
       this.#drop(node, learner, side);
       this.#hasDropped = true;
@@ -306,7 +307,7 @@ export class Ensemble {
       }
       // A leader does not notice the loss of its quorum at once. It keeps proposing until its next periodic check.
       if (leadership.givesUpAt === Number.POSITIVE_INFINITY) {
-        leadership.givesUpAt = this.#limits.nextLook(leadership, this.#clock.now);
+        leadership.givesUpAt = this.#limits.nextQuorumCheck(leadership, this.#clock.now);
       }
       return this.#clock.now >= leadership.givesUpAt ? "quorum-lost" : undefined;
     }
@@ -324,12 +325,12 @@ export class Ensemble {
     if (!side) return;
     this.#drop(leader, side.link.learner, side);
     const leadership = this.#leaderships.get(side.link.learner);
-    if (leadership) leadership.leaving = "leader-behind";
+    if (leadership) leadership.leaveReason = "leader-behind";
   }
 
-  #learnerLosesLeader(node: Node, side: LeaderSide): StateReason | undefined {
+  #learnerLosesLeader(node: Node, side: ConnectionToLeader): StateReason | undefined {
     if (this.#clock.now >= this.#limits.syncUntil(node, side)) return "sync-timeout";
-    if (!this.#hasLostConnection(node, side.link.leader, side, this.#limits.silenceOfLeader(node))) return undefined;
+    if (!this.#hasLostConnection(node, side.link.leader, side, this.#limits.maxLeaderSilenceMs(node))) return undefined;
     return side.silentSince === undefined ? "leader-lost" : "leader-silent";
   }
 

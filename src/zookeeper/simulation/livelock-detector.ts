@@ -15,19 +15,19 @@ interface ClusterSample {
    * The state of all servers as a string, for detecting repeats. It omits logical clocks and epochs, which only grow.
    */
   readonly text: string;
-  readonly clocks: readonly Clock[];
+  readonly clocks: readonly EpochCounter[];
 }
 
-interface Clock {
+interface EpochCounter {
   /**
    * Says which counters can be compared with each other. Example: "epoch 0" means the epochs in network partition 0.
    */
-  readonly scale: string;
+  readonly group: string;
   readonly value: number;
 }
 
 interface Sighting {
-  readonly clocks: readonly Clock[];
+  readonly clocks: readonly EpochCounter[];
   readonly t: number;
   /** When the cluster was first seen in this state, in virtual ms. */
   readonly first: number;
@@ -40,7 +40,7 @@ interface Sighting {
  * may choose a leader that cannot lead, time out, and choose it again. Real servers do the same.
  *
  * Whenever a server abandons its leader, the detector compares all votes, states and remaining timeouts with earlier
- * ones. Epochs and logical clocks may have grown (see `haveGrownAlike`). Vote resend timeouts are ignored, because they
+ * ones. Epochs and logical clocks may have grown (see `haveGrownEvenly`). Vote resend timeouts are ignored, because they
  * keep doubling.
  */
 export class LivelockDetector {
@@ -69,13 +69,13 @@ export class LivelockDetector {
   }
 
   /** Checks for a livelock after a server abandons its leader. Returns the length of one cycle in ms, or undefined. */
-  look(now: number): number | undefined {
+  check(now: number): number | undefined {
     const { text, clocks } = this.#sample(now);
     const before = this.#seen.get(text);
     const interval = now - (before?.t ?? now);
     const isAgain =
       before !== undefined &&
-      haveGrownAlike(before.clocks, clocks) &&
+      haveGrownEvenly(before.clocks, clocks) &&
       (this.#minRandomMs !== undefined || before.times === 0 || interval === before.interval);
     const sighting = isAgain
       ? { clocks, t: now, first: before.first, times: before.times + 1, interval }
@@ -89,15 +89,15 @@ export class LivelockDetector {
   }
 
   #sample(now: number): ClusterSample {
-    const clocks: Clock[] = [];
+    const clocks: EpochCounter[] = [];
     const texts = this.#nodes.map((node) => {
       const { fle, history, leader, learner, paused } = node;
       if (!fle || paused) return "";
       const { peerState, proposal, finalizing, logicalClock } = fle;
       const part = this.#componentOf.get(node) ?? 0;
-      clocks.push({ scale: `election ${part}`, value: logicalClock });
+      clocks.push({ group: `election ${part}`, value: logicalClock });
       const epochs = [epochOf(proposal.zxid), proposal.peerEpoch, epochOf(history.zxid), history.acceptedEpoch];
-      for (const value of [...epochs, history.currentEpoch]) clocks.push({ scale: `epoch ${part}`, value });
+      for (const value of [...epochs, history.currentEpoch]) clocks.push({ group: `epoch ${part}`, value });
       const wait = finalizing ? node.pollUntil - now : this.#timeUntilTimeout(node);
       return [
         ...[peerState, proposal.leader, counterOf(proposal.zxid), counterOf(history.zxid)],
@@ -112,20 +112,20 @@ export class LivelockDetector {
  * Checks whether logical clocks and epochs grew evenly and kept their order. Example: [1, 3, 4] may become [1, 5, 6],
  * but not [1, 5, 7] or [2, 3, 4].
  */
-function haveGrownAlike(before: readonly Clock[], after: readonly Clock[]): boolean {
-  const scales = new Map<string, { growth: number; least: number; resting: number }>();
-  for (const [index, { scale, value }] of before.entries()) {
+function haveGrownEvenly(before: readonly EpochCounter[], after: readonly EpochCounter[]): boolean {
+  const scales = new Map<string, { growth: number; lowestGrown: number; highestUnchanged: number }>();
+  for (const [index, { group, value }] of before.entries()) {
     const growth = (after[index]?.value ?? value) - value;
-    const known = scales.get(scale) ?? { growth: 0, least: Number.POSITIVE_INFINITY, resting: -1 };
-    scales.set(scale, known);
-    if (growth === 0) known.resting = Math.max(known.resting, value);
+    const known = scales.get(group) ?? { growth: 0, lowestGrown: Number.POSITIVE_INFINITY, highestUnchanged: -1 };
+    scales.set(group, known);
+    if (growth === 0) known.highestUnchanged = Math.max(known.highestUnchanged, value);
     else if (growth < 0 || (known.growth !== 0 && known.growth !== growth)) return false;
     else {
       known.growth = growth;
-      known.least = Math.min(known.least, value);
+      known.lowestGrown = Math.min(known.lowestGrown, value);
     }
   }
-  return [...scales.values()].every(({ least, resting }) => resting <= least);
+  return [...scales.values()].every(({ lowestGrown, highestUnchanged }) => highestUnchanged <= lowestGrown);
 }
 
 /** Numbers the groups of running servers that can reach each other, and returns each server's group number. */

@@ -76,7 +76,7 @@ export class Network {
   }
 
   /** Checks whether the link from `from` to `to` is intact, regardless of whether the servers are up. */
-  carries(from: number, to: number): boolean {
+  isLinkIntact(from: number, to: number): boolean {
     if (this.#groups === null && this.#links === null) return true;
     return this.#carriesAmong(this.#groups, this.#links, from, to);
   }
@@ -116,13 +116,13 @@ export class Network {
   /** Partitions the network: only servers in the same group reach each other. Notifications between groups are lost. */
   partition(groups: readonly ReadonlySet<number>[]): void {
     this.#change([...groups], this.#links);
-    this.#drop((from, to) => !this.carries(from, to));
+    this.#drop((from, to) => !this.isLinkIntact(from, to));
   }
 
   /** Cuts these links and drops the notifications in flight on them. */
   cut(links: readonly LinkEnds[]): void {
     this.#change(this.#groups, this.#links?.cut(links) ?? null);
-    this.#drop((from, to) => !this.carries(from, to));
+    this.#drop((from, to) => !this.isLinkIntact(from, to));
   }
 
   /** Ends the network partition and restores the links that the scenario's `cut` steps have cut. */
@@ -156,7 +156,7 @@ export class Network {
   }
 
   #linked(from: number, to: number): boolean {
-    return from !== to && this.#up[from] === true && this.#up[to] === true && this.carries(from, to);
+    return from !== to && this.#up[from] === true && this.#up[to] === true && this.isLinkIntact(from, to);
   }
 
   /** Returns the newest notification from one server to another, even if it is still waiting for a connection. */
@@ -237,7 +237,7 @@ export class Network {
       if (to === from) continue;
       const other = direct?.get(to);
       const channel = this.#channels.between(from, to);
-      if (other || !channel.isSteady) this.#sendOne(now, from, to, other ?? broadcast, onSend);
+      if (other || !channel.hasConstantLatency) this.#sendOne(now, from, to, other ?? broadcast, onSend);
       else if (this.#recordSend(from, to, broadcast, onSend)) {
         const due = channel.arrival(now);
         const others = together.get(due);

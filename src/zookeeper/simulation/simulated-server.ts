@@ -31,7 +31,7 @@ export interface Node {
   /** The synchronization step at which the scenario crashes this server, or null if there is none. */
   failsAt: SyncMilestone | null;
   /** The server's last zxid on disk after a crash in the middle of synchronization. Null if there was no such crash. */
-  failedWith: bigint | null;
+  zxidAfterCrash: bigint | null;
   /** The virtual time in ms at which the wait for a notification times out. Infinity if the server is not waiting. */
   pollUntil: number;
   /**
@@ -50,7 +50,7 @@ export function newNode(
   const self: ServerConfig = {
     sid: server.sid,
     verifier,
-    votes: server.role === "participant",
+    canVote: server.role === "participant",
     minNotificationInterval: timing.minNotificationInterval,
     maxNotificationInterval: timing.maxNotificationInterval,
     finalizeWait: timing.finalizeWait,
@@ -68,7 +68,7 @@ export function newNode(
     paused: false,
     inbox: [],
     failsAt: null,
-    failedWith: null,
+    zxidAfterCrash: null,
     pollUntil: Number.POSITIVE_INFINITY,
     decided: null,
   };
@@ -86,7 +86,7 @@ export function killProcess(node: Node): void {
   node.startClock = 0;
   node.paused = false;
   node.inbox = [];
-  node.failedWith = null;
+  node.zxidAfterCrash = null;
   node.pollUntil = Number.POSITIVE_INFINITY;
 }
 
@@ -94,7 +94,7 @@ export function killProcess(node: Node): void {
 export function reportedVote(node: Node): { vote: Vote; electionEpoch: number } {
   if (node.fle?.peerState === "LOOKING") return { vote: node.fle.proposal, electionEpoch: node.fle.logicalClock };
   if (node.decided) return node.decided;
-  const vote = node.self.votes
+  const vote = node.self.canVote
     ? { leader: null, zxid: node.history.zxid, peerEpoch: node.history.currentEpoch }
     : noVote;
   return { vote, electionEpoch: node.startClock };

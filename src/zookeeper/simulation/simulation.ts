@@ -10,9 +10,9 @@ import { QuorumVerifier } from "../election/quorum.ts";
 import { initialServer } from "../election/server-state.ts";
 import { type History, loadDatabase } from "../zab/history.ts";
 import { lastZxidOf } from "../zab/transaction-log.ts";
-import { type Clock, Processes } from "./election-runner.ts";
+import { type Clock, ElectionRunner } from "./election-runner.ts";
 import { buildInitialHistories, emptyHistory } from "./initial-transaction-logs.ts";
-import { Ensemble } from "./leader-connections.ts";
+import { LeaderConnections } from "./leader-connections.ts";
 import { LivelockDetector } from "./livelock-detector.ts";
 import { Network } from "./network.ts";
 import { type Node, newNode, reportedVote, startProcess } from "./simulated-server.ts";
@@ -25,7 +25,7 @@ const electionsBeforeSampling = 1;
 export interface SimulationParts {
   readonly nodes: readonly Node[];
   readonly network: Network;
-  readonly processes: Processes;
+  readonly processes: ElectionRunner;
   readonly clock: Clock;
   readonly report: TraceReporter | undefined;
   /** Performs the action of a step, without handling the events that it causes. */
@@ -38,10 +38,10 @@ export class Simulation {
   readonly #nodes: readonly Node[];
   readonly #bySid: ReadonlyMap<number, Node>;
   readonly #network: Network;
-  readonly #ensemble: Ensemble;
+  readonly #ensemble: LeaderConnections;
   readonly #report: TraceReporter | undefined;
   readonly #clock: Clock = { now: 0 };
-  readonly #processes: Processes;
+  readonly #processes: ElectionRunner;
   #ensembleNeedsUpdate = false;
   /**
    * True once a server has reached the point in its synchronization where the next scenario step crashes it. The
@@ -49,7 +49,7 @@ export class Simulation {
    */
   #reachedCrashPoint = false;
   /** How many times servers have abandoned their chosen leader in the current scenario step. */
-  #givenUp = 0;
+  #abandonedLeaders = 0;
   /**
    * Servers that the simulation has paused to avoid an endless loop. Their acceptedEpoch is higher than the leader's
    * epoch, so they would join and leave the leader forever.
@@ -73,12 +73,12 @@ export class Simulation {
     const sids = this.#nodes.map(({ sid }) => sid);
     this.#network = new Network(sids, voters, cluster.network, Links.of(cluster));
     this.#report = emit && new TraceReporter(emit);
-    this.#processes = new Processes(this.#nodes, this.#network, this.#clock, this.#report, (node) => {
+    this.#processes = new ElectionRunner(this.#nodes, this.#network, this.#clock, this.#report, (node) => {
       this.#ensemble.decided(node);
       this.#ensembleNeedsUpdate = true;
     });
-    const carries = (from: number, to: number) => this.#network.carries(from, to);
-    this.#ensemble = new Ensemble(this.#nodes, verifier, cluster, this.#clock, carries, this.#report, {
+    const carries = (from: number, to: number) => this.#network.isLinkIntact(from, to);
+    this.#ensemble = new LeaderConnections(this.#nodes, verifier, cluster, this.#clock, carries, this.#report, {
       look: (node, reason) => this.#startElection(node, reason),
       stops: (node) => {
         this.#processes.pause(node);
@@ -105,7 +105,7 @@ export class Simulation {
     this.#setCrashPoint(next, next?.kind === "fail" ? next.at : undefined);
     this.#processes.beginStep(action.kind !== "write" && action.kind !== "wait");
     this.#ensembleNeedsUpdate = true;
-    this.#givenUp = 0;
+    this.#abandonedLeaders = 0;
     this.#resumeSuspended(action.kind === "pause" || action.kind === "fail" ? action.sids : []);
     this.#begin(action);
     this.#runDueEvents();
@@ -260,7 +260,7 @@ export class Simulation {
   }
 
   #crash(node: Node): void {
-    this.#ensemble.left(node);
+    this.#ensemble.closeConnections(node);
     this.#processes.crash(node);
     node.history = loadDatabase(node.history, this.#cluster.commitLogCount);
   }
@@ -274,11 +274,11 @@ export class Simulation {
   }
 
   #startElection(node: Node, reason: StateReason): void {
-    if (reason !== "start" && reason !== "restart") this.#givenUp++;
+    if (reason !== "start" && reason !== "restart") this.#abandonedLeaders++;
     const isFutile = reason === "leader-behind" && this.#serves(node.learner?.leader);
-    this.#ensemble.left(node);
+    this.#ensemble.closeConnections(node);
     this.#ensembleNeedsUpdate = true;
-    this.#processes.look(node, reason);
+    this.#processes.startElection(node, reason);
     if (isFutile) this.#suspend(node);
     else this.#resumeSuspended([]);
   }
@@ -296,9 +296,9 @@ export class Simulation {
     this.#processes.pause(node);
   }
 
-  #resumeSuspended(butNot: readonly number[]): void {
+  #resumeSuspended(exceptSids: readonly number[]): void {
     for (const node of this.#suspended) {
-      if (node.paused && !butNot.includes(node.sid)) this.#processes.resume(node);
+      if (node.paused && !exceptSids.includes(node.sid)) this.#processes.resume(node);
     }
     this.#suspended.clear();
   }
@@ -315,10 +315,10 @@ export class Simulation {
     let again = true;
     while (again) {
       this.#beforeEvents?.();
-      if (this.#network.nextArrival() <= this.#clock.now) this.#processes.arrive();
-      this.#processes.expire();
+      if (this.#network.nextArrival() <= this.#clock.now) this.#processes.deliverArrivals();
+      this.#processes.fireTimeouts();
       if (this.#network.hasUnsent) this.#network.flush(this.#clock.now, onSend);
-      this.#processes.loop();
+      this.#processes.deliverLoopback();
       if (this.#ensemble.nextArrival() <= this.#clock.now) {
         this.#ensemble.deliver();
         this.#ensembleNeedsUpdate = true;
@@ -332,7 +332,7 @@ export class Simulation {
 
   #updateEnsemble(): void {
     const { now } = this.#clock;
-    if (!this.#ensembleNeedsUpdate && this.#ensemble.nextDeadline() > now && this.#ensemble.nextAckLimit() > now)
+    if (!this.#ensembleNeedsUpdate && this.#ensemble.nextDeadline() > now && this.#ensemble.nextAckTimeout() > now)
       return;
     this.#ensembleNeedsUpdate = false;
     this.#ensemble.update();
@@ -343,7 +343,7 @@ export class Simulation {
   }
 
   #nextTime(): number {
-    const limit = Math.min(this.#ensemble.nextDeadline(), this.#ensemble.nextAckLimit());
+    const limit = Math.min(this.#ensemble.nextDeadline(), this.#ensemble.nextAckTimeout());
     return Math.min(this.#nextArrival(), limit, this.#processes.nextTimeout());
   }
 
@@ -362,7 +362,7 @@ export class Simulation {
     for (let next = this.#nextTime(); next <= until && !this.#reachedCrashPoint; next = this.#nextTime()) {
       this.#clock.now = next;
       this.#runDueEvents();
-      if (forecast.exceedsLimit(next, processes.inputs, processes.lastNews)) {
+      if (forecast.exceedsLimit(next, processes.inputs, processes.lastProgressMs)) {
         throw new InputError([{ fault: ["waitTooLong", index + 1, ms, processes.maxInputs] }]);
       }
     }
@@ -372,18 +372,18 @@ export class Simulation {
 
   /** Advances virtual time until the servers would only resend their votes, or until a livelock is detected. */
   #settle(): void {
-    let recurrence: LivelockDetector | undefined;
+    let livelockDetector: LivelockDetector | undefined;
     let repeats: number | undefined;
-    let givenUp = this.#givenUp;
+    let givenUp = this.#abandonedLeaders;
     while (!this.#reachedCrashPoint && repeats === undefined && !this.#settled()) {
       this.#clock.now = this.#nextTime();
       this.#runDueEvents();
-      if (this.#givenUp === givenUp) continue;
-      givenUp = this.#givenUp;
+      if (this.#abandonedLeaders === givenUp) continue;
+      givenUp = this.#abandonedLeaders;
       // Do not look for a livelock yet: it is normal for each server to abandon a leader once in a scenario step.
       if (givenUp <= electionsBeforeSampling * this.#nodes.length) continue;
-      recurrence ??= this.#createLivelockDetector();
-      repeats = recurrence.look(this.#clock.now);
+      livelockDetector ??= this.#createLivelockDetector();
+      repeats = livelockDetector.check(this.#clock.now);
     }
     if (this.#reachedCrashPoint) return;
     const leader = this.#ensemble.leader()?.sid ?? null;
@@ -392,17 +392,17 @@ export class Simulation {
 
   #createLivelockDetector(): LivelockDetector {
     const { latency, loss, slow = [] } = this.#cluster.network;
-    const isDrawn = [{ latency, loss }, ...slow].some(
+    const isRandom = [{ latency, loss }, ...slow].some(
       (link) => (link.latency && link.latency.min < link.latency.max) || (link.loss ?? 0) > 0,
     );
     const { tickTime, initLimit, syncLimit } = this.#cluster.timing;
     const longestMs = tickTime * Math.max(initLimit, syncLimit);
-    const carries = (from: Node, to: Node) => this.#network.carries(from.index, to.index);
+    const carries = (from: Node, to: Node) => this.#network.isLinkIntact(from.index, to.index);
     return new LivelockDetector(
       this.#nodes,
       (a, b) => carries(a, b) || carries(b, a),
       (node) => this.#ensemble.timeUntilTimeout(node),
-      isDrawn ? 2 * longestMs : undefined,
+      isRandom ? 2 * longestMs : undefined,
     );
   }
 

@@ -115,11 +115,12 @@ export class TraceReporter {
     const { fle } = node;
     if (fle?.peerState !== "LOOKING" || fle.proposal.leader === null) return;
     const { proposal: vote, logicalClock: electionEpoch, recvset: votes } = fle;
-    const told = this.#lastTallies.get(node);
-    if (told?.votes === votes && told.vote === vote && told.electionEpoch === electionEpoch) return;
+    const lastTally = this.#lastTallies.get(node);
+    if (lastTally?.votes === votes && lastTally.vote === vote && lastTally.electionEpoch === electionEpoch) return;
     const supporters = votes.supporters(vote, electionEpoch, "all");
     this.#lastTallies.set(node, { vote, electionEpoch, votes, supporters });
-    const old = told?.electionEpoch === electionEpoch && sameVote(told.vote, vote) ? told.supporters : [];
+    const old =
+      lastTally?.electionEpoch === electionEpoch && sameVote(lastTally.vote, vote) ? lastTally.supporters : [];
     if (supporters.length === old.length && supporters.every((sid, at) => sid === old[at])) return;
     const quorum = node.self.verifier.containsQuorum(supporters);
     this.#emit({ type: "tally", t, sid: node.sid, electionEpoch, vote, supporters, quorum });

@@ -28,13 +28,13 @@ export function toZabEvent(
     case "synchronizes":
       return { type: "phase", t, sid, phase: "synchronization", detail: { leader, epoch: effect.epoch } };
     case "synchronized": {
-      const { kind, discarded, inTree, received, ...told } = effect;
+      const { kind, discarded, inTree, received, ...syncFields } = effect;
       const changes = {
         ...ranges("discarded", discarded),
         ...ranges("inTree", inTree),
         ...ranges("received", received),
       };
-      const detail = { leader, ...told, ...changes };
+      const detail = { leader, ...syncFields, ...changes };
       return { type: "phase", t, sid, phase: "synchronization", detail };
     }
     case "serves": {

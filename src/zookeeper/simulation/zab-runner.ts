@@ -85,18 +85,20 @@ export class ZabRunner {
     if (leader === node.sid) {
       const { state, effects } = startLeading(node.sid, this.#verifier, history, this.#commitLogCount);
       this.#applyLeaderStep(node, state, effects);
-    } else node.learner = startFollowing(leader, node.self.votes, history, this.#commitLogCount, this.#order);
+    } else node.learner = startFollowing(leader, node.self.canVote, history, this.#commitLogCount, this.#order);
   }
 
   /** Sets up the initial leader and its learners before the simulation begins. */
   install(leader: Node, learners: readonly Node[], committed: bigint | undefined): void {
-    const followers = new Map(learners.map((node) => [node.sid, { zxid: node.history.zxid, votes: node.self.votes }]));
+    const followers = new Map(
+      learners.map((node) => [node.sid, { zxid: node.history.zxid, votes: node.self.canVote }]),
+    );
     const { sid, history } = leader;
     const count = this.#commitLogCount;
     leader.leader = initialLeader(sid, this.#verifier, history, count, followers, committed);
     leader.history = leader.leader.history;
     for (const node of learners) {
-      node.learner = initialLearner(sid, node.self.votes, node.history, count, this.#order);
+      node.learner = initialLearner(sid, node.self.canVote, node.history, count, this.#order);
     }
   }
 
@@ -205,7 +207,7 @@ export class ZabRunner {
     if (node.learner) node.learner = { ...node.learner, history, snapshot: null };
     if (node.leader) node.leader = { ...node.leader, history };
     node.failsAt = null;
-    node.failedWith = loadDatabase(history, this.#commitLogCount).zxid;
+    node.zxidAfterCrash = loadDatabase(history, this.#commitLogCount).zxid;
     this.#callbacks.stops(node);
   }
 }

@@ -23,8 +23,10 @@ function findLeaderByStates(tracker: ElectionTracker): number | null {
   const [last] = leading.sort((a, b) => decidedAt(b) - decidedAt(a));
   if (last) return last.sid;
   // If no server is shown as LEADING, the leader's log may be missing. Look for a server that a quorum follows.
-  const silent = [...tracker.standings.values()].filter(({ changed }) => changed === undefined).map(({ sid }) => sid);
-  return silent.find((sid) => tracker.electionOf(sid) && isFollowedByQuorum(tracker, sid)) ?? null;
+  const withoutStateEvents = [...tracker.standings.values()]
+    .filter(({ changed }) => changed === undefined)
+    .map(({ sid }) => sid);
+  return withoutStateEvents.find((sid) => tracker.electionOf(sid) && isFollowedByQuorum(tracker, sid)) ?? null;
 }
 
 /** Checks whether a server and its followers form a quorum. */

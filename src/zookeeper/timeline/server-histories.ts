@@ -29,7 +29,7 @@ interface Role {
   readonly leader: number | null;
   readonly serves: boolean;
   /** The index of the trace event in which the server last became LOOKING, or -1. */
-  readonly lookedAt: number;
+  readonly lookingSince: number;
 }
 
 /**
@@ -47,7 +47,7 @@ export class ServerHistories {
     const { header, events } = view.trace;
     const { servers, leader = null } = header.cluster;
     const now = new Map<number, Role>(
-      servers.map(({ sid }) => [sid, { leader, serves: sid === leader, lookedAt: -1 }]),
+      servers.map(({ sid }) => [sid, { leader, serves: sid === leader, lookingSince: -1 }]),
     );
     this.#roles = new ServerTimeline(now);
     for (const { sid } of servers) this.#votes.set(sid, []);
@@ -55,7 +55,7 @@ export class ServerHistories {
       if (event.type === "vote") this.#votes.get(event.sid)?.push(index);
       if (event.type !== "state" && event.type !== "decide" && event.type !== "phase") return;
       // The default is for a server that has a log but is missing from the configuration.
-      const before = now.get(event.sid) ?? { leader: null, serves: false, lookedAt: -1 };
+      const before = now.get(event.sid) ?? { leader: null, serves: false, lookingSince: -1 };
       const after = roleAfter(before, event, index);
       if (after === before) return;
       now.set(event.sid, after);
@@ -100,7 +100,7 @@ export class ServerHistories {
       else high = middle;
     }
     const last = votes[low - 1];
-    if (last === undefined || last < (this.#roles.of(sid, index)?.lookedAt ?? -1)) return undefined;
+    if (last === undefined || last < (this.#roles.of(sid, index)?.lookingSince ?? -1)) return undefined;
     return this.#view.occurrence(last) as Occurrence<VoteEvent>;
   }
 }
@@ -112,7 +112,7 @@ function roleAfter(
 ): Role {
   switch (event.type) {
     case "state":
-      if (event.to === "LOOKING") return { leader: null, serves: false, lookedAt: index };
+      if (event.to === "LOOKING") return { leader: null, serves: false, lookingSince: index };
       if (event.reason !== "heard") return role;
       // The logs do not show how the server reached this state. Assume that a LEADING server already serves clients.
       // Forget which leader the server chose, unless it has only just left LOOKING.

@@ -189,7 +189,7 @@ export class Timeline {
     tracker.finish();
     // Report "still no service" only if the trace's final `result` event says that there is no leader. The events alone
     // can mislead: the trace may be truncated, or the leader's log may be missing.
-    return { outages: tracker.outages, isLost: tracker.isLost && result?.leader === null };
+    return { outages: tracker.outages, isLost: tracker.isInOutage && result?.leader === null };
   }
 
   #findOutcome(): Outcome {

@@ -18,7 +18,7 @@ import { renderElectionBoard } from "./election-table/index.ts";
 export interface ScenarioTraits {
   readonly hasSeveralSteps: boolean;
   /** True if the scenario sets a network latency or a loss rate. `zk-elect check` ignores both. */
-  readonly hasOwnNetwork: boolean;
+  readonly hasNetworkSettings: boolean;
 }
 
 /** Renders the output of `zk-elect check`: who can win, which properties hold, and a run for each violated property. */
@@ -32,7 +32,7 @@ export function renderCheckReport(result: CheckResult, scenario: ScenarioTraits,
   const width = Math.max(...result.properties.map((name) => widthOf(words.properties[name])));
   const nameWidth = Math.max(...result.properties.map((name) => name.length));
   const election = words.election(result.voters, scenario.hasSeveralSteps ? result.step : undefined);
-  const network = scenario.hasOwnNetwork ? [words.ignoresNetwork] : [];
+  const network = scenario.hasNetworkSettings ? [words.ignoresNetwork] : [];
   const worst = violations.at(-1);
   const footer = [
     ...(worst ? [isViolated("best-vote") ? words.risksData : words.costsTime, words.traceHint(worst.property)] : []),

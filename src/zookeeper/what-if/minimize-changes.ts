@@ -9,21 +9,21 @@ import type { ExplainedRun, StartOrder } from "./result-types.ts";
  * A list of scenario changes in which one was made smaller. `change` was replaced by `instead`, or removed if that is
  * null.
  */
-interface Smaller {
+interface ReducedChanges {
   readonly change: Change;
   readonly instead: Change | null;
   readonly changes: readonly Change[];
 }
 
 /** Scenario changes that turned out too small to make the server win. `run` is the simulation that shows this. */
-interface Failed extends Smaller {
+interface FailedReduction extends ReducedChanges {
   readonly run: ExplainedRun;
 }
 
 /** The smallest scenario changes that make a server win. `attempts` shows that it loses with anything less. */
 interface Minimal {
   readonly changes: readonly Change[];
-  readonly attempts: readonly Failed[];
+  readonly attempts: readonly FailedReduction[];
 }
 
 /**
@@ -45,18 +45,23 @@ function withoutNeedless(trials: Trials, changes: readonly Change[]): readonly C
   return needless ? withoutNeedless(trials, without(changes, needless)) : changes;
 }
 
-function proveMinimal(trials: Trials, changes: readonly Change[], smaller: readonly Smaller[]): Minimal | undefined {
+function proveMinimal(
+  trials: Trials,
+  changes: readonly Change[],
+  smaller: readonly ReducedChanges[],
+): Minimal | undefined {
   const attempts = smaller.flatMap((tried) => {
-    const run = trials.of(tried.changes)?.run;
+    const run = trials.runWith(tried.changes)?.run;
     return run ? [{ ...tried, run }] : [];
   });
   return attempts.length === smaller.length ? { changes, attempts } : undefined;
 }
 
-/** Removes the scenario change `left`. If it changes a server's role, that server's group change is removed too. */
-function without(changes: readonly Change[], left: Change): Change[] {
+/** Removes the scenario change `removed`. If it changes a server's role, that server's group change is removed too. */
+function without(changes: readonly Change[], removed: Change): Change[] {
   return changes.filter(
-    (change) => change !== left && !(left.field === "role" && change.field === "group" && change.sid === left.sid),
+    (change) =>
+      change !== removed && !(removed.field === "role" && change.field === "group" && change.sid === removed.sid),
   );
 }
 
@@ -64,9 +69,9 @@ function without(changes: readonly Change[], left: Change): Change[] {
  * Returns `changes` with `change` made slightly smaller, such as a zxid lowered by 1. Returns undefined for a change of
  * quorum group, which cannot be made smaller.
  */
-function nextSmaller(trials: Trials, changes: readonly Change[], change: Change): Smaller | undefined {
+function nextSmaller(trials: Trials, changes: readonly Change[], change: Change): ReducedChanges | undefined {
   if (change.field === "group") return undefined;
-  const instead = smallerThan(trials, change);
+  const instead = reduceChange(trials, change);
   if (!instead) return { change, instead, changes: without(changes, change) };
   return { change, instead, changes: replaceChange(changes, change, instead) };
 }
@@ -76,19 +81,19 @@ function replaceChange(changes: readonly Change[], change: Change, instead: Chan
 }
 
 /** Makes a scenario change slightly smaller, such as a zxid lowered by 1. Returns null if that undoes the change. */
-function smallerThan({ cluster, sid }: Trials, change: Change): Change | null {
+function reduceChange({ cluster, sid }: Trials, change: Change): Change | null {
   if (change.field === "start") return laterStart(change.order, startOrder(cluster), sid);
   const range = rangeOf(cluster, change);
   return range && range.value - range.was > 1n ? withValue(change, range.value - 1n) : null;
 }
 
 /**
- * Moves server `sid` one step later in the start order. Returns null if that is its place in the original order, `was`.
+ * Moves server `sid` one step later in the start order. Returns null if that is its place in the original order, `originalOrder`.
  */
-function laterStart(order: StartOrder, was: StartOrder, sid: number): Change | null {
+function laterStart(order: StartOrder, originalOrder: StartOrder, sid: number): Change | null {
   const place = (sids: StartOrder) => sids.findIndex((step) => step.includes(sid));
   const next = place(order) + 1;
-  return next < place(was) ? { field: "start", order: moveInStartOrder(order, sid, next) } : null;
+  return next < place(originalOrder) ? { field: "start", order: moveInStartOrder(order, sid, next) } : null;
 }
 
 /**
@@ -96,7 +101,7 @@ function laterStart(order: StartOrder, was: StartOrder, sid: number): Change | n
  *
  * @param smaller names the change to lower, and a value that is known to win
  */
-function findLowestValue(trials: Trials, changes: readonly Change[], smaller: Smaller): readonly Change[] {
+function findLowestValue(trials: Trials, changes: readonly Change[], smaller: ReducedChanges): readonly Change[] {
   const { change } = smaller;
   const range = smaller.instead && rangeOf(trials.cluster, smaller.instead);
   if (!range) return smaller.changes;

@@ -19,16 +19,20 @@ export function proposeFixes(loss: Loss, cluster: Cluster, explanation: Explanat
     case "down":
       return [[{ field: "up", sid }]];
     case "observer":
-      return [participant(sid, cluster, winner)];
+      return [makeVoter(sid, cluster, winner)];
     case "weight":
       return [[{ field: "weight", sid, value: 1 }]];
     case "peerEpoch":
       return winner
-        ? [...epoch(sid, winner.peerEpoch), ...epoch(sid, winner.peerEpoch + 1), ...proposeNoCrash(sid, cluster)]
+        ? [
+            ...proposeEpoch(sid, winner.peerEpoch),
+            ...proposeEpoch(sid, winner.peerEpoch + 1),
+            ...proposeNoCrash(sid, cluster),
+          ]
         : [];
     case "zxid":
       return winner
-        ? [...zxid(sid, winner.zxid), ...proposeHigherVote(sid, winner), ...proposeNoCrash(sid, cluster)]
+        ? [...proposeZxid(sid, winner.zxid), ...proposeHigherVote(sid, winner), ...proposeNoCrash(sid, cluster)]
         : [];
     case "sid":
       return winner ? [...proposeHigherVote(sid, winner), ...proposeNoCrash(sid, cluster)] : [];
@@ -42,7 +46,7 @@ export function proposeFixes(loss: Loss, cluster: Cluster, explanation: Explanat
 }
 
 /** Returns the changes that turn an observer into a voter. With hierarchical quorums, it joins the winner's group. */
-function participant(sid: number, { servers }: Cluster, winner: Vote | null): Change[] {
+function makeVoter(sid: number, { servers }: Cluster, winner: Vote | null): Change[] {
   const grouped = servers.filter(({ group }) => group !== undefined);
   const group = (grouped.find((server) => server.sid === winner?.leader) ?? grouped[0])?.group;
   const role: Change = { field: "role", sid, value: "participant" };
@@ -55,17 +59,17 @@ function proposeNoCrash(sid: number, { steps }: Cluster): Fixes {
   return fails ? [[{ field: "up", sid }]] : [];
 }
 
-function zxid(sid: number, value: bigint): Fixes {
+function proposeZxid(sid: number, value: bigint): Fixes {
   return value > highestZxid ? [] : [[{ field: "zxid", sid, value }]];
 }
 
-function epoch(sid: number, value: number): Fixes {
+function proposeEpoch(sid: number, value: number): Fixes {
   return value > maxEpoch ? [] : [[{ field: "epoch", sid, value }]];
 }
 
 /** Proposes two ways to beat the winner: its zxid plus 1, or its epoch plus 1. */
 function proposeHigherVote(sid: number, winner: Vote): Fixes {
-  return [...zxid(sid, winner.zxid + 1n), ...epoch(sid, winner.peerEpoch + 1)];
+  return [...proposeZxid(sid, winner.zxid + 1n), ...proposeEpoch(sid, winner.peerEpoch + 1)];
 }
 
 /**

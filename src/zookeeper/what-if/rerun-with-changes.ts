@@ -51,14 +51,14 @@ export class Trials {
   }
 
   /** Runs the scenario with these changes. Returns undefined if they make it invalid, or if `maxRuns` is reached. */
-  of(changes: readonly Change[]): Trial | undefined {
+  runWith(changes: readonly Change[]): Trial | undefined {
     const key = formatChanges(changes);
     if (!this.#known.has(key)) this.#known.set(key, this.#known.size < maxRuns ? this.#try(changes) : undefined);
     return this.#known.get(key);
   }
 
   wins(changes: readonly Change[]): boolean {
-    const trial = this.of(changes);
+    const trial = this.runWith(changes);
     return trial !== undefined && finalLeaderOf(trial.run.explanation) === this.sid;
   }
 

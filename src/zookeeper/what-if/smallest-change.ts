@@ -19,11 +19,11 @@ const maxFixes = 30;
  *
  * @param sid a server that is not the leader
  */
-export function findSmallestChange(again: RerunnableScenario, sid: number): SmallestChange {
-  const trials = new Trials(again, sid);
+export function findSmallestChange(scenario: RerunnableScenario, sid: number): SmallestChange {
+  const trials = new Trials(scenario, sid);
   let changes: readonly Change[] = [];
   for (let fixes = 0; fixes < maxFixes; fixes++) {
-    const trial = trials.of(changes);
+    const trial = trials.runWith(changes);
     if (!trial) break;
     const { explanation } = trial.run;
     const loss = explanation.others.find((other) => other.sid === sid);
@@ -53,7 +53,7 @@ export function mergeChanges(changes: readonly Change[], others: readonly Change
  */
 function makesProgress(trials: Trials, before: Loss) {
   return (changes: readonly Change[]): boolean => {
-    const explanation = trials.of(changes)?.run.explanation;
+    const explanation = trials.runWith(changes)?.run.explanation;
     const loss = explanation?.others.find(({ sid }) => sid === before.sid);
     if (!loss) return false;
     if (loss.criterion !== before.criterion) return true;
@@ -71,7 +71,7 @@ function isUp(sid: number, explanation: Explanation | undefined): boolean {
 function found(trials: Trials, changes: readonly Change[]): SmallestChange {
   const isOwn = (change: Change) => !("sid" in change) || change.sid === trials.sid;
   const least = minimizeChanges(trials, [...changes.filter(isOwn), ...changes.filter((change) => !isOwn(change))]);
-  const after = least && trials.of(least.changes)?.run;
+  const after = least && trials.runWith(least.changes)?.run;
   if (!least || !after) return notFound(trials, changes, "not-found");
   const asFact = (change: Change) => toChangeFact(change, trials.cluster);
   return {

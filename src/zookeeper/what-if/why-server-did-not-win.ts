@@ -6,24 +6,28 @@ import { findSmallestChange } from "./smallest-change.ts";
 /**
  * Explains why a server is not the leader, and finds the smallest change that would make it win.
  *
- * @param what the scenario; for input that cannot be run again, such as real logs, only its explanation
+ * @param baseline the scenario; for input that cannot be run again, such as real logs, only its explanation
  * @param sid a configured server
  */
-export function runWhyNot(what: RerunnableScenario | Explanation, sid: number): WhyNot {
-  const before = "before" in what ? what.before.explanation : what;
+export function runWhyNot(baseline: RerunnableScenario | Explanation, sid: number): WhyNot {
+  const before = "before" in baseline ? baseline.before.explanation : baseline;
   const loss = before.others.find((other) => other.sid === sid);
   if (!loss) return { sid, before, loss: null, isBack: false, gaveUp: null, smallest: null };
   const smallest =
-    "before" in what
-      ? findSmallestChange(what, sid)
+    "before" in baseline
+      ? findSmallestChange(baseline, sid)
       : ({ kind: "none", reason: "log", changes: [], text: "" } as const);
-  const end = "before" in what ? what.before.result.servers.find((server) => server.sid === sid)?.state : undefined;
+  const end =
+    "before" in baseline ? baseline.before.result.servers.find((server) => server.sid === sid)?.state : undefined;
   const isBack = loss.criterion === "down" && end !== undefined && end !== "DOWN";
-  return { sid, before, loss, isBack, gaveUp: gaveUp(before, loss), smallest };
+  return { sid, before, loss, isBack, gaveUp: findSwitchToWinner(before, loss), smallest };
 }
 
 /** Returns the last event in which the losing server switched its vote to the winner, or null if it never did. */
-function gaveUp({ parts }: Explanation, { sid, winner }: Loss): VoteChangedFact | ElectionJoinedFact | null {
+function findSwitchToWinner(
+  { parts }: Explanation,
+  { sid, winner }: Loss,
+): VoteChangedFact | ElectionJoinedFact | null {
   const changes = parts.flatMap(({ facts }) =>
     facts.filter((fact) => fact.kind === "vote-changed" || fact.kind === "election-joined"),
   );

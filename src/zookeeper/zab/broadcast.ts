@@ -62,10 +62,10 @@ export function ackersOf({ sid, learners }: LeaderState, zxid: bigint): number[]
 function tryToCommit(state: LeaderState): Result {
   const zxid = lastQuorumAckedZxid(state);
   if (zxid <= state.committed) return { state, effects: [] };
-  const news = logAfter(logUpTo(state.history.log, zxid), state.committed);
+  const newlyCommitted = logAfter(logUpTo(state.history.log, zxid), state.committed);
   const history = commit(state.history, zxid, state.commitLogCount);
   const effects: ZabEffect[] = [
-    { kind: "committed", count: transactionCountOf(news), zxid, servers: ackersOf(state, zxid) },
+    { kind: "committed", count: transactionCountOf(newlyCommitted), zxid, servers: ackersOf(state, zxid) },
   ];
   const learners = new Map(state.learners);
   for (const [to, view] of state.learners) {

@@ -35,10 +35,10 @@ export interface LeaderState {
   readonly epoch: number;
   readonly learners: ReadonlyMap<number, LearnerView>;
   /** The acceptedEpoch of the leader and of each server that has connected, by sid (connectingFollowers). */
-  readonly heard: ReadonlyMap<number, number>;
+  readonly acceptedEpochs: ReadonlyMap<number, number>;
   /** The sids of the voters that have acknowledged the leader's new epoch (Leader.electingFollowers). */
   readonly electing: ReadonlySet<number>;
-  readonly newLeader: ReadonlySet<number>;
+  readonly newLeaderAcks: ReadonlySet<number>;
   /** The zxid of the last transaction that the leader has proposed. */
   readonly proposed: bigint;
   readonly committed: bigint;

@@ -18,9 +18,9 @@ export function startLeading(sid: number, verifier: QuorumVerifier, history: His
     stage: "epoch",
     epoch: 0,
     learners: new Map(),
-    heard: new Map([[sid, history.acceptedEpoch]]),
+    acceptedEpochs: new Map([[sid, history.acceptedEpoch]]),
     electing: new Set(),
-    newLeader: new Set(),
+    newLeaderAcks: new Set(),
     proposed: history.zxid,
     committed: history.zxid,
   };
@@ -59,9 +59,9 @@ export function initialLeader(
     learners,
     stage: "broadcast",
     epoch: currentEpoch,
-    heard: new Map(),
+    acceptedEpochs: new Map(),
     electing: new Set(),
-    newLeader: new Set(),
+    newLeaderAcks: new Set(),
     proposed: zxid,
     committed: 0n,
   };
@@ -118,7 +118,7 @@ function handleFollowerInfo(before: LeaderState, from: number, acceptedEpoch: nu
   if (state.stage !== "epoch") return { state, effects: [leaderInfo(from, state.epoch)] };
   // An observer does not count towards the quorum, but its acceptedEpoch affects the new epoch
   // (Leader.getEpochToPropose).
-  return chooseEpoch({ ...state, heard: new Map(state.heard).set(from, acceptedEpoch) });
+  return chooseEpoch({ ...state, acceptedEpochs: new Map(state.acceptedEpochs).set(from, acceptedEpoch) });
 }
 
 function leaderInfo(to: number, epoch: number): ZabEffect {
@@ -127,15 +127,15 @@ function leaderInfo(to: number, epoch: number): ZabEffect {
 
 /** Once a quorum has connected, proposes a new epoch: the highest acceptedEpoch plus 1 (Leader.getEpochToPropose). */
 function chooseEpoch(state: LeaderState): Result {
-  const { sid, verifier, history, heard } = state;
-  if (!verifier.containsQuorum(heard.keys())) return { state, effects: [] };
-  const epoch = Math.max(...heard.values()) + 1;
+  const { sid, verifier, history, acceptedEpochs } = state;
+  if (!verifier.containsQuorum(acceptedEpochs.keys())) return { state, effects: [] };
+  const epoch = Math.max(...acceptedEpochs.values()) + 1;
   const accepted: ZabEffect = {
     kind: "epoch",
     file: "acceptedEpoch",
     epoch,
     was: history.acceptedEpoch,
-    heard: [...heard].map(([heardSid, own]) => ({ sid: heardSid, epoch: own })).sort((a, b) => a.sid - b.sid),
+    heard: [...acceptedEpochs].map(([heardSid, own]) => ({ sid: heardSid, epoch: own })).sort((a, b) => a.sid - b.sid),
   };
   const written = { ...history, acceptedEpoch: epoch };
   const reached: ZabEffect = { kind: "reached", moment: "epoch-accepted", history: written };
@@ -176,7 +176,7 @@ function finishElection(state: LeaderState): Result {
     ...state,
     stage: "newleader",
     history: written,
-    newLeader: new Set([sid]),
+    newLeaderAcks: new Set([sid]),
   };
   const effects: ZabEffect[] = [
     { kind: "epoch", file: "currentEpoch", epoch, was },
@@ -214,8 +214,8 @@ function handleNewLeaderAck(state: LeaderState, from: number): Result {
   if (view.stage !== "syncing") return { state, effects: [] };
   const next = withLearnerView(state, from, { ...view, stage: "ready" });
   if (state.stage === "broadcast") return { state: next, effects: [upToDate(from)] };
-  const newLeader = view.votes ? new Set(state.newLeader).add(from) : state.newLeader;
-  return serve({ ...next, newLeader });
+  const newLeaderAcks = view.votes ? new Set(state.newLeaderAcks).add(from) : state.newLeaderAcks;
+  return serve({ ...next, newLeaderAcks });
 }
 
 function upToDate(to: number): ZabEffect {
@@ -226,8 +226,8 @@ function upToDate(to: number): ZabEffect {
  * Once a quorum has acknowledged NEWLEADER, commits the leader's whole log and starts serving (Leader.startZkServer).
  */
 function serve(state: LeaderState): Result {
-  const { verifier, newLeader, epoch, history, learners } = state;
-  if (state.stage !== "newleader" || !verifier.containsQuorum(newLeader)) return { state, effects: [] };
+  const { verifier, newLeaderAcks, epoch, history, learners } = state;
+  if (state.stage !== "newleader" || !verifier.containsQuorum(newLeaderAcks)) return { state, effects: [] };
   const begin = makeZxid(epoch);
   const next: LeaderState = {
     ...state,

@@ -45,7 +45,7 @@ export interface LearnerState {
   /** The last zxid that came with the leader's DIFF, TRUNC or SNAP packet. */
   readonly synced: bigint;
   /** A zxid that the learner has logged, and must acknowledge when it starts serving. 0 if there is none. */
-  readonly owed: bigint;
+  readonly pendingAck: bigint;
 }
 
 /** The differences between ZooKeeper releases in how a learner handles NEWLEADER (Learner.syncWithLeader). */
@@ -87,7 +87,7 @@ export function startFollowing(
     queued: emptyLog,
     queuedCommit: 0n,
     synced: 0n,
-    owed: 0n,
+    pendingAck: 0n,
   };
 }
 
@@ -205,9 +205,9 @@ function snapshotChanges(before: History, { log, treeOnly }: Snapshot) {
  * Returns which transactions a learner loses through a TRUNC (`discarded`), and which stay only in its data tree
  * (`inTree`).
  */
-function truncationChanges(before: History, left: History) {
-  const inTree = left === before ? emptyLog : logAfter(left.treeOnly, left.zxid);
-  return { discarded: subtractLog(subtractLog(before.log, left.log), inTree), inTree };
+function truncationChanges(before: History, after: History) {
+  const inTree = after === before ? emptyLog : logAfter(after.treeOnly, after.zxid);
+  return { discarded: subtractLog(subtractLog(before.log, after.log), inTree), inTree };
 }
 
 function queue(state: LearnerState, more: TransactionLog): LearnerState {
@@ -243,8 +243,8 @@ function handleNewLeader(state: LearnerState, epoch: number): Result {
         ...[wroteEpoch, reached("epoch-written", history), ack, reached("acknowledged", history)],
       ];
   const left = logAfter(queued, lastZxidOf(open.length > 0 ? open : ready));
-  const owed = order.epochFirst ? 0n : lastZxidOf(open);
-  return { state: { ...state, stage: "newleader", history, snapshot: null, queued: left, owed }, effects };
+  const pendingAck = order.epochFirst ? 0n : lastZxidOf(open);
+  return { state: { ...state, stage: "newleader", history, snapshot: null, queued: left, pendingAck }, effects };
 }
 
 /** Returns the learner's data after it has saved the leader's snapshot, if any, and the transactions in `ready`. */
@@ -274,9 +274,9 @@ function loggedEffects(log: TransactionLog): ZabEffect[] {
 
 /** Handles UPTODATE: logs and acknowledges the queued proposals, and starts serving. */
 function handleUpToDate(before: LearnerState): Result {
-  const { queued, queuedCommit, epoch, owed } = before;
-  const state: LearnerState = { ...before, stage: "broadcast", queued: emptyLog, owed: 0n };
-  const acks = owed > 0n ? [toLeader(state, { kind: "ACK", zxid: owed })] : [];
+  const { queued, queuedCommit, epoch, pendingAck } = before;
+  const state: LearnerState = { ...before, stage: "broadcast", queued: emptyLog, pendingAck: 0n };
+  const acks = pendingAck > 0n ? [toLeader(state, { kind: "ACK", zxid: pendingAck })] : [];
   const { state: caughtUp, effects } = log(state, queued);
   return { state: applyCommitted(caughtUp, queuedCommit), effects: [...acks, ...effects, { kind: "serves", epoch }] };
 }

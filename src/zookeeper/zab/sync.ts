@@ -34,29 +34,30 @@ export interface SyncPlan {
  */
 export function planSync(zxid: bigint, leader: History): SyncPlan {
   const { processed, committedLog } = leader;
-  const least = committedLog[0]?.first ?? processed;
-  const most = committedLog.length > 0 ? lastZxidOf(committedLog) : processed;
+  const minCommittedLog = committedLog[0]?.first ?? processed;
+  const maxCommittedLog = committedLog.length > 0 ? lastZxidOf(committedLog) : processed;
   // A zxid with counter 0 marks the start of an epoch, and is in no log. A learner with such a zxid has logged nothing
   // since its last snapshot, so it never gets a TRUNC.
-  const isBegin = counterOf(zxid) === 0;
+  const isEpochStart = counterOf(zxid) === 0;
 
   if (zxid === processed) return { mode: "DIFF", why: "same", zxid, proposals: emptyLog, last: zxid };
-  if (zxid > most && !isBegin) return { mode: "TRUNC", why: "ahead", zxid: most, proposals: emptyLog, last: most };
-  if (zxid > most) return snapshot("unknown", processed);
-  if (zxid >= least) return proposalsFrom(committedLog, zxid, most, processed);
-  const onDisk = readNewestLogFile(zxid, least, leader);
-  if (lastZxidOf(onDisk) < least) return snapshot("too-far", processed);
-  return proposalsFrom(appendToLog(onDisk, logAfter(committedLog, least)), zxid, most, processed);
+  if (zxid > maxCommittedLog && !isEpochStart)
+    return { mode: "TRUNC", why: "ahead", zxid: maxCommittedLog, proposals: emptyLog, last: maxCommittedLog };
+  if (zxid > maxCommittedLog) return snapshot("unknown", processed);
+  if (zxid >= minCommittedLog) return proposalsFrom(committedLog, zxid, maxCommittedLog, processed);
+  const onDisk = readNewestLogFile(zxid, minCommittedLog, leader);
+  if (lastZxidOf(onDisk) < minCommittedLog) return snapshot("too-far", processed);
+  return proposalsFrom(appendToLog(onDisk, logAfter(committedLog, minCommittedLog)), zxid, maxCommittedLog, processed);
 }
 
 /**
- * Reads the leader's newest log file up to zxid `least`. Returns nothing if the file does not go back as far as the
+ * Reads the leader's newest log file up to zxid `minCommittedLog`. Returns nothing if the file does not go back as far as the
  * learner's last `zxid`.
  */
-function readNewestLogFile(zxid: bigint, least: bigint, { files, log }: History): TransactionLog {
+function readNewestLogFile(zxid: bigint, minCommittedLog: bigint, { files, log }: History): TransactionLog {
   const newest = files.at(-1);
   const isThere = newest !== undefined && (newest < zxid || (newest === zxid && files.length === 1));
-  return isThere ? logAfter(logUpTo(log, least), newest - 1n) : emptyLog;
+  return isThere ? logAfter(logUpTo(log, minCommittedLog), newest - 1n) : emptyLog;
 }
 
 function snapshot(why: SyncReason, zxid: bigint): SyncPlan {
@@ -69,13 +70,13 @@ function snapshot(why: SyncReason, zxid: bigint): SyncPlan {
  * - Otherwise SNAP if the next transaction in `log` is from another epoch.
  * - Otherwise TRUNC.
  */
-function proposalsFrom(log: TransactionLog, zxid: bigint, most: bigint, processed: bigint): SyncPlan {
+function proposalsFrom(log: TransactionLog, zxid: bigint, maxCommittedLog: bigint, processed: bigint): SyncPlan {
   const proposals = logAfter(log, zxid);
   const last = proposals.length > 0 ? lastZxidOf(proposals) : zxid;
   const known = containsZxid(log, zxid);
   if (known || counterOf(zxid) === 0) {
     const why = !known ? "new-epoch" : proposals.length > 0 ? "behind" : "same";
-    return { mode: "DIFF", why, zxid: most, proposals, last };
+    return { mode: "DIFF", why, zxid: maxCommittedLog, proposals, last };
   }
   const next = proposals[0]?.first ?? zxid;
   if (epochOf(next) !== epochOf(zxid)) return snapshot("other-epoch", processed);

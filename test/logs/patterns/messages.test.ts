@@ -340,12 +340,12 @@ test("keywords are long enough for a fast search", () => {
 
 test("a message is parsed the same way whatever precedes it", () => {
   const reader = new LineReader([...electionPatterns, ...failurePatterns], []);
-  const told = (line: string) => reader.says(line)?.replace(/ +(?=")/g, "");
+  const told = (line: string) => reader.meaningOf(line)?.replace(/ +(?=")/g, "");
   const logs = readdirSync(logsFolder, { recursive: true, encoding: "utf8" }).filter((file) => file.endsWith(".log"));
   const lines = logs.flatMap((file) => readFileSync(join(logsFolder, file), "latin1").split("\n"));
   const kinds = new Map(lines.map((line) => [line.replace(/.* - |\d+/g, ""), sanitizeLine(line)]));
   const known = [...kinds.values()]
-    .filter((line) => parseLine(line).certain && reader.says(line))
+    .filter((line) => parseLine(line).certain && reader.meaningOf(line))
     // QuorumHierarchical logs only three numbers, which cannot be recognized without the class name.
     .filter((line) => !line.includes("QuorumHierarchical"));
   expect(known.length).toBeGreaterThan(100);

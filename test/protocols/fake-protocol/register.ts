@@ -21,7 +21,7 @@ const service = v.literal("zookeeper");
 const address = either(v.union([sid, service]), (input) => (input === "zookeeper" ? service : sid));
 const flag = v.literal(true);
 
-const part: ProtocolExtension<FakeOptions> = {
+const extension: ProtocolExtension<FakeOptions> = {
   schema: objectSchema(["objectSuchAs", "{ quiet: 100 }"], { quiet: optional(integer(1, 10_000), "Ms without news") }),
   options: (data, cluster) => {
     const observer = cluster.servers.findIndex(({ role }) => role === "observer");
@@ -109,9 +109,9 @@ const presenter: Presenter<FakeEvent & { t: number }, Spoken> = {
 };
 
 /** The scenario extensions for tests in which the fake protocol is the only one besides ZooKeeper's own. */
-export const fakeAlone = { fakeProtocol: part } satisfies ProtocolExtensions;
+export const fakeAlone = { fakeProtocol: extension } satisfies ProtocolExtensions;
 
-const fakeProtocol = { part, load: async () => ({ protocol, presenter }) };
+const fakeProtocol = { extension, load: async () => ({ protocol, presenter }) };
 
 /** Returns a copy of the module `src/app/protocols/registry.ts` with the fake protocol added to its protocols. */
 export function withFakeProtocol<Registry extends { protocols: object; protocolExtensions: object }>(

@@ -18,8 +18,8 @@ test("a starting client requests a session", () => {
 });
 
 test("a connected client pings and starts its read timeout", () => {
-  const { client, effects, news } = says(newClient(6000), { kind: "connected", session: 4 });
-  expect([client.session, news]).toEqual([4, "connected"]);
+  const { client, effects, sessionChange } = says(newClient(6000), { kind: "connected", session: 4 });
+  expect([client.session, sessionChange]).toEqual([4, "connected"]);
   expect(effects).toEqual([
     { kind: "timer", name: "ping", ms: 1000 },
     { kind: "timer", name: "silent", ms: 4000 },
@@ -39,10 +39,10 @@ test("the ping interval matches that of ClientCnxn", () => {
 test("a client that hears nothing for two thirds of the timeout is suspended until a ping is answered", () => {
   const { client } = clientWithLeader(6000, 2);
   const silent = timer(client, "silent");
-  expect(silent.news).toBe("suspended");
-  expect(timer(silent.client, "silent").news).toBeNull();
+  expect(silent.sessionChange).toBe("suspended");
+  expect(timer(silent.client, "silent").sessionChange).toBeNull();
   const back = says(silent.client, { kind: "pong" });
-  expect([back.news, back.client.suspended]).toEqual(["reconnected", false]);
+  expect([back.sessionChange, back.client.suspended]).toEqual(["reconnected", false]);
 });
 
 test("a suspended client retries at least once per second, whatever its ping interval", () => {
@@ -59,17 +59,17 @@ test("a suspended client retries at least once per second, whatever its ping int
 test("replies to a suspended client are delivered once its session proves to be alive", () => {
   const suspended = timer(clientWithLeader(6000, 2).client, "silent").client;
   const late = says(suspended, watch(2));
-  expect(late).toMatchObject({ news: null, replies: [], effects: [] });
-  expect(says(late.client, { kind: "pong" })).toMatchObject({ news: "reconnected", replies: [watch(2)] });
+  expect(late).toMatchObject({ sessionChange: null, replies: [], effects: [] });
+  expect(says(late.client, { kind: "pong" })).toMatchObject({ sessionChange: "reconnected", replies: [watch(2)] });
   const ended = says(late.client, { kind: "expired", session: 2 });
-  expect(ended).toMatchObject({ news: "expired", replies: [], client: { session: null, late: [] } });
+  expect(ended).toMatchObject({ sessionChange: "expired", replies: [], client: { session: null, late: [] } });
 });
 
 test("a client replaces an expired session exactly once", () => {
   const { client } = clientWithLeader(6000, 2);
   const { client: without, effects } = says(client, { kind: "expired", session: 2 });
   expect(effects.filter(({ kind }) => kind === "send")).toHaveLength(1);
-  expect(says(without, { kind: "expired", session: 2 })).toMatchObject({ news: null, effects: [] });
+  expect(says(without, { kind: "expired", session: 2 })).toMatchObject({ sessionChange: null, effects: [] });
   expect(says(without, watch(2)).replies).toEqual([]);
   expect(timer(without, "ping").effects).toEqual([]);
 });

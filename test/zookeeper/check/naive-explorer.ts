@@ -48,7 +48,7 @@ function feed(world: World, sid: number, input: ElectionInput): void {
   }
 }
 
-const freshServer = (sid: number) => newServer({ sid, verifier, votes: true, ...timing }, 0);
+const freshServer = (sid: number) => newServer({ sid, verifier, canVote: true, ...timing }, 0);
 const look: ElectionInput = { kind: "look", zxid: 0n, currentEpoch: 0 };
 
 /** Returns every possible action, as text such as "deliver 1 from 2", with the world after it. */

@@ -12,7 +12,7 @@ const verifier = new QuorumVerifier([1, 2, 3].map((sid) => ({ sid, weight: 1, gr
 const self = {
   sid: 2,
   verifier,
-  votes: true,
+  canVote: true,
   minNotificationInterval: 200,
   maxNotificationInterval: 60_000,
   finalizeWait: 200,

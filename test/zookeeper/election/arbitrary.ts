@@ -44,5 +44,5 @@ export function notificationOf(senders: readonly number[], leaders: readonly (nu
 export function selfOf(sid: number, voters: readonly Voter[]): ServerConfig {
   const verifier = new QuorumVerifier(voters);
   const waits = { minNotificationInterval: 200, maxNotificationInterval: 60_000, finalizeWait: 200 };
-  return { sid, verifier, votes: verifier.indexOf(sid) !== undefined, ...waits };
+  return { sid, verifier, canVote: verifier.indexOf(sid) !== undefined, ...waits };
 }

@@ -312,7 +312,7 @@ function checkStatement(trace: RawTrace, statement: FooterStatement): string[] {
         }
       }
       case "newer-election": {
-        const { sids, epoch, there } = statement;
+        const { sids, epoch, alreadyInElection: there } = statement;
         const isThere = (event: TraceEvent) =>
           "sid" in event && event.sid === there && "electionEpoch" in event && event.electionEpoch === epoch;
         const moved = votes.filter(({ by, electionEpoch }) => by === "electionEpoch" && electionEpoch === epoch);

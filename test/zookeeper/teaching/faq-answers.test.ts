@@ -6,7 +6,7 @@ import { faqAnswers } from "../../../src/zookeeper/teaching/faq/question-pattern
 
 test("the FAQ patterns use only meanings that the vocabulary defines", () => {
   const known = new Set([en, terms, rules.questions].flatMap(Object.keys)).add("epoch");
-  const named = faqAnswers.flatMap(({ asked, besides = "" }) =>
+  const named = faqAnswers.flatMap(({ patterns: asked, alsoAllowed: besides = "" }) =>
     [...asked, besides].flatMap((one) => one.split(/[ |]/)),
   );
   expect([...new Set(named)].filter((one) => one !== "" && !known.has(one))).toEqual([]);

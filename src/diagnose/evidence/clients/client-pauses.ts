@@ -35,5 +35,8 @@ export function findLongestPause(lines: readonly string[]): ClientPause | undefi
     if (silenceMs >= (sessionMs || maxSessionMs)) return [{ at, ms: silenceMs }];
     return isLost && pauseMs >= (sessionMs || usualSessionMs) ? [{ at, ms: pauseMs }] : [];
   });
-  return pauses.reduce<ClientPause | undefined>((most, one) => (most && most.ms >= one.ms ? most : one), undefined);
+  return pauses.reduce<ClientPause | undefined>(
+    (longest, one) => (longest && longest.ms >= one.ms ? longest : one),
+    undefined,
+  );
 }

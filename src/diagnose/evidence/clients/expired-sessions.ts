@@ -25,8 +25,8 @@ const connectionLost =
 const sessionId = /session ?id:? ?=? ?(0x[1-9a-f][\da-f]{0,15})/i;
 
 /** Returns the session ids that a client's log mentions in messages about a lost connection. */
-export function findLostSessionIds(text: readonly string[]): ReadonlySet<string> {
-  return new Set(text.flatMap((line) => (connectionLost.test(line) ? (sessionId.exec(line)?.[1] ?? []) : [])));
+export function findLostSessionIds(lines: readonly string[]): ReadonlySet<string> {
+  return new Set(lines.flatMap((line) => (connectionLost.test(line) ? (sessionId.exec(line)?.[1] ?? []) : [])));
 }
 
 export function readExpiredSessions(file: string, { text, isWhole }: TailBuffer): ExpiredSession[] {

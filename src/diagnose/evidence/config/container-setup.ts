@@ -21,13 +21,17 @@ export interface Container {
   /** The variables that configure the container's image, or undefined if the image is not known. */
   readonly setup: Setup | undefined;
   /** The line that defines the container. Set only if the container should join an ensemble but has no server list. */
-  readonly unlisted: Evidence | undefined;
+  readonly missingServerList: Evidence | undefined;
   readonly scaled: Scaled | undefined;
   /**
    * Addresses with the wrong port, which other containers use to reach this one. They use the port published on the
    * host instead of the container's internal `port`.
    */
-  readonly miscalled: readonly { readonly address: string; readonly port: number; readonly evidence: Evidence }[];
+  readonly wrongPortAddresses: readonly {
+    readonly address: string;
+    readonly port: number;
+    readonly evidence: Evidence;
+  }[];
   /**
    * Environment variables that are missing or invalid. `addresses` holds the intended server list, if it can be
    * determined.
@@ -47,8 +51,8 @@ export function containerOf(server: ComposeServer, source: SourceText, origin: s
     network: neighbours === "untold" || neighbours?.length === 0 ? "own" : neighbours && "named",
     setup,
     scaled,
-    unlisted: unlisted === undefined ? undefined : source.quote(unlisted),
-    miscalled: miscalled.map(({ line, ...one }) => ({ ...one, evidence: source.quote(line) })),
+    missingServerList: unlisted === undefined ? undefined : source.quote(unlisted),
+    wrongPortAddresses: miscalled.map(({ line, ...one }) => ({ ...one, evidence: source.quote(line) })),
     badVariables: badVariables.map(({ line, ...one }) => ({
       ...one,
       addresses: listedAddresses(server),

@@ -8,8 +8,8 @@ import { evidenceAt } from "../../model/repeated-log-message.ts";
 import type { Document } from "../pasted-text/split-into-lines.ts";
 
 /** Matches a carriage return as `cat -A`, `cat -v`, `less` and vim display it: ^M, with a final $ for `cat -A`. */
-const shownReturn = /\^M\$?$/gm;
-const shownEnd = /\$$/gm;
+const visibleCarriageReturn = /\^M\$?$/gm;
+const visibleLineEnd = /\$$/gm;
 
 /**
  * Removes the line end markers that tools such as `cat -A` print. `^M` becomes a carriage return again, and a final `$`
@@ -18,8 +18,8 @@ const shownEnd = /\$$/gm;
 export function restoreLineEndings(text: string): string {
   const lines = text.split("\n").filter((line) => /\S/.test(line));
   const isShown = lines.length > 1 && lines.every((line) => /\$\r?$/.test(line));
-  const restored = text.replace(shownReturn, "\r");
-  return isShown ? restored.replace(shownEnd, "") : restored;
+  const restored = text.replace(visibleCarriageReturn, "\r");
+  return isShown ? restored.replace(visibleLineEnd, "") : restored;
 }
 
 /** Returns the first setting that has a Windows line end. */

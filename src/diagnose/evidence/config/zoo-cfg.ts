@@ -53,15 +53,15 @@ export interface ConfigFile {
   /** The servers by id. If several lines have the same id, the last line wins, as it does in ZooKeeper. */
   readonly servers: ReadonlyMap<number, ConfigServer>;
   /** The server ids that have more than one `server.N` line, with those lines. */
-  readonly twice: readonly { readonly id: number; readonly evidence: readonly Evidence[] }[];
+  readonly duplicateIds: readonly { readonly id: number; readonly evidence: readonly Evidence[] }[];
   readonly groups: readonly ConfigGroup[];
   readonly weights: ReadonlyMap<number, number>;
   readonly badLines: readonly BadLine[];
   readonly settings: ReadonlyMap<string, Setting>;
   /** The first setting that ends with CRLF. Undefined if there is none, or if CRLF is harmless, as on Windows. */
-  readonly windowsLine?: Evidence | undefined;
+  readonly crlfLine?: Evidence | undefined;
   /** The first setting of the file, which is quoted when a finding is about the whole file. */
-  readonly top: Evidence;
+  readonly firstSetting: Evidence;
   /**
    * The path and host of the configuration file, if its content was found inside a longer input such as a terminal
    * session.
@@ -115,14 +115,14 @@ export function isConfigName(file: string): boolean {
 }
 
 /** Returns whether a configuration is a dynamic file, in which a server stores the member list. */
-export function isDynamic(config: Named): boolean {
-  return dynamic.test(pathOf(config));
+export function isDynamic(config: ConfigLocation): boolean {
+  return dynamicFileSuffix.test(pathOf(config));
 }
 
-type Named = Pick<ConfigFile, "file" | "shown">;
+type ConfigLocation = Pick<ConfigFile, "file" | "shown">;
 
 /** Returns the configuration's path on the server if known, and otherwise the name of the input file. */
-function pathOf({ file, shown }: Named): string {
+function pathOf({ file, shown }: ConfigLocation): string {
   return shown?.path || file;
 }
 
@@ -131,7 +131,7 @@ export function readConfigFile(file: string, original: string): ConfigFile {
   const config = parseConfig(file, new SourceText({ file, text }), readProperties(text, "java"));
   const isOnWindows = /^[A-Za-z]:|\\/.test(config.settings.get("dataDir")?.value ?? "");
   // Kafka's start scripts do not parse the file, so line ends do not matter there.
-  return isOnWindows || file.endsWith(".properties") ? config : { ...config, windowsLine: findCrlfLine(file, text) };
+  return isOnWindows || file.endsWith(".properties") ? config : { ...config, crlfLine: findCrlfLine(file, text) };
 }
 
 /**
@@ -143,7 +143,7 @@ export function parseConfig(name: string, source: SourceText, properties: readon
   const lastByKey = new Map(properties.map((property) => [property.key, property]));
   const lines: ConfigLine[] = [];
   const servers = new Map<number, ConfigServer>();
-  const twice: { id: number; evidence: Evidence[] }[] = [];
+  const duplicateIds: { id: number; evidence: Evidence[] }[] = [];
   const groups: ConfigGroup[] = [];
   const weights = new Map<number, number>();
   const badLines: BadLine[] = [];
@@ -164,20 +164,31 @@ export function parseConfig(name: string, source: SourceText, properties: readon
     const id = /^\d{1,15}$/.test(digits ?? "") ? Number(digits) : undefined;
     const address = kind === "server" && !invisibleCharacters.test(value) ? parseServerAddress(value) : undefined;
     if (kind === undefined) settings.set(key, { value, evidence });
-    else if (id !== undefined && !address && lastByKey.get(key) !== property) twice.push({ id, evidence: [evidence] });
+    else if (id !== undefined && !address && lastByKey.get(key) !== property)
+      duplicateIds.push({ id, evidence: [evidence] });
     else if (id === undefined || (kind === "server" && !address)) badLines.push({ key, value, evidence });
     else if (kind === "group") groups.push({ group: id, ids: value.split(":").filter(Boolean).map(Number), evidence });
     else if (kind === "weight") weights.set(id, Number(value));
     else if (address) {
       const first = servers.get(id);
-      const again = twice.find((one) => one.id === id);
+      const again = duplicateIds.find((one) => one.id === id);
       if (again) again.evidence.push(evidence);
-      else if (first) twice.push({ id, evidence: [first.evidence, evidence] });
+      else if (first) duplicateIds.push({ id, evidence: [first.evidence, evidence] });
       servers.set(id, { ...address, id, evidence });
     }
   }
   const [first = { key: "", value: "", line: 1, column: 1 }] = properties;
-  return { file: name, lines, servers, twice, groups, weights, badLines, settings, top: evidenceOf(source, first) };
+  return {
+    file: name,
+    lines,
+    servers,
+    duplicateIds,
+    groups,
+    weights,
+    badLines,
+    settings,
+    firstSetting: evidenceOf(source, first),
+  };
 }
 
 function evidenceOf(source: SourceText, { key, value, line: sourceLine }: Property): Evidence {
@@ -193,9 +204,9 @@ export function membersOf({ servers, groups, weights }: ConfigFile): Member[] {
   });
 }
 
-const dynamic = /\.dynamic(?:\.([0-9a-f]{1,16}))?$/;
+const dynamicFileSuffix = /\.dynamic(?:\.([0-9a-f]{1,16}))?$/;
 
-type Versioned = Named & Partial<Pick<ConfigFile, "settings">>;
+type Versioned = ConfigLocation & Partial<Pick<ConfigFile, "settings">>;
 
 /**
  * Returns the version of the member list, from the file name or the `version` setting. It is 0 before any
@@ -203,7 +214,7 @@ type Versioned = Named & Partial<Pick<ConfigFile, "settings">>;
  */
 export function versionOf(config: Versioned): bigint {
   const inside = /^[0-9a-f]{1,16}$/.exec(config.settings?.get("version")?.value ?? "");
-  return BigInt(`0x${dynamic.exec(pathOf(config))?.[1] ?? inside?.[0] ?? "0"}`);
+  return BigInt(`0x${dynamicFileSuffix.exec(pathOf(config))?.[1] ?? inside?.[0] ?? "0"}`);
 }
 
 /**
@@ -213,9 +224,11 @@ export function versionOf(config: Versioned): bigint {
 export function selectActiveConfigs<T extends Versioned>(configs: readonly T[]): T[] {
   const latestOn = (host: string | undefined) => {
     const own = configs.filter(({ shown }) => shown?.host === host);
-    const named = own.map(({ settings }) => dynamic.exec(settings?.get("dynamicConfigFile")?.value ?? "")?.[1]);
+    const named = own.map(
+      ({ settings }) => dynamicFileSuffix.exec(settings?.get("dynamicConfigFile")?.value ?? "")?.[1],
+    );
     const versions = [...own.map(versionOf), ...named.map((version) => BigInt(`0x${version ?? "0"}`))];
-    return versions.reduce((most, each) => (each > most ? each : most), 0n);
+    return versions.reduce((highest, each) => (each > highest ? each : highest), 0n);
   };
   // Compare versions per host, because hosts may be at different versions.
   return configs.filter((config) => !isDynamic(config) || versionOf(config) === latestOn(config.shown?.host));
@@ -257,8 +270,10 @@ function nameOf({ file, shown }: ConfigFile): string {
  * Returns the myid file that a terminal session shows on the same host as this configuration. Returns undefined unless
  * there is exactly one.
  */
-function myidShownOnSameHost({ shown, top }: ConfigFile, myids: readonly MyidFile[]): MyidFile | undefined {
-  const near = myids.filter((one) => shown !== undefined && one.host === shown.host && one.evidence.file === top.file);
+function myidShownOnSameHost({ shown, firstSetting }: ConfigFile, myids: readonly MyidFile[]): MyidFile | undefined {
+  const near = myids.filter(
+    (one) => shown !== undefined && one.host === shown.host && one.evidence.file === firstSetting.file,
+  );
   return near.length === 1 ? near[0] : undefined;
 }
 
@@ -270,12 +285,15 @@ function myidShownOnSameHost({ shown, top }: ConfigFile, myids: readonly MyidFil
  */
 export function myidBelongsToConfig(myid: MyidFile, config: ConfigFile, configs: readonly ConfigFile[]): boolean {
   if (myid.file === config.file) return true;
-  const data = config.settings.get("dataDir")?.value.replace(/\/+$/, "");
+  const dataDir = config.settings.get("dataDir")?.value.replace(/\/+$/, "");
   const folder = folderOf(myid.file);
-  if (data !== undefined && folder === data) return true;
-  const own = folderOf(config.file);
-  const alone = configs.filter(({ file }) => folderOf(file) === own).length === 1;
-  return alone && (folder === own || folder.startsWith(own === "" ? "data" : `${own}/`));
+  if (dataDir !== undefined && folder === dataDir) return true;
+  const configFolder = folderOf(config.file);
+  const isOnlyConfigInFolder = configs.filter(({ file }) => folderOf(file) === configFolder).length === 1;
+  return (
+    isOnlyConfigInFolder &&
+    (folder === configFolder || folder.startsWith(configFolder === "" ? "data" : `${configFolder}/`))
+  );
 }
 
 export function folderOf(file: string): string {

@@ -11,19 +11,19 @@ export interface DataFile {
   readonly evidence: Evidence;
 }
 
-const name = /(?:^|[/\\])(snapshot|log)\.([0-9a-f]{1,16})(?:\.(?:gz|snappy))?$/;
+const dataFileName = /(?:^|[/\\])(snapshot|log)\.([0-9a-f]{1,16})(?:\.(?:gz|snappy))?$/;
 
 /**
  * Returns whether a file is named like a snapshot or a transaction log. Note that `log.1` may also be a rotated text
  * log.
  */
 export function isDataFileName(file: string): boolean {
-  return name.test(file);
+  return dataFileName.test(file);
 }
 
 /** Parses the name of a snapshot or a transaction log. Returns undefined for any other name. */
 export function parseDataFileName(file: string, isEmpty: boolean): DataFile | undefined {
-  const [, which, digits] = name.exec(file) ?? [];
+  const [, which, digits] = dataFileName.exec(file) ?? [];
   if (!which || !digits) return undefined;
   // Parse the zxid as a signed number, as Util.getZxidFromName does, because an empty database can have the zxid -1.
   const zxid = BigInt.asIntN(64, BigInt(`0x${digits}`));

@@ -19,7 +19,7 @@ export interface GcPause extends OnHost {
 
 export interface Ping extends OnHost {
   readonly target: string;
-  readonly answers: boolean;
+  readonly isReachable: boolean;
 }
 
 /**
@@ -60,7 +60,7 @@ export function readPings(document: Document): Ping[] {
     target = pingStatistics.exec(line)?.[1] ?? target;
     const loss = target === "" ? undefined : packetLoss.exec(line)?.[1];
     if (loss === undefined) return undefined;
-    const ping = { target, answers: Number(loss) < 100 };
+    const ping = { target, isReachable: Number(loss) < 100 };
     target = "";
     return ping;
   });

@@ -46,7 +46,7 @@ export interface LocalHostName {
   readonly name: string;
   readonly address: string;
   /** Whether the text also names a similar host, such as zk2 besides zk1. */
-  readonly hasOthers: boolean;
+  readonly hasSimilarHosts: boolean;
   readonly evidence: Evidence;
 }
 
@@ -63,8 +63,8 @@ export function readLocalHostNames(whole: Document): LocalHostName[] {
     const name = document.hostAt(index);
     if (found.has(name) || !entry.names.includes(name)) continue;
     // Search the whole text for similar host names, because they may appear only in log lines.
-    const hasOthers = namesSimilarHost(whole.text, name);
-    found.set(name, { name, address: entry.address, hasOthers, evidence: document.evidenceAt(index) });
+    const hasSimilarHosts = namesSimilarHost(whole.text, name);
+    found.set(name, { name, address: entry.address, hasSimilarHosts, evidence: document.evidenceAt(index) });
   }
   return [...found.values()].filter(({ address }) => isIpv4Loopback(address));
 }

@@ -11,14 +11,14 @@ export interface Firewall {
   readonly host: string;
   readonly isOn: boolean;
   /** Whether the firewall was switched off at some point. It may have blocked connections until then. */
-  readonly isStopped: boolean;
+  readonly wasStopped: boolean;
   /** Set if the firewall is only assumed to have been on, because the input shows a command that stops it. */
   readonly isGuessed?: true;
   /**
    * Returns true if the firewall lets other hosts connect to the port, and false if it blocks them. Returns undefined
    * if the input does not show this.
    */
-  readonly admits: (port: number) => boolean | undefined;
+  readonly isPortOpen: (port: number) => boolean | undefined;
   readonly evidence: Evidence;
 }
 
@@ -37,22 +37,22 @@ export function readFirewalls(document: Document): Firewall[] {
   if (!mentionsFirewall.test(document.text)) return [];
   const found: Firewall[] = [];
   let host = "";
-  let isStopped = false;
+  let wasStopped = false;
   for (const [at, line] of document.lines.entries()) {
     const target = document.targetAt(at);
-    if (target && target.host !== host) [host, isStopped] = [target.host, false];
+    if (target && target.host !== host) [host, wasStopped] = [target.host, false];
     if (stopCommand.test(line)) {
-      isStopped = true;
-      for (const [index, one] of found.entries()) if (one.host === host) found[index] = { ...one, isStopped };
+      wasStopped = true;
+      for (const [index, one] of found.entries()) if (one.host === host) found[index] = { ...one, wasStopped };
       if (!found.some((one) => one.host === host)) {
         const by =
           /ufw|iptables/.exec(line)?.[0] === "ufw" ? "ufw" : line.includes("iptables") ? "iptables" : "firewalld";
         const evidence = document.evidenceAt(at);
-        found.push({ by, host, isOn: true, isStopped, isGuessed: true, admits: unknown, evidence });
+        found.push({ by, host, isOn: true, wasStopped, isGuessed: true, isPortOpen: unknown, evidence });
       }
     }
     const state = parseState(document, at);
-    if (state) found.push({ ...state, host, isStopped: isStopped || state.isStopped });
+    if (state) found.push({ ...state, host, wasStopped: wasStopped || state.wasStopped });
   }
   return keepLatest(found);
 }
@@ -65,9 +65,9 @@ function keepLatest(found: readonly Firewall[]): Firewall[] {
   return found.filter((one, at) => {
     const later = found.slice(at + 1).filter(({ host, by }) => host === one.host && by === one.by);
     // If the user switched a firewall off, keep its earlier "on" state instead. The firewall may have caused the fault.
-    if (!one.isOn && one.isStopped && found.some(({ host, isOn }) => host === one.host && isOn)) return false;
-    return !later.some(({ isOn, isStopped, admits: laterAdmits }) =>
-      isOn ? laterAdmits !== unknown || one.admits === unknown : !isStopped,
+    if (!one.isOn && one.wasStopped && found.some(({ host, isOn }) => host === one.host && isOn)) return false;
+    return !later.some(({ isOn, wasStopped, isPortOpen: laterAdmits }) =>
+      isOn ? laterAdmits !== unknown || one.isPortOpen === unknown : !wasStopped,
     );
   });
 }
@@ -78,11 +78,11 @@ function parseState(document: Document, at: number): State | undefined {
   const line = (lines[at] ?? "").normalize("NFKC");
   const above = lines.slice(Math.max(0, at - 2), at).join("\n");
   const next = lines.slice(at + 1).find((one) => /\S/.test(one)) ?? "";
-  const off = (by: FirewallTool): State => ({ by, isOn: false, isStopped: false, admits: open, evidence });
-  const on = (by: FirewallTool, lets: Firewall["admits"] = unknown): State => ({
+  const off = (by: FirewallTool): State => ({ by, isOn: false, wasStopped: false, isPortOpen: open, evidence });
+  const on = (by: FirewallTool, allows: Firewall["isPortOpen"] = unknown): State => ({
     ...off(by),
     isOn: true,
-    admits: lets,
+    isPortOpen: allows,
   });
   if (/^\s*(?:FirewallD is not running|Unit firewalld\.service could not be found)/i.test(line))
     return off("firewalld");
@@ -94,7 +94,9 @@ function parseState(document: Document, at: number): State | undefined {
   const unit = /^\s*Active: (active \(running\)|inactive)(.*)$/.exec(line);
   if (unit && /\bfirewalld\.service\b/.test(lines.slice(Math.max(0, at - 6), at).join("\n")))
     // systemctl prints "since" only if the service was running before.
-    return unit[1] === "inactive" ? { ...off("firewalld"), isStopped: / since /.test(unit[2] ?? "") } : on("firewalld");
+    return unit[1] === "inactive"
+      ? { ...off("firewalld"), wasStopped: / since /.test(unit[2] ?? "") }
+      : on("firewalld");
   if (/firewall-cmd\b.* --list-ports/.test(line) && !/&&|\|/.test(line)) {
     const listed = /^\s*\d+(?:-\d+)?\/\w+/.test(next) ? next : "";
     return on("firewalld", parsePortRanges(listed));
@@ -107,7 +109,7 @@ function parseState(document: Document, at: number): State | undefined {
 }
 
 /** Parses a list such as `2181/tcp 3888-3890/tcp`. */
-function parsePortRanges(listed: string): Firewall["admits"] {
+function parsePortRanges(listed: string): Firewall["isPortOpen"] {
   const ranges = Array.from(
     listed.matchAll(/(\d+)(?:[-:](\d+))?(?:\/(\w+))?/g),
     ([, from, to = from, protocol = "tcp"]) => (protocol === "tcp" ? [Number(from), Number(to)] : []),
@@ -119,24 +121,24 @@ function parsePortRanges(listed: string): Firewall["admits"] {
 function parseFirewalldZone(
   document: Document,
   at: number,
-  on: (by: FirewallTool, lets: Firewall["admits"]) => State,
+  on: (by: FirewallTool, allows: Firewall["isPortOpen"]) => State,
 ): State | undefined {
   const { lines } = document;
-  const own: string[] = [];
-  for (let to = at; /^\s+\S/.test(lines[to] ?? ""); to++) own.push(lines[to] as string);
+  const zoneLines: string[] = [];
+  for (let to = at; /^\s+\S/.test(lines[to] ?? ""); to++) zoneLines.push(lines[to] as string);
   const settingOf = (key: string) =>
-    own.flatMap((line) => new RegExp(`^\\s+${key}: *(.*)$`).exec(line)?.[1] ?? [])[0] ?? "";
+    zoneLines.flatMap((line) => new RegExp(`^\\s+${key}: *(.*)$`).exec(line)?.[1] ?? [])[0] ?? "";
   const [head = ""] = lines.slice(Math.max(0, at - 1), at);
   // If several zones are listed, only the active ones count.
   if (!/\bactive\b/.test(head) && lines.filter((line) => /^\s+target: \S/.test(line)).length > 1) return undefined;
-  const rules = own.filter((line) => /\brule\b.*\baccept\b/.test(line));
+  const rules = zoneLines.filter((line) => /\brule\b.*\baccept\b/.test(line));
   const listed = parsePortRanges(settingOf("ports"));
   const isOpen = settingOf("target") === "ACCEPT" || /zoo/i.test(settingOf("services"));
   const shown =
     at +
     Math.max(
       0,
-      own.findIndex((line) => /^\s+ports:/.test(line)),
+      zoneLines.findIndex((line) => /^\s+ports:/.test(line)),
     );
   const evidence = document.evidenceAt(shown);
   const lets = (port: number) => {
@@ -152,7 +154,7 @@ function parseFirewalldZone(
 const maxRowLength = 300;
 
 /** Parses the rules below the status line of ufw, such as `2181/tcp  ALLOW  Anywhere`. */
-function parseUfwRules(lines: readonly string[], at: number): Firewall["admits"] {
+function parseUfwRules(lines: readonly string[], at: number): Firewall["isPortOpen"] {
   const below = lines.slice(at + 1).filter(({ length }) => length < maxRowLength);
   const rows = below.flatMap((line) => {
     const [, to = "", action, from = ""] =
@@ -187,7 +189,7 @@ function parseUfwRules(lines: readonly string[], at: number): Firewall["admits"]
 function parseIptablesChains(
   document: Document,
   at: number,
-  on: (by: FirewallTool, lets: Firewall["admits"]) => State,
+  on: (by: FirewallTool, lets: Firewall["isPortOpen"]) => State,
   off: (by: FirewallTool) => State,
 ): State {
   const chains = new Map<string, Chain>();

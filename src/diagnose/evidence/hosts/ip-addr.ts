@@ -16,7 +16,7 @@ export interface HostAddress {
    * Whether the address is on the loopback interface, where other hosts cannot reach it. Docker Swarm puts service
    * addresses there.
    */
-  readonly isInner: boolean;
+  readonly isOnLoopback: boolean;
   readonly evidence: Evidence;
 }
 
@@ -27,16 +27,16 @@ const interfaceAddress = /^\s*inet (?:addr:)?(\d{1,3}(?:\.\d{1,3}){3})(?:\/\d+)?
 
 export function readHostAddresses(document: Document): HostAddress[] {
   if (!/^[^\S\n]*inet /m.test(document.text)) return [];
-  let isInner = false;
+  let isOnLoopback = false;
   const addresses = document.lines.flatMap((line, index): HostAddress[] => {
     const host = document.hostAt(index);
     const interfaceName = interfaceHeader.exec(line)?.[1];
-    if (interfaceName !== undefined) isInner = /^lo\d*$/.test(interfaceName);
+    if (interfaceName !== undefined) isOnLoopback = /^lo\d*$/.test(interfaceName);
     const evidence = document.evidenceAt(index);
     const address = interfaceAddress.exec(line)?.[1];
-    if (address !== undefined) return [{ host, address, name: host, isInner, evidence }];
+    if (address !== undefined) return [{ host, address, name: host, isOnLoopback, evidence }];
     const entry = parseHostsLine(line);
-    return entry?.names.map((name) => ({ host, address: entry.address, name, isInner: false, evidence })) ?? [];
+    return entry?.names.map((name) => ({ host, address: entry.address, name, isOnLoopback: false, evidence })) ?? [];
   });
   return addresses.filter(({ address }) => !isIpv4Loopback(address));
 }

@@ -22,7 +22,7 @@ export interface PortListing {
    * Returns whether the output would include `port` if a program listened on it. A filter such as `grep 2181` hides
    * other ports.
    */
-  readonly shows: (port: number) => boolean;
+  readonly coversPort: (port: number) => boolean;
   /** The line with the command, or the first line of output if the input lacks the command. */
   readonly evidence: Evidence;
 }
@@ -51,14 +51,14 @@ export function readPortListings(document: Document): PortListing[] {
   if (!/\bLISTEN|\b(?:netstat|ss|lsof) +-/.test(document.text)) return [];
   const found: PortListing[] = [];
   let host = "";
-  let filter: string | undefined;
+  let commandLine: string | undefined;
   let listeners: Listener[] | undefined;
-  let top: Evidence | undefined;
+  let firstLine: Evidence | undefined;
   const endListing = (isWhole: boolean) => {
     // Trust an empty output only if a shell prompt follows it. Otherwise the user may just not have copied the output.
-    if (top && listeners && (isWhole || listeners.length > 0))
-      found.push({ host, listeners, shows: coveredPorts(filter, listeners), evidence: top });
-    [filter, listeners, top] = [undefined, undefined, undefined];
+    if (firstLine && listeners && (isWhole || listeners.length > 0))
+      found.push({ host, listeners, coversPort: coveredPorts(commandLine, listeners), evidence: firstLine });
+    [commandLine, listeners, firstLine] = [undefined, undefined, undefined];
   };
   for (const [at, line] of document.lines.entries()) {
     const evidence = document.evidenceAt(at);
@@ -66,14 +66,14 @@ export function readPortListings(document: Document): PortListing[] {
     if (listener) {
       listeners ??= [];
       listeners.push(listener);
-      top ??= evidence;
+      firstLine ??= evidence;
       continue;
     }
     const target = document.targetAt(at);
     const typed = command.exec(line)?.[1];
     if (target || typed !== undefined) endListing(target !== undefined);
     if (target) host = target.host;
-    if (typed !== undefined) [filter, listeners, top] = [typed, [], evidence];
+    if (typed !== undefined) [commandLine, listeners, firstLine] = [typed, [], evidence];
   }
   endListing(false);
   return found;
@@ -92,19 +92,20 @@ function parseListener(line: string, evidence: Evidence): Listener | undefined {
  * Returns a function that tells whether a command would show a listener on a given port. For example, `lsof -i:2181`
  * would show port 2181 but not 3888.
  */
-function coveredPorts(filter: string | undefined, listeners: readonly Listener[]): PortListing["shows"] {
+function coveredPorts(commandLine: string | undefined, listeners: readonly Listener[]): PortListing["coversPort"] {
   const words =
-    filter === undefined
+    commandLine === undefined
       ? []
       : Array.from(
-          filter.matchAll(/\bgrep\s+(.*?)(?=\||$)|-i *(?:tcp)?:(\S+)/gi),
+          commandLine.matchAll(/\bgrep\s+(.*?)(?=\||$)|-i *(?:tcp)?:(\S+)/gi),
           ([, ...all]) => all.find(Boolean) ?? "",
         );
   const kept = words.filter((word) => !/(?:^| )-v\b|LISTEN/i.test(word)).join(" ");
   const numbers: readonly string[] = kept.match(/\d+/g) ?? [];
   // A port that is not listed may still be open. Only a command that lists all listening ports can prove it closed.
-  const isWhole = filter !== undefined && includesListeners.test(filter) && !filtersRows.test(filter);
-  if (!isWhole) return (port) => listeners.some((one) => one.port === port);
+  const listsAllListeners =
+    commandLine !== undefined && includesListeners.test(commandLine) && !filtersRows.test(commandLine);
+  if (!listsAllListeners) return (port) => listeners.some((one) => one.port === port);
   const isOfProcess = listeners.some(({ pid }) => numbers.includes(pid)) || /java|zoo/i.test(kept);
   if (kept === "" || isOfProcess) return () => listeners.length > 0;
   return (port) => numbers.some((digits) => digits.length > 1 && String(port).includes(digits));

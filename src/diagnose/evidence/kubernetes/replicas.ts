@@ -29,10 +29,10 @@ export function readReplicaCounts(document: Document): ReplicaCount[] {
   let namespace = "";
   // The `metadata.name` of the Kubernetes object that is being read.
   let name: string | undefined;
-  let isSet = false;
+  let isStatefulSet = false;
   let isList = false;
-  let top: number | undefined;
-  let part = "";
+  let topIndent: number | undefined;
+  let topLevelKey = "";
   for (const [at, line] of document.lines.entries()) {
     const record = (set: string, count: string, where = namespace) => {
       const evidence = document.evidenceAt(at);
@@ -49,16 +49,18 @@ export function readReplicaCounts(document: Document): ReplicaCount[] {
     const [, indent = "", key, kind] = /^([ -]*)(apiVersion|kind|metadata|spec|status): *(\S*)/.exec(line) ?? [];
     // Detect the start of the next Kubernetes object. A nested object, such as a volume claim, also has `apiVersion`
     // but does not count.
-    const isNext = key === "apiVersion" && (isList || indent.length <= (top ?? 0));
-    if (/^---/.test(line) || isNext) [name, isSet, isList, namespace, top] = ["", false, false, "", undefined];
-    if (key !== undefined) top ??= indent.length;
-    if (key !== undefined && indent.length === top) part = key;
-    if (kind && indent.length === top && key === "kind") [isSet, isList] = [kind === "StatefulSet", kind === "List"];
+    const startsNewObject = key === "apiVersion" && (isList || indent.length <= (topIndent ?? 0));
+    if (/^---/.test(line) || startsNewObject)
+      [name, isStatefulSet, isList, namespace, topIndent] = ["", false, false, "", undefined];
+    if (key !== undefined) topIndent ??= indent.length;
+    if (key !== undefined && indent.length === topIndent) topLevelKey = key;
+    if (kind && indent.length === topIndent && key === "kind")
+      [isStatefulSet, isList] = [kind === "StatefulSet", kind === "List"];
     const [, before = "", field, value = ""] = /^( *)(name|namespace|replicas): *["']?([\w.-]+)/.exec(line) ?? [];
-    if (top === undefined || before.length !== top + 2) continue;
-    if (part === "metadata" && field === "name") name = value;
-    if (part === "metadata" && field === "namespace") namespace = value;
-    if (part === "spec" && field === "replicas" && isSet && name) record(name, value);
+    if (topIndent === undefined || before.length !== topIndent + 2) continue;
+    if (topLevelKey === "metadata" && field === "name") name = value;
+    if (topLevelKey === "metadata" && field === "namespace") namespace = value;
+    if (topLevelKey === "spec" && field === "replicas" && isStatefulSet && name) record(name, value);
   }
   return [...found.values()];
 }

@@ -20,7 +20,7 @@ export interface UnsafeRollingUpdate {
 /**
  * A pod up to this age, in seconds, has probably not joined the ensemble yet, even if Kubernetes reports it as ready.
  */
-const maxUncheckedAge = 20;
+const maxJoiningAgeSeconds = 20;
 
 export function readUnsafeRollingUpdates(document: Document): UnsafeRollingUpdate[] {
   if (!/\bTerminating\b/.test(document.text)) return [];
@@ -40,7 +40,7 @@ export function readUnsafeRollingUpdates(document: Document): UnsafeRollingUpdat
     terminating.add(name);
     const before = started;
     started = undefined;
-    if (!before || before.name === name || before.age > maxUncheckedAge) return [];
+    if (!before || before.name === name || before.age > maxJoiningAgeSeconds) return [];
     const evidence = document.evidenceAt(at);
     return [{ started: before, ended: { name, sid }, age: before.age, evidence }];
   });

@@ -10,14 +10,14 @@ import type { Document } from "../pasted-text/split-into-lines.ts";
 const sidecar =
   /\bistio-proxy\b|sidecar\.istio\.io\/inject["']?\s*[:=]\s*["']?true|\bistio-injection["']?\s*[:=]\s*["']?enabled/;
 /** Matches an annotation that lets ports bypass Istio's proxy. */
-const excluded = /traffic\.sidecar\.istio\.io\/exclude(?:Inbound|Outbound)Ports/;
+const excludedPortsAnnotation = /traffic\.sidecar\.istio\.io\/exclude(?:Inbound|Outbound)Ports/;
 const listensAll = /quorumListenOnAllIPs\s*[:=]\s*["']?true|LISTEN_ALLIPS_ENABLED/i;
 
 /**
  * Returns whether a text has a setting that stops Istio from blocking elections, such as `quorumListenOnAllIPs=true`.
  */
 export function bypassesSidecar(text: string): boolean {
-  return excluded.test(text) || listensAll.test(text);
+  return excludedPortsAnnotation.test(text) || listensAll.test(text);
 }
 
 export function readSidecars(document: Document): Evidence[] {

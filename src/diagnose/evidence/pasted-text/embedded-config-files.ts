@@ -86,26 +86,26 @@ const configName = /\.(?:cfg|conf|properties|dynamic(?:\.[\da-f]{1,16})?)$/;
 /** Finds blocks of consecutive zoo.cfg settings. A block may include comments and empty lines. */
 function findConfigs(lines: readonly string[]): EmbeddedFile[] {
   const configs: EmbeddedFile[] = [];
-  const shown = buildLineContexts(lines);
+  const contexts = buildLineContexts(lines);
   let keys: string[] = [];
   let from = 0;
   const end = (to: number) => {
-    const own = shown[from];
+    const context = contexts[from];
     // Settings that fill a whole code block below a host name are probably a zoo.cfg, even if there are only two.
-    const isWhole =
-      own !== undefined &&
-      own.host !== "" &&
+    const fillsCodeBlock =
+      context !== undefined &&
+      context.host !== "" &&
       codeFencePattern.test(lines[from - 1] ?? "") &&
       codeFencePattern.test(lines[to] ?? "");
-    const enough = configName.test(own?.path ?? "") ? 1 : isWhole ? minSettings - 1 : minSettings;
+    const requiredSettings = configName.test(context?.path ?? "") ? 1 : fillsCodeBlock ? minSettings - 1 : minSettings;
     const isConfig =
-      keys.filter((key) => commonKey.test(key)).length >= enough && !belongsToMemberList(lines, from, to);
-    if (isConfig) configs.push({ ...extractFile("config", lines, from, to, 0), ...(own && { shown: own }) });
+      keys.filter((key) => commonKey.test(key)).length >= requiredSettings && !belongsToMemberList(lines, from, to);
+    if (isConfig) configs.push({ ...extractFile("config", lines, from, to, 0), ...(context && { shown: context }) });
     keys = [];
   };
   for (const [at, line] of lines.entries()) {
     // A heading such as `# zk2/zoo.cfg` looks like a comment, but it starts the next file.
-    if (shown[at]?.from === at) end(at);
+    if (contexts[at]?.from === at) end(at);
     const key = setting.exec(line)?.[1];
     if (key === undefined) {
       if (!/^\s*(?:#.*)?$/.test(line)) end(at);

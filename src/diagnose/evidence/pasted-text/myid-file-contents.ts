@@ -36,7 +36,9 @@ export function readPrintedMyids(document: Document): PrintedMyid[] {
     const below = [...lines.keys()].slice(at + 1).filter((next) => !toolNotice.test(lines[next] ?? ""));
     const own =
       parseId(lines[below[0] ?? -1]) ??
-      (one.test(parsePromptCommand(line) ?? "") ? parseNonNumericContent(lines, below[0] ?? -1) : undefined);
+      (printsSingleMyid.test(parsePromptCommand(line) ?? "")
+        ? parseNonNumericContent(lines, below[0] ?? -1)
+        : undefined);
     return own === undefined ? readIdsOfSeveralHosts(lines, below) : [{ line: (below[0] ?? 0) + 1, text: own, host }];
   });
   const isShownAgain = (one: PrintedMyid) => shown.some((later) => later.line > one.line && later.host === one.host);
@@ -69,26 +71,31 @@ function parseId(line = ""): string | undefined {
 function parseNonNumericContent(lines: readonly string[], at: number): string | undefined {
   const content = lines[at]?.trim() ?? "";
   const next = lines[at + 1] ?? "";
-  const isAlone = /^\s*(?:```.*)?$/.test(next) || parsePromptCommand(next) !== undefined;
-  const isWords =
+  const isSingleLine = /^\s*(?:```.*)?$/.test(next) || parsePromptCommand(next) !== undefined;
+  const isFileContent =
     /^[\w'"<{$-]/.test(content) &&
     parsePromptCommand(content) === undefined &&
     !idWithHost.test(content) &&
     !shellMessage.test(content);
-  return isAlone && isWords ? content : undefined;
+  return isSingleLine && isFileContent ? content : undefined;
 }
 
-const one = /^(?:sudo )?(?:cat|more|head) (?:-\S+ )*\S*myid$/;
+const printsSingleMyid = /^(?:sudo )?(?:cat|more|head) (?:-\S+ )*\S*myid$/;
 /** Matches messages of the shell or a tool, such as `cat: …`, `-bash: …`, `Error from server …` and `Password:`. */
 const shellMessage = /^[\w./-]+: |^(?:error|cannot|sudo|permission|password)\b/i;
 
 /** Reads one server id per iteration from the output of a shell loop that prints myid files. */
-function readLoopOutput(lines: readonly string[], { turns, printed, all }: ShellLoop): PrintedMyid[] {
+function readLoopOutput(
+  lines: readonly string[],
+  { iterations, outputByIteration, outputLines }: ShellLoop,
+): PrintedMyid[] {
   const idAt = (at: number) => parseId(lines[at]) ?? /^[^=]*[:\s](\d{1,15})$/.exec(lines[at]?.trim() ?? "")?.[1];
-  const answers = all.filter((at) => idAt(at) !== undefined);
-  if (!printed && answers.length !== turns.length) return [];
-  return turns.flatMap(({ item, commands }, turn): PrintedMyid[] => {
-    const at = printed ? printed[turn]?.below.find((place) => idAt(place) !== undefined) : answers[turn];
+  const answers = outputLines.filter((at) => idAt(at) !== undefined);
+  if (!outputByIteration && answers.length !== iterations.length) return [];
+  return iterations.flatMap(({ item, commands }, turn): PrintedMyid[] => {
+    const at = outputByIteration
+      ? outputByIteration[turn]?.below.find((place) => idAt(place) !== undefined)
+      : answers[turn];
     if (at === undefined) return [];
     return [{ line: at + 1, text: idAt(at) as string, host: commandTarget(commands)?.host || item }];
   });

@@ -11,14 +11,14 @@ export interface ShellLoop {
    * One entry per iteration. For `for h in zk1 zk2`, the first `item` is "zk1", and its `commands` have zk1 in place of
    * `$h`.
    */
-  readonly turns: readonly { readonly item: string; readonly commands: string }[];
+  readonly iterations: readonly { readonly item: string; readonly commands: string }[];
   /**
    * For each iteration, the line indexes of the heading that it echoes and of its output. Undefined if there are no
    * headings.
    */
-  readonly printed: readonly { readonly heading: number; readonly below: readonly number[] }[] | undefined;
+  readonly outputByIteration: readonly { readonly heading: number; readonly below: readonly number[] }[] | undefined;
   /** The indexes of all lines of output. */
-  readonly all: readonly number[];
+  readonly outputLines: readonly number[];
 }
 
 /**
@@ -31,11 +31,11 @@ export function parseShellLoop(lines: readonly string[], at: number): ShellLoop 
   const items = name === "" ? [] : expandLoopItems(list.trim());
   if (items.length === 0) return undefined;
   const variable = new RegExp(`\\$(?:\\{${name}\\}|${name}\\b)`, "g");
-  const turns = items.map((item) => ({ item, commands: body.replace(variable, () => item) }));
+  const iterations = items.map((item) => ({ item, commands: body.replace(variable, () => item) }));
   // The next prompt ends the output.
   const end = lines.findIndex((one, next) => next > at && parsePromptCommand(one) !== undefined);
-  const all = [...lines.keys()].slice(at + 1, end < 0 ? undefined : end);
-  return { turns, printed: splitOutput(lines, all, turns), all };
+  const outputLines = [...lines.keys()].slice(at + 1, end < 0 ? undefined : end);
+  return { iterations, outputByIteration: splitOutput(lines, outputLines, iterations), outputLines };
 }
 
 const echo = /\becho +(?!-)(?:"([^"]*)"|'([^']*)'|([^;|&"']*))(?! *[|>])/;
@@ -44,8 +44,8 @@ const echo = /\becho +(?!-)(?:"([^"]*)"|'([^']*)'|([^;|&"']*))(?! *[|>])/;
 function splitOutput(
   lines: readonly string[],
   all: readonly number[],
-  turns: ShellLoop["turns"],
-): ShellLoop["printed"] {
+  turns: ShellLoop["iterations"],
+): ShellLoop["outputByIteration"] {
   const starts: number[] = [];
   for (const { commands } of turns) {
     const [, ...texts] = echo.exec(commands) ?? [];
@@ -77,11 +77,12 @@ export function assignLoopHosts(
   const hosts = new Map<number, string>();
   for (const at of lines.keys()) {
     const parsed = parseShellLoop(lines, at);
-    const answers = parsed?.all.filter((place) => isAnswer(lines[place] as string)) ?? [];
-    const isNamed = parsed?.printed?.every(({ heading }) => commandTarget(lines[heading] ?? "")?.host) ?? false;
-    if (!parsed || isNamed || answers.length !== parsed.turns.length) continue;
+    const answers = parsed?.outputLines.filter((place) => isAnswer(lines[place] as string)) ?? [];
+    const isNamed =
+      parsed?.outputByIteration?.every(({ heading }) => commandTarget(lines[heading] ?? "")?.host) ?? false;
+    if (!parsed || isNamed || answers.length !== parsed.iterations.length) continue;
     for (const [turn, place] of answers.entries()) {
-      const host = hostOfIteration(parsed.turns[turn] as ShellLoop["turns"][number]);
+      const host = hostOfIteration(parsed.iterations[turn] as ShellLoop["iterations"][number]);
       if (host !== undefined) hosts.set(place, host);
     }
   }
@@ -89,7 +90,7 @@ export function assignLoopHosts(
 }
 
 /** Returns the host that one loop iteration contacts. Example: "zk2" for the item "2" and the command `ssh zk2 …`. */
-function hostOfIteration({ item, commands }: ShellLoop["turns"][number]): string | undefined {
+function hostOfIteration({ item, commands }: ShellLoop["iterations"][number]): string | undefined {
   const withoutEchoes = commands.replace(/\b(?:echo|printf) (?:"[^"]*"|'[^']*'|[^;|&]*)(?! *\|)/g, "");
   return withoutEchoes.split(/[^\w.-]+/).find((word) => word.includes(item));
 }

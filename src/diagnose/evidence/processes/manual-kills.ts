@@ -58,13 +58,17 @@ export function readManualKills(document: Document): ManualKill[] {
     const pid = named ?? (isByPort ? holders.find((one) => servers.has(one)) : undefined);
     // Assume that the server was hit if the user killed all Java processes, or an unknown process on a default
     // ZooKeeper port.
-    const isOwn = killsAllJava.test(line) || (isByPort && holders.length === 0 && serverPorts.has(port ?? 0));
-    if (pid === undefined && !namesZooKeeper.test(line) && !(isOwn && above.some((one) => serverStarted.test(one))))
+    const mayHitServer = killsAllJava.test(line) || (isByPort && holders.length === 0 && serverPorts.has(port ?? 0));
+    if (
+      pid === undefined &&
+      !namesZooKeeper.test(line) &&
+      !(mayHitServer && above.some((one) => serverStarted.test(one)))
+    )
       return [];
-    const isWanted = isByPort || (pid !== undefined && holders.includes(pid));
+    const isPortRelevant = isByPort || (pid !== undefined && holders.includes(pid));
     const evidence = document.evidenceAt(at);
     const sid = host === "" ? undefined : sidFromName(host, false);
-    return [{ sid, pid: pid ?? null, port: isWanted ? port : null, evidence }];
+    return [{ sid, pid: pid ?? null, port: isPortRelevant ? port : null, evidence }];
   });
 }
 

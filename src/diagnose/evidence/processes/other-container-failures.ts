@@ -12,7 +12,7 @@ export interface NeighbourFailure {
   /** The name of the container in the line prefix, such as "kafka_1". */
   readonly name: string;
   /** Whether the failure ended the container. */
-  readonly isEnd: boolean;
+  readonly endedContainer: boolean;
   readonly evidence: Evidence;
 }
 
@@ -48,7 +48,7 @@ export function readNeighbourFailures(document: Document): NeighbourFailure[] {
       const evidence = document.evidenceAt(at, message);
       // If the error mentions ZooKeeper, the container may have exited because of ZooKeeper. Confluent's `cub zk-ready`
       // check is an example.
-      return [{ name, isEnd: (ended || isFatal) && !zooKeeperName.test(message), evidence }];
+      return [{ name, endedContainer: (ended || isFatal) && !zooKeeperName.test(message), evidence }];
     });
   });
 }

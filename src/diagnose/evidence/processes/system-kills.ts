@@ -46,12 +46,12 @@ const containerOutput = /^([\w.-]+) +\| (?!\s*at |\s*\.\.\. \d)(?=.*\S)/;
  * Builds a regex source that matches a recent exit in the output of Docker, Kubernetes, systemd or Supervisor. `codes`
  * lists the exit codes, as in "126|127".
  */
-const endedWith = (codes: string) =>
+const exitCodePattern = (codes: string) =>
   `exited with code (?:${codes})\\b|Exited \\((?:${codes})\\) .*(?:second|minute|hour)s? ago|Restarting \\((?:${codes})\\) |` +
   `^\\s*Exit Code: +(?:${codes})\\b|"ExitCode": ?(?:${codes})\\b|^(?=.* Exit (?:${codes})\\s*$)\\S*(?:zoo|zk)|` +
   `exited: \\S*(?:zoo|zk)\\S* \\(exit status (?:${codes})\\b|(?:zoo|zk)\\S*\\.service: Main process exited, code=exited, status=(?:${codes})\\b`;
 
-const killers: readonly (readonly [Killer, RegExp])[] = [
+const exitReasonPatterns: readonly (readonly [Killer, RegExp])[] = [
   [
     "memory",
     /\bOOMKilled(?!"? ?: ?false)|(?:[Oo]ut of memory|oom).*Kill(?:ed)? process \d+ \(java\)|result 'oom-kill'|by the OOM killer/,
@@ -60,7 +60,7 @@ const killers: readonly (readonly [Killer, RegExp])[] = [
   [
     "crashed",
     new RegExp(
-      `${endedWith("134|139")}|(?:zoo|zk)\\S*\\.service: Main process exited, code=(?:dumped|killed), status=(?:6|11)/|` +
+      `${exitCodePattern("134|139")}|(?:zoo|zk)\\S*\\.service: Main process exited, code=(?:dumped|killed), status=(?:6|11)/|` +
         "terminated by SIG(?:ABRT|SEGV)|^qemu\\S*: uncaught target signal",
     ),
   ],
@@ -99,7 +99,7 @@ const killers: readonly (readonly [Killer, RegExp])[] = [
     "emulated",
     /^(?:\W*\S*(?:zoo|zk)\S* |\W*WARNING:? )?\W*(?:The requested )?image(?:'s)? platform \(\S+\) does not match the (?:detected host|expected) platform/i,
   ],
-  ["uncalled", new RegExp(endedWith("126|127"))],
+  ["uncalled", new RegExp(exitCodePattern("126|127"))],
   ["stopped", /exited with code (?:130|143)\b/],
   // The process exited without being killed. The reason can only be found in the process's own log.
   ["itself", /^(?:pod\/)?\S+ +(\d+)\/(?!\1 )\d+ +(?:(?:Init:)?(?:CrashLoopBackOff|Error)|Running +(?:[5-9]|\d{2,}))\b/],
@@ -129,14 +129,14 @@ const maxLineLength = 4000;
 /**
  * Minimum number of restarts for a container's last exit code to be reported. With fewer, the exit may be months old.
  */
-const manyRestarts = 5;
+const minRestartsToReport = 5;
 
 interface Line {
   /** The index of the line, starting at 0. */
   readonly at: number;
   readonly line: string;
   /** The number in a "Restart Count" line. */
-  readonly started?: string | undefined;
+  readonly restartCountText?: string | undefined;
 }
 
 /**
@@ -147,10 +147,13 @@ function* linesWithRestartCounts(document: Document): Generator<Line> {
   let exit: Line | undefined;
   for (const [at, line] of document.lines.entries()) {
     if (line === "" || line.length > maxLineLength) continue;
-    const started = /^\s*Restart Count: +(\d+)/.exec(line)?.[1];
+    const restartCountText = /^\s*Restart Count: +(\d+)/.exec(line)?.[1];
     if (/^\s*Exit Code: /.test(line)) exit = { at, line };
-    else yield exit && Number(started) >= manyRestarts ? { ...exit, started } : { at, line, started };
-    if (started) exit = undefined;
+    else
+      yield exit && Number(restartCountText) >= minRestartsToReport
+        ? { ...exit, restartCountText }
+        : { at, line, restartCountText };
+    if (restartCountText) exit = undefined;
   }
   // The output was cut off before the "Restart Count" line, so report the exit code anyway.
   if (exit) yield exit;
@@ -184,7 +187,7 @@ export function readSystemKills(document: Document): SystemKill[] {
   // If some pods are named after ZooKeeper, a pod such as "pinot-server-0" belongs to another system.
   const hasZooKeeperPods = readPodNames(document.text).some((pod) => zooKeeperName.test(pod));
   const isShared = (name: string) => sharedNames.some(([one]) => one.name === name);
-  for (const { at, line: raw, started } of linesWithRestartCounts(document)) {
+  for (const { at, line: raw, restartCountText } of linesWithRestartCounts(document)) {
     if (outdated.has(at)) continue;
     const line = raw.replace(podRowPrefix, "");
     const evidence = document.evidenceAt(at);
@@ -206,16 +209,16 @@ export function readSystemKills(document: Document): SystemKill[] {
     const { name, sid, count } = workloadNamedInLine(line, isFromZero) ?? inspected ?? current;
     const pod = listed.get(at);
     const place = pod && isShared(name) ? `${pod.namespace}/${name}` : name;
-    const restartCount = started ?? count;
+    const restartCount = restartCountText ?? count;
     if (restartCount) restarts.set(place, Number(restartCount));
     const code = parseExitCode(line);
     if (code !== undefined) codes.set(place, code);
-    const rank = killers.findIndex(([, pattern]) => pattern.test(line));
-    const by = killers[rank]?.[0];
+    const rank = exitReasonPatterns.findIndex(([, pattern]) => pattern.test(line));
+    const by = exitReasonPatterns[rank]?.[0];
     // A warning about CPU emulation is not an exit. Give it a separate key, so that both can be reported for one
     // container.
     const key = by === "emulated" ? `${place} ${by}` : place;
-    if (!by || rank >= (kills.get(key)?.rank ?? killers.length)) continue;
+    if (!by || rank >= (kills.get(key)?.rank ?? exitReasonPatterns.length)) continue;
     // Skip pods and containers that are not ZooKeeper servers.
     if (name !== "" && sid === undefined && !isZooKeeperWorkload(name)) continue;
     if (pod && hasZooKeeperPods && !zooKeeperName.test(name)) continue;

@@ -9,9 +9,9 @@ import type { Document } from "../pasted-text/split-into-lines.ts";
 export interface ServiceUnit {
   readonly by: "systemd" | "supervisor";
   /** Whether the start command exits immediately, which makes the service manager treat the server as stopped. */
-  readonly returns: boolean;
+  readonly exitsImmediately: boolean;
   /** The line that limits the number of open files, if there is one. */
-  readonly limit: Evidence | undefined;
+  readonly openFilesLimit: Evidence | undefined;
   readonly evidence: Evidence;
 }
 
@@ -27,11 +27,11 @@ const allowsForking = /^[^\S\n]*Type\s*=\s*forking\b|^[^\S\n]*RemainAfterExit\s*
 export function readServiceUnits(document: Document): ServiceUnit[] {
   const { lines } = document;
   const limitIndex = lines.findIndex((line) => /^\s*LimitNOFILE\s*=/.test(line));
-  const limit = limitIndex < 0 ? undefined : document.evidenceAt(limitIndex);
+  const openFilesLimit = limitIndex < 0 ? undefined : document.evidenceAt(limitIndex);
   return lines.flatMap((line, at): ServiceUnit[] => {
     if (!startCommand.test(line)) return [];
     const by = /^\s*ExecStart/.test(line) ? "systemd" : "supervisor";
-    const returns = startsInBackground.test(line) && !(by === "systemd" && allowsForking.test(document.text));
-    return [{ by, returns, limit, evidence: document.evidenceAt(at) }];
+    const exitsImmediately = startsInBackground.test(line) && !(by === "systemd" && allowsForking.test(document.text));
+    return [{ by, exitsImmediately, openFilesLimit, evidence: document.evidenceAt(at) }];
   });
 }

@@ -12,7 +12,7 @@ const togetherMs = 5000;
 
 interface DroppedFollower extends Occurrence {
   /** True if the connection timed out, false if the other side closed it. */
-  readonly isSilent: boolean;
+  readonly hasTimedOut: boolean;
   /** The follower's address and port in its last lost connection. */
   readonly address: string;
 }
@@ -20,7 +20,7 @@ interface DroppedFollower extends Occurrence {
 export class DroppedFollowers {
   readonly #hosts = new Map<string, DroppedFollower>();
   /** The last error on a follower's connection, kept until a later log line shows which follower it was. */
-  #open: { readonly record: LogRecord; readonly isSilent: boolean } | undefined;
+  #pendingError: { readonly record: LogRecord; readonly isSilent: boolean } | undefined;
 
   note(record: LogRecord): void {
     const { entry, cause = "" } = record;
@@ -29,19 +29,19 @@ export class DroppedFollowers {
     if (entry.signature === "learner-broken") {
       const isSilent = /Read timed out/.test(cause);
       const isLost = isSilent || /EOFException|Connection reset|Broken pipe/.test(cause);
-      this.#open = isLost ? { record, isSilent } : undefined;
+      this.#pendingError = isLost ? { record, isSilent } : undefined;
       if (handler !== undefined) this.#recordDrop(handler);
     } else if (entry.signature === "goodbye") this.#recordDrop(entry.args["address"] ?? "");
   }
 
   #recordDrop(address: string): void {
     const host = ipOf(address);
-    const open = this.#open;
-    this.#open = undefined;
+    const open = this.#pendingError;
+    this.#pendingError = undefined;
     if (!open || host === "" || (this.#hosts.size >= maxHosts && !this.#hosts.has(host))) return;
     const before = this.#hosts.get(host);
     const seen = countOccurrence(before && { ...before }, evidenceOf(open.record));
-    this.#hosts.set(host, { ...seen, isSilent: open.isSilent || before?.isSilent === true, address });
+    this.#hosts.set(host, { ...seen, hasTimedOut: open.isSilent || before?.hasTimedOut === true, address });
   }
 
   /** Returns the address of the last dropped connection from a host. */
@@ -50,19 +50,19 @@ export class DroppedFollowers {
   }
 
   /** The hosts whose connections timed out. */
-  get silent(): string[] {
-    return [...this.#hosts].flatMap(([host, { isSilent }]) => (isSilent ? [host] : []));
+  get timedOutHosts(): string[] {
+    return [...this.#hosts].flatMap(([host, { hasTimedOut }]) => (hasTimedOut ? [host] : []));
   }
 
   /**
    * The followers that the leader lost at about the same time, by host. Empty if any host keeps disconnecting, because
    * that is probably a health check.
    */
-  get together(): ReadonlyMap<string, Occurrence> {
+  get lostTogether(): ReadonlyMap<string, Occurrence> {
     const all = [...this.#hosts];
     const isNear = (one: DroppedFollower, other: DroppedFollower) =>
       Math.abs((one.first.ms ?? 0) - (other.first.ms ?? 0)) <= togetherMs;
-    const isOften = all.some(([, { count, isSilent }]) => count > 2 && !isSilent);
+    const isOften = all.some(([, { count, hasTimedOut }]) => count > 2 && !hasTimedOut);
     return new Map(
       isOften ? [] : all.filter(([host, one]) => all.some(([at, other]) => at !== host && isNear(one, other))),
     );

@@ -24,7 +24,7 @@ export interface LastError {
   readonly said: Evidence;
   readonly reason: string | null;
   /** Whether the error comes from ZooKeeper rather than from another program that writes to the same log. */
-  readonly isOurs: boolean;
+  readonly isFromZooKeeper: boolean;
 }
 
 /**
@@ -42,11 +42,11 @@ export interface TailSummary {
   /** The time of the last line, in ms since 1970. */
   readonly ms: number;
   /** Whether the log contains INFO, DEBUG or TRACE lines. */
-  readonly isFull: boolean;
+  readonly hasInfoLines: boolean;
   /** Whether the log ends with a "Server environment:" line, which a server prints while starting. */
   readonly isStarting: boolean;
   /** When the server last started, in ms since 1970. This is the time of its "Reading configuration from" line. */
-  readonly beganMs: number;
+  readonly lastStartMs: number;
   /** The last error in the log, and the errors logged just before it. The earliest is closest to the cause. */
   readonly lastErrors: readonly LastError[];
   /** All errors in the last `tailBytes` bytes of the log. */
@@ -56,9 +56,9 @@ export interface TailSummary {
   /** The number of lines, or undefined if the log is long. */
   readonly length: number | undefined;
   /** Whether the log is preceded by the startup banner of zkServer.sh or a Docker image. */
-  readonly begins: boolean;
+  readonly hasStartBanner: boolean;
   /** When the server last established a client session, in ms since 1970. */
-  readonly servedMs: number;
+  readonly lastSessionMs: number;
   /** Whether the log looks like grep output, because all of its messages contain the same word. */
   readonly isGrepOutput: boolean;
 }
@@ -101,7 +101,7 @@ export class TailBuffer {
    * The number of lines per container, if all containers in the log have equally many, as after `--tail=100`. Null if
    * the numbers differ. Undefined if the log is longer than the buffer.
    */
-  get linesOfEach(): number | null | undefined {
+  get linesPerContainer(): number | null | undefined {
     if (!this.isWhole) return undefined;
     const counts = new Map<string, number>();
     for (const line of this.text.split("\n").filter(Boolean)) {
@@ -122,7 +122,7 @@ export class TailBuffer {
 const sessionEstablished = /\bEstablished session 0x[1-9a-f]/;
 
 /** Matches the first message of a starting server (QuorumPeerConfig.parse). */
-const begins = /^Reading configuration from: /;
+const startMessage = /^Reading configuration from: /;
 
 /** Returns the prefix that Docker Compose or kubectl adds to a line. */
 function prefixOf(line: string): string {
@@ -137,7 +137,7 @@ const scriptStartMessage = /ZooKeeper JMX enabled by default|\*\* Starting ZooKe
 /**
  * Returns whether a start script's banner appears above a server's first log line. `first` is the number of that line.
  */
-function beginsAbove(first: number, lines: readonly string[]): boolean {
+function hasStartBannerAbove(first: number, lines: readonly string[]): boolean {
   const prefix = prefixOf(lines[first - 1] ?? "");
   return lines.slice(0, first).some((line) => scriptStartMessage.test(line) && prefixOf(line) === prefix);
 }
@@ -149,12 +149,12 @@ interface KnownLog {
 }
 
 /** A log pattern that matches every line with a log level. */
-const any: Pattern = {
+const anyLevelPattern: Pattern = {
   words: ["INFO", "WARN", "ERROR", "DEBUG", "TRACE", "FATAL"],
   parse: (text) => ({ kind: "failure", signature: "any", args: { text } }),
 };
 
-const anyLine = [any];
+const anyLine = [anyLevelPattern];
 
 interface TailLine {
   readonly sid: number;
@@ -198,7 +198,7 @@ export async function summarizeTail<K extends KnownLog>(
     const ms = own.reduce((latest, one) => Math.max(latest, one.ms), Number.NEGATIVE_INFINITY) - aheadMs;
     const lastMs = (pattern: RegExp) =>
       (own.findLast((one) => pattern.test(one.text))?.ms ?? Number.NEGATIVE_INFINITY) - aheadMs;
-    const isFull = own.some((one) => /\b(?:INFO|DEBUG|TRACE)\b/.test(headOf(one, lines)));
+    const hasInfoLines = own.some((one) => /\b(?:INFO|DEBUG|TRACE)\b/.test(headOf(one, lines)));
     const all = offset === undefined ? [] : own.filter((one) => isError(one, lines));
     const read = (errors: readonly TailLine[]) =>
       errors.map((error) => readError(file, error, offset ?? 0, lines, aheadMs));
@@ -207,16 +207,16 @@ export async function summarizeTail<K extends KnownLog>(
         log,
         signs: {
           ms,
-          isFull,
+          hasInfoLines,
           isStarting: /^Server environment:/.test(own.at(-1)?.text ?? ""),
-          beganMs: lastMs(begins),
+          lastStartMs: lastMs(startMessage),
           lastErrors: read(lastBurst(all)),
           errors: read(all.slice(-maxErrors)),
           name: nameOf(log.last, offset, lines),
           length: isWhole ? lengthOf(logs.length, lines, own) : undefined,
-          servedMs: lastMs(sessionEstablished),
-          begins: isWhole && beginsAbove(own[0]?.line ?? 0, lines),
-          isGrepOutput: shareWord(own.map((one) => one.text)),
+          lastSessionMs: lastMs(sessionEstablished),
+          hasStartBanner: isWhole && hasStartBannerAbove(own[0]?.line ?? 0, lines),
+          isGrepOutput: haveCommonWord(own.map((one) => one.text)),
         },
       },
     ];
@@ -234,21 +234,21 @@ function summarizeBareMessages({ ms }: Evidence, lines: readonly string[]): Tail
   const length = lengthOf(1, lines, []);
   return {
     ms: ms ?? Number.NEGATIVE_INFINITY,
-    isFull: false,
+    hasInfoLines: false,
     isStarting: false,
-    beganMs: Number.NEGATIVE_INFINITY,
+    lastStartMs: Number.NEGATIVE_INFINITY,
     lastErrors: [],
     errors: [],
     name: undefined,
     length,
-    begins: false,
-    servedMs: Number.NEGATIVE_INFINITY,
+    hasStartBanner: false,
+    lastSessionMs: Number.NEGATIVE_INFINITY,
     isGrepOutput: false,
   };
 }
 
 /** Returns whether all messages share a word. Case and spaces are ignored, so "time out" matches "timeoutMs". */
-function shareWord([first = "", ...others]: readonly string[]): boolean {
+function haveCommonWord([first = "", ...others]: readonly string[]): boolean {
   const rest = others.map((text) => text.replace(/ /g, "").toLowerCase());
   const words = first.match(/[A-Z]?[a-z]{3,}|[A-Z]{4,}/g) ?? [];
   return rest.length > 0 && words.some((word) => rest.every((text) => text.includes(word.toLowerCase())));
@@ -299,7 +299,7 @@ function readError(
   return {
     said: { file, line: line + offset, at, ms: ms - aheadMs, text },
     reason,
-    isOurs: isZooKeeperLine(lines[line - 1] ?? ""),
+    isFromZooKeeper: isZooKeeperLine(lines[line - 1] ?? ""),
   };
 }
 

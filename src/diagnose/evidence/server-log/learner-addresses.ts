@@ -36,12 +36,12 @@ export class LearnerAddresses {
    * Returns whether a follower or observer has sent its id on a connection. `handler` is the connection's
    * `address:port`.
    */
-  knows(handler: string): boolean {
+  hasSentId(handler: string): boolean {
     return this.#connections.has(handler);
   }
 
   /** Returns the id of the learner at an address such as "zk2/10.0.0.2:45250", or undefined if it is unknown. */
-  at(address: string): number | undefined {
+  sidAt(address: string): number | undefined {
     const place = address.replace(/^.*\//, "");
     return this.#connections.get(place) ?? this.#hosts.get(stripPort(place)) ?? undefined;
   }

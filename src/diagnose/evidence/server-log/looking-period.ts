@@ -10,9 +10,9 @@ export interface LookingPeriod {
   /** When the first vote of each peer arrived, in ms since 1970. */
   readonly heard: Map<number, number>;
   /** For each peer, the time of the last vote received or the last failed connection, in ms since 1970. */
-  readonly latest: Map<number, number>;
+  readonly lastContactMs: Map<number, number>;
   /** For each peer, the longest time that this server waited before a vote from the peer arrived. */
-  readonly silent: Map<number, TimeSpan>;
+  readonly longestSilences: Map<number, TimeSpan>;
   /**
    * For each peer, the connections that this server opened and then closed. A server closes its connection to a peer
    * with a higher id, and waits for that peer to connect back.
@@ -23,13 +23,13 @@ export interface LookingPeriod {
   longestWaitMs: number;
   timeouts: Occurrence | undefined;
   /** Whether the log line of a received vote is cut off, so that the sender is unknown. */
-  hearsUnknown: boolean;
+  hasUnknownSender: boolean;
   /**
    * The peers that already have a leader, according to their last vote. Each has that vote's leader and election round.
    */
-  readonly found: Map<number, { readonly leader: number | null; readonly round: number }>;
+  readonly peersWithLeader: Map<number, { readonly leader: number | null; readonly round: number }>;
   /** The peers that already had a leader at some point in this period. These peers send a vote only in reply to one. */
-  readonly answered: Set<number>;
+  readonly peersThatHadLeader: Set<number>;
   /** When the server last sent its vote, in ms since 1970. */
   sentMs: number | undefined;
   longestGapMs: number;
@@ -40,9 +40,9 @@ export interface LookingPeriod {
  * it.
  */
 export function longestSilence(looking: LookingPeriod, peer: number, until = looking.until): TimeSpan {
-  const { since, latest, silent } = looking;
-  const now = { from: latest.get(peer) ?? since.ms ?? until, to: until };
-  const before = silent.get(peer);
+  const { since, lastContactMs, longestSilences } = looking;
+  const now = { from: lastContactMs.get(peer) ?? since.ms ?? until, to: until };
+  const before = longestSilences.get(peer);
   return before && before.to - before.from > now.to - now.from ? before : now;
 }
 
@@ -65,7 +65,7 @@ export function recordVoteSent(looking: LookingPeriod, ms: number): void {
 }
 
 export function recordVoteReceived(looking: LookingPeriod, peer: number, ms: number): void {
-  looking.silent.set(peer, longestSilence(looking, peer, ms));
+  looking.longestSilences.set(peer, longestSilence(looking, peer, ms));
   if (!looking.heard.has(peer)) looking.heard.set(peer, ms);
-  looking.latest.set(peer, ms);
+  looking.lastContactMs.set(peer, ms);
 }

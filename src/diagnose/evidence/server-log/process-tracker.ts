@@ -20,10 +20,10 @@ export interface ProcessEnd {
   isSurvived?: boolean;
 }
 
-/** One start of a server. `led` is true if the server was the leader just before this restart. */
+/** One start of a server. `wasLeader` is true if the server was the leader just before this restart. */
 export interface ProcessStart {
   readonly evidence: Evidence;
-  readonly led: boolean;
+  readonly wasLeader: boolean;
 }
 
 /** Maximum time between two starts of a server that count as repeated restarts, in ms. */
@@ -40,7 +40,7 @@ const maxOverlappingStarts = 10;
 const overlapMs = 1000;
 
 /** The names of the log messages after which a server process, or one of its threads, ends. */
-const fatal: ReadonlySet<string> = new Set([
+const fatalSignatures: ReadonlySet<string> = new Set([
   ...["invalid-config", "aborted", "database", "cannot-go-on", "thread-died", "packet-error", "out-of-memory"],
   ...["listener-left", "not-in-list", "no-jvm", "jvm-crashed", "script-failed"],
 ]);
@@ -49,11 +49,11 @@ const fatal: ReadonlySet<string> = new Set([
 const genericError =
   /^Command \[\S*ub ensure |Could not create the Java Virtual Machine|during initialization of VM|insufficient memory for the Java|FAILED TO START$/;
 /** The names of the errors that end a server process before its first election. */
-const beforeLooking: ReadonlySet<string> = new Set(["invalid-config", "not-in-list", "no-jvm", "script-failed"]);
-const beforeStart: ReadonlySet<string> = new Set(["no-jvm", "script-failed"]);
+const preElectionErrors: ReadonlySet<string> = new Set(["invalid-config", "not-in-list", "no-jvm", "script-failed"]);
+const launchErrors: ReadonlySet<string> = new Set(["no-jvm", "script-failed"]);
 
 /** The names of the log messages that only a running server writes. */
-const running: ReadonlySet<string> = new Set([
+const runningSigns: ReadonlySet<string> = new Set([
   ...["start", "state", "look", "notification", "phase", "timeout", "stand-alone", "listens", "begins"],
 ]);
 
@@ -66,7 +66,7 @@ interface PendingError {
   readonly said: Evidence;
   reason: string | null;
   /** Later repetitions of the error, which show that the process was still running. */
-  again?: Occurrence;
+  repeats?: Occurrence;
   /**
    * Whether the server has become a leader or follower since the error. It then has new request processor threads, so a
    * dead one no longer matters.
@@ -81,18 +81,18 @@ export class ProcessTracker {
   /** The longest series of quick restarts in which the server never logged an exit. */
   restarts: readonly ProcessStart[] = [];
   /** Whether the server has exited and not started again. */
-  isOver = false;
+  hasExited = false;
   /**
    * The start lines of server processes that ran at the same time. This happens if one file contains the logs of
    * several servers with the same id.
    */
-  twins: readonly Evidence[] = [];
+  overlappingStarts: readonly Evidence[] = [];
   /** If two server processes in this log ran at the same time, the shortest such overlap, in ms. */
-  twinMs = 0;
+  shortestOverlapMs = 0;
   #start: Evidence | undefined;
   #latestMs = Number.NEGATIVE_INFINITY;
   /** When the last process ended, in ms since 1970. */
-  #overMs = Number.NEGATIVE_INFINITY;
+  #exitMs = Number.NEGATIVE_INFINITY;
   /** Whether the last process logged why it ended. */
   #isExplained = false;
   #pending: PendingError | undefined;
@@ -100,9 +100,9 @@ export class ProcessTracker {
   #hint: PendingError | undefined;
   #hasRun = false;
   /** Whether the log contains "Starting quorum peer". That message is missing if the log level is WARN. */
-  #saysStarts = false;
+  #hasStartLines = false;
   #series: readonly ProcessStart[] = [];
-  #leads = false;
+  #isLeader = false;
 
   constructor({ sid, stream }: LogRecord) {
     this.sid = sid;
@@ -111,16 +111,16 @@ export class ProcessTracker {
 
   add(record: LogRecord): void {
     const { entry } = record;
-    const isRunning = running.has(entry.kind === "failure" ? entry.signature : entry.kind);
+    const isRunning = runningSigns.has(entry.kind === "failure" ? entry.signature : entry.kind);
     if (entry.kind === "look") this.#markStartupHealed();
     if (isRunning && this.#pending?.signature === "script-failed") this.#pending = undefined;
     switch (entry.kind) {
       case "start":
-        this.#saysStarts = true;
+        this.#hasStartLines = true;
         this.#recordStart(evidenceOf(record));
         break;
       case "state":
-        this.#leads = entry.state === "LEADING";
+        this.#isLeader = entry.state === "LEADING";
         if (this.#pending) this.#pending.hasNewRole = entry.state !== "LOOKING";
         break;
       case "phase":
@@ -139,7 +139,7 @@ export class ProcessTracker {
         this.#recordFailure(entry.signature, record);
         break;
     }
-    this.#hasRun ||= running.has(entry.kind);
+    this.#hasRun ||= runningSigns.has(entry.kind);
     this.#latestMs = Math.max(this.#latestMs, record.ms);
   }
 
@@ -153,7 +153,7 @@ export class ProcessTracker {
   /** Marks earlier startup errors as fixed, because a server that starts an election has accepted its configuration. */
   #markStartupHealed(): void {
     if (this.#pending) return;
-    for (const end of this.ends.values()) end.isHealed ||= beforeLooking.has(end.signature);
+    for (const end of this.ends.values()) end.isHealed ||= preElectionErrors.has(end.signature);
   }
 
   /**
@@ -167,7 +167,7 @@ export class ProcessTracker {
     if (pending?.signature === "cannot-go-on" && pending.hasNewRole && !isLasting) {
       const end = this.#recordEnd(null, pending.said);
       if (end) end.isSurvived = true;
-      this.isOver = false;
+      this.hasExited = false;
     }
     this.#markAllHealed();
   }
@@ -181,19 +181,23 @@ export class ProcessTracker {
     const ms = evidence.ms ?? 0;
     if (this.#start && ms > (this.#start.ms ?? 0) && ms < this.#latestMs - overlapMs) {
       const together = this.#latestMs - ms;
-      this.twinMs = this.twins.length === 0 ? together : Math.min(this.twinMs, together);
-      if (this.twins.length < maxOverlappingStarts)
-        this.twins = [...(this.twins.length === 0 ? [this.#start] : this.twins), evidence];
+      this.shortestOverlapMs =
+        this.overlappingStarts.length === 0 ? together : Math.min(this.shortestOverlapMs, together);
+      if (this.overlappingStarts.length < maxOverlappingStarts)
+        this.overlappingStarts = [
+          ...(this.overlappingStarts.length === 0 ? [this.#start] : this.overlappingStarts),
+          evidence,
+        ];
     }
     this.#start = evidence;
-    const isSilent = !this.isOver && this.#hasRun;
+    const isSilent = !this.hasExited && this.#hasRun;
     const before = this.#series.at(-1)?.evidence.ms ?? Number.NEGATIVE_INFINITY;
     const isNext = isSilent && (evidence.ms ?? 0) - before <= maxRestartGapMs;
-    const start = { evidence, led: isNext && this.#leads };
+    const start = { evidence, wasLeader: isNext && this.#isLeader };
     this.#series = isNext && this.#series.length < maxEntries ? [...this.#series, start] : [start];
     if (this.#series.length > this.restarts.length) this.restarts = this.#series;
-    this.isOver = false;
-    this.#leads = false;
+    this.hasExited = false;
+    this.#isLeader = false;
   }
 
   #recordExit(code: number | null, evidence: Evidence): void {
@@ -201,25 +205,30 @@ export class ProcessTracker {
     // error first.
     if (code !== null && code !== 0) this.#recordEnd(code, evidence);
     else if (this.#pending) this.#recordEnd(null, evidence);
-    else if (!this.isOver) this.#isExplained = false;
+    else if (!this.hasExited) this.#isExplained = false;
     this.#pending = undefined;
     this.#markOver(evidence);
   }
 
   #markOver({ ms }: Evidence): void {
-    this.isOver = true;
-    this.#overMs = ms ?? this.#latestMs;
+    this.hasExited = true;
+    this.#exitMs = ms ?? this.#latestMs;
   }
 
   #recordFailure(signature: string, record: LogRecord): void {
     const args = record.entry.kind === "failure" ? record.entry.args : {};
-    if (signature === "begins" && !this.#saysStarts) {
+    if (signature === "begins" && !this.#hasStartLines) {
       this.#recordStart(evidenceOf(record));
       this.#hasRun = true;
     }
     if (signature === "up-to-date" && this.#pending) this.#recordServing();
     if (signature === "config-hint") this.#hint = { signature, said: evidenceOf(record), reason: args["text"] ?? null };
-    if (signature === "caused-by" && !this.#pending && !this.isOver && /ConfigException: /.test(args["cause"] ?? "")) {
+    if (
+      signature === "caused-by" &&
+      !this.#pending &&
+      !this.hasExited &&
+      /ConfigException: /.test(args["cause"] ?? "")
+    ) {
       // An embedded server logs a configuration exception without a preceding "Invalid config" line.
       this.#pending = { signature: "invalid-config", said: evidenceOf(record), reason: args["cause"] ?? null };
     } else if (signature === "caused-by" && this.#hint && informativeReason(args["cause"] ?? null) === null) {
@@ -230,11 +239,13 @@ export class ProcessTracker {
       if (this.#pending?.reason && !(this.#pending.signature === "no-jvm" && /ClassNotFound/.test(args["cause"] ?? "")))
         this.#pending.reason = args["cause"] ?? this.#pending.reason;
     } else if (
-      fatal.has(signature) &&
-      (!this.isOver || record.ms - this.#overMs > overlapMs || (!this.#isExplained && isMainThreadError(args["text"])))
+      fatalSignatures.has(signature) &&
+      (!this.hasExited ||
+        record.ms - this.#exitMs > overlapMs ||
+        (!this.#isExplained && isMainThreadError(args["text"])))
     ) {
       const own = parseException(args["text"] ?? "", signature);
-      const thrown = beforeStart.has(signature) ? own : (record.cause ?? own);
+      const thrown = launchErrors.has(signature) ? own : (record.cause ?? own);
       const hint = signature === "invalid-config" && informativeReason(thrown) === null ? this.#hint : undefined;
       const reason = hint?.reason ?? thrown;
       const before = reason === null ? this.#pending : undefined;
@@ -246,20 +257,20 @@ export class ProcessTracker {
       // If the start script could not write a file, keep that error. Later errors are only its consequences.
       else if (this.#pending?.signature === "script-failed" && classifyDiskError(this.#pending.reason ?? "")) return;
       // Do not replace a specific startup error with a generic one such as "FAILED TO START".
-      else if (beforeStart.has(this.#pending?.signature ?? "") && genericError.test(reason ?? "")) return;
+      else if (launchErrors.has(this.#pending?.signature ?? "") && genericError.test(reason ?? "")) return;
       // Several threads may log the same error. Keep its first line, which is closest to the cause.
       else if (
         !this.#pending ||
         (reason === null ? signature !== this.#pending.signature : reason !== this.#pending.reason)
       )
         this.#pending = { signature, said: shown, reason: reason ?? before?.reason ?? null };
-      else if (record.ms - ((this.#pending.again?.last ?? this.#pending.said).ms ?? record.ms) > relatedErrorMs)
-        this.#pending.again = countOccurrence(this.#pending.again, shown);
+      else if (record.ms - ((this.#pending.repeats?.last ?? this.#pending.said).ms ?? record.ms) > relatedErrorMs)
+        this.#pending.repeats = countOccurrence(this.#pending.repeats, shown);
     }
   }
 
   #recordEnd(code: number | null, evidence: Evidence): ProcessEnd | undefined {
-    const { signature = "", said = null, reason = null, again } = this.#pending ?? {};
+    const { signature = "", said = null, reason = null, repeats } = this.#pending ?? {};
     // Remove zxids from the key, so that repeats of one error are counted together.
     const key = JSON.stringify([signature, (reason ?? said?.text)?.replace(/0x[0-9a-f]+/g, "0x")]);
     const known = this.ends.get(key);
@@ -268,7 +279,7 @@ export class ProcessTracker {
     this.#isExplained = said !== null;
     this.#markOver(evidence);
     const seen = countOccurrence(known?.seen, said ?? evidence);
-    if (again) [seen.last, seen.count] = [again.last, seen.count + again.count];
+    if (repeats) [seen.last, seen.count] = [repeats.last, seen.count + repeats.count];
     if (known) {
       known.code ??= code;
       known.isHealed = false;

@@ -15,23 +15,25 @@ interface RolePeriod {
   /** When the period began, in ms since 1970. */
   readonly fromMs: number;
   /** For a follower, whether it is in sync with its leader. For a leader, whether a quorum is in sync with it. */
-  done: boolean;
+  isSynchronised: boolean;
   /**
    * Whether the follower is still receiving a snapshot. Used only for logs without "Peer state changed" lines (before
    * 3.6).
    */
-  loads: boolean;
+  isLoadingSnapshot: boolean;
   /** Whether the failure that ended this period has been recorded, so that a second line about it is ignored. */
-  counted: boolean;
+  isFailureRecorded: boolean;
 }
 
 /** Returns a new period of leading or following, or undefined if the state is LOOKING. */
 function newRolePeriod(state: PeerState | undefined, fromMs: number): RolePeriod | undefined {
-  return state === "LOOKING" ? undefined : { fromMs, done: false, loads: false, counted: false };
+  return state === "LOOKING"
+    ? undefined
+    : { fromMs, isSynchronised: false, isLoadingSnapshot: false, isFailureRecorded: false };
 }
 
 /** Maximum time between two short attempts to follow a leader that are reported together, in ms. */
-const maxVisitGapMs = 600_000;
+const maxBriefFollowGapMs = 600_000;
 
 /** An attempt to follow a leader counts as brief if it lasts less than this many ms. */
 const briefMs = 5000;
@@ -56,12 +58,12 @@ export interface BriefFollows {
  * A follower's log may not name the leader that it lost. If the election connection to a peer broke within this many ms
  * of the loss, that peer is assumed to be the leader.
  */
-const brokenMs = 2000;
+const brokenConnectionWindowMs = 2000;
 /**
  * If a leader drops a slow follower and loses its quorum within this many ms, the slow follower is reported as the
  * cause.
  */
-const lateMs = 30_000;
+const slowFollowerWindowMs = 30_000;
 
 /** A server's failed attempts to follow a leader, since its last successful attempt. */
 export interface FailedFollow {
@@ -90,14 +92,14 @@ export interface LeaderTerm {
 }
 
 /** A follower is reported as reconnecting repeatedly if it connects this many times within `connectWindowMs`. */
-const manyConnects = 5;
+const minReconnects = 5;
 const connectWindowMs = 3_600_000;
-const sameMs = 1000;
+const sameEventMs = 1000;
 /**
  * Roughly initLimit, in ms. If a follower times out this soon after connecting, it was probably still copying the
  * leader's data.
  */
-const loadingMs = 60_000;
+const maxSyncMs = 60_000;
 
 /** Maximum number of leader terms that are kept, which limits the memory used for a damaged log. */
 const maxTerms = 1000;
@@ -110,13 +112,13 @@ const endsLeadership: ReadonlySet<string> = new Set(["start", "state", "left", "
 export class RoleTracker {
   readonly failedFollows = new Map<FollowCause, FailedFollow>();
   /** Disk errors that occurred while the server was becoming a leader or a follower, by type of error. */
-  readonly unwritten = new Map<DiskProblem, Occurrence & { readonly reason: string }>();
+  readonly diskErrors = new Map<DiskProblem, Occurrence & { readonly reason: string }>();
   /** The number of failed attempts to follow, since the server last followed or led successfully. */
   failures = 0;
   /** Failed connections to the leader in the current attempt to follow. */
-  refused: (Occurrence & { reason: string; address: string | undefined }) | undefined;
+  failedLeaderConnections: (Occurrence & { reason: string; address: string | undefined }) | undefined;
   /** Whether votes from the leader arrived while connections to its quorum port were failing. */
-  #isHeard = false;
+  #hasVotesFromLeader = false;
   /**
    * Counts the elections that this server won without then getting a quorum of followers in sync. `came` lists the
    * followers that connected after the last such election.
@@ -129,33 +131,33 @@ export class RoleTracker {
    * acknowledging writes too slowly.
    */
   quorumLost: (Occurrence & { reason: string; late: boolean }) | undefined;
-  leaderSilent: (Occurrence & { leader: number | null }) | undefined;
+  leaderTimeouts: (Occurrence & { leader: number | null }) | undefined;
   /**
    * Counts how often the leader closed its connection to this follower. Set only if the log lacks lines such as
    * "FOLLOWING".
    */
   leaderLost: (Occurrence & { leader: number | null }) | undefined;
-  visits: BriefFollows | undefined;
+  briefFollows: BriefFollows | undefined;
   /**
    * Counts how often a follower of this leader timed out. `loading` lists the followers that were still copying the
    * leader's data.
    */
-  followerSilent:
+  followerTimeouts:
     | (Occurrence & { followers: ReadonlySet<number>; loading: ReadonlySet<number>; late: boolean })
     | undefined;
   /** Counts the connections to this leader's quorum port that ended before the caller sent a server id. */
-  strangers: (Occurrence & { readonly areSure: boolean }) | undefined;
+  unidentifiedConnections: (Occurrence & { readonly areSure: boolean }) | undefined;
   pause: (Occurrence & { longestMs: number }) | undefined;
   slowDisk: (Occurrence & { longestMs: number }) | undefined;
   /** Followers that kept reconnecting to this leader, with the number of connections. */
-  readonly restless = new Map<number, Occurrence>();
+  readonly reconnectingFollowers = new Map<number, Occurrence>();
   readonly terms: LeaderTerm[] = [];
   #period: RolePeriod | undefined;
   /** The candidate that this server last voted for. */
   #vote: number | null = null;
-  #told: number | null = null;
+  #reportedLeader: number | null = null;
   /** The peer that reported itself as LEADING while this server was LOOKING. */
-  #presented: number | null = null;
+  #selfDeclaredLeader: number | null = null;
   /** The election round of the peer that reported itself as LEADING. */
   #round = 0;
   #hasPhases = false;
@@ -165,9 +167,9 @@ export class RoleTracker {
    */
   #hasStates = false;
   /** The followers that have connected since this server was elected. */
-  readonly #came = new Set<number>();
+  readonly #connectedSinceElection = new Set<number>();
   /** The followers that are still connected. */
-  readonly present = new Set<number>();
+  readonly connectedFollowers = new Set<number>();
   /** The followers that have disconnected while this server still leads. */
   readonly departed = new Map<number, Occurrence>();
   /** The followers that have acknowledged their synchronization since this server was elected. */
@@ -177,11 +179,11 @@ export class RoleTracker {
   /** The peer and the time of the last election connection that broke. */
   #broken: { readonly to: number; readonly ms: number } | undefined;
   /** When this leader last dropped a follower for acknowledging a write too slowly, in ms since 1970. */
-  #lateMs = Number.NEGATIVE_INFINITY;
+  #slowFollowerDroppedMs = Number.NEGATIVE_INFINITY;
   /** Whether a follower has timed out, and the log has not yet shown which follower. */
-  #isDropping = false;
+  #hasUnassignedTimeout = false;
   /** The followers that this server lost while it was the leader. */
-  readonly lost = new DroppedFollowers();
+  readonly droppedFollowers = new DroppedFollowers();
   readonly #learners = new LearnerAddresses();
   /**
    * The log line in which this follower refused its leader's data because transactions were missing. Reset when the
@@ -203,8 +205,8 @@ export class RoleTracker {
     if (!before) return;
     this.#period = before.#period;
     this.#vote = before.#vote;
-    this.#told = before.#told;
-    this.#presented = before.#presented;
+    this.#reportedLeader = before.#reportedLeader;
+    this.#selfDeclaredLeader = before.#selfDeclaredLeader;
     this.#hasPhases = before.#hasPhases;
     this.#hasStates = before.#hasStates;
     const term = before.terms.at(-1);
@@ -213,12 +215,12 @@ export class RoleTracker {
 
   /** Returns the server id of a lost follower, given its host. Returns undefined if the log does not show the id. */
   learnerAt(host: string): number | undefined {
-    return this.#learners.at(this.lost.addressOf(host));
+    return this.#learners.sidAt(this.droppedFollowers.addressOf(host));
   }
 
   /** Whether the server leads with a quorum, or is synchronized with its leader. */
-  get isDone(): boolean {
-    return this.#period?.done === true;
+  get isSynchronised(): boolean {
+    return this.#period?.isSynchronised === true;
   }
 
   /**
@@ -228,14 +230,17 @@ export class RoleTracker {
    * 3. The leader that other peers named, which may be outdated.
    */
   get leader(): number | null {
-    return this.#presented ?? (this.#vote === this.#sid ? this.#told : (this.#vote ?? this.#told));
+    return (
+      this.#selfDeclaredLeader ??
+      (this.#vote === this.#sid ? this.#reportedLeader : (this.#vote ?? this.#reportedLeader))
+    );
   }
 
   add(record: LogRecord, evidence: Evidence): void {
     const { entry, cause = "", ms } = record;
     this.#learners.note(record);
-    this.lost.note(record);
-    if (endsLeadership.has(entry.kind) && !(entry.kind === "state" && entry.state === "LEADING")) this.resigns(ms);
+    this.droppedFollowers.note(record);
+    if (endsLeadership.has(entry.kind) && !(entry.kind === "state" && entry.state === "LEADING")) this.endTerm(ms);
     switch (entry.kind) {
       case "start":
         this.#period = undefined;
@@ -244,18 +249,18 @@ export class RoleTracker {
         this.#broken = { to: entry.to, ms };
         break;
       case "notification":
-        if (this.refused && entry.from === this.leader) this.#isHeard = true;
+        if (this.failedLeaderConnections && entry.from === this.leader) this.#hasVotesFromLeader = true;
         if (entry.from === this.#sid) this.#vote = entry.vote.leader;
-        else if (entry.state !== "LOOKING") this.#told = entry.vote.leader;
+        else if (entry.state !== "LOOKING") this.#reportedLeader = entry.vote.leader;
         if (entry.state === "LEADING" && entry.myState === "LOOKING") {
-          this.#presented = entry.from;
+          this.#selfDeclaredLeader = entry.from;
           this.#round = entry.vote.electionEpoch;
         }
         if (entry.state === "LOOKING") this.#recordVote(entry);
         break;
       case "look":
-        this.#told = null;
-        this.#presented = null;
+        this.#reportedLeader = null;
+        this.#selfDeclaredLeader = null;
         break;
       case "state":
         // If the log starts with a role that is only inferred from a vote, leave `#hasStates` false. The server may
@@ -263,18 +268,18 @@ export class RoleTracker {
         this.#hasStates ||= !entry.isInferred || entry.state === "LOOKING" || this.#vote !== null;
         this.#period = newRolePeriod(entry.state, ms);
         if (entry.state === "LEADING") {
-          this.#came.clear();
+          this.#connectedSinceElection.clear();
           this.#deserters = new Map();
           // The server is now the leader itself, so forget its short attempts to follow another leader.
-          this.visits = undefined;
+          this.briefFollows = undefined;
         }
         // Check the size first, because clearing an empty collection is as slow as creating a new one.
-        for (const all of [this.#connects, this.present, this.departed, this.synchronised])
+        for (const all of [this.#connects, this.connectedFollowers, this.departed, this.synchronised])
           if (all.size > 0) all.clear();
         break;
       case "learner":
-        if (this.#came.size < maxFollowers) this.#came.add(entry.sid);
-        if (this.present.size < maxFollowers) this.present.add(entry.sid);
+        if (this.#connectedSinceElection.size < maxFollowers) this.#connectedSinceElection.add(entry.sid);
+        if (this.connectedFollowers.size < maxFollowers) this.connectedFollowers.add(entry.sid);
         this.departed.delete(entry.sid);
         this.#recordConnect(entry.sid, evidence);
         break;
@@ -283,14 +288,14 @@ export class RoleTracker {
         if (!this.#hasStates && (!this.#period || entry.state === "LOOKING"))
           this.#period = newRolePeriod(entry.state, ms);
         // The follower has reached its leader, so forget the failed connection attempts.
-        if (entry.phase === "synchronization") this.refused = undefined;
+        if (entry.phase === "synchronization") this.failedLeaderConnections = undefined;
         if (entry.phase === "broadcast") this.#markSynchronised();
         break;
       case "sync":
         // Since 3.6, a "Peer state changed" line shows when a follower is in sync. Older logs have only this "sync"
         // entry to go by.
         if (this.#hasPhases) break;
-        if (entry.mode === "SNAP" && this.#period) this.#period.done = this.#period.loads = true;
+        if (entry.mode === "SNAP" && this.#period) this.#period.isSynchronised = this.#period.isLoadingSnapshot = true;
         else this.#markSynchronised();
         break;
       case "quorum":
@@ -299,7 +304,7 @@ export class RoleTracker {
       case "left":
         if (entry.role === "LEADING") this.#recordLeaderShutdown(entry.reason || cause, evidence);
         else this.#recordLeftLeader(cause || entry.reason, evidence, entry.joining === true);
-        if (this.#period) this.#period.done = false;
+        if (this.#period) this.#period.isSynchronised = false;
         break;
       case "failure":
         this.#recordFailure(entry.signature, entry.args, cause, evidence);
@@ -318,7 +323,7 @@ export class RoleTracker {
   #recordVote({ from, vote, myState }: Extract<Entry, { kind: "notification" }>): void {
     const before = this.#votes.get(from);
     const isSame = before?.electionEpoch === vote.electionEpoch && before.leader === this.#sid;
-    if (myState === "LEADING" && !this.isDone && isSame && vote.leader !== null && vote.leader !== this.#sid)
+    if (myState === "LEADING" && !this.isSynchronised && isSame && vote.leader !== null && vote.leader !== this.#sid)
       this.#deserters.set(from, vote.leader);
     if (this.#votes.size < maxFollowers || before) this.#votes.set(from, vote);
   }
@@ -329,28 +334,28 @@ export class RoleTracker {
    * @param isUnnamed whether the stack trace shows that the caller had not sent its server id yet
    */
   #recordLostConnection(handler: string | undefined, isUnnamed: boolean, cause: string, evidence: Evidence): void {
-    this.#identifyDropped(this.#learners.at(handler ?? ""));
+    this.#identifyDropped(this.#learners.sidAt(handler ?? ""));
     if (!/EOFException|Connection reset/.test(cause)) return;
     // Count only callers that never sent a server id. Check the thread name if there is one, because the stack trace is
     // misleading up to ZooKeeper 3.4.3.
-    if (handler === undefined ? !isUnnamed : this.#learners.knows(handler)) return;
-    const areSure = isUnnamed && (this.strangers?.areSure ?? true);
-    this.strangers = { ...countOccurrence(this.strangers, evidence), areSure };
+    if (handler === undefined ? !isUnnamed : this.#learners.hasSentId(handler)) return;
+    const areSure = isUnnamed && (this.unidentifiedConnections?.areSure ?? true);
+    this.unidentifiedConnections = { ...countOccurrence(this.unidentifiedConnections, evidence), areSure };
   }
 
   #recordConnect(sid: number, evidence: Evidence): void {
     if (this.#connects.size >= maxFollowers && !this.#connects.has(sid)) return;
     const before = this.#connects.get(sid) ?? [];
     // A leader logs two lines for each new connection, so skip the second line.
-    if ((evidence.ms ?? 0) - (before.at(-1)?.ms ?? Number.NEGATIVE_INFINITY) < sameMs) return;
-    const last = [...before, evidence].slice(-manyConnects);
+    if ((evidence.ms ?? 0) - (before.at(-1)?.ms ?? Number.NEGATIVE_INFINITY) < sameEventMs) return;
+    const last = [...before, evidence].slice(-minReconnects);
     this.#connects.set(sid, last);
-    const known = this.restless.get(sid);
-    if (known) this.restless.set(sid, countOccurrence(known, evidence));
-    else if (last.length === manyConnects && (evidence.ms ?? 0) - (last[0]?.ms ?? 0) < connectWindowMs) {
+    const known = this.reconnectingFollowers.get(sid);
+    if (known) this.reconnectingFollowers.set(sid, countOccurrence(known, evidence));
+    else if (last.length === minReconnects && (evidence.ms ?? 0) - (last[0]?.ms ?? 0) < connectWindowMs) {
       let seen: Occurrence | undefined;
       for (const one of last) seen = countOccurrence(seen, one);
-      if (seen) this.restless.set(sid, seen);
+      if (seen) this.reconnectingFollowers.set(sid, seen);
     }
   }
 
@@ -360,16 +365,16 @@ export class RoleTracker {
   }
 
   /** Ends the current term as leader, if there is one. */
-  resigns(ms: number): void {
+  endTerm(ms: number): void {
     const term = this.terms.at(-1);
     if (term) term.to ??= ms;
   }
 
   #markSynchronised(): void {
-    if (this.#period) this.#period.done = true;
-    this.refused = undefined;
+    if (this.#period) this.#period.isSynchronised = true;
+    this.failedLeaderConnections = undefined;
     this.failures = 0;
-    if (this.unwritten.size > 0) this.unwritten.clear();
+    if (this.diskErrors.size > 0) this.diskErrors.clear();
     // If the server failed to get a quorum only once, forget that failure. One failure is normal when servers start one
     // by one.
     if (this.neverSynchronised?.count === 1) this.neverSynchronised = undefined;
@@ -383,37 +388,40 @@ export class RoleTracker {
    */
   #recordDiskError(cause: string, evidence: Evidence): void {
     const disk = classifyDiskError(cause);
-    if (disk) this.unwritten.set(disk, { ...countOccurrence(this.unwritten.get(disk), evidence), reason: cause });
+    if (disk) this.diskErrors.set(disk, { ...countOccurrence(this.diskErrors.get(disk), evidence), reason: cause });
   }
 
   #recordLeaderShutdown(reason: string, evidence: Evidence): void {
-    if (this.#period?.counted) return;
+    if (this.#period?.isFailureRecorded) return;
     // A leader logs two lines when it steps down. Count lines less than a second apart as one event.
-    const isSame = (one: Occurrence | undefined) => one && Math.abs((evidence.ms ?? 0) - (one.last.ms ?? 0)) < sameMs;
+    const isSame = (one: Occurrence | undefined) =>
+      one && Math.abs((evidence.ms ?? 0) - (one.last.ms ?? 0)) < sameEventMs;
     if (!this.#period && (isSame(this.neverSynchronised) || isSame(this.quorumLost))) return;
     if (/Waiting for a quorum of followers|Timeout while waiting for epoch/.test(reason)) {
-      const came = sortUnique(this.#came);
+      const came = sortUnique(this.#connectedSinceElection);
       const deserters = this.#deserters;
       this.neverSynchronised = { ...countOccurrence(this.neverSynchronised, evidence), reason, came, deserters };
     } else if (/Not sufficient followers|Only \d+ followers/.test(reason)) {
-      const late = (this.quorumLost?.late ?? false) || (evidence.ms ?? 0) - this.#lateMs < lateMs;
+      const late =
+        (this.quorumLost?.late ?? false) || (evidence.ms ?? 0) - this.#slowFollowerDroppedMs < slowFollowerWindowMs;
       this.quorumLost = { ...countOccurrence(this.quorumLost, evidence), reason, late };
     } else return;
-    if (this.#period) this.#period.counted = true;
+    if (this.#period) this.#period.isFailureRecorded = true;
   }
 
   #recordLeftLeader(reason: string, evidence: Evidence, isJoining: boolean): void {
-    const isBlocked = this.#isHeard && /timed out/i.test(this.refused?.reason ?? "");
-    const address = this.refused?.address;
-    this.refused = undefined;
+    const isBlocked = this.#hasVotesFromLeader && /timed out/i.test(this.failedLeaderConnections?.reason ?? "");
+    const address = this.failedLeaderConnections?.address;
+    this.failedLeaderConnections = undefined;
     const period = this.#period;
-    if (period?.counted || reason === "") return;
+    if (period?.isFailureRecorded || reason === "") return;
     this.#recordDiskError(reason, evidence);
-    if (period) period.counted = true;
+    if (period) period.isFailureRecorded = true;
     // This is not a failure. A follower or observer disconnects on purpose if a reconfiguration changes its role or its
     // leader.
     if (reason.includes("changes proposed in reconfig")) return;
-    if (period && (evidence.ms ?? 0) - period.fromMs > longSyncMs) [period.done, period.loads] = [true, false];
+    if (period && (evidence.ms ?? 0) - period.fromMs > longSyncMs)
+      [period.isSynchronised, period.isLoadingSnapshot] = [true, false];
     const gap = this.#gap;
     const cause = gap ? "gap" : classifyFollowError(reason);
     this.#gap = undefined;
@@ -422,14 +430,14 @@ export class RoleTracker {
     const isGone =
       cause === "read-timeout" || cause === "closed" || /^Exception when (?:follow|observ)ing/.test(reason);
     if (!this.#hasStates && isGone && !isJoining) {
-      const lost = leader ?? this.#brokenAt(evidence.ms ?? 0);
+      const droppedFollowers = leader ?? this.#brokenAt(evidence.ms ?? 0);
       if (cause === "read-timeout")
-        this.leaderSilent = { ...countOccurrence(this.leaderSilent, evidence), leader: lost };
-      else this.leaderLost = { ...countOccurrence(this.leaderLost, evidence), leader: lost };
+        this.leaderTimeouts = { ...countOccurrence(this.leaderTimeouts, evidence), leader: droppedFollowers };
+      else this.leaderLost = { ...countOccurrence(this.leaderLost, evidence), leader: droppedFollowers };
     } else if (
-      !period?.done ||
+      !period?.isSynchronised ||
       cause === "gap" ||
-      (period.loads && (cause === "read-timeout" || isBrief(period, evidence)))
+      (period.isLoadingSnapshot && (cause === "read-timeout" || isBrief(period, evidence)))
     ) {
       const before = this.failedFollows.get(cause);
       const shown = gap ?? evidence;
@@ -448,34 +456,35 @@ export class RoleTracker {
       });
       this.failures++;
     } else if (cause === "read-timeout") {
-      this.leaderSilent = { ...countOccurrence(this.leaderSilent, evidence), leader };
+      this.leaderTimeouts = { ...countOccurrence(this.leaderTimeouts, evidence), leader };
     } else this.#recordBriefFollow(period, reason, evidence);
   }
 
   #recordBriefFollow(period: RolePeriod, reason: string, evidence: Evidence): void {
-    const [leader, round, before] = [this.#presented, this.#round, this.visits];
-    const isNear = (evidence.ms ?? 0) - (before?.seen.last.ms ?? 0) < maxVisitGapMs;
+    const [leader, round, before] = [this.#selfDeclaredLeader, this.#round, this.briefFollows];
+    const isNear = (evidence.ms ?? 0) - (before?.seen.last.ms ?? 0) < maxBriefFollowGapMs;
     const isSame = before !== undefined && isNear && before.leader === leader && before.round === round;
-    if (leader === null || !isBrief(period, evidence)) this.visits = undefined;
-    else this.visits = { seen: countOccurrence(isSame ? before.seen : undefined, evidence), leader, round, reason };
+    if (leader === null || !isBrief(period, evidence)) this.briefFollows = undefined;
+    else
+      this.briefFollows = { seen: countOccurrence(isSame ? before.seen : undefined, evidence), leader, round, reason };
   }
 
   /** Returns the peer whose election connection broke at about the time `ms`, or null if there is none. */
   #brokenAt(ms: number): number | null {
-    return this.#broken && Math.abs(ms - this.#broken.ms) < brokenMs ? this.#broken.to : null;
+    return this.#broken && Math.abs(ms - this.#broken.ms) < brokenConnectionWindowMs ? this.#broken.to : null;
   }
 
   #recordFailure(signature: string, args: Readonly<Record<string, string>>, cause: string, evidence: Evidence): void {
     // A follower is in sync once it logs that it is up to date, or saves the snapshot that it received from the leader.
-    if (signature === "up-to-date" || (signature === "snapshot" && this.#period?.loads)) {
-      if (this.#period) this.#period.loads = false;
+    if (signature === "up-to-date" || (signature === "snapshot" && this.#period?.isLoadingSnapshot)) {
+      if (this.#period) this.#period.isLoadingSnapshot = false;
       this.#markSynchronised();
     }
     // If the log lacks lines such as "FOLLOWING", use "LEADER ELECTION TOOK" as the start of leading or following.
     if (signature === "in-office" && !this.#hasStates) this.#period = newRolePeriod(undefined, evidence.ms ?? 0);
     // A reconfiguration has made another server the leader, so do not count the loss of the followers as a failure.
-    if (signature === "handed-over" && this.#period) this.#period.counted = true;
-    if (signature === "suggested-leader") this.#presented = Number(args["leader"]);
+    if (signature === "handed-over" && this.#period) this.#period.isFailureRecorded = true;
+    if (signature === "suggested-leader") this.#selfDeclaredLeader = Number(args["leader"]);
     if (signature === "synchronised" && this.synchronised.size < maxFollowers)
       this.synchronised.add(Number(args["id"]));
     if (signature === "learner-broken" || signature === "peer-exception") this.#recordDiskError(cause, evidence);
@@ -483,25 +492,29 @@ export class RoleTracker {
     else if (signature === "half-quorum") {
       this.#startTerm((args["sids"] ?? "").split(",").map(Number), evidence);
     } else if (signature === "leader-refused") {
-      this.#isHeard &&= this.refused !== undefined;
-      this.refused = { ...countOccurrence(this.refused, evidence), reason: cause, address: args["address"] };
+      this.#hasVotesFromLeader &&= this.failedLeaderConnections !== undefined;
+      this.failedLeaderConnections = {
+        ...countOccurrence(this.failedLeaderConnections, evidence),
+        reason: cause,
+        address: args["address"],
+      };
     } else if (signature === "slow-fsync") {
       const longestMs = Math.max(Number(args["ms"]), this.slowDisk?.longestMs ?? 0);
       this.slowDisk = { ...countOccurrence(this.slowDisk, evidence), longestMs };
     } else if (signature === "learner-broken") {
-      this.#isDropping = /Read timed out/.test(cause);
-      if (!this.#isDropping) return;
+      this.#hasUnassignedTimeout = /Read timed out/.test(cause);
+      if (!this.#hasUnassignedTimeout) return;
       this.#recordTimeout(evidence, false);
     } else if (signature === "learner-closed") {
       this.#identifyDropped(Number(args["id"]));
       this.#recordDeparture(Number(args["id"]), evidence);
     } else if (signature === "goodbye") {
-      const follower = this.#learners.at(args["address"] ?? "");
+      const follower = this.#learners.sidAt(args["address"] ?? "");
       this.#identifyDropped(follower);
       if (follower !== undefined) this.#recordDeparture(follower, evidence);
     } else if (signature === "transaction-timeout") {
-      this.#isDropping = true;
-      this.#lateMs = evidence.ms ?? 0;
+      this.#hasUnassignedTimeout = true;
+      this.#slowFollowerDroppedMs = evidence.ms ?? 0;
       this.#recordTimeout(evidence, true);
     } else if (signature === "pause") {
       const longestMs = Math.max(Number(args["ms"]), this.pause?.longestMs ?? 0);
@@ -512,28 +525,28 @@ export class RoleTracker {
   }
 
   #recordDeparture(follower: number, evidence: Evidence): void {
-    if (this.present.delete(follower)) this.departed.set(follower, countOccurrence(undefined, evidence));
+    if (this.connectedFollowers.delete(follower)) this.departed.set(follower, countOccurrence(undefined, evidence));
   }
 
   /** Records which follower timed out, once a log line names it. Does nothing if `follower` is undefined. */
   #identifyDropped(follower: number | undefined): void {
-    const silent = this.followerSilent;
-    if (!this.#isDropping || !silent || follower === undefined) return;
-    this.#isDropping = false;
+    const silent = this.followerTimeouts;
+    if (!this.#hasUnassignedTimeout || !silent || follower === undefined) return;
+    this.#hasUnassignedTimeout = false;
     const followers = new Set([...silent.followers, follower]);
     const loading = this.#isLoading(follower, silent.last) ? new Set([...silent.loading, follower]) : silent.loading;
-    this.followerSilent = { ...silent, followers, loading };
+    this.followerTimeouts = { ...silent, followers, loading };
   }
 
   /** Returns whether a follower was still copying the leader's data at the time `ms`. */
   #isLoading(follower: number, { ms }: Evidence): boolean {
     const came = this.#connects.get(follower)?.at(-1)?.ms ?? Number.NEGATIVE_INFINITY;
-    return !this.synchronised.has(follower) && (ms ?? 0) - came < loadingMs;
+    return !this.synchronised.has(follower) && (ms ?? 0) - came < maxSyncMs;
   }
 
   #recordTimeout(evidence: Evidence, isLate: boolean): void {
-    const { followers = new Set<number>(), loading = new Set<number>(), late = false } = this.followerSilent ?? {};
-    const seen = countOccurrence(this.followerSilent, evidence);
-    this.followerSilent = { ...seen, followers, loading, late: late || isLate };
+    const { followers = new Set<number>(), loading = new Set<number>(), late = false } = this.followerTimeouts ?? {};
+    const seen = countOccurrence(this.followerTimeouts, evidence);
+    this.followerTimeouts = { ...seen, followers, loading, late: late || isLate };
   }
 }

@@ -1,4 +1,4 @@
-import { DialledPeerTracker } from "../../../logs/membership/contacted-peers.ts";
+import { ContactedPeerTracker } from "../../../logs/membership/contacted-peers.ts";
 import type { Entry, LogRecord } from "../../../logs/model/record.ts";
 import type { ThreadAwareEntry } from "../../../logs/patterns/define-log-pattern.ts";
 import { defaultTiming } from "../../../scenario/model/defaults.ts";
@@ -35,7 +35,7 @@ interface Heard {
   readonly last: number;
   /** The last election round in which the peer voted. */
   readonly round: number;
-  readonly looks: boolean;
+  readonly isLooking: boolean;
 }
 
 /**
@@ -48,7 +48,7 @@ const stateLineDelayMs = 1000;
  * A LOOKING server logs a line at least once per notification timeout. If it is silent for this many ms longer, log
  * lines must be missing.
  */
-const silentMs = 20_000;
+const maxExtraSilenceMs = 20_000;
 
 /**
  * The notification timeout grows during an election. Once it reaches this many ms, the election has lasted a long time.
@@ -77,17 +77,17 @@ export class ServerLog {
   hasElectionStart = false;
   exit: Evidence | undefined;
   /** A log line that shows, in its thread name, that the server has no open client port. */
-  closed: Evidence | undefined;
+  noClientPortLine: Evidence | undefined;
   /** Whether the log includes INFO or DEBUG lines. Without them, an event may have happened without being logged. */
-  isFull = true;
+  hasInfoLines = true;
   /** Whether the log has the INFO lines that show the server's state. Otherwise the state is inferred from warnings. */
   logsState = false;
   /** Whether the server runs ZooKeeper 3.6 or later, judging by the format of its "Notification" lines. */
-  isRecent = false;
+  isAtLeast36 = false;
   /** Whether lines are missing in the middle of the log. */
   hasGaps = false;
   /** Whether the end of the log is missing, so that the server may have done more after the last line. */
-  isCut = false;
+  isEndMissing = false;
   /** Whether the log looks like grep output, because all of its messages contain the same word. */
   isGrepOutput = false;
   /**
@@ -105,7 +105,7 @@ export class ServerLog {
   errors: readonly LastError[] = [];
   state: PeerState | undefined;
   /** When the server last found a leader or became one, in ms since 1970. */
-  foundMs = Number.NEGATIVE_INFINITY;
+  leaderFoundMs = Number.NEGATIVE_INFINITY;
   /** Whether the server was an observer when it last had a leader. */
   observes = false;
   /** The current LOOKING period, or undefined if the server is not LOOKING. */
@@ -115,7 +115,7 @@ export class ServerLog {
   /** The peerEpoch in the server's own last vote, or undefined if the log has no such vote. */
   votedEpoch: number | undefined;
   /** The longest finished period in which the server was LOOKING. */
-  longest: LookingPeriod | undefined;
+  longestLooking: LookingPeriod | undefined;
   /**
    * The current leader according to a leading or following peer. This server receives such reports while it is LOOKING.
    */
@@ -124,9 +124,9 @@ export class ServerLog {
    * The peers that already had a leader during this server's last election. Maps each peer's id to its leader and
    * round.
    */
-  together: LookingPeriod["found"] = new Map();
+  peersWithLeader: LookingPeriod["peersWithLeader"] = new Map();
   /** When the server last established a client session, in ms since 1970. */
-  servedMs = Number.NEGATIVE_INFINITY;
+  lastSessionMs = Number.NEGATIVE_INFINITY;
   readonly heard = new Map<number, Heard>();
   /** The election address of the server and of its peers, as `host:port`, by id. */
   readonly hosts = new Map<number, string>();
@@ -137,18 +137,18 @@ export class ServerLog {
    */
   heardUnknownMs = Number.NEGATIVE_INFINITY;
   /** The address of the last failed connection attempt to each peer. */
-  readonly called = new Map<number, { readonly address: string; readonly evidence: Evidence }>();
+  readonly lastFailedAddresses = new Map<number, { readonly address: string; readonly evidence: Evidence }>();
   /** For each peer, how often the connection broke since this server last heard from the peer. */
   readonly broken = new Map<number, Occurrence>();
-  readonly service: RoleTracker;
-  readonly standstill = new StallTracker();
+  readonly roles: RoleTracker;
+  readonly stalls = new StallTracker();
   readonly tls = new TlsTracker();
-  readonly presence = new UptimeTracker();
+  readonly uptime = new UptimeTracker();
   /** The number of recognized log entries. */
   records = 0;
   readonly lines = new Set<string>();
   readonly #peers = new Set<number>();
-  readonly #calls = new DialledPeerTracker();
+  readonly #dialledPeers = new ContactedPeerTracker();
   /** For each peer, the election connections that this server closed while the log had not yet shown any state. */
   readonly #dropped = new Map<number, Occurrence>();
   /**
@@ -158,13 +158,13 @@ export class ServerLog {
   /** Whether the log has lines that contain only a state, such as "LOOKING". */
   #hasStates = false;
   /** Whether the server has logged LOOKING, but not yet "New election". */
-  #saysLooking = false;
+  #hasLoggedLooking = false;
 
   /** @param before the previous log of the same server, as when logs are rotated */
   constructor(record: LogRecord, before?: ServerLog) {
     this.sid = record.sid;
     const isContinued = before !== undefined && record.entry.kind !== "start" && !before.exit;
-    this.service = new RoleTracker(record.sid, isContinued ? before.service : undefined);
+    this.roles = new RoleTracker(record.sid, isContinued ? before.roles : undefined);
     if (isContinued) {
       this.state = before.state;
       this.observes = before.observes;
@@ -181,22 +181,23 @@ export class ServerLog {
 
   /** Adds the information from the last lines of the log, such as the last errors. */
   addTailSummary(signs: TailSummary): void {
-    const { ms, isGrepOutput, beganMs } = signs;
+    const { ms, isGrepOutput, lastStartMs } = signs;
     this.isStarting = signs.isStarting;
-    this.servedMs = signs.servedMs;
-    this.hasElectionStart ||= signs.begins;
+    this.lastSessionMs = signs.lastSessionMs;
+    this.hasElectionStart ||= signs.hasStartBanner;
     this.name = signs.name;
     // If the log was rotated, its last file may be short although the whole log is long.
     const isRolled = this.first.file !== this.last.file;
     this.length = isRolled ? undefined : signs.length;
     this.until = Math.max(this.until, ms);
-    this.isFull = signs.isFull || this.logsState;
+    this.hasInfoLines = signs.hasInfoLines || this.logsState;
     this.lastErrors = signs.lastErrors;
     this.errors = signs.errors;
     // "Notification" lines showed a new state, but the log ends before a line such as "FOLLOWING". Accept that state.
     if (this.#inferred && this.#inferred.state !== "LOOKING") this.#stopLooking(this.#inferred.state);
-    const said = [this.start?.ms, this.looking?.since.ms, this.foundMs];
-    if (this.state && said.every((at) => beganMs > (at ?? Number.NEGATIVE_INFINITY))) this.#recordRestart(beganMs);
+    const said = [this.start?.ms, this.looking?.since.ms, this.leaderFoundMs];
+    if (this.state && said.every((at) => lastStartMs > (at ?? Number.NEGATIVE_INFINITY)))
+      this.#recordRestart(lastStartMs);
     this.isGrepOutput = isGrepOutput && !isRolled;
   }
 
@@ -212,17 +213,17 @@ export class ServerLog {
   /** Handles a log that ends just after a new process started, before that process logged a state. */
   #recordRestart(ms: number): void {
     this.isStarting = true;
-    this.service.resigns(ms);
+    this.roles.endTerm(ms);
     this.#stopLooking(undefined);
   }
 
   add(record: LogRecord): void {
     const { entry } = record;
     const evidence = evidenceOf(record);
-    this.presence.add(record);
+    this.uptime.add(record);
     this.last = evidence;
     this.until = Math.max(this.until, record.ms);
-    if ((entry as ThreadAwareEntry).isClosed) this.closed ??= evidence;
+    if ((entry as ThreadAwareEntry).isClosed) this.noClientPortLine ??= evidence;
     if (entry.kind === "left" && record.cause === undefined && entry.reason.startsWith("Exception when ")) {
       this.lacksCause = true;
     }
@@ -231,15 +232,15 @@ export class ServerLog {
     this.#detectGaps(record);
     this.#trackState(entry, evidence);
     this.#trackConnections(record, evidence);
-    this.#calls.add(entry);
+    this.#dialledPeers.add(entry);
     if (this.looking && !this.#inferred) this.looking.until = record.ms;
-    this.service.add(record, evidence);
-    this.standstill.note(record);
+    this.roles.add(record, evidence);
+    this.stalls.note(record);
     this.tls.add(record, evidence);
   }
 
   /** Every peer that the log names as a member of this ensemble. */
-  get named(): ReadonlySet<number> {
+  get knownPeers(): ReadonlySet<number> {
     return this.#peers;
   }
 
@@ -247,8 +248,8 @@ export class ServerLog {
    * The peers that seem to have been removed from the ensemble, because this server did not contact them in its current
    * election.
    */
-  get uncalled(): readonly number[] {
-    return this.looking ? this.#calls.missing(this.#peers, lookingDurationMs(this.looking)) : [];
+  get uncontactedPeers(): readonly number[] {
+    return this.looking ? this.#dialledPeers.findUncontacted(this.#peers, lookingDurationMs(this.looking)) : [];
   }
 
   /**
@@ -256,7 +257,7 @@ export class ServerLog {
    * election connection since the last reconfiguration.
    */
   wouldNoticeExit(sid: number): boolean {
-    return this.#calls.reaches(sid);
+    return this.#dialledPeers.isConnectedTo(sid);
   }
 
   /** Counts a log entry, and stores the first `maxLines` entries so that a copy of this log can be detected. */
@@ -287,16 +288,17 @@ export class ServerLog {
    * during an election.
    */
   #detectGaps({ entry, ms }: LogRecord): void {
-    if (entry.kind === "look" && entry.zxid !== null && !this.#saysLooking && this.records > 1) this.hasGaps = true;
+    if (entry.kind === "look" && entry.zxid !== null && !this.#hasLoggedLooking && this.records > 1)
+      this.hasGaps = true;
     if ((entry.kind === "notification" || entry.kind === "state") && this.looking?.heard.size) {
       const { until, longestWaitMs, timeouts } = this.looking;
       // Estimate how long the server could wait without logging. The timeout doubles each time it expires. If the log
       // does not show the current timeout, assume the maximum.
       const waitMs = timeouts || this.hasElectionStart ? 2 * longestWaitMs : defaultTiming.maxNotificationInterval;
-      if (ms - until > waitMs + silentMs) this.hasGaps = true;
+      if (ms - until > waitMs + maxExtraSilenceMs) this.hasGaps = true;
     }
     if (entry.kind === "state" || entry.kind === "look" || entry.kind === "start") {
-      this.#saysLooking = entry.kind === "state" && entry.state === "LOOKING";
+      this.#hasLoggedLooking = entry.kind === "state" && entry.state === "LOOKING";
     }
   }
 
@@ -322,9 +324,9 @@ export class ServerLog {
         break;
       case "timeout":
         // The shortest timeout occurs only at the start of an election, when the server contacts all peers.
-        this.hasElectionStart ||= waitBefore(entry.next) <= defaultTiming.minNotificationInterval;
+        this.hasElectionStart ||= expiredTimeoutMs(entry.next) <= defaultTiming.minNotificationInterval;
         // Only a LOOKING server logs a notification timeout, so the server has been LOOKING since that timeout began.
-        if (!this.looking) this.#startLooking({ ...evidence, ms: (evidence.ms ?? 0) - waitBefore(entry.next) });
+        if (!this.looking) this.#startLooking({ ...evidence, ms: (evidence.ms ?? 0) - expiredTimeoutMs(entry.next) });
         break;
       case "phase":
         // If the log has no lines such as "FOLLOWING", take the state from the "Peer state changed" lines.
@@ -352,7 +354,7 @@ export class ServerLog {
     if (state === "LOOKING") this.#startLooking(evidence);
     else {
       this.#stopLooking(state);
-      this.foundMs = evidence.ms ?? this.foundMs;
+      this.leaderFoundMs = evidence.ms ?? this.leaderFoundMs;
     }
   }
 
@@ -367,23 +369,23 @@ export class ServerLog {
       since: evidence,
       until: evidence.ms ?? 0,
       heard: new Map(),
-      latest: new Map(),
-      silent: new Map(),
+      lastContactMs: new Map(),
+      longestSilences: new Map(),
       dropped: new Map(isFirst ? this.#dropped : []),
       lost: new Map(before.map(([peer, seen]) => [peer, { ...seen }])),
       longestWaitMs: 0,
       timeouts: undefined,
-      hearsUnknown: false,
-      found: new Map(),
-      answered: new Set(),
+      hasUnknownSender: false,
+      peersWithLeader: new Map(),
+      peersThatHadLeader: new Set(),
       sentMs: undefined,
       longestGapMs: 0,
     };
   }
 
   #stopLooking(state: PeerState | undefined): void {
-    this.longest = longerPeriod(this.longest, this.looking);
-    this.together = this.looking?.found ?? this.together;
+    this.longestLooking = longerPeriod(this.longestLooking, this.looking);
+    this.peersWithLeader = this.looking?.peersWithLeader ?? this.peersWithLeader;
     this.looking = undefined;
     this.state = state;
     if (state) this.observes = state === "OBSERVING";
@@ -392,7 +394,7 @@ export class ServerLog {
   #trackConnections({ entry, ms, cause = "" }: LogRecord, evidence: Evidence): void {
     switch (entry.kind) {
       case "notification":
-        this.isRecent ||= entry.release === "3.6.0";
+        this.isAtLeast36 ||= entry.release === "3.6.0";
         // If the log has not shown a state yet, take it from the notification.
         if (this.state === undefined && entry.myState === "LOOKING") this.#startLooking(evidence);
         if (entry.from === this.sid) {
@@ -404,9 +406,9 @@ export class ServerLog {
         this.#recordMessage(entry.from, ms, entry);
         if (this.looking && entry.state !== "LOOKING") {
           this.reportedLeader = entry.vote.leader ?? undefined;
-          this.looking.found.set(entry.from, { leader: entry.vote.leader, round: entry.vote.electionEpoch });
-          this.looking.answered.add(entry.from);
-        } else this.looking?.found.delete(entry.from);
+          this.looking.peersWithLeader.set(entry.from, { leader: entry.vote.leader, round: entry.vote.electionEpoch });
+          this.looking.peersThatHadLeader.add(entry.from);
+        } else this.looking?.peersWithLeader.delete(entry.from);
         break;
       case "learner":
         this.#inferLeading();
@@ -427,7 +429,7 @@ export class ServerLog {
         break;
       case "timeout":
         if (!this.looking) break;
-        this.looking.longestWaitMs = Math.max(this.looking.longestWaitMs, waitBefore(entry.next));
+        this.looking.longestWaitMs = Math.max(this.looking.longestWaitMs, expiredTimeoutMs(entry.next));
         this.looking.timeouts = countOccurrence(this.looking.timeouts, evidence);
         break;
       case "failure":
@@ -467,7 +469,7 @@ export class ServerLog {
     if (from !== undefined && this.#isPeer(Number(from))) this.#recordMessage(Number(from), ms);
     if (from !== undefined) return;
     this.heardUnknownMs = ms;
-    if (this.looking) this.looking.hearsUnknown = true;
+    if (this.looking) this.looking.hasUnknownSender = true;
   }
 
   /** Sets the state to LEADING if it is still unknown. Call this for log lines that only a leader writes. */
@@ -487,10 +489,10 @@ export class ServerLog {
 
   #recordFailedConnection(peer: number, address: string, cause: string, evidence: Evidence): void {
     const seen = countOccurrence(this.unreachable.get(peer)?.seen, evidence);
-    if (this.called.get(peer)?.address !== address) this.#recordAddress(peer, address);
-    this.called.set(peer, { address, evidence });
+    if (this.lastFailedAddresses.get(peer)?.address !== address) this.#recordAddress(peer, address);
+    this.lastFailedAddresses.set(peer, { address, evidence });
     this.unreachable.set(peer, { seen, cause: classifyConnectError(cause, address), address });
-    this.looking?.latest.set(peer, evidence.ms ?? 0);
+    this.looking?.lastContactMs.set(peer, evidence.ms ?? 0);
   }
 
   /** Records the address of a server, unless it is 0.0.0.0 or [::]. */
@@ -508,15 +510,15 @@ export class ServerLog {
   #recordMessage(peer: number, ms: number, said?: Extract<Entry, { kind: "notification" }>): void {
     const before = this.heard.get(peer);
     const round = said?.vote.electionEpoch ?? before?.round ?? 0;
-    const looks = said ? said.state === "LOOKING" : (before?.looks ?? false);
+    const isLooking = said ? said.state === "LOOKING" : (before?.isLooking ?? false);
     // A peer starts each new election with a higher round. If it is LOOKING again without one, it must have restarted.
     const hasRestarted =
-      before !== undefined && looks && (round < before.round || (round === before.round && !before.looks));
-    this.heard.set(peer, { first: before && !hasRestarted ? before.first : ms, last: ms, round, looks });
+      before !== undefined && isLooking && (round < before.round || (round === before.round && !before.isLooking));
+    this.heard.set(peer, { first: before && !hasRestarted ? before.first : ms, last: ms, round, isLooking });
     if (this.looking) recordVoteReceived(this.looking, peer, ms);
     this.unreachable.delete(peer);
     this.broken.delete(peer);
-    this.tls.hears(peer);
+    this.tls.clearPeer(peer);
   }
 }
 
@@ -524,6 +526,6 @@ export class ServerLog {
  * Returns the notification timeout that just expired, in ms, given the next one. Each timeout is twice the previous
  * one, up to the maximum.
  */
-function waitBefore(nextMs: number): number {
+function expiredTimeoutMs(nextMs: number): number {
   return nextMs === defaultTiming.maxNotificationInterval ? nextMs : nextMs / 2;
 }

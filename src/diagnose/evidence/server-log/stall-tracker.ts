@@ -20,7 +20,7 @@ const activityKinds: ReadonlySet<string> = new Set([
   "learner",
 ]);
 
-interface Standstill {
+interface Stall {
   readonly from: Evidence;
   readonly to: Evidence;
   readonly ms: number;
@@ -29,9 +29,9 @@ interface Standstill {
 /** Finds the longest delays in one server's log. */
 export class StallTracker {
   /** The server's slowest load or save of its data. */
-  data: Standstill | undefined;
+  slowestDataAccess: Stall | undefined;
   /** The longest time that the server took to start an election after it stopped leading or following. */
-  leaving: Standstill | undefined;
+  slowestShutdown: Stall | undefined;
   #left: Evidence | undefined;
 
   note(record: LogRecord): void {
@@ -40,19 +40,19 @@ export class StallTracker {
     const tookMs = entry.kind === "loaded" ? entry.tookMs : isSlow ? Number(entry.args["ms"]) : undefined;
     if (tookMs !== undefined) {
       const to = evidenceOf(record);
-      this.data = longer(this.data, { from: to, to, ms: tookMs });
+      this.slowestDataAccess = longer(this.slowestDataAccess, { from: to, to, ms: tookMs });
     }
     // A server logs two lines when it stops leading or following. Keep the first.
     if (entry.kind === "left" && !(ms - (this.#left?.ms ?? 0) < pairMs)) this.#left = evidenceOf(record);
     const isBack = entry.kind === "look" || (entry.kind === "state" && entry.state === "LOOKING") || isSlow;
     if (this.#left && isBack) {
       const to = evidenceOf(record);
-      this.leaving = longer(this.leaving, { from: this.#left, to, ms: ms - (this.#left.ms ?? ms) });
+      this.slowestShutdown = longer(this.slowestShutdown, { from: this.#left, to, ms: ms - (this.#left.ms ?? ms) });
     }
     if (isBack || activityKinds.has(entry.kind)) this.#left = undefined;
   }
 }
 
-function longer(one: Standstill | undefined, other: Standstill): Standstill {
+function longer(one: Stall | undefined, other: Stall): Stall {
   return one && one.ms >= other.ms ? one : other;
 }

@@ -11,12 +11,12 @@ export interface Handshake {
   readonly address: string;
   readonly seen: Occurrence;
   /** The text of the exception and of its causes. */
-  said: string;
+  exceptionText: string;
   /**
    * Whether the handshake has just failed again, so that the next "Caused by" line should replace the old text in
-   * `said`.
+   * `exceptionText`.
    */
-  isOpen: boolean;
+  awaitsNewCause: boolean;
   /** The last "Caused by" line of the stack trace, if there is one. */
   reason: Evidence | undefined;
 }
@@ -69,22 +69,22 @@ export class TlsTracker {
    * Forgets the failed handshakes with `peer`. Call this when a message from `peer` arrives, which proves that TLS
    * works.
    */
-  hears(peer: number): void {
+  clearPeer(peer: number): void {
     if (this.#all.size > 0) this.#all.delete(String(peer));
   }
 
   #recordFailure(
     peer: number | null,
     address: string,
-    said: string,
+    exceptionText: string,
     evidence: Evidence,
     all = this.#all,
     key = String(peer),
   ): void {
     const known = all.get(key);
     const seen = countOccurrence(known?.seen, evidence);
-    this.#last = known ?? { peer, address, seen, said, isOpen: false, reason: undefined };
-    if (known) known.isOpen = true;
+    this.#last = known ?? { peer, address, seen, exceptionText, awaitsNewCause: false, reason: undefined };
+    if (known) known.awaitsNewCause = true;
     if (!known && all.size < maxEntries) all.set(key, this.#last);
   }
 
@@ -92,9 +92,9 @@ export class TlsTracker {
     const last = this.#last;
     // Ignore "Caused by" lines that do not follow a TLS failure.
     if (!last) return;
-    if (last.isOpen) [last.said, last.isOpen] = ["", false];
-    if (last.said.length > maxTextLength) return;
-    last.said += `\n${cause}`;
+    if (last.awaitsNewCause) [last.exceptionText, last.awaitsNewCause] = ["", false];
+    if (last.exceptionText.length > maxTextLength) return;
+    last.exceptionText += `\n${cause}`;
     last.reason = evidence;
   }
 }

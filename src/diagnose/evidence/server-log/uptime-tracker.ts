@@ -8,32 +8,32 @@ export interface TimeSpan {
 }
 
 /** Maximum number of downtimes that are kept, which limits the memory used for a damaged log. */
-const maxAbsences = 1000;
+const maxDowntimes = 1000;
 
 export class UptimeTracker {
-  readonly #absences: TimeSpan[] = [];
+  readonly #downtimes: TimeSpan[] = [];
   #lastMs = Number.POSITIVE_INFINITY;
   /** The pause in the log just before the last "LOOKING" line. */
-  #calm: TimeSpan | undefined;
+  #pauseBeforeLooking: TimeSpan | undefined;
 
   add({ entry, ms }: LogRecord): void {
     const before = { from: this.#lastMs, to: ms };
     if (entry.kind === "start") {
       // If only the server's votes reveal the restart, the real start was earlier. The server was down in the pause
       // before it logged "LOOKING".
-      const away = entry.isInferred ? (this.#calm ?? before) : before;
-      if (away.to > away.from && this.#absences.length < maxAbsences) this.#absences.push(away);
+      const away = entry.isInferred ? (this.#pauseBeforeLooking ?? before) : before;
+      if (away.to > away.from && this.#downtimes.length < maxDowntimes) this.#downtimes.push(away);
     }
     if (entry.kind === "state" || entry.kind === "start") {
-      this.#calm = entry.kind === "state" && entry.state === "LOOKING" ? before : undefined;
+      this.#pauseBeforeLooking = entry.kind === "state" && entry.state === "LOOKING" ? before : undefined;
     }
     this.#lastMs = ms;
   }
 
   /** Returns the parts of a time span in which the server was running. */
-  within({ from, to }: TimeSpan): TimeSpan[] {
+  uptimeWithin({ from, to }: TimeSpan): TimeSpan[] {
     let left = to > from ? [{ from, to }] : [];
-    for (const away of this.#absences) {
+    for (const away of this.#downtimes) {
       left = left
         .flatMap((one) => [
           { from: one.from, to: Math.min(one.to, away.from) },

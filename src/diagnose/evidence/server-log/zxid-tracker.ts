@@ -8,15 +8,15 @@ export interface LoggedZxid {
   readonly evidence: Evidence;
 }
 
-/** Data lost in a restart: `had` is the server's zxid before the restart, and `now` is the lower zxid afterwards. */
+/** Data lost in a restart: `beforeRestart` is the server's zxid before the restart, and `afterRestart` is the lower zxid afterwards. */
 export interface DataLoss {
-  readonly had: LoggedZxid;
-  readonly now: LoggedZxid;
+  readonly beforeRestart: LoggedZxid;
+  readonly afterRestart: LoggedZxid;
   /**
    * Whether the data is lost for good: the server then became the leader, or followed a leader that also lacks the
    * data.
    */
-  isProven: boolean;
+  isPermanent: boolean;
 }
 
 /**
@@ -30,10 +30,10 @@ export interface TruncationRemnant {
 
 /** Data that a server lost when it copied the data of a leader. */
 export interface OverwrittenData {
-  readonly had: LoggedZxid;
+  readonly lostZxid: LoggedZxid;
   readonly leader: number;
   /** The leader's zxid, and the log line in which this server takes over the leader's data. */
-  readonly taken: LoggedZxid;
+  readonly leaderZxid: LoggedZxid;
   /** Whether the server truncated its transaction log. */
   readonly isCut: boolean;
 }
@@ -49,23 +49,23 @@ export class ZxidTracker {
    */
   remnant: TruncationRemnant | undefined;
   /** The data that this server lost by synchronizing with a leader whose database was empty. */
-  overwritten: OverwrittenData | undefined;
+  lostToEmptyLeader: OverwrittenData | undefined;
   /**
    * Data that this server lost because its leader had data from an older epoch. This is normal if no leader served
    * clients in the epoch of the lost data.
    */
-  replaced: OverwrittenData | undefined;
+  lostToOlderLeader: OverwrittenData | undefined;
   /** The last zxid that the server logged as its own. */
-  held: LoggedZxid | undefined;
+  lastZxid: LoggedZxid | undefined;
   /** The zxid of each candidate, by server id, from the last vote for that candidate. */
-  readonly voted = new Map<number, bigint>();
+  readonly candidateZxids = new Map<number, bigint>();
   /** The vote of the peer that reported itself as LEADING while this server was LOOKING. */
   #leading: LoggedVote | undefined;
   #before: LoggedZxid | undefined;
   #isRestarted = false;
   /** The server's newest snapshot. */
   #snapshot: LoggedZxid | undefined;
-  #cut: LoggedZxid | undefined;
+  #truncatedTo: LoggedZxid | undefined;
   #latestMs = Number.NEGATIVE_INFINITY;
 
   add({ entry, ms }: LogRecord, evidence: Evidence): void {
@@ -79,8 +79,9 @@ export class ZxidTracker {
       case "loaded":
         // A server reloads its data after it truncates its transaction log. If the reloaded zxid is too high, a
         // snapshot still contains the truncated transactions.
-        if (this.#cut && entry.zxid > this.#cut.zxid) this.#recordRemnant({ zxid: entry.zxid, evidence });
-        this.#cut = undefined;
+        if (this.#truncatedTo && entry.zxid > this.#truncatedTo.zxid)
+          this.#recordRemnant({ zxid: entry.zxid, evidence });
+        this.#truncatedTo = undefined;
         this.#recordZxid({ zxid: entry.zxid, evidence });
         break;
       case "look":
@@ -97,7 +98,7 @@ export class ZxidTracker {
         break;
       case "quorum":
         // The server now leads a quorum, so no other server will restore the transactions that it lost.
-        if (this.loss) this.loss.isProven = true;
+        if (this.loss) this.loss.isPermanent = true;
         break;
       case "notification":
         this.#recordVote(entry);
@@ -107,33 +108,39 @@ export class ZxidTracker {
 
   /** Detects that this server loses data by syncing with a leader whose database is empty or from an older epoch. */
   #detectOverwrite({ mode, zxid }: Extract<Entry, { kind: "sync" }>, evidence: Evidence): void {
-    const [had, elected] = [this.held, this.#leading];
+    const [had, elected] = [this.lastZxid, this.#leading];
     if (mode === "DIFF" || !had || counterOf(had.zxid) === 0 || !elected || elected.leader === null) return;
-    const given = { had, leader: elected.leader, taken: { zxid: elected.zxid, evidence }, isCut: mode === "TRUNC" };
+    const given = {
+      lostZxid: had,
+      leader: elected.leader,
+      leaderZxid: { zxid: elected.zxid, evidence },
+      isCut: mode === "TRUNC",
+    };
     // Check that the server's data is from before this leader was elected. Newer data came from this leader, so it is
     // not lost.
     const isOlder = epochOf(had.zxid) <= elected.peerEpoch || (zxid !== null && epochOf(had.zxid) < epochOf(zxid));
-    if (elected.zxid === 0n && isOlder) this.overwritten ??= given;
-    else if (zxid !== null && epochOf(zxid) < epochOf(had.zxid)) this.replaced ??= given;
+    if (elected.zxid === 0n && isOlder) this.lostToEmptyLeader ??= given;
+    else if (zxid !== null && epochOf(zxid) < epochOf(had.zxid)) this.lostToOlderLeader ??= given;
   }
 
   #recordTruncation(cut: LoggedZxid): void {
-    this.#cut = cut;
+    this.#truncatedTo = cut;
     if (this.#snapshot && this.#snapshot.zxid > cut.zxid) this.#recordRemnant(this.#snapshot);
   }
 
   #recordRemnant(snapshot: LoggedZxid): void {
-    if (this.#cut) this.remnant ??= { snapshot, cut: this.#cut };
+    if (this.#truncatedTo) this.remnant ??= { snapshot, cut: this.#truncatedTo };
   }
 
-  #recordZxid(now: LoggedZxid): void {
-    const had = this.#before;
-    if (had && this.#isRestarted && now.zxid < had.zxid) this.loss ??= { had, now, isProven: false };
-    this.held = now;
+  #recordZxid(afterRestart: LoggedZxid): void {
+    const beforeRestart = this.#before;
+    if (beforeRestart && this.#isRestarted && afterRestart.zxid < beforeRestart.zxid)
+      this.loss ??= { beforeRestart, afterRestart, isPermanent: false };
+    this.lastZxid = afterRestart;
     this.#isRestarted = false;
     // Ignore a zxid with counter 0. It only marks a new epoch (Leader.startZkServer), and has no transaction that could
     // be lost.
-    if (!this.loss && counterOf(now.zxid) !== 0) this.#before = now;
+    if (!this.loss && counterOf(afterRestart.zxid) !== 0) this.#before = afterRestart;
   }
 
   /**
@@ -144,9 +151,9 @@ export class ZxidTracker {
     const { loss } = this;
     if (!loss) {
       if (mode !== "DIFF" && this.#before && (zxid ?? 0n) < this.#before.zxid) this.#before = undefined;
-    } else if (zxid !== null && !loss.isProven) {
-      loss.isProven = zxid < loss.had.zxid;
-      if (loss.isProven) return;
+    } else if (zxid !== null && !loss.isPermanent) {
+      loss.isPermanent = zxid < loss.beforeRestart.zxid;
+      if (loss.isPermanent) return;
       this.loss = undefined;
       this.#before = undefined;
     }
@@ -154,7 +161,8 @@ export class ZxidTracker {
 
   #recordVote({ vote, state, myState }: Extract<Entry, { kind: "notification" }>): void {
     if (state === "LEADING" && myState === "LOOKING") this.#leading = vote;
-    if (vote.leader === null || (this.voted.size >= maxLeaders && !this.voted.has(vote.leader))) return;
-    this.voted.set(vote.leader, vote.zxid);
+    if (vote.leader === null || (this.candidateZxids.size >= maxLeaders && !this.candidateZxids.has(vote.leader)))
+      return;
+    this.candidateZxids.set(vote.leader, vote.zxid);
   }
 }

@@ -226,16 +226,16 @@ export function assignResponsesToServers(
   const isFromZero = areNamesZeroBased(answers.map(({ evidence }) => evidence.file));
   // Detect whether host names count from 0, so that zk-0 is server 1. The signs are a host such as zk-0, or a file such
   // as zk-1.log that server 2 wrote.
-  const isZero =
+  const areHostsZeroBased =
     (answers.some(({ sid }) => sid === 0) && !servers.some(({ id }) => id === 0)) ||
     logs.some(({ sid, first, logsState }) => logsState && sid > 0 && sidFromName(first.file, false) === sid - 1);
   return answers.map((answer) => {
     const { host, evidence, sid } = answer;
     // Check whether `sid` is simply the number in the host name. An id from `kubectl get pods` has already been
     // increased by 1.
-    const isPlain = sid !== undefined && sid === sidFromName(host, false);
+    const isSidFromHostName = sid !== undefined && sid === sidFromName(host, false);
     const asked = host === "" ? hostInName(evidence.file, new Set(places.map((one) => one.host))) : host;
-    const own = sid === undefined ? undefined : sid + (isZero && isPlain ? 1 : 0);
+    const own = sid === undefined ? undefined : sid + (areHostsZeroBased && isSidFromHostName ? 1 : 0);
     return { ...answer, sid: listedAt(asked) ?? own ?? sidFromName(evidence.file, isFromZero) };
   });
 }

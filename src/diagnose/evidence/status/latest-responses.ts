@@ -7,7 +7,7 @@ import { groupBy } from "../../../trace/view/group-by.ts";
 import type { StatusMode, StatusResponse } from "./status-response.ts";
 
 /** The status responses that do not say whether a server leads or follows. */
-const stateless: ReadonlySet<StatusMode> = new Set(["alive", "refused"]);
+const modesWithoutRole: ReadonlySet<StatusMode> = new Set(["alive", "refused"]);
 
 /**
  * Returns the status responses that no later response makes outdated. If several servers share a host, also works out
@@ -73,8 +73,8 @@ function latestPerServer(answers: readonly StatusResponse[]): StatusResponse[] {
  */
 function dropOutdated(answers: readonly StatusResponse[]): StatusResponse[] {
   if (!answers.every(isIdentified)) return [...answers];
-  const last = answers.findLast(({ mode }) => !stateless.has(mode));
-  return answers.filter(({ mode }) => stateless.has(mode) || mode === last?.mode);
+  const last = answers.findLast(({ mode }) => !modesWithoutRole.has(mode));
+  return answers.filter(({ mode }) => modesWithoutRole.has(mode) || mode === last?.mode);
 }
 
 /**

@@ -15,16 +15,16 @@ const fourLetterCommand = /\b(?:ruok|srvr|stat|mntr|conf|cons|dump|envi|isro|wch
 export function findMissingResponses(lines: readonly string[]): MissingResponse[] {
   const asked = lines.flatMap((line, at) => {
     if (!fourLetterCommand.test(line)) return [];
-    const { turns, printed } = parseShellLoop(lines, at) ?? {};
-    if (turns && printed) {
-      return printed.map(({ heading, below }, turn) => ({
-        asked: commandTarget(lines[heading] ?? "") ?? commandTarget(turns[turn]?.commands ?? ""),
-        port: commandPort(turns[turn]?.commands ?? ""),
+    const { iterations, outputByIteration } = parseShellLoop(lines, at) ?? {};
+    if (iterations && outputByIteration) {
+      return outputByIteration.map(({ heading, below }, turn) => ({
+        asked: commandTarget(lines[heading] ?? "") ?? commandTarget(iterations[turn]?.commands ?? ""),
+        port: commandPort(iterations[turn]?.commands ?? ""),
         line: heading + 1,
         isSilent: below.every((place) => isBlank(lines[place])),
       }));
     }
-    const command = turns ? undefined : parsePromptCommand(line);
+    const command = iterations ? undefined : parsePromptCommand(line);
     const next = lines.slice(at + 1).find((one) => !isBlank(one));
     if (command === undefined || next === undefined) return [];
     return [

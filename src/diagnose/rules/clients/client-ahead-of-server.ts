@@ -31,7 +31,7 @@ function hasNoData(text: string): boolean {
  * Returns whether the client's zxid and the server's zxid in a message both have epoch 0. Only standalone servers use
  * that epoch.
  */
-function areWithoutEpoch(text: string): boolean {
+function areBothInEpochZero(text: string): boolean {
   const both = (zxidPair.exec(text) ?? []).slice(1);
   return !hasNoData(text) && both.length > 0 && both.every((zxid) => epochOf(BigInt(zxid)) === 0);
 }
@@ -41,16 +41,20 @@ function findClientsAhead({ tallies, logs }: Facts): FindingOf<"client-ahead">[]
   const reported = all.filter(({ sid, first, last }) => {
     // In a short log excerpt, report even one rejected client if its epoch differs from the server's. Normal lag is
     // never a whole epoch.
-    const isCut = logs.some((log) => log.sid === sid && isFragment(log)) && isOtherEpoch(first.text);
+    const isEpochGapInExcerpt = logs.some((log) => log.sid === sid && isFragment(log)) && isOtherEpoch(first.text);
     return (
-      isCut || hasNoData(first.text) || areWithoutEpoch(first.text) || (last.ms ?? 0) - (first.ms ?? 0) >= maxLagMs
+      isEpochGapInExcerpt ||
+      hasNoData(first.text) ||
+      areBothInEpochZero(first.text) ||
+      (last.ms ?? 0) - (first.ms ?? 0) >= maxLagMs
     );
   });
   const [, seen, own] = zxidPair.exec(reported[0]?.first.text ?? "") ?? [];
   if (seen === undefined || own === undefined) return [];
   const [seenEpoch, ownEpoch] = [seen, own].map((zxid) => epochOf(BigInt(zxid))) as [number, number];
-  const isBegun = counterOf(BigInt(seen)) === 0 && seenEpoch > ownEpoch && !hasNoData(reported[0]?.first.text ?? "");
-  const isAlone = reported.every(({ first }) => areWithoutEpoch(first.text));
+  const hasSeenNewEpoch =
+    counterOf(BigInt(seen)) === 0 && seenEpoch > ownEpoch && !hasNoData(reported[0]?.first.text ?? "");
+  const isStandalone = reported.every(({ first }) => areBothInEpochZero(first.text));
   // A server started with empty data if it wrote an empty snapshot and is still in epoch 0 or 1. Joining an existing
   // ensemble would have raised its epoch.
   const isFresh =
@@ -59,8 +63,8 @@ function findClientsAhead({ tallies, logs }: Facts): FindingOf<"client-ahead">[]
       .of("snapshot")
       .some(({ stream, args }) => args["zxid"] === "0x0" && reported.some((one) => one.stream === stream));
   const why = {
-    ...(isBegun && { begun: true as const }),
-    ...(isFresh ? { fresh: true as const } : isAlone && { alone: true as const }),
+    ...(hasSeenNewEpoch && { begun: true as const }),
+    ...(isFresh ? { fresh: true as const } : isStandalone && { alone: true as const }),
   };
   return [findingFromLogs("error", sidsOf(reported), reported, { kind: "client-ahead", seen, own, ...why })];
 }

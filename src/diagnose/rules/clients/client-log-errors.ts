@@ -52,14 +52,14 @@ function isReportedByServer(
 function findClientErrors({ clients, expired }: Facts): FindingOf<"client-log">[] {
   return groupBy(withoutProxied(clients), ({ trouble, hadSession }) => `${trouble} ${hadSession}`).map((group) => {
     const servers = [...new Set(group.flatMap((one) => one.servers))];
-    const gone = group.map((one) => matchExpiredSession(one, expired)).find(Boolean);
-    const evidence = [...group.map((one) => one.evidence), ...(gone ? [gone.evidence] : [])];
+    const expiredSession = group.map((one) => matchExpiredSession(one, expired)).find(Boolean);
+    const evidence = [...group.map((one) => one.evidence), ...(expiredSession ? [expiredSession.evidence] : [])];
     const [{ trouble, speaks, hadSession }] = group;
     // Report an error only if the client's log shows the cause. "No answer from the server" is not a cause.
     const isKnown = isClientFault(trouble);
-    const severity = isKnown ? "error" : gone ? "warning" : "note";
-    const lasting = {
-      ...(gone && !isKnown && { expiredMs: gone.timeoutMs }),
+    const severity = isKnown ? "error" : expiredSession ? "warning" : "note";
+    const durations = {
+      ...(expiredSession && !isKnown && { expiredMs: expiredSession.timeoutMs }),
       ...(trouble === "paused" && { pausedMs: Math.max(...group.map(({ pausedMs }) => pausedMs ?? 0)) }),
     };
     return findingFromFiles(severity, [], evidence, {
@@ -68,7 +68,7 @@ function findClientErrors({ clients, expired }: Facts): FindingOf<"client-log">[
       servers,
       speaks,
       hadSession,
-      ...lasting,
+      ...durations,
     });
   });
 }

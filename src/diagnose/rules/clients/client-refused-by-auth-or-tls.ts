@@ -30,7 +30,8 @@ function findFailedHandshakes(facts: Facts): FindingOf<"client-refused">[] {
   const { logs, tallies } = facts;
   const all = logs.flatMap((log) => log.tls.clients.map((one) => ({ log, ...one, tls: describeHandshake(one) })));
   const failed = all.filter(
-    ({ said, seen }) => !unrelatedErrors.test(said + seen.first.text) && !isKeyStoreError(said),
+    ({ exceptionText, seen }) =>
+      !unrelatedErrors.test(exceptionText + seen.first.text) && !isKeyStoreError(exceptionText),
   );
   const groups = groupBy(failed, ({ tls: { problem, by } }) => `${problem} ${by}`);
   const reported = groups.filter((group) => {
@@ -47,19 +48,30 @@ function findFailedHandshakes(facts: Facts): FindingOf<"client-refused">[] {
       return { ...finding, evidence: [...finding.evidence.slice(0, 3), ...(reason ? [reason] : [])] };
     });
   // A log at level ERROR shows that a handshake failed, but not the exception. Report those failures too.
-  const mute = tallies.of("client-handshake").filter(({ stream }) => {
+  const withoutException = tallies.of("client-handshake").filter(({ stream }) => {
     const log = logs.find((one) => one.stream === stream);
     return log?.tls.clients.length === 0 && tallies.of("netty-exception").every((one) => one.stream !== stream);
   });
-  if (mute.reduce((sum, { count }) => sum + count, 0) < minFailures) return [];
+  if (withoutException.reduce((sum, { count }) => sum + count, 0) < minFailures) return [];
   const tls: ClientTls = { problem: "other", by: "server", ends: null, begins: null, reason: null };
-  return [findingFromLogs("warning", sidsOf(mute), mute, { kind: "client-refused", plain: false, tls })];
+  return [
+    findingFromLogs("warning", sidsOf(withoutException), withoutException, {
+      kind: "client-refused",
+      plain: false,
+      tls,
+    }),
+  ];
 }
 
-function describeHandshake({ said, seen, reason }: Handshake): ClientTls {
+function describeHandshake({ exceptionText, seen, reason }: Handshake): ClientTls {
   // If the server logs a TLS "fatal alert", the client has rejected the server's certificate.
-  const by = /fatal alert/i.test(said) ? "client" : "server";
-  return { problem: classifyTlsError(said), by, ...parseValidityDate(said), reason: messageIn(reason ?? seen.first) };
+  const by = /fatal alert/i.test(exceptionText) ? "client" : "server";
+  return {
+    problem: classifyTlsError(exceptionText),
+    by,
+    ...parseValidityDate(exceptionText),
+    reason: messageIn(reason ?? seen.first),
+  };
 }
 
 /** Returns the message of the last exception in a line. */

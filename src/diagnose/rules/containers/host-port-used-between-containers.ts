@@ -17,7 +17,7 @@ export const hostPortRule: Rule<"host-port"> = {
  * works.
  */
 function findHostPortUses({ containers }: Facts): FindingOf<"host-port">[] {
-  const all = containers.flatMap(({ miscalled }) => miscalled);
+  const all = containers.flatMap(({ wrongPortAddresses }) => wrongPortAddresses);
   return groupBy(all, ({ port }) => String(port)).map((group) => {
     const lines = group.map(({ evidence }) => evidence);
     const addresses = [...new Set(group.map(({ address }) => address))];

@@ -55,9 +55,9 @@ function findSidecars(facts: Facts): FindingOf<"sidecar">[] {
   const seen = [...texts.flatMap(({ file, text }) => readSidecars(new Document(file, text))), ...facts.sidecars];
   const lists = configs.filter(({ servers }) => servers.size > 1);
   const isSet = lists.some(({ settings }) => settings.get("quorumListenOnAllIPs")?.value === "true");
-  const isIdle =
+  const isLeaderless =
     answers.some(({ mode }) => mode === "not-serving" || mode === "unready") || logs.some(({ looking }) => looking);
-  if (seen.length === 0 || lists.length === 0 || isOpen || isSet || !isIdle || determineLeadership(facts).isSeen)
+  if (seen.length === 0 || lists.length === 0 || isOpen || isSet || !isLeaderless || determineLeadership(facts).isSeen)
     return [];
   const distinct = [...new Map(seen.map((one) => [`${one.file}:${one.line}`, one])).values()];
   return [findingFromFiles("error", [], distinct, { kind: "sidecar" })];

@@ -6,7 +6,10 @@ import { joinIfUsed, oneAtATime } from "../../shared-messages/en/procedures.ts";
 import { copiesOf, oneByOne } from "../../shared-messages/en/replicas.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
-import { correctedList, listFor } from "../../shared-messages/shared/format-container-settings.ts";
+import {
+  formatCorrectedServerList,
+  formatImageServerList,
+} from "../../shared-messages/shared/format-container-settings.ts";
 
 export const messages: Messages<
   | "bad-variable"
@@ -46,7 +49,7 @@ export const messages: Messages<
         return `On each container, set ${name} to that container's position in the server list, starting at 1.`;
       if (problem === "client-port-suffix")
         return `Remove the semicolon and the client port from each entry of ${name}.`;
-      const correction = `Write the list in this format on all containers: ${correctedList(finding)}.`;
+      const correction = `Write the list in this format on all containers: ${formatCorrectedServerList(finding)}.`;
       return problem === "bare-addresses"
         ? joinIfUsed(`${correction} For ZooKeeper 3.4, leave out ";2181".`)
         : correction;
@@ -83,7 +86,7 @@ export const messages: Messages<
       if (isRequired) return `Rename ${name} to ${wanted}.`;
       if (servers)
         return joinIfUsed(
-          `Set ${wanted}="${listFor(servers.id, servers.places)}" on all containers. Each container keeps its own id.`,
+          `Set ${wanted}="${formatImageServerList(servers.id, servers.places)}" on all containers. Each container keeps its own id.`,
         );
       return wanted.endsWith("_ID")
         ? `Rename ${name} to ${wanted}. If a volume already has a myid file, correct that file too, because the image does not overwrite it.`
@@ -104,8 +107,8 @@ export const messages: Messages<
         scaled
           ? `${oneByOne(scaled, { id, list: variable })} For testing, one replica is enough.`
           : id === ""
-            ? `This image can only run a standalone server. Use an image that supports ensembles, such as zookeeper:3.9. Give each container its own ZOO_MY_ID, and the same ZOO_SERVERS: ${listFor("ZOO_MY_ID", hosts)}. For testing, one server is enough.`
-            : `Give each container its own ${id} (1, 2, …), and the same ${variable}: ${listFor(id, hosts)}. For testing, one server is enough.`,
+            ? `This image can only run a standalone server. Use an image that supports ensembles, such as zookeeper:3.9. Give each container its own ZOO_MY_ID, and the same ZOO_SERVERS: ${formatImageServerList("ZOO_MY_ID", hosts)}. For testing, one server is enough.`
+            : `Give each container its own ${id} (1, 2, …), and the same ${variable}: ${formatImageServerList(id, hosts)}. For testing, one server is enough.`,
       ),
   },
   "no-such-host": {

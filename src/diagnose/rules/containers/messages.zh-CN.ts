@@ -3,7 +3,10 @@
 import { list, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
-import { correctedList, listFor } from "../../shared-messages/shared/format-container-settings.ts";
+import {
+  formatCorrectedServerList,
+  formatImageServerList,
+} from "../../shared-messages/shared/format-container-settings.ts";
 import { serversAndHosts, withQuorumState } from "../../shared-messages/zh-CN/common.ts";
 import { joinIfUsed, oneAtATime } from "../../shared-messages/zh-CN/procedures.ts";
 import { copiesOf, oneByOne } from "../../shared-messages/zh-CN/replicas.ts";
@@ -44,7 +47,7 @@ export const messages: Messages<
         return `设置 ${name}=2181。如果只使用 TLS，改为设置 ZOOKEEPER_SECURE_CLIENT_PORT。`;
       if (problem === "no-id") return `把每个容器的 ${name} 设为该容器在服务器列表中的序号（从 1 开始）。`;
       if (problem === "client-port-suffix") return `删除 ${name} 每一项中的分号和客户端端口。`;
-      const correction = `在所有容器上按以下格式写列表：${correctedList(finding)}。`;
+      const correction = `在所有容器上按以下格式写列表：${formatCorrectedServerList(finding)}。`;
       return problem === "bare-addresses" ? joinIfUsed(`${correction}ZooKeeper 3.4 要去掉“;2181”。`) : correction;
     },
   },
@@ -79,7 +82,9 @@ export const messages: Messages<
     fix: ({ name, wanted, servers, isRequired }) => {
       if (isRequired) return `把 ${name} 改为 ${wanted}。`;
       if (servers)
-        return joinIfUsed(`在每台上都设置 ${wanted}="${listFor(servers.id, servers.places)}"，各台的 ID 保持不变。`);
+        return joinIfUsed(
+          `在每台上都设置 ${wanted}="${formatImageServerList(servers.id, servers.places)}"，各台的 ID 保持不变。`,
+        );
       return wanted.endsWith("_ID")
         ? `把 ${name} 改为 ${wanted}。如果存储卷中已有 myid 文件，也要一并改正，因为镜像不会覆盖该文件。`
         : joinIfUsed(`把 ${name} 改为 ${wanted}，并使用该镜像的列表格式。`);
@@ -99,8 +104,8 @@ export const messages: Messages<
         scaled
           ? `${oneByOne(scaled, { id, list: variable })}如果只是试用，一台就够了。`
           : id === ""
-            ? `这个镜像只能单机运行。换用支持集群的镜像，例如 zookeeper:3.9，为每个容器设置各自的 ZOO_MY_ID，并都设置 ZOO_SERVERS：${listFor("ZOO_MY_ID", hosts)}。如果只是试用，一台就够了。`
-            : `为每个容器设置各自的 ${id}（1、2……），并都设置相同的 ${variable}：${listFor(id, hosts)}。如果只是试用，一台就够了。`,
+            ? `这个镜像只能单机运行。换用支持集群的镜像，例如 zookeeper:3.9，为每个容器设置各自的 ZOO_MY_ID，并都设置 ZOO_SERVERS：${formatImageServerList("ZOO_MY_ID", hosts)}。如果只是试用，一台就够了。`
+            : `为每个容器设置各自的 ${id}（1、2……），并都设置相同的 ${variable}：${formatImageServerList(id, hosts)}。如果只是试用，一台就够了。`,
       ),
   },
   "no-such-host": {

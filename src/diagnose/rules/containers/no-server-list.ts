@@ -15,8 +15,8 @@ export const noServerListRule: Rule<"no-server-list"> = {
 };
 
 function findContainersWithoutList({ containers }: Facts): FindingOf<"no-server-list">[] {
-  const all = containers.flatMap(({ name, setup, unlisted, scaled }) =>
-    setup && unlisted ? [{ name, setup, unlisted, scaled }] : [],
+  const all = containers.flatMap(({ name, setup, missingServerList, scaled }) =>
+    setup && missingServerList ? [{ name, setup, unlisted: missingServerList, scaled }] : [],
   );
   return groupBy(all, ({ setup, scaled }) => `${setup.list} ${setup.id} ${scaled?.as} ${scaled?.name}`).map((group) => {
     const [{ setup, scaled }] = group;

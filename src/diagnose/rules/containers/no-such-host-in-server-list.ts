@@ -34,12 +34,12 @@ function findWildcardPeers(
   owner: number | undefined,
 ): FindingOf<"no-such-host">[] {
   const all = [...servers.values()];
-  const any = all.filter(({ endpoints }) => endpoints.every(({ host }) => isWildcard(host)));
-  const ports = new Set(any.flatMap(({ endpoints }) => endpoints.map(({ electionPort }) => electionPort)));
-  const isOneHost = any.length === all.length && ports.size === any.length;
-  const others = any.filter(({ id }) => id !== owner);
+  const wildcardLines = all.filter(({ endpoints }) => endpoints.every(({ host }) => isWildcard(host)));
+  const ports = new Set(wildcardLines.flatMap(({ endpoints }) => endpoints.map(({ electionPort }) => electionPort)));
+  const isOneHost = wildcardLines.length === all.length && ports.size === wildcardLines.length;
+  const others = wildcardLines.filter(({ id }) => id !== owner);
   // Skip containers, which `findUnknownHosts` checks, and ensembles that run on one host.
-  if (neighbours !== undefined || ignored !== undefined || isOneHost || any.length < 2) return [];
+  if (neighbours !== undefined || ignored !== undefined || isOneHost || wildcardLines.length < 2) return [];
   const ids = others.map(({ id }) => id);
   const hosts = [...new Set(others.flatMap(({ endpoints }) => endpoints.map(({ host }) => host)))];
   const evidence = others.map((one) => one.evidence);

@@ -47,18 +47,18 @@ function findMissingPods(facts: Facts, found: readonly Finding[]): FindingOf<"sc
   const listed = facts.configs.flatMap(({ servers }) =>
     [...servers.values()].flatMap(({ id, endpoints }) => endpoints.map(({ host }) => ({ id, host }))),
   );
-  const nameless = found.flatMap((one) =>
+  const unresolvedHosts = found.flatMap((one) =>
     one.kind === "unresolved" && one.peers.length === one.hosts.length
       ? one.peers.map((id, at) => ({ id, host: one.hosts[at] ?? "" }))
       : [],
   );
-  const hosts = [...listed, ...nameless];
+  const hosts = [...listed, ...unresolvedHosts];
   const sets = [...new Map(facts.replicas.map((one) => [`${one.namespace}/${one.set}`, one])).values()];
   return sets.flatMap(({ set, namespace, count, evidence }): FindingOf<"scaled-down">[] => {
     // Several namespaces may have a StatefulSet with this name. Check only the namespace that appears in the servers'
     // host names.
-    const isOther = sets.some((other) => other.set === set && other.namespace !== namespace);
-    if (isOther && !hosts.some(({ host }) => host.split(".").slice(1).includes(namespace))) return [];
+    const isNameAmbiguous = sets.some((other) => other.set === set && other.namespace !== namespace);
+    if (isNameAmbiguous && !hosts.some(({ host }) => host.split(".").slice(1).includes(namespace))) return [];
     const pods = hosts.flatMap(({ id, host }) => {
       const [, name, ordinal] = /^(.+)-(\d{1,4})(?:\.|$)/.exec(host) ?? [];
       return name === set ? [{ id, ordinal: Number(ordinal) }] : [];

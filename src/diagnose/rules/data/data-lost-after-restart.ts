@@ -25,24 +25,31 @@ export const dataLostRule: Rule<"data-lost"> = {
 function findLostData(facts: Facts): FindingOf<"data-lost">[] {
   const { data, members } = facts;
   // If two servers share an id, it is unknown which of them had the data.
-  const twice = new Set(findDuplicateServerLogs(facts.logs).map(([{ sid }]) => sid));
+  const duplicateSids = new Set(findDuplicateServerLogs(facts.logs).map(([{ sid }]) => sid));
   // Compare zxids only between logs with similar names and folders, because other logs may be from another ensemble.
   const originals = new Map(facts.copies.map(({ copy, of }) => [copy.first.file, of.first.file]));
   const fileOf = ({ evidence: { file } }: LoggedZxid) => originals.get(file) ?? file;
-  const isOne = (sid: number, { had, now }: DataLoss) => {
-    const [before, after] = [fileOf(had), fileOf(now)];
+  const isSameEnsemble = (sid: number, { beforeRestart, afterRestart }: DataLoss) => {
+    const [before, after] = [fileOf(beforeRestart), fileOf(afterRestart)];
     return ensembleKeyOf(before) === ensembleKeyOf(after) && !differInEnsemble(before, after, sid);
   };
   const losses = [...data].flatMap(([sid, { loss }]) =>
-    loss && isOne(sid, loss) && !twice.has(sid) ? [{ sid, ...loss }] : [],
+    loss && isSameEnsemble(sid, loss) && !duplicateSids.has(sid) ? [{ sid, ...loss }] : [],
   );
   if (losses.length === 0) return [];
   const sids = sidsOf(losses);
   const { support } = members.standing(sids);
   // The data is safe if a quorum of servers still has it. The servers that lost it then copy it from the leader.
-  const isLost = support.have < support.need || losses.some(({ isProven }) => isProven);
-  const lost = losses.map(({ sid, had, now }) => ({ sid, had: hexZxid(had.zxid), now: hexZxid(now.zxid) }));
-  const seen = losses.flatMap(({ had, now }) => [singleOccurrence(had.evidence), singleOccurrence(now.evidence)]);
+  const isLost = support.have < support.need || losses.some(({ isPermanent }) => isPermanent);
+  const lost = losses.map(({ sid, beforeRestart, afterRestart }) => ({
+    sid,
+    had: hexZxid(beforeRestart.zxid),
+    now: hexZxid(afterRestart.zxid),
+  }));
+  const seen = losses.flatMap(({ beforeRestart, afterRestart }) => [
+    singleOccurrence(beforeRestart.evidence),
+    singleOccurrence(afterRestart.evidence),
+  ]);
   const detail = { kind: "data-lost", lost, holder: findNewestCopy(facts, sids, losses) } as const;
   return [findingFromLogs(isLost ? "error" : "warning", sids, seen, detail)];
 }
@@ -57,9 +64,9 @@ function findNewestCopy(
   losses: readonly DataLoss[],
 ): { readonly sid: number; readonly zxid: string } | null {
   let best: { sid: number; zxid: bigint } | undefined;
-  for (const [sid, { held }] of data) {
-    if (held && !lost.includes(sid) && held.zxid > (best?.zxid ?? -1n)) best = { sid, zxid: held.zxid };
+  for (const [sid, { lastZxid }] of data) {
+    if (lastZxid && !lost.includes(sid) && lastZxid.zxid > (best?.zxid ?? -1n)) best = { sid, zxid: lastZxid.zxid };
   }
-  if (!best || losses.some(({ now }) => now.zxid >= (best?.zxid ?? 0n))) return null;
+  if (!best || losses.some(({ afterRestart }) => afterRestart.zxid >= (best?.zxid ?? 0n))) return null;
   return { sid: best.sid, zxid: hexZxid(best.zxid) };
 }

@@ -22,13 +22,14 @@ export const overwrittenRule: Rule<"overwritten"> = {
  * by two empty servers, which elect one of themselves.
  */
 function findOverwrittenData({ data, logs }: Facts): FindingOf<"overwritten">[] {
-  return [...data].flatMap(([sid, { overwritten, replaced }]): FindingOf<"overwritten">[] => {
-    const one = overwritten ?? (replaced && reusesEpoch(replaced, logs) ? replaced : undefined);
+  return [...data].flatMap(([sid, { lostToEmptyLeader, lostToOlderLeader }]): FindingOf<"overwritten">[] => {
+    const one =
+      lostToEmptyLeader ?? (lostToOlderLeader && reusesEpoch(lostToOlderLeader, logs) ? lostToOlderLeader : undefined);
     if (!one) return [];
-    const { had, leader, taken, isCut } = one;
-    const detail = { had: hexZxid(had.zxid), leader, taken: hexZxid(taken.zxid), isCut };
+    const { lostZxid, leader, leaderZxid, isCut } = one;
+    const detail = { had: hexZxid(lostZxid.zxid), leader, taken: hexZxid(leaderZxid.zxid), isCut };
     return [
-      findingFromLogs("error", [sid], [singleOccurrence(had.evidence), singleOccurrence(taken.evidence)], {
+      findingFromLogs("error", [sid], [singleOccurrence(lostZxid.evidence), singleOccurrence(leaderZxid.evidence)], {
         kind: "overwritten",
         ...detail,
       }),
@@ -40,8 +41,8 @@ function findOverwrittenData({ data, logs }: Facts): FindingOf<"overwritten">[] 
  * Returns whether the new leader's epoch is at most the epoch of the overwritten data. That shows that the leader's
  * voters had lost the data.
  */
-function reusesEpoch({ had, leader, taken }: OverwrittenData, logs: readonly ServerLog[]): boolean {
-  const terms = logs.flatMap(({ sid, service }) => (sid === leader ? service.terms : []));
-  const term = terms.filter(({ from }) => (from.ms ?? 0) <= (taken.evidence.ms ?? 0)).at(-1);
-  return term?.epoch !== undefined && term.epoch <= epochOf(had.zxid);
+function reusesEpoch({ lostZxid, leader, leaderZxid }: OverwrittenData, logs: readonly ServerLog[]): boolean {
+  const terms = logs.flatMap(({ sid, roles }) => (sid === leader ? roles.terms : []));
+  const term = terms.filter(({ from }) => (from.ms ?? 0) <= (leaderZxid.evidence.ms ?? 0)).at(-1);
+  return term?.epoch !== undefined && term.epoch <= epochOf(lostZxid.zxid);
 }

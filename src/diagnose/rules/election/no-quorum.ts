@@ -1,7 +1,7 @@
 import {
+  disagreeOnOwnAddress,
   isBlockedByRefusedReconfig,
   isReportedWithElection,
-  listenAtOtherAddress,
 } from "../../analysis/cause-effect-predicates.ts";
 import { hasLostVoteThread } from "../../analysis/common-causes-of-findings.ts";
 import { firewallHints } from "../../analysis/failed-connections.ts";
@@ -43,7 +43,7 @@ export const noQuorumRule: Rule<"no-quorum"> = {
     {
       kind: "members-differ",
       because: "The looking servers listen at a different address than the others use.",
-      when: (effect, cause) => listenAtOtherAddress(effect.looking, cause),
+      when: (effect, cause) => disagreeOnOwnAddress(effect.looking, cause),
     },
     {
       kind: "cannot-bind",

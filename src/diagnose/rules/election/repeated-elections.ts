@@ -34,14 +34,14 @@ const withinMs = 600_000;
  * that joins an existing leader.
  */
 function findRepeatedElections({ elections, logs }: Facts): FindingOf<"repeated-elections">[] {
-  const again = elections.filter(isReelection).sort((a, b) => a.start.ms - b.start.ms);
-  const most = findDensestWindow(again);
-  const [first, last] = [most[0], most.at(-1)];
-  if (most.length <= maxElections || !first || !last) return [];
-  const reasons = most.flatMap(({ looking }) => looking.map(({ reason }) => reason).filter(isLoss)[0] ?? []);
+  const reelections = elections.filter(isReelection).sort((a, b) => a.start.ms - b.start.ms);
+  const densest = findDensestWindow(reelections);
+  const [first, last] = [densest[0], densest.at(-1)];
+  if (densest.length <= maxElections || !first || !last) return [];
+  const reasons = densest.flatMap(({ looking }) => looking.map(({ reason }) => reason).filter(isLoss)[0] ?? []);
   const triggers = groupBy(reasons, String).map((group) => ({ reason: group[0], times: group.length }));
-  const slowDisks = logs.filter(({ service }) => service.slowDisk).map(({ sid }) => sid);
-  const seen = most.map(({ start, looking }) =>
+  const slowDisks = logs.filter(({ roles }) => roles.slowDisk).map(({ sid }) => sid);
+  const seen = densest.map(({ start, looking }) =>
     singleOccurrence({
       file: start.file,
       line: start.line,
@@ -51,9 +51,9 @@ function findRepeatedElections({ elections, logs }: Facts): FindingOf<"repeated-
     }),
   );
   return [
-    findingFromLogs("error", sortUnique(most.flatMap(({ looking }) => looking.map(({ sid }) => sid))), seen, {
+    findingFromLogs("error", sortUnique(densest.flatMap(({ looking }) => looking.map(({ sid }) => sid))), seen, {
       kind: "repeated-elections",
-      elections: most.length,
+      elections: densest.length,
       withinMs: last.start.ms - first.start.ms,
       triggers: triggers.sort((a, b) => b.times - a.times),
       slowDisks,

@@ -70,7 +70,7 @@ interface Leading extends LeaderTerm {
  */
 function findTwoLeadersByLogs({ logs }: Facts): FindingOf<"two-leaders">[] {
   const leading = logs.flatMap((log): Leading[] => {
-    const term = log.service.terms.at(-1);
+    const term = log.roles.terms.at(-1);
     const leads = term && term.to === undefined && !log.exit && !isDeposed(log, logs);
     return leads && isKnownSid(log.sid) ? [{ ...term, log }] : [];
   });

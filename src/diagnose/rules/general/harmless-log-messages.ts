@@ -50,11 +50,11 @@ const minRepeats = 2;
 /**
  * Returns one note for each kind of harmless message in short logs. Skips messages that another finding already quotes.
  *
- * @param isSeen whether the input shows a leader with a quorum
+ * @param hasLeader whether the input shows a leader with a quorum
  */
 function findHarmlessLines(
   logs: readonly LogTail[],
-  isSeen: boolean,
+  hasLeader: boolean,
   reported: readonly Finding[],
 ): FindingOf<"harmless">[] {
   const shown = new Set(reported.flatMap(({ evidence }) => evidence.map(({ file, line }) => `${file}:${line}`)));
@@ -66,15 +66,15 @@ function findHarmlessLines(
       return what ? [{ what, sid, evidence }] : [];
     });
   });
-  const isChosen =
-    !isSeen && logs.every(({ tail }) => tail.isWhole && tail.text.split("\n").length <= maxFragmentLines);
+  const isShortExcerpt =
+    !hasLeader && logs.every(({ tail }) => tail.isWhole && tail.text.split("\n").length <= maxFragmentLines);
   return groupBy(seen, ({ what }) => what).flatMap((group): FindingOf<"harmless">[] => {
     const sids = [...new Set(group.flatMap(({ sid }) => sid ?? []))];
     const [{ what, evidence: first }] = group;
     const finding = findingFromFiles("note", sids, [first], { kind: "harmless", what });
     // A failed connection to a peer (`early`) counts as harmless only in a short excerpt. In a longer log, the peer may
     // really have stopped.
-    const shouldReport = isChosen || what === "admin" || (what !== "early" && group.length >= minRepeats);
+    const shouldReport = isShortExcerpt || what === "admin" || (what !== "early" && group.length >= minRepeats);
     const isShown = group.some(({ evidence: { file, line } }) => shown.has(`${file}:${line}`));
     return !shouldReport || isShown ? [] : [{ ...finding, count: group.length }];
   });

@@ -19,19 +19,19 @@ export const otherTimesRule: Rule<"other-times"> = {
  * Two logs count as overlapping if the gap between them is at most this many ms. Idle servers log nothing, and clocks
  * differ.
  */
-const quietMs = 600_000;
+const maxGapMs = 600_000;
 
 /**
  * 1 January 2001, in ms since 1970. An earlier time means that the log has no dates, because the parser then assumes
  * the year 2000.
  */
-const undated = daysFromCivil(2001, 1, 1) * 86_400_000;
+const firstDatedMs = daysFromCivil(2001, 1, 1) * 86_400_000;
 
 function groupByPeriod(logs: readonly ServerLog[]): ServerLog[][] {
   const all: ServerLog[][] = [];
   let endMs = Number.NEGATIVE_INFINITY;
   for (const log of [...logs].sort((a, b) => (a.first.ms ?? 0) - (b.first.ms ?? 0))) {
-    if ((log.first.ms ?? 0) > endMs + quietMs) all.push([]);
+    if ((log.first.ms ?? 0) > endMs + maxGapMs) all.push([]);
     all.at(-1)?.push(log);
     endMs = Math.max(endMs, log.until);
   }
@@ -43,7 +43,9 @@ function groupByPeriod(logs: readonly ServerLog[]): ServerLog[][] {
  */
 function findNonOverlappingLogs({ logs }: Pick<Facts, "logs">): ServerLog[] {
   // Skip logs without dates. Also skip logs with only warnings, because they can be silent for hours.
-  const dated = logs.filter(({ sid, first, isFull }) => isKnownSid(sid) && isFull && (first.ms ?? 0) > undated);
+  const dated = logs.filter(
+    ({ sid, first, hasInfoLines }) => isKnownSid(sid) && hasInfoLines && (first.ms ?? 0) > firstDatedMs,
+  );
   const together = groupByPeriod(dated);
   const last = groupBy(dated, ({ sid }) => String(sid)).map((group) => group.at(-1) ?? group[0]);
   const meet = (a: number, b: number) =>

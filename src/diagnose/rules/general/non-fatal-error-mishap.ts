@@ -37,12 +37,12 @@ const startupErrors: ReadonlySet<RecoverableError> = new Set([
 /** Errors that healthy servers also log occasionally. They get a warning only if they repeat. */
 const commonErrors: ReadonlySet<RecoverableError> = new Set(["auth-refused", "snapshots-skipped"] as const);
 
-const fewTimes = 3;
+const minRepeatsForWarning = 3;
 
 function isNote(what: RecoverableError, group: readonly FailureCount[]): boolean {
   if (what === "learner-strange") return true;
   if (what === "quota-exceeded") return group.every(({ args }) => args["hard"] === undefined);
-  return commonErrors.has(what) && group.reduce((sum, { count }) => sum + count, 0) < fewTimes;
+  return commonErrors.has(what) && group.reduce((sum, { count }) => sum + count, 0) < minRepeatsForWarning;
 }
 
 function findRecoverableErrors(facts: Facts): FindingOf<"mishap">[] {
@@ -50,16 +50,16 @@ function findRecoverableErrors(facts: Facts): FindingOf<"mishap">[] {
 }
 
 /** A client that reconnects more often than once in this many ms is assumed to fail on every response. */
-const againMs = 10_000;
+const reconnectLoopMs = 10_000;
 
-const manyTimes = 5;
+const minReconnects = 5;
 
 /** Reports old clients that may misread the responses of the server's ZooKeeper version. */
 function findOutdatedClients({ tallies }: Facts): FindingOf<"mishap">[] {
   const odd = tallies.of("odd-answers");
   const old = tallies.of("old-client").filter(({ stream }) => odd.some((one) => one.stream === stream));
   const isAgain = ({ first, last, count }: FailureCount) =>
-    count >= manyTimes && ((last.ms ?? 0) - (first.ms ?? 0)) / (count - 1) < againMs;
+    count >= minReconnects && ((last.ms ?? 0) - (first.ms ?? 0)) / (count - 1) < reconnectLoopMs;
   const again = old.filter(isAgain);
   const reported = again.length > 0 ? again : old;
   const about = [...new Set(reported.map(({ args }) => args["client"]))].join(", ");
@@ -79,7 +79,7 @@ function findUnreadSettings({ lostSettings }: Facts): FindingOf<"mishap">[] {
 }
 
 function findLoggedErrors({ tallies, logs }: Facts): FindingOf<"mishap">[] {
-  const serves = (stream: number) => logs.some((log) => log.stream === stream && log.service.isDone);
+  const serves = (stream: number) => logs.some((log) => log.stream === stream && log.roles.isSynchronised);
   return groupBy(tallies.of(...recoverableErrorNames), ({ signature }) => signature).map((group) => {
     const [{ signature, cause, args }] = group;
     const what = recoverableErrorNames.find((name) => name === signature) ?? "log-damaged";

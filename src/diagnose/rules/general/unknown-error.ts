@@ -59,11 +59,12 @@ const closingExceptions =
 function findFinalErrors({ logs, tallies }: Facts): FindingOf<"unknown-error">[] {
   // Report nothing for a standalone server, because its log does not show whether it serves.
   if (tallies.of("stand-alone").length > 0) return [];
-  const last = logs.flatMap(({ sid, lastErrors, service }) => {
+  const last = logs.flatMap(({ sid, lastErrors, roles }) => {
     // Skip failed connections to a leader, which the `cannot-follow` rule handles.
     const isCounted = ({ said }: LastError) =>
-      (service.failedFollows.size > 0 || service.refused !== undefined) && said.text.startsWith("Failed connect to ");
-    const first = service.isDone ? undefined : lastErrors.find((error) => isUnknown(error) && !isCounted(error));
+      (roles.failedFollows.size > 0 || roles.failedLeaderConnections !== undefined) &&
+      said.text.startsWith("Failed connect to ");
+    const first = roles.isSynchronised ? undefined : lastErrors.find((error) => isUnknown(error) && !isCounted(error));
     return first ? [{ sid, ...first }] : [];
   });
   return groupBy(last, ({ said, reason }) => `${said.text} ${reason}`).map((group) => {
@@ -85,14 +86,16 @@ const maxPerServer = 3;
  * from joining.
  */
 function findErrorsWhileServing({ logs, tallies }: Facts): FindingOf<"unknown-error">[] {
-  const seen = logs.flatMap(({ sid, stream, start, errors, state, looking, foundMs, exit }) => {
+  const seen = logs.flatMap(({ sid, stream, start, errors, state, looking, leaderFoundMs, exit }) => {
     if (state === undefined || looking || exit) return [];
-    const late = errors.filter((one) => (one.said.ms ?? 0) >= foundMs);
+    const late = errors.filter((one) => (one.said.ms ?? 0) >= leaderFoundMs);
     const isKnown = (line: number) => late.some(({ said }) => said.line === line);
     // `errors` has only the errors near the end of the log. Add earlier errors that are known to cause lasting damage.
     const lasting = tallies.of("lasting-error").flatMap(({ first, last, cause, stream: of }): LastError[] => {
       const isOver = (last.ms ?? 0) < (start?.ms ?? 0) || isKnown(first.line) || isKnown(last.line);
-      return of !== stream || isOver ? [] : [{ said: first, reason: cause === "" ? null : cause, isOurs: true }];
+      return of !== stream || isOver
+        ? []
+        : [{ said: first, reason: cause === "" ? null : cause, isFromZooKeeper: true }];
     });
     const own = [...lasting, ...late];
     const unknown = own.filter(
@@ -145,11 +148,11 @@ function errorAt(at: number, lines: readonly string[], file: string): LastError 
   const next = lines.findIndex((line, below) => below > at && errorLevel.test(line));
   const below = lines.slice(at + 1, next < 0 ? at + 100 : next).flatMap((line) => exceptionLine.exec(line)?.[1] ?? []);
   const text = lines[at]?.replace(errorLevel, "").trim() ?? "";
-  return { said: evidenceAt(file, at, text), reason: below.at(-1) ?? null, isOurs: true };
+  return { said: evidenceAt(file, at, text), reason: below.at(-1) ?? null, isFromZooKeeper: true };
 }
 
-function isUnknown({ said, reason, isOurs }: LastError): boolean {
-  if (!isOurs) return false;
+function isUnknown({ said, reason, isFromZooKeeper }: LastError): boolean {
+  if (!isFromZooKeeper) return false;
   if (classifyDiskError(reason ?? "")) return true;
   if (unrelatedErrors.test(said.text) || harmlessErrors.test(said.text) || closingExceptions.test(reason ?? ""))
     return false;

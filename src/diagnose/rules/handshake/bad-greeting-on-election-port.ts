@@ -29,19 +29,21 @@ const protocolVersions: ReadonlySet<string> = new Set(["-65536", "-65535"]);
 
 function findBadGreetings({ tallies, logs }: Facts): FindingOf<"bad-greeting">[] {
   const sasl = new Set(tallies.of("sasl-refused").map(({ stream }) => stream));
-  const turned = tallies.of("turned-away").filter(({ stream }) => !sasl.has(stream));
-  const isMany = turned.reduce((sum, { count }) => sum + count, 0) >= minDropped;
+  const rejected = tallies.of("turned-away").filter(({ stream }) => !sasl.has(stream));
+  const isMany = rejected.reduce((sum, { count }) => sum + count, 0) >= minDropped;
   // Up to 3.4.5, QuorumCnxManager.receiveConnection reads the protocol version as a server id.
   const old = tallies.of("unknown-sid").filter(({ args }) => protocolVersions.has(args["to"] ?? ""));
-  const all = [...tallies.of("bad-greeting"), ...old, ...(isMany ? turned : [])];
+  const all = [...tallies.of("bad-greeting"), ...old, ...(isMany ? rejected : [])];
   const [first] = all;
   if (!first) return [];
   const version = first.args["version"] ?? /protocol version (\S+)/.exec(first.cause)?.[1] ?? null;
-  const isAlone = logs.some((log) => log.looking !== undefined);
+  const isAnyLooking = logs.some((log) => log.looking !== undefined);
   // -65535 is QuorumCnxManager.PROTOCOL_VERSION_V2, which servers with multiAddress.enabled send.
   const newer = version === "-65535" ? "newer" : detectProtocol(version ?? "", 8);
   // Up to 3.5.6, QuorumCnxManager.InitialMessage.parse splits an IPv6 address at its colons.
   const isOfIpv6 = all.some(({ args }) => /:.*:/.test(args["address"] ?? ""));
   const speaks = isOfIpv6 ? "ipv6" : old.length > 0 ? "much-newer" : (newer ?? null);
-  return [findingFromLogs(isAlone ? "error" : "warning", sidsOf(all), all, { kind: "bad-greeting", version, speaks })];
+  return [
+    findingFromLogs(isAnyLooking ? "error" : "warning", sidsOf(all), all, { kind: "bad-greeting", version, speaks }),
+  ];
 }

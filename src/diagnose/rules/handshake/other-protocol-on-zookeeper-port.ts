@@ -1,4 +1,4 @@
-import { hasOtherAddress } from "../../analysis/cause-effect-predicates.ts";
+import { hasWrongAddressFor } from "../../analysis/cause-effect-predicates.ts";
 import { classifyPacketLengths } from "../../analysis/handshakes.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingsOf } from "../../ensemble-state/analysis-cache.ts";
@@ -15,7 +15,7 @@ export const otherProtocolRule: Rule<"other-protocol"> = {
     {
       kind: "members-differ",
       because: "Some server lines have the wrong port.",
-      when: (effect, cause) => hasOtherAddress(cause.sids, effect.sids, cause),
+      when: (effect, cause) => hasWrongAddressFor(cause.sids, effect.sids, cause),
     },
     {
       anyOf: ["database", "aborted"],

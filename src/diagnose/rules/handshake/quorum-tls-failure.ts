@@ -64,14 +64,14 @@ function findRejectedCertificates(facts: Facts): FindingOf<"tls">[] {
   const named = all.filter(({ problem }) => problem === "name");
   // Also report certificates that have the wrong host name. The log message gives the host, but no server id.
   const unverified = facts.tallies.of("host-unverified").flatMap((tally): Refusal[] => {
-    if (named.some(({ teller }) => teller === tally.sid)) return [];
+    if (named.some(({ loggedBy }) => loggedBy === tally.sid)) return [];
     // Since 3.9.4, the same message is also logged for a client's certificate. Skip it in that case.
     const clients = facts.logs.flatMap(({ stream, tls }) => (stream === tally.stream ? tls.clients : []));
-    if (clients.some(({ said }) => classifyTlsError(said) === "name")) return [];
+    if (clients.some(({ exceptionText }) => classifyTlsError(exceptionText) === "name")) return [];
     const { sid, args, cause } = tally;
     const address = args["host"] ?? "";
     return [
-      { problem: "name", of: null, by: sid, teller: sid, to: null, address, said: cause, seen: tally, reasons: [] },
+      { problem: "name", of: null, by: sid, loggedBy: sid, to: null, address, said: cause, seen: tally, reasons: [] },
     ];
   });
   const known = addReasons([...all, ...unverified]);
@@ -109,7 +109,7 @@ function addReasons(all: readonly Refusal[]): Refusal[] {
 function toTlsFinding(group: readonly [Refusal, ...Refusal[]], facts: Facts): FindingOf<"tls"> {
   const calls = group.filter(({ to }) => to !== null);
   const ordered = [...calls, ...group.filter(({ to }) => to === null)];
-  const sids = sortUnique(new Set((calls.length > 0 ? calls : group).map(({ teller }) => teller)));
+  const sids = sortUnique(new Set((calls.length > 0 ? calls : group).map(({ loggedBy }) => loggedBy)));
   const peers = sortUnique(new Set(calls.flatMap(({ to }) => to ?? [])));
   const [{ problem, address }] = group;
   const certificate = summarizeCertificate(group);
@@ -127,9 +127,9 @@ function summarizeCertificate(group: readonly Refusal[]): Certificate {
   const inAll = sortUnique(new Set(pairs.flatMap(({ of, by }) => [of, by]).filter(isKnown))).filter((sid) =>
     pairs.every(({ of, by }) => of === sid || by === sid),
   );
-  const [odd] = inAll.length === 1 && group[0]?.problem === "untrusted" ? inAll : [];
+  const [suspect] = inAll.length === 1 && group[0]?.problem === "untrusted" ? inAll : [];
   const reported =
-    odd !== undefined && pairs.some(({ of }) => of === odd) ? pairs.filter(({ of }) => of === odd) : pairs;
+    suspect !== undefined && pairs.some(({ of }) => of === suspect) ? pairs.filter(({ of }) => of === suspect) : pairs;
   const times = group.map(({ said }) => parseValidityDate(said));
   return {
     of: sortUnique(new Set(reported.flatMap(({ of }) => of ?? []).filter(isKnown))),

@@ -32,31 +32,31 @@ function findSaslRefusals(facts: Facts): FindingOf<"sasl-refused">[] {
   const addresses = tallies.of("sasl-refused", "turned-away").flatMap(({ args }) => args["address"] ?? []);
   const hosts = [...new Set(addresses.map(ipOf))];
   const refusing = sidsOf(refused);
-  const odd = findOddServer(facts);
+  const misconfigured = findMisconfiguredServer(facts);
   // A server that rejects its peers and is also rejected by them is itself misconfigured. The `sasl-failed` rule
   // reports that instead.
-  const failed = tallies.of("sasl-failed").filter((one) => isSaslError(one) && one.sid === odd);
-  if (failed.length > 1 && refusing.every((sid) => sid === odd)) return [];
+  const failed = tallies.of("sasl-failed").filter((one) => isSaslError(one) && one.sid === misconfigured);
+  if (failed.length > 1 && refusing.every((sid) => sid === misconfigured)) return [];
   // Guess which server is being rejected: the only one that is LOOKING and rejects no other server.
   const outside = logs.filter(({ sid, looking }) => looking !== undefined && !refusing.includes(sid));
   const only = new Set(sidsOf(outside)).size === 1 ? (outside[0]?.sid ?? null) : null;
-  const peer = refusing.some((sid) => sid !== odd) ? (odd ?? only) : only;
+  const peer = refusing.some((sid) => sid !== misconfigured) ? (misconfigured ?? only) : only;
   const observes = peer !== null && members.has(peer) && !members.participants.includes(peer);
-  const strangers = tallies.of("sasl-stranger");
-  const principal = strangers[0]?.args["principal"] ?? null;
+  const unlistedPrincipals = tallies.of("sasl-stranger");
+  const principal = unlistedPrincipals[0]?.args["principal"] ?? null;
   const tried = refused.map(({ cause }) => cause).find((cause) => /GSS|DIGEST-MD5/.test(cause));
   const reason = tried === undefined ? null : (kerberosReason(tried) ?? exceptionMessageOf(tried));
   const detail = { kind: "sasl-refused", peer, addresses: hosts, observes, principal, reason } as const;
   // Quote only the logs of the other servers, not the log of the rejected server.
-  const theirs = refused.filter(({ sid }) => sid !== peer);
-  return [findingFromLogs("error", sidsOf(theirs), [...strangers, ...theirs], detail)];
+  const refusalsByOthers = refused.filter(({ sid }) => sid !== peer);
+  return [findingFromLogs("error", sidsOf(refusalsByOthers), [...unlistedPrincipals, ...refusalsByOthers], detail)];
 }
 
 /**
  * Returns the server whose SASL settings are probably wrong. That is the server involved in every failed
  * authentication, or else the only LOOKING server.
  */
-function findOddServer({ tallies, logs }: Facts): number | undefined {
+function findMisconfiguredServer({ tallies, logs }: Facts): number | undefined {
   const pairs = tallies
     .of("sasl-failed")
     .filter(isSaslError)

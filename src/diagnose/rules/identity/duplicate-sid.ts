@@ -52,10 +52,10 @@ function findDuplicateIds(facts: Facts): FindingOf<"duplicate-sid">[] {
     const starts = twins.map((log) => singleOccurrence(log.start ?? log.first));
     // Two servers with the same id may log to one file. Then identify them by container name or line number instead of
     // by file.
-    const isOne = new Set(twins.map(({ first }) => first.file)).size < twins.length;
+    const shareOneFile = new Set(twins.map(({ first }) => first.file)).size < twins.length;
     const files = twins.map(({ name }, at) => {
       const { file = "", line = 0 } = starts[at]?.first ?? {};
-      return isOne ? (name ?? `${file}:${line}`) : file;
+      return shareOneFile ? (name ?? `${file}:${line}`) : file;
     });
     return findingFromLogs("error", sidsOf(twins), [...starts, ...failed], {
       kind: "duplicate-sid",
@@ -64,10 +64,10 @@ function findDuplicateIds(facts: Facts): FindingOf<"duplicate-sid">[] {
       free: [],
     });
   });
-  const inOne = findTwinsInOneLog(facts).map(({ sid, stream, twins }) => {
+  const inOne = findTwinsInOneLog(facts).map(({ sid, stream, overlappingStarts }) => {
     const failed = tallies.of("cannot-listen").filter((tally) => tally.stream === stream);
-    const files = twins.map(({ file, line }) => `${file}:${line}`);
-    return findingFromLogs("error", [sid], [...twins.map(singleOccurrence), ...failed], {
+    const files = overlappingStarts.map(({ file, line }) => `${file}:${line}`);
+    return findingFromLogs("error", [sid], [...overlappingStarts.map(singleOccurrence), ...failed], {
       kind: "duplicate-sid",
       how: "logs",
       files,
@@ -75,15 +75,16 @@ function findDuplicateIds(facts: Facts): FindingOf<"duplicate-sid">[] {
     });
   });
   const known = new Set([...inLogs, ...inOne].flatMap(({ sids }) => sids));
-  const again = groupBy(
+  const duplicateMyids = groupBy(
     myids.filter((one) => one.id !== undefined && !isOfContainer(one, myids)),
     ({ id }) => String(id),
   ).filter((group) => group.length > 1 && !known.has(group[0].id ?? -1));
-  const inFiles = again.length === 0 ? [] : [toDuplicateFilesFinding(again.flat(), facts)];
+  const inFiles = duplicateMyids.length === 0 ? [] : [toDuplicateFilesFinding(duplicateMyids.flat(), facts)];
   // A server that gets a connection from its own id usually shares that id with another server. A server line with
   // 0.0.0.0 has the same effect, but also causes dropped connections.
-  const calls = known.size + inFiles.length > 0 || logs.some(({ longest, looking }) => isDropped(longest, looking));
-  const own = calls ? [] : groupBy(tallies.of("own-id"), ({ sid }) => String(sid));
+  const hasOtherExplanation =
+    known.size + inFiles.length > 0 || logs.some(({ longestLooking, looking }) => isDropped(longestLooking, looking));
+  const own = hasOtherExplanation ? [] : groupBy(tallies.of("own-id"), ({ sid }) => String(sid));
   return [
     ...inLogs,
     ...inOne,
@@ -117,7 +118,7 @@ function toDuplicateFilesFinding(twins: readonly MyidFile[], facts: Facts): Find
   return findingFromFiles("error", ids, lines, { ...detail, ...(isOne && { scaled }) });
 }
 
-function isDropped(...stretches: ServerLog["longest"][]): boolean {
+function isDropped(...stretches: ServerLog["longestLooking"][]): boolean {
   return stretches.some((looking) => [...(looking?.dropped ?? [])].some(([, { count }]) => count >= 3));
 }
 

@@ -39,8 +39,8 @@ function findUnreadIds(facts: Facts): FindingOf<"id-not-read">[] {
       .of("cannot-listen")
       .filter(({ stream, cause }) => stream === log.stream && classifyBindError(cause) === "foreign");
     // Decide whether the id in the myid file is the right one, rather than the id that the server runs with.
-    const isRight = isLater || isListed || foreign !== undefined;
-    const how = isLater === false ? "elsewhere" : isRight ? "changed" : "unknown";
+    const isFileIdCorrect = isLater || isListed || foreign !== undefined;
+    const how = isLater === false ? "elsewhere" : isFileIdCorrect ? "changed" : "unknown";
     const { isSeen, leader, following } = determineLeadership(facts);
     const serves = isSeen && (leader === log.sid || following.includes(log.sid));
     const severity = !serves && how !== "unknown" ? "error" : "note";

@@ -21,7 +21,7 @@ export const idsMovedRule: Rule<"ids-moved"> = {
   check: findMovedIds,
 };
 
-interface Place {
+interface HostWithId {
   readonly host: string;
   readonly id: number;
   readonly evidence: Evidence;
@@ -41,8 +41,9 @@ function findMovedIds(facts: Facts): FindingOf<"ids-moved">[] {
     return wanted === undefined || wanted === place.id ? [] : [{ ...place, wanted }];
   });
   // Other rules report an id that is duplicated or not in any server line.
-  const isOwn = ({ id }: Place) => isListed(id, facts) && places.filter((one) => one.id === id).length === 1;
-  if (moved.length === 0 || !moved.every(isOwn)) return [];
+  const isListedAndUnique = ({ id }: HostWithId) =>
+    isListed(id, facts) && places.filter((one) => one.id === id).length === 1;
+  if (moved.length === 0 || !moved.every(isListedAndUnique)) return [];
   const sids = sortUnique(new Set(moved.flatMap(({ id, wanted }) => [id, wanted])));
   const seen = [...foreign, ...moved.map(({ evidence }) => singleOccurrence(evidence))];
   const hosts = moved.map(({ host, id, wanted }) => ({ host, id, wanted }));
@@ -66,10 +67,10 @@ function findInLogs(facts: Facts): FindingOf<"ids-moved">[] {
   const moved = latest.flatMap((tally) => {
     const { sid: id, stream, args, first } = tally;
     const host = args["host"] ?? "";
-    const wanted = idAt(host, facts) ?? idCalledAt(host, facts);
+    const wanted = idAt(host, facts) ?? idFromLoggedAddresses(host, facts);
     // Skip a host name that several servers log, because they may all run on one machine.
     const isShared = latest.some((one) => one !== tally && one.args["host"] === host && one.sid !== id);
-    const serves = logs.some((log) => log.stream === stream && log.service.isDone);
+    const serves = logs.some((log) => log.stream === stream && log.roles.isSynchronised);
     const isTwice = latest.some((one) => one !== tally && one.sid === id);
     if (wanted === undefined || wanted === id || isShared || (serves && !isTwice)) return [];
     return [{ host, id, wanted, seen: singleOccurrence(first) }];
@@ -82,7 +83,7 @@ function findInLogs(facts: Facts): FindingOf<"ids-moved">[] {
 }
 
 /** Determines which host a myid file is from, using the shell prompt or the folder names in its path. */
-function placesOf({ file, host = "", id, evidence }: MyidFile, facts: Facts): Place[] {
+function placesOf({ file, host = "", id, evidence }: MyidFile, facts: Facts): HostWithId[] {
   if (id === undefined) return [];
   const hosts = host === "" ? file.split(/[/\\]/).slice(0, -1) : [host];
   const known = hosts.filter((one) => host !== "" || idAt(one, facts) !== undefined).slice(-1);
@@ -102,7 +103,7 @@ function idAt(host: string, { configs }: Facts): number | undefined {
 }
 
 /** Returns the server id of a host, taken from the peer addresses in the logs. */
-function idCalledAt(host: string, { logs }: Facts): number | undefined {
+function idFromLoggedAddresses(host: string, { logs }: Facts): number | undefined {
   return idAmong(
     logs.flatMap((log) => [...log.hosts].map(([id, place]) => ({ id, host: stripPort(place) }))),
     host,
@@ -119,7 +120,7 @@ function idAmong(all: readonly { readonly id: number; readonly host: string }[],
  * Returns the usual server id of a pod: `zk-0` has id 1, `zk-1` has id 2, and so on. Returns undefined if the pods in
  * `places` use a different set of ids.
  */
-function idOfPod(host: string, places: readonly Place[]): number | undefined {
+function idOfPod(host: string, places: readonly HostWithId[]): number | undefined {
   const numbers = places.map((place) => numberOf(place.host));
   const ids = new Set(places.map(({ id }) => id));
   const isAll = places.length > 1 && numbers.includes(0) && numbers.every((number) => ids.has(number + 1));

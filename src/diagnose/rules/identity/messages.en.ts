@@ -6,7 +6,7 @@ import { moveDataDir, nameServers, oneAtATime, restart } from "../../shared-mess
 import { copiesOf, oneByOne } from "../../shared-messages/en/replicas.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
-import { partedPlaces } from "../../shared-messages/shared/format-addresses.ts";
+import { shortenFileLabels } from "../../shared-messages/shared/format-addresses.ts";
 
 /**
  * Returns the steps to fix a container's id: first `correction`, which changes the id variable, and then the removal of
@@ -54,8 +54,8 @@ export const messages: Messages<
       return how === "logs"
         ? `${capitalize(spellOutCount(files.length))} servers run with the id ${sids[0]}. Their log lines come from ${list(files)}.`
         : sids.length > 1
-          ? `The ids ${list(sids)} are each used twice: ${list(partedPlaces(files))}.`
-          : `The id ${sids[0]} is used ${files.length > 2 ? `${spellOutCount(files.length)} times` : "twice"}: ${list(partedPlaces(files))}.`;
+          ? `The ids ${list(sids)} are each used twice: ${list(shortenFileLabels(files))}.`
+          : `The id ${sids[0]} is used ${files.length > 2 ? `${spellOutCount(files.length)} times` : "twice"}: ${list(shortenFileLabels(files))}.`;
     },
     effect: ({ free }) =>
       `Only one server per id can take part in elections.${free.length === 0 ? "" : ` No server has the ${pluralForm(free, "id", "ids")} ${list(free)}.`}`,

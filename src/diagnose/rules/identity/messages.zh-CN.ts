@@ -3,7 +3,7 @@
 import { list, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
-import { partedPlaces } from "../../shared-messages/shared/format-addresses.ts";
+import { shortenFileLabels } from "../../shared-messages/shared/format-addresses.ts";
 import { of, subject } from "../../shared-messages/zh-CN/common.ts";
 import { moveDataDir, nameServers, oneAtATime, restart } from "../../shared-messages/zh-CN/procedures.ts";
 import { copiesOf, oneByOne } from "../../shared-messages/zh-CN/replicas.ts";
@@ -53,7 +53,7 @@ export const messages: Messages<
       if (scaled) return `${copiesOf(scaled)}的 ID 都是 ${sids[0]}。`;
       return how === "logs"
         ? `有 ${files.length} 台服务器的 ID 都是 ${sids[0]}：${list(files)}。`
-        : `服务器 ID ${list(sids.map(String))} 重复：${list(partedPlaces(files))}。`;
+        : `服务器 ID ${list(sids.map(String))} 重复：${list(shortenFileLabels(files))}。`;
     },
     effect: ({ free }) =>
       `每个 ID 只有一台服务器能参加选举。${free.length === 0 ? "" : `没有服务器使用 ID ${list(free.map(String))}。`}`,

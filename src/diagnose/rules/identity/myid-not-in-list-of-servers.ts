@@ -38,15 +38,17 @@ function findUnlistedIds(facts: Facts): FindingOf<"not-in-list">[] {
     ...(isRefused && { refused: true as const }),
   } as const;
   // A server may log the "not in the peer list" error twice: as a message and in the fatal exception. Count it once.
-  const byMain = tallies.of("aborted").filter((tally) => notInPeerList.test(fullTextOf(tally)));
-  const alone = tallies.of("not-in-list").filter(({ stream }) => !byMain.some((other) => other.stream === stream));
+  const fatalErrors = tallies.of("aborted").filter((tally) => notInPeerList.test(fullTextOf(tally)));
+  const messagesOnly = tallies
+    .of("not-in-list")
+    .filter(({ stream }) => !fatalErrors.some((other) => other.stream === stream));
   // An id was valid before if an older server list has it, or if the server once led or followed with it.
   const wasMember = (id: number) =>
-    facts.formerMembers.has(id) || logs.some((log) => log.sid === id && Number.isFinite(log.foundMs));
+    facts.formerMembers.has(id) || logs.some((log) => log.sid === id && Number.isFinite(log.leaderFoundMs));
   // Report all ids that were never in the server list as one finding.
-  const isStranger = (id: number) => members.sids.length > 0 && !members.has(id) && !wasMember(id);
-  const keyOf = (tally: FailureCount) => (isStranger(Number(idIn(tally))) ? "strangers" : idIn(tally));
-  const inLogs = groupBy([...byMain, ...alone], keyOf).map((group) => {
+  const wasNeverListed = (id: number) => members.sids.length > 0 && !members.has(id) && !wasMember(id);
+  const keyOf = (tally: FailureCount) => (wasNeverListed(Number(idIn(tally))) ? "strangers" : idIn(tally));
+  const inLogs = groupBy([...fatalErrors, ...messagesOnly], keyOf).map((group) => {
     const id = Number(idIn(group[0]));
     const ids = sortUnique(new Set(group.map((tally) => Number(idIn(tally)))));
     const listed = members.sids.filter((sid) => sid !== id);
@@ -55,15 +57,15 @@ function findUnlistedIds(facts: Facts): FindingOf<"not-in-list">[] {
   });
   // Skip a myid file if the server's log already shows the same error. Also skip it if the server is running, as it can
   // be after a reconfiguration removed it.
-  const isKnownBy = (id: number) =>
+  const isCoveredByLog = (id: number) =>
     inLogs.some((one) => one.ids.includes(id)) || logs.some(({ sid, state }) => sid === id && state);
-  const strangers = configs.some(({ servers }) => servers.size > 0)
-    ? myids.filter(({ id }) => id !== undefined && !members.has(id) && !isKnownBy(id))
+  const unlistedMyids = configs.some(({ servers }) => servers.size > 0)
+    ? myids.filter(({ id }) => id !== undefined && !members.has(id) && !isCoveredByLog(id))
     : [];
-  const [first] = strangers;
+  const [first] = unlistedMyids;
   if (!first) return inLogs;
-  const ids = sortUnique(strangers.flatMap(({ id }) => id ?? []));
-  const lines = strangers.map(({ evidence }) => evidence);
+  const ids = sortUnique(unlistedMyids.flatMap(({ id }) => id ?? []));
+  const lines = unlistedMyids.map(({ evidence }) => evidence);
   const detail = { ...kind, id: ids[0] ?? -1, ids, listed: members.sids, ...containerSetup(facts, ids) } as const;
   return [...inLogs, findingFromFiles("error", ids, lines, detail)];
 }

@@ -41,13 +41,13 @@ export const addressesExchangedRule: Rule<"addresses-exchanged"> = {
   ],
 };
 
-interface Place {
+interface SocketAddress {
   readonly name: string;
   readonly number: string;
   readonly port: string;
 }
 
-interface Listener extends Place {
+interface Listener extends SocketAddress {
   readonly sid: number;
   readonly seen: FailureCount;
 }
@@ -55,7 +55,7 @@ interface Listener extends Place {
 /**
  * Parses a logged address into its host name, IP address and port. If it lists several addresses, the first is used.
  */
-function parsePlace(address: string): Place | undefined {
+function parseSocketAddress(address: string): SocketAddress | undefined {
   const [, name = "", number = "", port = ""] = ipSocketAddress.exec(address.split("|")[0] ?? "") ?? [];
   return number === "" || isWildcard(number) ? undefined : { name, number, port };
 }
@@ -64,7 +64,7 @@ function parsePlace(address: string): Place | undefined {
  * Returns whether two addresses have the same IP address and port. If both have a host name, the names must match too,
  * because IP addresses get reassigned.
  */
-function isSame(one: Place, other: Place): boolean {
+function isSameAddress(one: SocketAddress, other: SocketAddress): boolean {
   if (one.name !== "" && other.name !== "" && one.name !== other.name) return false;
   return one.number === other.number && one.port === other.port;
 }
@@ -73,15 +73,17 @@ function isSame(one: Place, other: Place): boolean {
 function findSwappedAddresses({ logs, tallies }: Facts): FindingOf<"addresses-exchanged">[] {
   const listeners = new Map<number, Listener>();
   for (const seen of tallies.of("listens")) {
-    const place = parsePlace(seen.args["address"] ?? "");
+    const place = parseSocketAddress(seen.args["address"] ?? "");
     if (place && isKnownSid(seen.sid)) listeners.set(seen.sid, { ...place, sid: seen.sid, seen });
   }
-  return logs.flatMap(({ sid, called }): FindingOf<"addresses-exchanged">[] => {
-    const wrong = [...called].flatMap(([peer, { address, evidence }]) => {
-      const place = parsePlace(address);
+  return logs.flatMap(({ sid, lastFailedAddresses }): FindingOf<"addresses-exchanged">[] => {
+    const wrong = [...lastFailedAddresses].flatMap(([peer, { address, evidence }]) => {
+      const place = parseSocketAddress(address);
       const own = listeners.get(peer);
-      if (!place || (own && isSame(place, own))) return [];
-      const at = [...listeners.values()].find((one) => one.sid !== peer && one.sid !== sid && isSame(place, one));
+      if (!place || (own && isSameAddress(place, own))) return [];
+      const at = [...listeners.values()].find(
+        (one) => one.sid !== peer && one.sid !== sid && isSameAddress(place, one),
+      );
       return at ? [{ peer, at, own, evidence }] : [];
     });
     // Look for two peers whose addresses are swapped. A single wrong address may just be a reassigned IP address.
@@ -89,8 +91,8 @@ function findSwappedAddresses({ logs, tallies }: Facts): FindingOf<"addresses-ex
     // Without a log from both peers, a swap could be confused with one address being listed twice. So check that the
     // other peer's address is wrong too.
     const isElsewhere = (at: Listener) => {
-      const place = parsePlace(called.get(at.sid)?.address ?? "");
-      return place !== undefined && !isSame(place, at);
+      const place = parseSocketAddress(lastFailedAddresses.get(at.sid)?.address ?? "");
+      return place !== undefined && !isSameAddress(place, at);
     };
     const halves = pairs.length > 0 ? pairs : wrong.filter(({ at, own }) => !own && isElsewhere(at));
     const [first] = halves;

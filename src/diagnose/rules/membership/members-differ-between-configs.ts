@@ -1,6 +1,6 @@
 import { sortUnique } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
-import { hasSecondMemberList, listenAtOtherAddress } from "../../analysis/cause-effect-predicates.ts";
+import { disagreeOnOwnAddress, hasSecondMemberList } from "../../analysis/cause-effect-predicates.ts";
 import { ownersOf } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
@@ -64,7 +64,7 @@ function addIsolatedServers(
     if (one.kind === "unreachable") return one.peers;
     return one.kind === "left-out" || one.kind === "no-quorum" ? one.sids : [];
   });
-  const isolated = finding.ids.filter((sid) => unheard.includes(sid) && listenAtOtherAddress([sid], finding));
+  const isolated = finding.ids.filter((sid) => unheard.includes(sid) && disagreeOnOwnAddress([sid], finding));
   return isolated.length === 0 ? finding : { ...finding, standing: members.standing(isolated) };
 }
 
@@ -120,11 +120,11 @@ function findRenumbering(
   const idIn = (config: ConfigFile, [{ address }]: (typeof moved)[number]) =>
     lines.find((line) => line.config === config && line.address === address)?.server.id;
   const numbered = groupBy(configs, (config) => String(moved.map((place) => idIn(config, place))));
-  const [fewest, ...others] = numbered.sort((a, b) => a.length - b.length);
-  const most = others.at(-1);
-  if (!fewest || !most) return undefined;
+  const [minority, ...others] = numbered.sort((a, b) => a.length - b.length);
+  const majority = others.at(-1);
+  if (!minority || !majority) return undefined;
   const renamed = moved.flatMap((place) => {
-    const [id, other] = [idIn(fewest[0], place), idIn(most[0], place)];
+    const [id, other] = [idIn(minority[0], place), idIn(majority[0], place)];
     const [{ server }] = place;
     return id === undefined || other === undefined ? [] : [{ host: server.endpoints[0]?.host ?? "", id, other }];
   });
@@ -132,11 +132,11 @@ function findRenumbering(
   if (renamed.length < moved.length) return undefined;
   const [first] = moved;
   const lineIn = (config: ConfigFile) => first?.find((line) => line.config === config)?.server.evidence;
-  const evidence = [fewest[0], most[0]].flatMap((config) => lineIn(config) ?? []);
-  const files = fewest.map(({ file }) => file);
+  const evidence = [minority[0], majority[0]].flatMap((config) => lineIn(config) ?? []);
+  const files = minority.map(({ file }) => file);
   const ids = sortUnique(renamed.flatMap(({ id, other }) => [id, other]));
-  const isClear = moved.length === 1 && others.length === 1 && fewest.length < most.length;
-  const right = isClear ? lineIn(most[0])?.text.trim() : undefined;
+  const isClear = moved.length === 1 && others.length === 1 && minority.length < majority.length;
+  const right = isClear ? lineIn(majority[0])?.text.trim() : undefined;
   return findingFromFiles("error", ownersOf(files, facts), evidence, {
     ...{ kind: "members-differ", id: ids[0] ?? 0, ids, how: "id", files, renamed },
     ...(right !== undefined && { right }),
@@ -177,17 +177,17 @@ function findWrongAddress(
   const hasOwn = (group: readonly Line[]) => group.some(({ config }) => findConfigOwner(config, myids, configs) === id);
   // The less common address is assumed to be wrong. On a tie, blame the server's own file if that server receives no
   // votes.
-  const isAlone = logs.some((log) => log.sid === id && log.looking !== undefined && log.heard.size === 0);
-  const weightOf = (group: readonly Line[]) => group.length - (isAlone && hasOwn(group) ? 0.5 : 0);
-  const [fewest = [], ...others] = [...groups].sort((a, b) => weightOf(a) - weightOf(b));
-  const most = others.at(-1) ?? [];
-  const odd = describeMinority([fewest, ...others]);
+  const receivesNoVotes = logs.some((log) => log.sid === id && log.looking !== undefined && log.heard.size === 0);
+  const weightOf = (group: readonly Line[]) => group.length - (receivesNoVotes && hasOwn(group) ? 0.5 : 0);
+  const [minority = [], ...others] = [...groups].sort((a, b) => weightOf(a) - weightOf(b));
+  const majority = others.at(-1) ?? [];
+  const odd = describeMinority([minority, ...others]);
   const hostsOf = ([line]: readonly Line[]) => line?.server.endpoints.map(({ host }) => host).join();
-  const right = most[0]?.server.evidence.text.trim();
-  const isClear = others.length === 1 && weightOf(fewest) < weightOf(most);
+  const right = majority[0]?.server.evidence.text.trim();
+  const isClear = others.length === 1 && weightOf(minority) < weightOf(majority);
   // Suggest no correction if the server's own file names a different host than most files do. The server may really
   // have moved.
-  const isKnown = isClear && right !== undefined && (!hasOwn(fewest) || hostsOf(fewest) === hostsOf(most));
+  const isKnown = isClear && right !== undefined && (!hasOwn(minority) || hostsOf(minority) === hostsOf(majority));
   return isKnown ? { ...odd, right } : odd;
 }
 

@@ -18,7 +18,9 @@ export const observerCountedRule: Rule<"observer-counted"> = {
 
 function findCountedObservers({ lists, logs }: Facts): FindingOf<"observer-counted">[] {
   return lists.voters.flatMap(({ sid, leader, record }): FindingOf<"observer-counted">[] => {
-    const isLed = logs.some((log) => log.sid === leader && log.state === "LEADING" && log.service.present.has(sid));
+    const isLed = logs.some(
+      (log) => log.sid === leader && log.state === "LEADING" && log.roles.connectedFollowers.has(sid),
+    );
     const observes = logs.some((log) => log.sid === sid && log.state === "OBSERVING");
     return isLed && observes
       ? [findingFromLogs("error", [sid], [singleOccurrence(evidenceOf(record))], { kind: "observer-counted", leader })]

@@ -44,7 +44,7 @@ export const oldListRule: Rule<"old-list"> = {
 const settingsSince35 = /^(?:reconfigEnabled|standaloneEnabled|dynamicConfigFile|4lw\.commands\.whitelist|admin\.\w+)$/;
 
 /** A server that no configuration lists counts as removed only after it has been silent for this many ms. */
-const lateMs = 600_000;
+const removedAfterMs = 600_000;
 
 interface Caller {
   readonly log: ServerLog;
@@ -52,11 +52,11 @@ interface Caller {
   readonly strangers: readonly number[];
 }
 
-function findCallers({ answers, configs, logs }: Facts): Caller[] {
+function findServersContactingUnlistedPeers({ answers, configs, logs }: Facts): Caller[] {
   const listed = new Set(configs.flatMap(({ servers }) => (servers.size > 1 ? [...servers.keys()] : [])));
   const isThere = (peer: number, ms: number) =>
     answers.some(({ sid }) => sid === peer) ||
-    logs.some(({ sid, until, heard }) => (sid === peer ? until : (heard.get(peer)?.last ?? 0)) > ms - lateMs);
+    logs.some(({ sid, until, heard }) => (sid === peer ? until : (heard.get(peer)?.last ?? 0)) > ms - removedAfterMs);
   return logs.flatMap((log) => {
     const called = [...log.unreachable].filter(
       ([peer, { seen }]) => !listed.has(peer) && !isThere(peer, seen.last.ms ?? 0),
@@ -69,22 +69,23 @@ function findCallers({ answers, configs, logs }: Facts): Caller[] {
  * Returns whether a server runs 3.5 or later and its own configuration is in the input. Such a server can get an
  * outdated server list only from a peer.
  */
-function hasReadConfig({ sid, isRecent }: ServerLog, { configs, myids }: Facts): boolean {
+function hasReadConfig({ sid, isAtLeast36 }: ServerLog, { configs, myids }: Facts): boolean {
   const lists = configs.filter(({ servers }) => servers.size > 1);
   const isOwn = lists.some(
     (config) => findConfigOwner(config, myids, configs) === sid || config.servers.size === lists.length,
   );
   return (
-    isOwn && (isRecent || configs.some(({ settings }) => [...settings.keys()].some((key) => settingsSince35.test(key))))
+    isOwn &&
+    (isAtLeast36 || configs.some(({ settings }) => [...settings.keys()].some((key) => settingsSince35.test(key))))
   );
 }
 
 function findOldLists(facts: Facts): FindingOf<"old-list">[] {
-  const calling = findCallers(facts);
+  const calling = findServersContactingUnlistedPeers(facts);
   const isDynamic = facts.configs.some(({ settings }) => settings.get("reconfigEnabled")?.value === "true");
   const isLed =
     determineLeadership(facts).isSeen ||
-    facts.logs.some(({ state, service }) => state === "FOLLOWING" && service.isDone);
+    facts.logs.some(({ state, roles }) => state === "FOLLOWING" && roles.isSynchronised);
   const reported = calling.filter(({ log }) => log.start !== undefined && hasReadConfig(log, facts));
   return [
     { how: "unread", group: calling.filter(({ log }) => log.start === undefined) } as const,

@@ -22,7 +22,7 @@ export const noVoteRule: Rule<"no-vote"> = {
 
 function findUnlistedFollowers({ lists, logs }: Facts): FindingOf<"no-vote">[] {
   return lists.outsiders.flatMap(({ sid, version, record }): FindingOf<"no-vote">[] => {
-    const leader = logs.find(({ state, service }) => state === "LEADING" && service.present.has(sid));
+    const leader = logs.find(({ state, roles }) => state === "LEADING" && roles.connectedFollowers.has(sid));
     if (!leader || version === null) return [];
     const isStatic = version === 0n;
     const observes = lastLogs(logs).some((log) => log.sid === sid && log.state === "OBSERVING");

@@ -1,6 +1,6 @@
 import { sortUnique } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
-import { hasOtherAddress } from "../../analysis/cause-effect-predicates.ts";
+import { hasWrongAddressFor } from "../../analysis/cause-effect-predicates.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromLogs, graceMs } from "../../ensemble-state/ensemble-state.ts";
 import { isFragment } from "../../evidence/server-log/detect-log-excerpt.ts";
@@ -23,7 +23,7 @@ export const endsAtOnceRule: Rule<"ends-at-once"> = {
     {
       kind: "members-differ",
       because: "The server connects to the wrong address.",
-      when: (effect, cause) => hasOtherAddress(effect.sids, effect.peers, cause),
+      when: (effect, cause) => hasWrongAddressFor(effect.sids, effect.peers, cause),
     },
     {
       kind: "bad-greeting",
@@ -60,6 +60,6 @@ function closedAtOnce(log: ServerLog): [number, Occurrence][] {
   const { looking } = log;
   if (!looking) return [];
   // In a short log excerpt, report even one closed connection if the server has been LOOKING for a long time.
-  const few = isFragment(log) && lookingDurationMs(looking) >= graceMs ? 1 : minClosed;
-  return [...looking.lost].filter(([peer, { count }]) => count >= few && !looking.heard.has(peer));
+  const minCount = isFragment(log) && lookingDurationMs(looking) >= graceMs ? 1 : minClosed;
+  return [...looking.lost].filter(([peer, { count }]) => count >= minCount && !looking.heard.has(peer));
 }

@@ -68,39 +68,39 @@ function findBlockingFirewalls(facts: Facts): FindingOf<"firewalled">[] {
 function checkFirewall(wall: Firewall, facts: Facts): Blocked | undefined {
   const sids = serversOnHost(wall.host, facts);
   // If the servers work after the firewall was stopped, the firewall was the cause.
-  const isMended = wall.isStopped && closingResponses(facts).length > 0;
-  if (!wall.isOn || (!isMended && (wall.isGuessed || isHostServing(wall.host, sids, facts)))) return undefined;
+  const isFixedByStopping = wall.wasStopped && closingResponses(facts).length > 0;
+  if (!wall.isOn || (!isFixedByStopping && (wall.isGuessed || isHostServing(wall.host, sids, facts)))) return undefined;
   const all = peerPorts(sids, facts);
-  const ports = all.filter((port) => wall.admits(port) === false);
-  const isUnknown = all.every((port) => wall.admits(port) === undefined);
+  const ports = all.filter((port) => wall.isPortOpen(port) === false);
+  const isUnknown = all.every((port) => wall.isPortOpen(port) === undefined);
   const failing = facts.logs.flatMap((log) =>
     [...log.unreachable].map(([peer, one]) => ({ caller: log.sid, peer, ...one })),
   );
-  const unled = facts.logs.flatMap(({ sid, service }) => {
-    const failed = service.failedFollows.get("unreachable");
+  const cannotReachLeader = facts.logs.flatMap(({ sid, roles }) => {
+    const failed = roles.failedFollows.get("unreachable");
     const isThere =
       sids.includes(failed?.leader ?? -1) || (wall.host !== "" && failed?.reason.includes(` ${wall.host}/`));
     return failed && isThere ? [{ caller: sid, seen: failed.seen }] : [];
   });
   // If elections work but followers cannot reach the leader on this host, only the quorum port is blocked.
-  if (unled.length > 0 && ports.length > 0 && !failing.some(({ peer }) => sids.includes(peer))) {
-    const callers = sortUnique(new Set(unled.map(({ caller }) => caller)));
-    return { wall, sids, ports, callers, peers: [], evidence: unled.map(({ seen }) => seen.first) };
+  if (cannotReachLeader.length > 0 && ports.length > 0 && !failing.some(({ peer }) => sids.includes(peer))) {
+    const callers = sortUnique(new Set(cannotReachLeader.map(({ caller }) => caller)));
+    return { wall, sids, ports, callers, peers: [], evidence: cannotReachLeader.map(({ seen }) => seen.first) };
   }
   // If it is unknown which host the firewall is on, it could be blocking the connections to any peer.
   const failed = failing.filter(({ peer }) => (wall.host === "" ? true : sids.includes(peer)));
   // A firewall causes timeouts and "no route to host". "Connection refused" usually means that the firewall let the
   // connection through.
-  const isShut = ({ cause }: Pick<Unreachable, "cause">) => cause === "timeout" || cause === "no-route";
-  if (failed.some(isShut) && (ports.length > 0 || isUnknown)) {
-    const callers = new Set(failed.filter(isShut).map(({ caller }) => caller));
+  const looksBlocked = ({ cause }: Pick<Unreachable, "cause">) => cause === "timeout" || cause === "no-route";
+  if (failed.some(looksBlocked) && (ports.length > 0 || isUnknown)) {
+    const callers = new Set(failed.filter(looksBlocked).map(({ caller }) => caller));
     const off = facts.machines.firewalls.filter(({ isOn }) => !isOn).flatMap(({ host }) => serversOnHost(host, facts));
-    const alike = failing.filter((one) => isShut(one) && callers.has(one.caller) && !off.includes(one.peer));
-    const evidence = failed.filter(isShut).map(({ seen }) => seen.first);
+    const alike = failing.filter((one) => looksBlocked(one) && callers.has(one.caller) && !off.includes(one.peer));
+    const evidence = failed.filter(looksBlocked).map(({ seen }) => seen.first);
     return { wall, sids, ports, callers: [...callers], peers: alike.map(({ peer }) => peer), evidence };
   }
   const isHeard = facts.logs.some(({ heard }) => sids.some((sid) => heard.has(sid)));
-  if (ports.length === 0 || wall.isStopped || isHeard || (failed.length > 0 && wall.by !== "iptables"))
+  if (ports.length === 0 || wall.wasStopped || isHeard || (failed.length > 0 && wall.by !== "iptables"))
     return undefined;
   return { wall, sids, ports, callers: [], peers: [], evidence: [] };
 }

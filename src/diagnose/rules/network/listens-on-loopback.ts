@@ -64,7 +64,7 @@ function findInEtcHosts(facts: Facts): FindingOf<"loopback">[] {
   }
   const isListed = configs.some(({ servers }) => servers.size > 0);
   const reported = ownNames.flatMap((own) => {
-    if (!isListed) return own.hasOthers && seemsUnreachable(own.name, facts) ? [{ ...own, sid: unknownSid }] : [];
+    if (!isListed) return own.hasSimilarHosts && seemsUnreachable(own.name, facts) ? [{ ...own, sid: unknownSid }] : [];
     const config = configs.find(({ servers }) =>
       [...servers.values()].some(({ endpoints }) => isAt(endpoints, own.name)),
     );
@@ -126,8 +126,8 @@ function isAt(endpoints: readonly { readonly host: string }[], name: string): bo
 }
 
 /** Returns whether a server is LOOKING for a long time and receives no votes, although it logs no connection errors. */
-function hearsNobody({ sid, looking, longest, unreachable }: ServerLog): boolean {
-  const long = longerPeriod(longest, looking);
+function hearsNobody({ sid, looking, longestLooking, unreachable }: ServerLog): boolean {
+  const long = longerPeriod(longestLooking, looking);
   const isAlone = long !== undefined && [...long.heard.keys()].every((peer) => peer === sid);
   return isAlone && lookingDurationMs(long) >= graceMs && unreachable.size === 0;
 }

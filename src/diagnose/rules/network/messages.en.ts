@@ -21,7 +21,7 @@ import {
 import { oneAtATime, restart } from "../../shared-messages/en/procedures.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
-import { isOfPod, loopbackOf } from "../../shared-messages/shared/format-addresses.ts";
+import { isPodHost, loopbackOf } from "../../shared-messages/shared/format-addresses.ts";
 
 const connectionErrors: Record<ConnectCause, string> = {
   refused: "the connection is refused",
@@ -33,7 +33,7 @@ const connectionErrors: Record<ConnectCause, string> = {
 /**
  * Names what may block an address: "NetworkPolicy" if the address belongs to a pod, otherwise "firewall, security group".
  */
-const firewallsFor = (address: string) => (isOfPod(address) ? "NetworkPolicy" : "firewall, security group");
+const firewallsFor = (address: string) => (isPodHost(address) ? "NetworkPolicy" : "firewall, security group");
 
 /** Returns a clause such as "S1 cannot reach S2 and S3", or "S1, S2 and S3 cannot reach each other". */
 function cannotReachText(sids: readonly number[], peers: readonly number[]): string {
@@ -224,7 +224,7 @@ export const messages: Messages<
     fix: ({ sids, peers, hosts, unanswered }) => {
       if (unanswered)
         return `The DNS server of ${servers(sids)} does not answer. Check the nameserver line in /etc/resolv.conf. Also check that the DNS server (CoreDNS in Kubernetes) is running.`;
-      if (hosts.some(isOfPod))
+      if (hosts.some(isPodHost))
         return numberSteps([
           "Check that those pods exist (kubectl get pods).",
           "Set publishNotReadyAddresses: true in the headless Service, and podManagementPolicy: Parallel in the StatefulSet. Otherwise a pod's name does not resolve until the pod is ready, and the pod is not ready until there is a quorum.",

@@ -5,7 +5,7 @@ import type { ConnectCause } from "../../model/findings/connections.ts";
 import { mayBeRefused } from "../../parse/java-errors.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
-import { isOfPod, loopbackOf } from "../../shared-messages/shared/format-addresses.ts";
+import { isPodHost, loopbackOf } from "../../shared-messages/shared/format-addresses.ts";
 import {
   all,
   duration,
@@ -32,7 +32,7 @@ const connectionErrors: Record<ConnectCause, string> = {
 /**
  * Returns what may block a port: NetworkPolicy for the address of a pod, and otherwise firewalls and security groups.
  */
-const firewallsFor = (address: string) => (isOfPod(address) ? "NetworkPolicy" : "防火墙、安全组");
+const firewallsFor = (address: string) => (isPodHost(address) ? "NetworkPolicy" : "防火墙、安全组");
 
 /** Returns a clause that says which servers cannot reach which peers, or that they cannot reach each other. */
 function cannotReachText(sids: readonly number[], peers: readonly number[]): string {
@@ -203,7 +203,7 @@ export const messages: Messages<
     fix: ({ sids, peers, hosts, unanswered }) => {
       if (unanswered)
         return `${servers(sids)} 的域名服务器没有应答：查看那里 /etc/resolv.conf 中的 nameserver，以及 DNS（Kubernetes 中为 CoreDNS）是否在运行。`;
-      if (hosts.some(isOfPod))
+      if (hosts.some(isPodHost))
         return numberSteps([
           "检查这些 Pod 是否存在（kubectl get pods）。",
           "为 headless Service 设置 publishNotReadyAddresses: true，并在 StatefulSet 中设置 podManagementPolicy: Parallel。否则 Pod 就绪之前名字无法解析，而就绪又需要过半的服务器。",

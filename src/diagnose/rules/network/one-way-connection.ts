@@ -1,8 +1,8 @@
 import {
+  disagreeOnOwnAddress,
   isLeftOut,
   isReportedWithElection,
   isSilentAcrossPartition,
-  listenAtOtherAddress,
 } from "../../analysis/cause-effect-predicates.ts";
 import { hasLostVoteThread, sharesServer } from "../../analysis/common-causes-of-findings.ts";
 import { findSilentPeers } from "../../analysis/silent-peers.ts";
@@ -34,7 +34,7 @@ export const oneWayRule: Rule<"one-way"> = {
     {
       kind: "members-differ",
       because: "One side listens at a different address than the other one uses.",
-      when: (effect, cause) => listenAtOtherAddress(effect.sids, cause) || listenAtOtherAddress(effect.peers, cause),
+      when: (effect, cause) => disagreeOnOwnAddress(effect.sids, cause) || disagreeOnOwnAddress(effect.peers, cause),
     },
     {
       kind: "ended",
@@ -83,7 +83,7 @@ const firstElectionMs = 60_000;
  * while hosts boot.
  */
 function isSlowFirstElection(finding: FindingOf<"one-way">, { logs }: Facts): boolean {
-  const firstLeaderMs = Math.min(...logs.flatMap(({ service: { terms } }) => terms[0]?.from.ms ?? []));
+  const firstLeaderMs = Math.min(...logs.flatMap(({ roles: { terms } }) => terms[0]?.from.ms ?? []));
   return finding.mutual && (finding.last?.ms ?? 0) < firstLeaderMs && durationMs(finding) < firstElectionMs;
 }
 

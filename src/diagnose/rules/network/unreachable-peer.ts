@@ -1,5 +1,9 @@
 import { sortUnique } from "../../../trace/cluster/sids.ts";
-import { hasOtherAddress, isNotCalledBack, listenAtOtherAddress } from "../../analysis/cause-effect-predicates.ts";
+import {
+  disagreeOnOwnAddress,
+  hasWrongAddressFor,
+  isSuspectedWildcard,
+} from "../../analysis/cause-effect-predicates.ts";
 import { connectionFindings, firewallHints } from "../../analysis/failed-connections.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingsOf } from "../../ensemble-state/analysis-cache.ts";
@@ -57,8 +61,8 @@ export const unreachableRule: Rule<"unreachable"> = {
       because: "The peers listen at a different address than the one that is tried.",
       when: (effect, cause) =>
         effect.peerRuns
-          ? hasOtherAddress(effect.sids, effect.peers, cause)
-          : mayBeRefused(effect.cause) && listenAtOtherAddress(effect.peers, cause),
+          ? hasWrongAddressFor(effect.sids, effect.peers, cause)
+          : mayBeRefused(effect.cause) && disagreeOnOwnAddress(effect.peers, cause),
     },
     {
       kind: "unreachable",
@@ -98,7 +102,7 @@ function missedCallbacks(
   finding: FindingOf<"unreachable">,
   all: readonly Finding[],
 ): Partial<Pick<FindingOf<"unreachable">, "evidence" | "uncalled">> {
-  const missed = all.filter(isNotCalledBack);
+  const missed = all.filter(isSuspectedWildcard);
   if (missed.length === 0 || finding !== ofKind("unreachable", all).find(({ movedTo }) => movedTo !== null)) return {};
   const sids = sortUnique(missed.flatMap((one) => one.sids));
   const by = sortUnique(missed.flatMap(({ peers }) => peers));

@@ -1,4 +1,4 @@
-import { hasOtherAddress, isNotCalledBack, isSameServer } from "../../analysis/cause-effect-predicates.ts";
+import { hasWrongAddressFor, isSameServer, isSuspectedWildcard } from "../../analysis/cause-effect-predicates.ts";
 import { hasLostVoteThread } from "../../analysis/common-causes-of-findings.ts";
 import { checkEachConfig } from "../../analysis/config-checks.ts";
 import { findSilentPeers } from "../../analysis/silent-peers.ts";
@@ -28,7 +28,7 @@ export const wildcardAddressRule: Rule<"wildcard-address"> = {
     {
       kind: "unreachable",
       because: "The peers connect back to an old address.",
-      when: (effect, cause) => isNotCalledBack(effect) && cause.uncalled !== undefined,
+      when: (effect, cause) => isSuspectedWildcard(effect) && cause.uncalled !== undefined,
     },
     {
       kind: "ended",
@@ -39,7 +39,7 @@ export const wildcardAddressRule: Rule<"wildcard-address"> = {
     {
       kind: "members-differ",
       because: "The peers have the wrong address for this server.",
-      when: (effect, cause) => effect.peers.length > 0 && hasOtherAddress(effect.peers, effect.sids, cause),
+      when: (effect, cause) => effect.peers.length > 0 && hasWrongAddressFor(effect.peers, effect.sids, cause),
     },
     {
       kind: "unreachable",

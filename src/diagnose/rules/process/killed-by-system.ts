@@ -104,7 +104,7 @@ function findKills(facts: Facts): FindingOf<"killed">[] {
       pod: firstPodName(group),
       // Leave out the pod counts if the logs show a leader with a quorum, because the pod list may be from another
       // time.
-      ensemble: isSeen ? null : ensembleOf(podOf(group[0]), facts),
+      ensemble: isSeen ? null : countReadyPods(podOf(group[0]), facts),
     });
   });
 }
@@ -113,7 +113,7 @@ function findKills(facts: Facts): FindingOf<"killed">[] {
  * Returns how many pods of an ensemble are ready. The total is the number of listed pods or of configured voters,
  * whichever is larger.
  */
-function ensembleOf(pod: SystemKill["pod"], { configs, members }: Facts): PodEnsemble | null {
+function countReadyPods(pod: SystemKill["pod"], { configs, members }: Facts): PodEnsemble | null {
   const ensemble = pod?.ensemble;
   const voters = configs.some(({ servers }) => servers.size > 0) ? members.participants.length : 0;
   return ensemble ? { ...ensemble, of: Math.max(ensemble.of, voters) } : null;

@@ -14,7 +14,7 @@ export const neighbourRule: Rule<"neighbour"> = {
 };
 
 function findEndedPrograms(facts: Facts): FindingOf<"neighbour">[] {
-  const ends = facts.neighbours.filter(({ isEnd }) => isEnd);
+  const ends = facts.neighbours.filter(({ endedContainer }) => endedContainer);
   return groupBy(ends, ({ name }) => name).map(([{ name, evidence }]) =>
     findingFromFiles("warning", [], [evidence], { kind: "neighbour", name, reason: exceptionMessageOf(evidence.text) }),
   );

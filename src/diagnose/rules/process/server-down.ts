@@ -31,7 +31,7 @@ export const serverDownRule: Rule<"server-down"> = {
 };
 
 /** While the ensemble has a leader, a server is reported only after it has been down for this many ms. */
-const lastingMs = 60_000;
+const minDownMs = 60_000;
 
 /**
  * Reports voters that stopped or never ran.
@@ -76,20 +76,25 @@ function reportGoneServers(
   const { leader } = determineLeadership(facts);
   // If the remaining servers are not a quorum, the `no-quorum` rule reports the missing ones.
   if (have < need) return [];
-  const failure = gone.filter(({ since }) => !since);
+  const neverSeen = gone.filter(({ since }) => !since);
   const each = groupByDeparture(gone.filter(({ since }) => since));
   // All servers that never appear in the logs share one finding.
-  const others = { sids: failure.map(({ sid }) => sid), since: undefined, seen: failure.flatMap(({ seen }) => seen) };
-  return [...each, ...(failure.length > 0 ? [others] : [])].flatMap(
+  const neverSeenGroup = {
+    sids: neverSeen.map(({ sid }) => sid),
+    since: undefined,
+    seen: neverSeen.flatMap(({ seen }) => seen),
+  };
+  return [...each, ...(neverSeen.length > 0 ? [neverSeenGroup] : [])].flatMap(
     ({ sids, since, seen }): FindingOf<"server-down">[] => {
       const lastedMs = facts.endMs - (since?.ms ?? seen[0]?.first.ms ?? facts.endMs);
       // Assume that the ensemble still works if it has a leader, or if the logs have only warnings and cannot show one.
-      const isServed = leader !== null || !facts.logs.some(({ isFull }) => isFull);
-      const isNew = lastedMs < (isServed || facts.logs.every((log) => !sids.includes(log.sid)) ? lastingMs : graceMs);
+      const mayHaveLeader = leader !== null || !facts.logs.some(({ hasInfoLines }) => hasInfoLines);
+      const isRecent =
+        lastedMs < (mayHaveLeader || facts.logs.every((log) => !sids.includes(log.sid)) ? minDownMs : graceMs);
       // A server that has been missing only briefly may be starting. Report it only if it ran before and the ensemble
       // now has no leader.
-      if (isNew && (isServed || since === undefined)) return [];
-      const severity = have === need && !isNew ? "warning" : "note";
+      if (isRecent && (mayHaveLeader || since === undefined)) return [];
+      const severity = have === need && !isRecent ? "warning" : "note";
       return [
         findingFromLogs(severity, sids, seen, { kind: "server-down", since: since?.at ?? null, until: null, standing }),
       ];

@@ -46,11 +46,11 @@ function findLeadersWithoutProcessor({ tallies, logs }: Facts): FindingOf<"ended
     const end = ms ?? 0;
     const why = thrown.find((one) => one.sid === sid && Math.abs((one.last.ms ?? 0) - end) < 1000);
     const isLeading = logs.some(
-      ({ sid: own, state, service, until }) =>
+      ({ sid: own, state, roles, until }) =>
         own === sid &&
         state === "LEADING" &&
-        service.isDone &&
-        (service.terms.at(-1)?.from.ms ?? end) < end &&
+        roles.isSynchronised &&
+        (roles.terms.at(-1)?.from.ms ?? end) < end &&
         until - end > shutdownMs,
     );
     if (!why || !isLeading) return [];

@@ -31,19 +31,19 @@ function findSilentRestarts({ lives, configs }: Facts): FindingOf<"stopped-outsi
   const isProbed = lives.some(isRepeatedlyStopped);
   const isNoted = lives.some(({ restarts }) => restarts.length > maxManualRestarts);
   if (!isProbed && !isNoted) return [];
-  const again = lives.filter(({ restarts }) => restarts.length >= minExits);
-  const starts = again.flatMap(({ restarts }) => restarts);
+  const restarting = lives.filter(({ restarts }) => restarts.length >= minExits);
+  const starts = restarting.flatMap(({ restarts }) => restarts);
   const times = starts.map(({ evidence }) => evidence.ms ?? 0);
   const mute = configs
     .flatMap(({ settings }) => settings.get("leaderServes") ?? [])
     .find(({ value }) => value === "no");
   const seen = starts.map(({ evidence }) => singleOccurrence(evidence));
-  const finding = findingFromLogs(isProbed ? "error" : "note", sidsOf(again), seen, {
+  const finding = findingFromLogs(isProbed ? "error" : "note", sidsOf(restarting), seen, {
     kind: "stopped-outside",
     starts: starts.length,
     withinMs: Math.max(...times) - Math.min(...times),
     // True if most restarts stopped a leader. Subtract one start per server, because the first start is not a restart.
-    led: starts.filter(({ led }) => led).length * 2 > starts.length - again.length,
+    led: starts.filter(({ wasLeader }) => wasLeader).length * 2 > starts.length - restarting.length,
     mute: mute !== undefined,
   });
   return [{ ...finding, evidence: [...(mute ? [mute.evidence] : []), ...finding.evidence].slice(0, 4) }];

@@ -15,7 +15,7 @@ export const unitReturnsRule: Rule<"unit-returns"> = {
 
 function findReturningUnits({ machines, answers }: Facts): FindingOf<"unit-returns">[] {
   if (answers.some(({ mode }) => mode === "leader" || mode === "follower")) return [];
-  const wrong = machines.units.filter(({ returns }) => returns);
+  const wrong = machines.units.filter(({ exitsImmediately }) => exitsImmediately);
   return groupBy(wrong, ({ by }) => by).map((group) => {
     const evidence = group.map((one) => one.evidence);
     return findingFromFiles("error", [], evidence, { kind: "unit-returns", by: group[0].by });

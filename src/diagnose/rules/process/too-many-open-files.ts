@@ -15,7 +15,7 @@ export const openFilesRule: Rule<"open-files"> = {
 
 function findOpenFileErrors({ tallies, machines }: Facts): FindingOf<"open-files">[] {
   // Also quote LimitNOFILE from the systemd unit. Under systemd, that limit applies instead of the shell's ulimit.
-  const limits = machines.units.flatMap(({ limit }) => limit ?? []);
+  const limits = machines.units.flatMap(({ openFilesLimit }) => openFilesLimit ?? []);
   return groupBy(tallies.of("open-files"), ({ sid }) => String(sid)).map((group) => {
     const one = findingFromLogs("error", sidsOf(group), group, { kind: "open-files" });
     return { ...one, evidence: [...one.evidence.slice(0, 3), ...limits.slice(0, 1)] };

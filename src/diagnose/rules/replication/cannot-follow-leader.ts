@@ -1,6 +1,10 @@
 import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
-import { hasOtherAddress, isSilentAcrossPartition, leaderGaveUp } from "../../analysis/cause-effect-predicates.ts";
+import {
+  hasWrongAddressFor,
+  isSilentAcrossPartition,
+  leaderLossErrors,
+} from "../../analysis/cause-effect-predicates.ts";
 import { commonLeaderOf } from "../../analysis/leader-losses.ts";
 import type { Rule } from "../../engine/rule.ts";
 import {
@@ -55,7 +59,7 @@ export const cannotFollowRule: Rule<"cannot-follow"> = {
       kind: "partition",
       because: "The leader is on the other side of the partition.",
       when: (effect, cause) =>
-        leaderGaveUp.has(effect.cause) &&
+        leaderLossErrors.has(effect.cause) &&
         isSilentAcrossPartition({ sids: effect.sids, peers: [effect.leader ?? -1] }, cause),
     },
     {
@@ -64,12 +68,12 @@ export const cannotFollowRule: Rule<"cannot-follow"> = {
       when: (effect, cause) =>
         effect.cause === "unreachable" &&
         effect.leader !== null &&
-        hasOtherAddress(effect.sids, [effect.leader], cause),
+        hasWrongAddressFor(effect.sids, [effect.leader], cause),
     },
     {
       kind: "never-synchronised",
       because: "The leader gave up because it had no quorum.",
-      when: (effect, cause) => leaderGaveUp.has(effect.cause) && effect.leader === cause.sids[0],
+      when: (effect, cause) => leaderLossErrors.has(effect.cause) && effect.leader === cause.sids[0],
     },
     {
       kind: "cannot-bind",
@@ -85,7 +89,7 @@ export const cannotFollowRule: Rule<"cannot-follow"> = {
     {
       kind: "follower-silent",
       because: "The leader logs why it closed the connection.",
-      when: (effect, cause) => leaderGaveUp.has(effect.cause) && wasDroppedByLeader(effect, cause),
+      when: (effect, cause) => leaderLossErrors.has(effect.cause) && wasDroppedByLeader(effect, cause),
     },
     {
       kind: "too-long",
@@ -133,19 +137,19 @@ function findOlderLeaderEpochs({ tallies }: Facts): FindingOf<"cannot-follow">[]
 function hasNewerDataThanLeader(sid: number, leader: number | null, data: ReadonlyMap<number, ZxidTracker>): boolean {
   if (leader === null) return false;
   const own = data.get(sid);
-  const others = data.get(leader)?.held?.zxid ?? own?.voted.get(leader);
-  return own?.held !== undefined && others !== undefined && own.held.zxid > others;
+  const others = data.get(leader)?.lastZxid?.zxid ?? own?.candidateZxids.get(leader);
+  return own?.lastZxid !== undefined && others !== undefined && own.lastZxid.zxid > others;
 }
 
 /** A follower that is loading a snapshot may take this many ms to notice that its leader is gone. */
-const busyMs = 600_000;
+const snapshotLoadMs = 600_000;
 
 /**
  * Returns whether a leader's log explains why followers failed: the leader dropped them while they were synchronizing.
  */
 function wasDroppedByLeader(one: FindingOf<"cannot-follow">, other: FindingOf<"follower-silent">): boolean {
   const isOfLeader = one.leader === null || other.sids.includes(one.leader);
-  const lasts = (one.last?.ms ?? 0) - (other.last?.ms ?? 0) < busyMs;
+  const lasts = (one.last?.ms ?? 0) - (other.last?.ms ?? 0) < snapshotLoadMs;
   return other.loading === true && isOfLeader && lasts && one.sids.every((sid) => other.followers.includes(sid));
 }
 
@@ -185,7 +189,7 @@ function findAlternativeAddress(
 function findFailedFollows(facts: Facts): FindingOf<"cannot-follow">[] {
   const { logs, data, configs, myids, tallies } = facts;
   const failed = logs.flatMap((log) => [
-    ...[...log.service.failedFollows].map(([cause, one]) => ({
+    ...[...log.roles.failedFollows].map(([cause, one]) => ({
       ...{ sid: log.sid, cause, ...one },
       // In a short log excerpt, report even a single failure. Closed connections are excluded, because they occur
       // whenever a leader exits.
@@ -243,7 +247,7 @@ interface FailedFollow {
  */
 function findUnreachableLeaders(failed: readonly FailedFollow[], facts: Facts): FindingOf<"cannot-follow"> | undefined {
   const all = failed.filter(({ cause }) => cause === "unreachable");
-  const deserted = sidsOf(facts.logs.filter(({ service }) => service.neverSynchronised !== undefined));
+  const deserted = sidsOf(facts.logs.filter(({ roles }) => roles.neverSynchronised !== undefined));
   const elected = sortUnique(new Set([...all.flatMap(({ leaders }) => [...leaders]), ...deserted])).filter(isKnownSid);
   if (elected.length < 2 || determineLeadership(facts).isSeen) return undefined;
   const sids = all.map(({ sid }) => sid);
@@ -285,19 +289,20 @@ const openingMs = 2000;
 
 /** Returns the failed connections of a follower that is still trying to reach its leader when its log ends. */
 function findOngoingAttempts(log: ServerLog, logs: readonly ServerLog[]) {
-  const { refused, leader, isDone } = log.service;
-  if (!refused || refused.count < 2) return [];
-  const triedMs = (refused.last.ms ?? 0) - (refused.first.ms ?? 0);
-  const isTrying = (log.state === "FOLLOWING" || log.state === "OBSERVING") && !isDone && triedMs >= openingMs;
+  const { failedLeaderConnections, leader, isSynchronised } = log.roles;
+  if (!failedLeaderConnections || failedLeaderConnections.count < 2) return [];
+  const triedMs = (failedLeaderConnections.last.ms ?? 0) - (failedLeaderConnections.first.ms ?? 0);
+  const isTrying = (log.state === "FOLLOWING" || log.state === "OBSERVING") && !isSynchronised && triedMs >= openingMs;
   // Brief failures are normal while a new leader opens its port. Report them only if the input has nothing but short
   // excerpts of the followers' logs.
-  const isChosen =
+  const isReportedFromExcerpt =
     isFragment(log) && (triedMs >= openingMs || logs.every((one) => isFragment(one) && one.state !== "LEADING"));
-  if (!isChosen && !(isTrying && log.until - (refused.last.ms ?? 0) < partitionWindowMs)) return [];
-  const { reason, address } = refused;
+  if (!isReportedFromExcerpt && !(isTrying && log.until - (failedLeaderConnections.last.ms ?? 0) < partitionWindowMs))
+    return [];
+  const { reason, address } = failedLeaderConnections;
   const cause = classifyFollowError(reason || "refused");
   const leaders = new Set<number>();
-  return [{ sid: log.sid, cause, seen: refused, reason, leader, leaders, address, isSure: true }];
+  return [{ sid: log.sid, cause, seen: failedLeaderConnections, reason, leader, leaders, address, isSure: true }];
 }
 
 /**

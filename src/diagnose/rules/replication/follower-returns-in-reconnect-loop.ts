@@ -42,22 +42,26 @@ function findRejoiningFollowers(logs: readonly ServerLog[]): FindingOf<"follower
 function findInFollowerLog({
   sid,
   state,
-  foundMs,
+  leaderFoundMs,
   until,
-  service: { visits },
+  roles: { briefFollows },
 }: ServerLog): FindingOf<"follower-returns">[] {
-  const stays = state !== undefined && state !== "LOOKING" && until - foundMs > partitionWindowMs;
-  if (!visits || visits.seen.count < minRejoins || stays) return [];
-  const reason = /^Exception when /.test(visits.reason) ? "" : exceptionMessageOf(visits.reason);
+  const stays = state !== undefined && state !== "LOOKING" && until - leaderFoundMs > partitionWindowMs;
+  if (!briefFollows || briefFollows.seen.count < minRejoins || stays) return [];
+  const reason = /^Exception when /.test(briefFollows.reason) ? "" : exceptionMessageOf(briefFollows.reason);
   return [
-    findingFromLogs("error", [visits.leader], [visits.seen], { kind: "follower-returns", follower: sid, reason }),
+    findingFromLogs("error", [briefFollows.leader], [briefFollows.seen], {
+      kind: "follower-returns",
+      follower: sid,
+      reason,
+    }),
   ];
 }
 
 function findInLeaderLogs(logs: readonly ServerLog[]): FindingOf<"follower-returns">[] {
   const isLogged = (follower: number) => logs.some(({ sid }) => sid === follower);
-  return logs.flatMap(({ sid, service }) =>
-    [...service.restless].flatMap(([follower, seen]) =>
+  return logs.flatMap(({ sid, roles }) =>
+    [...roles.reconnectingFollowers].flatMap(([follower, seen]) =>
       isLogged(follower) ? [] : [findingFromLogs("warning", [sid], [seen], { kind: "follower-returns", follower })],
     ),
   );

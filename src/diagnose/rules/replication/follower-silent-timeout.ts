@@ -28,38 +28,40 @@ export const followerSilentRule: Rule<"follower-silent"> = {
  * left, because other rules cover that.
  */
 function findSilentFollowers(log: ServerLog, logs: readonly ServerLog[]): FindingOf<"follower-silent">[] {
-  const { sid, service } = log;
-  const { followerSilent, quorumLost, neverSynchronised, lost } = service;
+  const { sid, roles } = log;
+  const { followerTimeouts, quorumLost, neverSynchronised, droppedFollowers } = roles;
   // A closed connection is weak evidence that a follower failed. Use it only if the whole input is one short log
   // excerpt.
-  const ended = isFragment(log) && logs.length === 1 ? lost.together : new Map<string, Occurrence>();
+  const ended = isFragment(log) && logs.length === 1 ? droppedFollowers.lostTogether : new Map<string, Occurrence>();
   const [closed] = ended.values();
   const nobody = new Set<number>();
-  const silent = followerSilent ?? (closed && { ...closed, followers: nobody, loading: nobody, late: false });
+  const silent = followerTimeouts ?? (closed && { ...closed, followers: nobody, loading: nobody, late: false });
   if (!silent || quorumLost || neverSynchronised) return [];
-  const hosts = [...new Set([...lost.silent, ...ended.keys()])];
-  const known = hosts.flatMap((host) => service.learnerAt(host) ?? []);
+  const hosts = [...new Set([...droppedFollowers.timedOutHosts, ...ended.keys()])];
+  const known = hosts.flatMap((host) => roles.learnerAt(host) ?? []);
   const followers = sortUnique(new Set([...silent.followers, ...known]));
-  const isDeaf = (follower: number) =>
-    logs.some(({ sid: other, service: { leaderSilent } }) => {
-      const isSame = other === follower && leaderSilent?.leader === sid;
-      return isSame && Math.abs((leaderSilent.last.ms ?? 0) - (silent.last.ms ?? 0)) < partitionWindowMs;
+  const timedOutOnLeader = (follower: number) =>
+    logs.some(({ sid: other, roles: { leaderTimeouts } }) => {
+      const isSame = other === follower && leaderTimeouts?.leader === sid;
+      return isSame && Math.abs((leaderTimeouts.last.ms ?? 0) - (silent.last.ms ?? 0)) < partitionWindowMs;
     });
   // Returns whether a follower's own log shows that it finished synchronizing.
-  const isWell = (follower: number) => logs.some(({ sid: other, service: own }) => other === follower && own.isDone);
-  const strange = hosts.filter((host) => service.learnerAt(host) === undefined);
-  const isLoading = strange.length === 0 && followers.every((one) => silent.loading.has(one) && !isWell(one));
+  const isSynchronised = (follower: number) =>
+    logs.some(({ sid: other, roles: own }) => other === follower && own.isSynchronised);
+  const unidentifiedHosts = hosts.filter((host) => roles.learnerAt(host) === undefined);
+  const isLoading =
+    unidentifiedHosts.length === 0 && followers.every((one) => silent.loading.has(one) && !isSynchronised(one));
   const others = [...ended.values()].filter(({ first }) => first.line !== silent.first.line);
-  const isOut = isLoading && logs.some((other) => followers.includes(other.sid) && other.service.failures > 0);
+  const stillFails = isLoading && logs.some((other) => followers.includes(other.sid) && other.roles.failures > 0);
   return [
-    findingFromLogs(isOut ? "error" : "warning", [sid], [silent, ...others], {
+    findingFromLogs(stillFails ? "error" : "warning", [sid], [silent, ...others], {
       kind: "follower-silent",
       followers,
-      hosts: strange,
+      hosts: unidentifiedHosts,
       ended: closed !== undefined,
       late: silent.late,
       ...(isLoading && followers.length > 0 && { loading: true as const }),
-      mutual: followers.length > 0 && followers.every(isDeaf),
+      mutual: followers.length > 0 && followers.every(timedOutOnLeader),
     }),
   ];
 }

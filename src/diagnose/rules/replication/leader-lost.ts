@@ -28,17 +28,19 @@ export const leaderLostRule: Rule<"leader-lost"> = {
 const simultaneousMs = 2000;
 
 /** A follower that loses its leader more often than this is reported. */
-const maxChanceLosses = 2;
+const maxUnreportedLosses = 2;
 
 /**
  * Reports followers that lost their leader repeatedly. This covers logs at level WARN, which do not show the elections.
  */
 function findLostLeaders(logs: readonly ServerLog[]): FindingOf<"leader-lost">[] {
   const lost = logs.flatMap((log) => {
-    const { sid, service } = log;
-    return service.leaderLost ? [{ sid, isChosen: isFragment(log), ...service.leaderLost }] : [];
+    const { sid, roles } = log;
+    return roles.leaderLost ? [{ sid, isChosen: isFragment(log), ...roles.leaderLost }] : [];
   });
-  const reported = lost.filter((one) => one.count > maxChanceLosses || lost.some((other) => isSameLoss(one, other)));
+  const reported = lost.filter(
+    (one) => one.count > maxUnreportedLosses || lost.some((other) => isSameLoss(one, other)),
+  );
   return groupBy(reported, ({ leader }) => String(leader)).map((group) => {
     const times = Math.max(...group.map(({ count }) => count));
     const isTogether = group.some((one) => group.some((other) => isSameLoss(one, other)));

@@ -11,7 +11,7 @@ import {
   resyncFromLeader,
 } from "../../shared-messages/en/procedures.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
-import { anywhere } from "../../shared-messages/shared/format-addresses.ts";
+import { wildcardAddress } from "../../shared-messages/shared/format-addresses.ts";
 
 const followProblem = (cause: FollowCause, address: string) => {
   if (address === "") return followProblems[cause];
@@ -121,7 +121,7 @@ export const messages: Messages<
         return "Fix the problem that the exception names, and check what the leader logged at that time.";
       if (cause === "leader-older" && newer)
         return `The data of ${nameServers(sids)} is newer than the data of ${leaderName(leader)}. ${chooseSide(sids)}`;
-      if (cause === "unreachable" && anywhere.test(address))
+      if (cause === "unreachable" && wildcardAddress.test(address))
         return `${address} is a local address on ${servers(sids)}, not the leader's address. Put the real address in server.${leader ?? "N"} in zoo.cfg on all servers, including the leader. In ZooKeeper 3.5.0 to 3.5.7 and in 3.6.0, a server that has 0.0.0.0 in its own line sends that address to the other servers.`;
       if (cause === "unreachable")
         return `${address === "" ? "Open the leader's quorum port (2888 by default)" : `Allow ${servers(sids)} to connect to ${address} (firewall, security group)`}. Check that the leader's server line is the same on the leader and its followers. The leader's host name must also resolve to the same address on all these servers.`;

@@ -3,7 +3,7 @@
 import { list, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { FollowCause } from "../../model/findings/replication.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
-import { anywhere } from "../../shared-messages/shared/format-addresses.ts";
+import { wildcardAddress } from "../../shared-messages/shared/format-addresses.ts";
 import { all, leaderName, of, reasonSuffix } from "../../shared-messages/zh-CN/common.ts";
 import {
   nameServers,
@@ -109,7 +109,7 @@ export const messages: Messages<
       if (cause === "other") return "解决异常所指的问题；并查看 Leader 在同一时刻的日志。";
       if (cause === "leader-older" && newer)
         return `${nameServers(sids).trimStart()}的数据比 ${leaderName(leader)} 的新。${chooseSide(sids)}`;
-      if (cause === "unreachable" && anywhere.test(address))
+      if (cause === "unreachable" && wildcardAddress.test(address))
         return `${address} 就是 ${servers(sids)} 自己：在所有服务器的 zoo.cfg 中，给 server.${leader ?? "N"} 写上真实地址。3.5.0 至 3.5.7 以及 3.6.0 的服务器，如果自己的 server 行写的是 0.0.0.0，会把它传给其他服务器：请升级到更新的版本，或在那里也写真实地址。`;
       if (cause === "unreachable")
         return address === ""

@@ -1,5 +1,5 @@
 import { sortUnique } from "../../../trace/cluster/sids.ts";
-import { leaderGaveUp } from "../../analysis/cause-effect-predicates.ts";
+import { leaderLossErrors } from "../../analysis/cause-effect-predicates.ts";
 import { quorumSize } from "../../analysis/leader-losses.ts";
 import { findSilentPeers } from "../../analysis/silent-peers.ts";
 import type { Rule } from "../../engine/rule.ts";
@@ -24,7 +24,7 @@ export const neverSynchronisedRule: Rule<"never-synchronised"> = {
     {
       kind: "cannot-follow",
       because: "The followers log why they cannot follow this leader.",
-      when: (effect, cause) => !cause.observes && !leaderGaveUp.has(cause.cause) && cause.leader === effect.sids[0],
+      when: (effect, cause) => !cause.observes && !leaderLossErrors.has(cause.cause) && cause.leader === effect.sids[0],
     },
     {
       kind: "cannot-follow",
@@ -46,11 +46,11 @@ export const neverSynchronisedRule: Rule<"never-synchronised"> = {
 };
 
 function checkLeader(
-  { sid, service }: ServerLog,
+  { sid, roles }: ServerLog,
   need: number,
   silent: readonly Finding[],
 ): FindingOf<"never-synchronised">[] {
-  const { neverSynchronised: failure } = service;
+  const { neverSynchronised: failure } = roles;
   if (!failure) return [];
   const deaf = silent.flatMap((one) => (one.kind === "one-way" ? unheardPeers(sid, one.sids, one.peer) : []));
   const synced = parseSyncedSids(failure.reason);

@@ -225,10 +225,10 @@ function checkGroups({ groups, servers, weights, settings, isPartial, shown }: C
 
 /** Reports a missing `dataDir` only for a file that looks complete otherwise. */
 function checkDataDir(config: ConfigFile): Refusal[] {
-  const { settings, file, top } = config;
+  const { settings, file, firstSetting } = config;
   const usualKeys = ["tickTime", "initLimit", "syncLimit", "clientPort"].filter((key) => settings.has(key));
   const looksComplete = file.endsWith(".cfg") && usualKeys.length >= 3;
   return looksComplete && !settings.has("dataDir") && !isDynamic(config)
-    ? [{ problem: "no-data-dir", key: "dataDir", evidence: [top] }]
+    ? [{ problem: "no-data-dir", key: "dataDir", evidence: [firstSetting] }]
     : [];
 }

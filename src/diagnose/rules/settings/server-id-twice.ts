@@ -15,10 +15,10 @@ export const idTwiceRule: Rule<"id-twice"> = {
   check: (facts) => checkEachConfig(facts, findRepeatedIds),
 };
 
-function findRepeatedIds({ twice, servers }: ConfigFile, sids: readonly number[]): FindingOf<"id-twice">[] {
-  return twice.map(({ id, evidence }) => {
+function findRepeatedIds({ duplicateIds, servers }: ConfigFile, sids: readonly number[]): FindingOf<"id-twice">[] {
+  return duplicateIds.map(({ id, evidence }) => {
     const detail = { kind: "id-twice", id, times: evidence.length, alone: servers.size === 1 } as const;
-    const free = twice.length === 1 && evidence.length === 2 ? findFreeId([...servers.keys()]) : undefined;
+    const free = duplicateIds.length === 1 && evidence.length === 2 ? findFreeId([...servers.keys()]) : undefined;
     return findingFromFiles("error", sids, evidence, { ...detail, ...(free !== undefined && { free }) });
   });
 }

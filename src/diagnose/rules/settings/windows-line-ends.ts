@@ -16,7 +16,7 @@ function findWindowsLineEndings(facts: Facts): FindingOf<"line-ends">[] {
   const { configs, strayFolders, isFromWindows } = facts;
   // Ignore Windows line endings if the logs have them too. All files were then probably converted when the user copied
   // them.
-  const lines = isFromWindows ? [] : configs.flatMap(({ windowsLine }) => windowsLine ?? []);
+  const lines = isFromWindows ? [] : configs.flatMap(({ crlfLine }) => crlfLine ?? []);
   const evidence = [...strayFolders, ...lines];
   if (evidence.length === 0) return [];
   // Report only a note if the ensemble works and the line endings have not ended up in a folder name.

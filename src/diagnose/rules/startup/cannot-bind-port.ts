@@ -85,21 +85,23 @@ function addPortOwner(
  */
 function findListenerErrors(facts: Facts): FindingOf<"cannot-bind">[] {
   const { tallies, logs } = facts;
-  const double = new Set(
+  const duplicateIdStreams = new Set(
     [...findDuplicateServerLogs(logs).flat(), ...findTwinsInOneLog(facts)].map(({ stream }) => stream),
   );
-  const all = tallies.of("cannot-listen", "listener-left", "cannot-bind").filter(({ stream }) => !double.has(stream));
+  const all = tallies
+    .of("cannot-listen", "listener-left", "cannot-bind")
+    .filter(({ stream }) => !duplicateIdStreams.has(stream));
   const portOf = ({ signature }: FailureCount) => (signature === "cannot-bind" ? "quorum" : "election");
   const placeOf = (tally: FailureCount) => `${tally.sid} ${portOf(tally)}`;
-  const nameless = new Set(all.filter(isUnresolved).map(placeOf));
+  const unresolvedListeners = new Set(all.filter(isUnresolved).map(placeOf));
   // All servers that try to listen on another host's address share one finding.
   const foreign = new Set(all.filter(({ cause }) => classifyBindError(cause) === "foreign").map(placeOf));
   // The listeners whose failure has a logged reason. All listeners that stopped without a reason share one finding.
-  const reported = new Set(all.filter(({ signature }) => signature !== "listener-left").map(placeOf));
+  const withLoggedReason = new Set(all.filter(({ signature }) => signature !== "listener-left").map(placeOf));
   const groups = groupBy(all, (tally) => {
     const place = placeOf(tally);
-    if (nameless.has(place)) return portOf(tally);
-    return foreign.has(place) ? `foreign ${portOf(tally)}` : reported.has(place) ? place : "left";
+    if (unresolvedListeners.has(place)) return portOf(tally);
+    return foreign.has(place) ? `foreign ${portOf(tally)}` : withLoggedReason.has(place) ? place : "left";
   });
   return groups.map((group) => {
     const address = group.map(({ args }) => args["address"] ?? "").find((one) => one !== "") ?? "";
@@ -142,11 +144,11 @@ function addHostAddressBindings(
   const silent = bound.filter(isSilent);
   if (!remedy || bound.length === 0) return [...findings];
   const lines = bound.map(({ evidence }) => evidence);
-  const said = findings.find((one) => one.port === "election" && one.why === "foreign");
-  if (said) {
-    const sids = sortUnique(new Set([...said.sids, ...silent.map(({ sid }) => sid)]));
-    const evidence = [...lines.slice(0, 2), ...said.evidence].slice(0, 4);
-    return findings.map((one) => (one === said ? { ...one, sids, evidence } : one));
+  const loggedFinding = findings.find((one) => one.port === "election" && one.why === "foreign");
+  if (loggedFinding) {
+    const sids = sortUnique(new Set([...loggedFinding.sids, ...silent.map(({ sid }) => sid)]));
+    const evidence = [...lines.slice(0, 2), ...loggedFinding.evidence].slice(0, 4);
+    return findings.map((one) => (one === loggedFinding ? { ...one, sids, evidence } : one));
   }
   const [first] = silent;
   const serves = facts.answers.some(({ mode }) => mode === "leader" || mode === "follower");

@@ -22,7 +22,7 @@ function findEmptyDynamicFiles({ configs, myids, lives }: Facts): FindingOf<"emp
   const refused = ends.filter(({ reason }) => /number of participants|w\/o participants/.test(reason ?? ""));
   return empty.map((config) => {
     const owner = findConfigOwner(config, myids, configs);
-    const seen = [singleOccurrence(config.top), ...refused.map((end) => end.seen)];
+    const seen = [singleOccurrence(config.firstSetting), ...refused.map((end) => end.seen)];
     return findingFromLogs("error", owner === undefined ? [] : [owner], seen, {
       kind: "empty-dynamic",
       file: config.file,

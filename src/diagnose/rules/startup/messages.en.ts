@@ -15,8 +15,8 @@ import {
 } from "../../shared-messages/en/procedures.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
-import { isOfPod, portSettings, rootPort } from "../../shared-messages/shared/format-addresses.ts";
-import { hostsIn, listFor } from "../../shared-messages/shared/format-container-settings.ts";
+import { isPodHost, portSettings, privilegedPortOf } from "../../shared-messages/shared/format-addresses.ts";
+import { formatImageServerList, hostsIn } from "../../shared-messages/shared/format-container-settings.ts";
 
 const doesNotStart = "The server does not start.";
 
@@ -31,7 +31,7 @@ function describeChange({ unread, listed, image }: StandAlone): string {
     return `The image writes ${unread.read} only if that file is missing. Copy the existing file to a safe place. Then remove the original file from the volume or mount.`;
   const hosts = hostsIn(listed);
   if (image?.list)
-    return `Give each container its own ${image.id} (1, 2, …), and give all containers the same ${image.list}${hosts.length > 0 ? `: ${listFor(image.id, hosts)}` : ""}.`;
+    return `Give each container its own ${image.id} (1, 2, …), and give all containers the same ${image.list}${hosts.length > 0 ? `: ${formatImageServerList(image.id, hosts)}` : ""}.`;
   const lines = list(hosts.map((host, at) => `server.${at + 1}=${host}:2888:3888`)) || "the same server.N lines";
   return `Write ${lines} into zoo.cfg on every server (zkServer.sh prints the path after "Using config"), with initLimit=10 and syncLimit=5 if these are not set. Write each server's own number into the myid file in its dataDir.`;
 }
@@ -110,7 +110,7 @@ type CannotBind = FindingOf<"cannot-bind">;
 /** Returns the fix for a server line whose address does not belong to the host. */
 function foreignAddressFix({ sids, address }: CannotBind): string {
   const name = nameServers(sids);
-  if (isOfPod(address))
+  if (isPodHost(address))
     return `The address in the error belongs to another pod, or to an earlier instance of this pod.${numberSteps([
       `Compare the myid file of ${name} with the pod's number (pod 0 usually has id 1), and correct the file if needed.`,
       `If the file is right, delete the pod of ${name} (keep its volume claim), so that a new pod starts with the new address.`,
@@ -152,7 +152,7 @@ const cannotBind: Messages["cannot-bind"] = {
     const name = nameServers(sids);
     if (loner) return replaceStandalone(sids, loner);
     if (services)
-      return `Use the service names in ${services.list}: ${listFor(services.id, services.names)}. Containers from one compose file reach each other by these names. A container cannot listen on the host's address.`;
+      return `Use the service names in ${services.list}: ${formatImageServerList(services.id, services.names)}. Containers from one compose file reach each other by these names. A container cannot listen on the host's address.`;
     if (apart)
       return `A container cannot listen on the host's address. In ${apart.list} of each container, write 0.0.0.0 for the container's own entry (0.0.0.0:2888:3888), and keep the other entries. Or use the host network (network_mode: host, --network host).`;
     if (unset)
@@ -171,10 +171,10 @@ const cannotBind: Messages["cannot-bind"] = {
     if (why === "foreign" && sids.length > 1)
       return "In containers or behind NAT, set quorumListenOnAllIPs=true. If the addresses in the server lines are the hosts' real addresses, the myid files are mixed up. Each myid file must contain the number N from the server.N line of its own host.";
     if (why === "unresolved")
-      return `A server resolves its own name only at startup. Once the ${verb(sids, "name resolves", "names resolve")}, ${restart(sids)}. To prevent this problem, set quorumListenOnAllIPs=true, or upgrade to 3.8.4, 3.9.2 or later.${isOfPod(address) ? " If the name never resolves, check whether the Kubernetes cluster uses another domain. The search line in /etc/resolv.conf of any pod shows the domain. If the domain differs, set clusterDomain for ZooKeeper too. In a parent Helm chart, that setting is zookeeper.clusterDomain." : ""}`;
+      return `A server resolves its own name only at startup. Once the ${verb(sids, "name resolves", "names resolve")}, ${restart(sids)}. To prevent this problem, set quorumListenOnAllIPs=true, or upgrade to 3.8.4, 3.9.2 or later.${isPodHost(address) ? " If the name never resolves, check whether the Kubernetes cluster uses another domain. The search line in /etc/resolv.conf of any pod shows the domain. If the domain differs, set clusterDomain for ZooKeeper too. In a parent Helm chart, that setting is zookeeper.clusterDomain." : ""}`;
     if (why === "family")
       return "Remove -Djava.net.preferIPv4Stack=true from the JVM options, or use IPv4 names or addresses in the server lines.";
-    if (why === "denied" && rootPort(address) !== undefined)
+    if (why === "denied" && privilegedPortOf(address) !== undefined)
       return `Only root may use ports below 1024. Set ${portSettings[port]} in zoo.cfg, or choose any other port from 1024 up. Then start ${name} again.`;
     if (why === "denied")
       return "Use another port, or allow ZooKeeper to use this port. Only root may use ports below 1024. SELinux may deny other ports: check with ausearch -m avc -ts recent, and allow the port with semanage port. Windows reserves some ports, which netsh interface ipv4 show excludedportrange protocol=tcp lists.";

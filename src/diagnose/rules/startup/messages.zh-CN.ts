@@ -6,8 +6,8 @@ import type { FindingOf } from "../../model/finding-helpers.ts";
 import type { SettingProblem } from "../../model/findings/startup.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
-import { isOfPod, portSettings, rootPort } from "../../shared-messages/shared/format-addresses.ts";
-import { hostsIn, listFor } from "../../shared-messages/shared/format-container-settings.ts";
+import { isPodHost, portSettings, privilegedPortOf } from "../../shared-messages/shared/format-addresses.ts";
+import { formatImageServerList, hostsIn } from "../../shared-messages/shared/format-container-settings.ts";
 import { abortFixes, all, of, portPurposes, subject, timeOf } from "../../shared-messages/zh-CN/common.ts";
 import {
   joinServers,
@@ -27,7 +27,7 @@ function describeChange({ unread, listed, image }: StandAlone): string {
   if (unread) return `${unread.read} 已存在时，镜像不会重写该文件。先备份旧文件，再从卷或挂载中删除旧文件。`;
   const hosts = hostsIn(listed);
   if (image?.list)
-    return `为每个容器设置各自的 ${image.id}（1、2……），并都设置相同的 ${image.list}${hosts.length > 0 ? `：${listFor(image.id, hosts)}` : ""}。`;
+    return `为每个容器设置各自的 ${image.id}（1、2……），并都设置相同的 ${image.list}${hosts.length > 0 ? `：${formatImageServerList(image.id, hosts)}` : ""}。`;
   const lines = list(hosts.map((host, at) => `server.${at + 1}=${host}:2888:3888`));
   return `在每台服务器的 zoo.cfg（zkServer.sh 输出的 Using config 后面的那个文件）中写上${lines === "" ? "相同的 server.N 行" : ` ${lines}`}；如果还没有设置，再加上 initLimit=10 和 syncLimit=5。在各台 dataDir 下的 myid 文件中写上自己的编号。`;
 }
@@ -138,7 +138,7 @@ export const messages: Messages<
     fix: ({ sids, port, address, why, loner, swapped, serves, unset, services, apart }) => {
       if (loner) return replaceStandalone(sids, loner);
       if (services)
-        return `在 ${services.list} 中写服务的名字，同一文件中的容器用它们互相访问：${listFor(services.id, services.names)}。宿主机的地址不属于任何一个容器。`;
+        return `在 ${services.list} 中写服务的名字，同一文件中的容器用它们互相访问：${formatImageServerList(services.id, services.names)}。宿主机的地址不属于任何一个容器。`;
       if (apart)
         return `在每个容器的 ${apart.list} 中，把它自己的那一项写成 0.0.0.0（0.0.0.0:2888:3888），其他各项不变：宿主机的地址不属于容器。也可以让容器使用宿主机的网络（network_mode: host，--network host）。`;
       if (unset)
@@ -149,10 +149,10 @@ export const messages: Messages<
       if (why === "foreign" && sids.length > 1)
         return "设置 quorumListenOnAllIPs=true（容器中、NAT 之后都需要）。如果这些地址各在一台主机上，就是 myid 文件弄混了：每台的 myid 必须是本机地址所在 server.N 行的编号 N。";
       if (why === "unresolved")
-        return `等名字能解析之后，${restart(sids)}：服务器一直沿用启动时的结果。设置 quorumListenOnAllIPs=true，或使用 3.8.4、3.9.2 及以后的版本，可以避免。${isOfPod(address) ? "如果名字一直无法解析，就是这个 Kubernetes 的域名与其中的不同（见任一 Pod 的 /etc/resolv.conf 中的 search）：给 ZooKeeper 也设置 clusterDomain（包含它的 chart 中是 zookeeper.clusterDomain）。" : ""}`;
+        return `等名字能解析之后，${restart(sids)}：服务器一直沿用启动时的结果。设置 quorumListenOnAllIPs=true，或使用 3.8.4、3.9.2 及以后的版本，可以避免。${isPodHost(address) ? "如果名字一直无法解析，就是这个 Kubernetes 的域名与其中的不同（见任一 Pod 的 /etc/resolv.conf 中的 search）：给 ZooKeeper 也设置 clusterDomain（包含它的 chart 中是 zookeeper.clusterDomain）。" : ""}`;
       if (why === "family")
         return "从 JVM 的选项中去掉 -Djava.net.preferIPv4Stack=true，或在 server 行中写 IPv4 的名称或地址。";
-      if (why === "denied" && rootPort(address) !== undefined)
+      if (why === "denied" && privilegedPortOf(address) !== undefined)
         return `在 zoo.cfg 中设置 ${portSettings[port]}，或任何不小于 1024 的端口：更小的端口只有 root 能用。然后重新启动。`;
       if (why === "denied")
         return "1024 以下的端口只有 root 能用，请换一个。其他端口可能被 SELinux 拒绝（用 ausearch -m avc -ts recent 查看，用 semanage port 允许），或被 Windows 保留（netsh interface ipv4 show excludedportrange protocol=tcp）。";
@@ -172,7 +172,7 @@ export const messages: Messages<
             "用 ss -ltnp 查出占用端口的进程。可能是同一主机上的另一台服务器，或 ID 相同的服务器。",
             `解决冲突后，${restart(sids)}。`,
           ])
-        : isOfPod(address)
+        : isPodHost(address)
           ? `那是另一个 Pod 的地址，或这个 Pod 以前的地址。${numberSteps([`核对${nameServers(sids)}的 myid 与 Pod 的编号（通常 0 号 Pod 的 ID 是 1），不对就改正。`, `如果 myid 没有错，删除${nameServers(sids)}的 Pod（保留 PVC），让新的 Pod 用新地址启动。`])}`
           : `设置 quorumListenOnAllIPs=true（容器中、NAT 之后都需要），或在 zoo.cfg 的 server.${sids[0] ?? "N"} 中写上那台主机自己的地址；如果那一行本来是另一台主机，就改正${nameServers(sids)}的 myid 文件。`;
     },

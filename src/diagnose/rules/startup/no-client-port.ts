@@ -33,18 +33,21 @@ export const noClientPortRule: Rule<"no-client-port"> = {
  */
 function findMissingClientPorts({ logs, configs, tallies }: Facts): FindingOf<"no-client-port">[] {
   const isIn = (signature: string, stream: number) => tallies.of(signature).some((one) => one.stream === stream);
-  const isAlone = ({ stream, isStarting }: ServerLog) =>
+  const isPortlessStandalone = ({ stream, isStarting }: ServerLog) =>
     ["stand-alone", "no-plain-port", "no-secure-port"].every((one) => isIn(one, stream)) &&
     !isIn("client-port", stream) &&
     !isStarting;
-  const closed = logs.filter((log) => log.closed !== undefined || isAlone(log));
+  const closed = logs.filter((log) => log.noClientPortLine !== undefined || isPortlessStandalone(log));
   const bare = configs.filter((config) => isPortless(config, configs));
   if (closed.length + bare.length === 0) return [];
   const unset = tallies.of("no-plain-port").filter(({ stream }) => closed.some((log) => log.stream === stream));
-  const seen = unset.length > 0 ? unset : closed.flatMap((log) => (log.closed ? [singleOccurrence(log.closed)] : []));
+  const seen =
+    unset.length > 0
+      ? unset
+      : closed.flatMap((log) => (log.noClientPortLine ? [singleOccurrence(log.noClientPortLine)] : []));
   const sids = sidsOf(closed);
   if (seen.length > 0) return [findingFromLogs("error", sids, seen, { kind: "no-client-port" })];
-  const lines = bare.map(({ servers, top }) => [...servers.values()][0]?.evidence ?? top);
+  const lines = bare.map(({ servers, firstSetting }) => [...servers.values()][0]?.evidence ?? firstSetting);
   return [findingFromFiles("error", sids, lines, { kind: "no-client-port" })];
 }
 

@@ -48,15 +48,15 @@ export const standAloneRule: Rule<"stand-alone"> = {
 
 function findStandaloneByStatus(facts: Facts): FindingOf<"stand-alone">[] {
   const { answers } = facts;
-  const alone = responsesInMode("standalone", facts);
-  if (alone.length === 0) return [];
+  const standalone = responsesInMode("standalone", facts);
+  if (standalone.length === 0) return [];
   // If the user queried several servers, assume that the standalone server is meant to be in an ensemble with them.
   const meant =
-    alone.length > 1 ||
+    standalone.length > 1 ||
     answers.some(({ mode }) => mode === "leader" || mode === "follower") ||
     new Set(answers.map(({ host, sid }) => sid ?? host)).size > 1;
-  const hosts = unidentifiedResponders(alone.filter(({ host }) => host !== ""));
-  return [findingFromResponses(meant ? "error" : "note", alone, { kind: "stand-alone", meant, hosts })];
+  const hosts = unidentifiedResponders(standalone.filter(({ host }) => host !== ""));
+  return [findingFromResponses(meant ? "error" : "note", standalone, { kind: "stand-alone", meant, hosts })];
 }
 
 type StandAlone = FindingOf<"stand-alone">;
@@ -67,9 +67,9 @@ type StandAlone = FindingOf<"stand-alone">;
  */
 function findStandaloneByLogs(facts: Facts): FindingOf<"stand-alone">[] {
   const { tallies, myids, members, configs, logs, readConfigs } = facts;
-  const alone = tallies.of("stand-alone");
-  if (alone.length === 0) return [];
-  const streams = new Set(alone.map(({ stream }) => stream));
+  const standalone = tallies.of("stand-alone");
+  if (standalone.length === 0) return [];
+  const streams = new Set(standalone.map(({ stream }) => stream));
   // A myid file suggests that the user wanted an ensemble. A container with id 1 does not, because images set that id
   // for standalone servers too.
   const hasId = myids.length > 1 || myids.some(({ id, setup }) => !setup || id !== 1);
@@ -77,19 +77,19 @@ function findStandaloneByLogs(facts: Facts): FindingOf<"stand-alone">[] {
   const list = longestConnectString(facts);
   const others = [...(list ? [list.evidence] : []), ...findReplicaEvidence(facts)];
   const meant = isKnown || others.length > 0;
-  const read = readConfigs.find(({ evidence }) => alone.some(({ first }) => first.file === evidence.file));
+  const read = readConfigs.find(({ evidence }) => standalone.some(({ first }) => first.file === evidence.file));
   const given = configs.find(({ servers }) => servers.size > 1);
   // The configuration is known to be the standalone server's only if the input has no log of another server.
-  const isOwn = logs.every(({ stream }) => streams.has(stream));
-  const unread = read && given && isOwn ? { unread: explainUnreadConfig(given, read) } : {};
+  const isOnlyServer = logs.every(({ stream }) => streams.has(stream));
+  const unread = read && given && isOnlyServer ? { unread: explainUnreadConfig(given, read) } : {};
   const bare = configs.filter(({ servers, settings }) => servers.size === 0 && settings.has("dataDir"));
   const unseen = [read?.evidence ?? [], [...(given?.servers.values() ?? [])][0]?.evidence ?? []].flat();
-  const lines = "unread" in unread ? unseen : bare.map(({ top }) => top);
-  const seen = [...alone, ...[...lines, ...(isKnown ? [] : others)].map(singleOccurrence)];
+  const lines = "unread" in unread ? unseen : bare.map(({ firstSetting }) => firstSetting);
+  const seen = [...standalone, ...[...lines, ...(isKnown ? [] : others)].map(singleOccurrence)];
   // A standalone server does not log its id. Ignore an id that may come from the election messages of another process.
-  const isOther = ({ sid, last }: FailureCount) =>
+  const isIdOfOtherProcess = ({ sid, last }: FailureCount) =>
     logs.some((log) => log.sid === sid && log.logsState && (log.start?.ms ?? 0) <= (last.ms ?? 0));
-  const named = sidsOf(alone.filter((one) => !isOther(one))).filter(isKnownSid);
+  const named = sidsOf(standalone.filter((one) => !isIdOfOtherProcess(one))).filter(isKnownSid);
   const sids = named.length === 0 && streams.size === 1 ? findRefusingServer(logs) : named;
   const detail = {
     kind: "stand-alone",

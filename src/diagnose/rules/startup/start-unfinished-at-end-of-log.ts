@@ -28,11 +28,13 @@ function findUnfinishedStarts(facts: Facts, reported: ReadonlySet<number>): Find
   // If all logs have the same number of lines, they were cut off, for example with `head`.
   const [length, ...lengths] = new Set(current.map((log) => log.length));
   if (current.length > 1 && length !== undefined && lengths.length === 0) return [];
-  return current.flatMap(({ sid, start, state, exit, until, last, isFull, isCut }): FindingOf<"start-unfinished">[] => {
-    if (!start?.at || state !== undefined || exit || !isFull || isCut || reported.has(sid)) return [];
-    if (facts.endMs - until < graceMs) return [];
-    const seen =
-      last.line === start.line ? [singleOccurrence(start)] : [singleOccurrence(start), singleOccurrence(last)];
-    return [findingFromLogs("warning", [sid], seen, { kind: "start-unfinished", since: start.at })];
-  });
+  return current.flatMap(
+    ({ sid, start, state, exit, until, last, hasInfoLines, isEndMissing }): FindingOf<"start-unfinished">[] => {
+      if (!start?.at || state !== undefined || exit || !hasInfoLines || isEndMissing || reported.has(sid)) return [];
+      if (facts.endMs - until < graceMs) return [];
+      const seen =
+        last.line === start.line ? [singleOccurrence(start)] : [singleOccurrence(start), singleOccurrence(last)];
+      return [findingFromLogs("warning", [sid], seen, { kind: "start-unfinished", since: start.at })];
+    },
+  );
 }

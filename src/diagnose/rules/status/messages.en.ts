@@ -5,7 +5,7 @@ import { noRouteHint, Servers, timeOf, verb } from "../../shared-messages/en/com
 import { nameServers, oneAtATime } from "../../shared-messages/en/procedures.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
-import { chartValue, commandsFor } from "../../shared-messages/shared/format-container-settings.ts";
+import { formatWhitelistSetting, helmWhitelistKey } from "../../shared-messages/shared/format-container-settings.ts";
 
 const roles: Readonly<Record<string, string>> = {
   leader: "is the leader",
@@ -60,7 +60,7 @@ export const messages: Messages<
         : "Monitoring that uses a refused command gets no result, and may report a healthy server as down.",
     fix: ({ commands, variable }) =>
       variable
-        ? `Set ${commandsFor(variable, commands)} ${variable === chartValue ? "in the chart's values, and run helm upgrade" : "in the environment of each server. Then recreate the containers one at a time, keeping their data volumes (docker compose up -d SERVICE, kubectl apply)"}.`
+        ? `Set ${formatWhitelistSetting(variable, commands)} ${variable === helmWhitelistKey ? "in the chart's values, and run helm upgrade" : "in the environment of each server. Then recreate the containers one at a time, keeping their data volumes (docker compose up -d SERVICE, kubectl apply)"}.`
         : `Add ${list(commands)} to 4lw.commands.whitelist in the zoo.cfg of each server, and restart the servers ${oneAtATime}. Or use ${commands.includes("srvr") ? "" : "srvr, which is always allowed, or "}the AdminServer.`,
   },
   "commands-closed": {

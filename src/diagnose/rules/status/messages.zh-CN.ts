@@ -3,7 +3,7 @@
 import { list, padBeforeChinese, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
-import { chartValue, commandsFor } from "../../shared-messages/shared/format-container-settings.ts";
+import { formatWhitelistSetting, helmWhitelistKey } from "../../shared-messages/shared/format-container-settings.ts";
 import { all, noRouteHint, timeOf } from "../../shared-messages/zh-CN/common.ts";
 import { nameServers, oneAtATime } from "../../shared-messages/zh-CN/procedures.ts";
 
@@ -52,7 +52,7 @@ export const messages: Messages<
         : "使用该命令的监控得不到结果，可能把健康的服务器当作宕机。",
     fix: ({ commands, variable }) =>
       variable
-        ? `在${variable === chartValue ? " chart 的 values " : "每台服务器的环境变量"}中设置 ${commandsFor(variable, commands)}，再${variable === chartValue ? "执行 helm upgrade" : "逐个重建容器并保留数据卷（docker compose up -d SERVICE、kubectl apply）"}。`
+        ? `在${variable === helmWhitelistKey ? " chart 的 values " : "每台服务器的环境变量"}中设置 ${formatWhitelistSetting(variable, commands)}，再${variable === helmWhitelistKey ? "执行 helm upgrade" : "逐个重建容器并保留数据卷（docker compose up -d SERVICE、kubectl apply）"}。`
         : `把 ${list(commands)} 加入每台服务器 zoo.cfg 的 4lw.commands.whitelist 并逐台重启${oneAtATime}，或改用${commands.includes("srvr") ? " " : "始终可用的 srvr 或 "}AdminServer。`,
   },
   "commands-closed": {

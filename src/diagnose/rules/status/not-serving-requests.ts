@@ -121,7 +121,7 @@ function findNonServingByLogs(facts: Facts): FindingOf<"not-serving">[] {
     const log = logs.find((one) => one.sid === sid);
     // If a short log excerpt shows only rejected clients, report the rejections even if they lasted only briefly.
     if (log && isFragment(log) && log.records === count) return true;
-    const isServing = log?.service.isDone === true && (log.state === "LEADING" || log.state === "FOLLOWING");
+    const isServing = log?.roles.isSynchronised === true && (log.state === "LEADING" || log.state === "FOLLOWING");
     const isNow = (log?.until ?? 0) - (last.ms ?? 0) < maxLagMs;
     return !isServing && isNow && (last.ms ?? 0) - (first.ms ?? 0) >= graceMs;
   });
@@ -137,9 +137,11 @@ function findNonServingByLogs(facts: Facts): FindingOf<"not-serving">[] {
  * logged a fatal error.
  */
 function findSilentRestart(stream: number, { logs, lives }: Facts): Evidence | undefined {
-  const { start, servedMs = Number.NaN } = logs.find((log) => log.stream === stream) ?? {};
+  const { start, lastSessionMs = Number.NaN } = logs.find((log) => log.stream === stream) ?? {};
   const hasFailed = lives.some((one) => one.stream === stream && one.ends.size > 0);
-  return !hasFailed && Number.isFinite(servedMs) && servedMs < (start?.ms ?? servedMs) ? start : undefined;
+  return !hasFailed && Number.isFinite(lastSessionMs) && lastSessionMs < (start?.ms ?? lastSessionMs)
+    ? start
+    : undefined;
 }
 
 /**

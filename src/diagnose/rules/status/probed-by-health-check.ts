@@ -31,18 +31,20 @@ function findProbes({ tallies, logs }: Facts): FindingOf<"probed">[] {
   const clients = tallies.of("netty-exception").filter(({ cause }) => /NullPointerException/.test(cause));
   // A connection to the quorum port may be a health check or a follower. In a log at level WARN, only a stack trace can
   // rule out a follower.
-  const quorums = logs.flatMap(({ sid, service: { strangers }, logsState }) =>
-    strangers && (logsState || strangers.areSure) ? [{ ...strangers, sid }] : [],
+  const quorums = logs.flatMap(({ sid, roles: { unidentifiedConnections }, logsState }) =>
+    unidentifiedConnections && (logsState || unidentifiedConnections.areSure)
+      ? [{ ...unidentifiedConnections, sid }]
+      : [],
   );
   const at = (port: ProbedPort, seen: readonly (Occurrence & { sid: number })[]): Probed[] =>
     seen.map((one) => ({ ...one, port }));
   const all = [...at("election", elections), ...at("quorum", quorums), ...at("client", clients)];
-  const many = groupBy(all, ({ port, sid }) => `${port} ${sid}`).filter(
+  const frequent = groupBy(all, ({ port, sid }) => `${port} ${sid}`).filter(
     // On the client port, report even a single probe, because it causes a NullPointerException that worries users.
     (group) => group[0].port === "client" || group.reduce((sum, { count }) => sum + count, 0) >= minProbes,
   );
   const isOfClients = ({ port }: Probed) => port === "client";
-  return groupBy(many.flat(), (one) => String(isOfClients(one))).map((group) => {
+  return groupBy(frequent.flat(), (one) => String(isOfClients(one))).map((group) => {
     const ports = [...new Set(group.map(({ port }) => port))];
     return findingFromLogs("note", sidsOf(group), group, { kind: "probed", ports });
   });

@@ -71,24 +71,24 @@ const maxEpoch = 2 ** 31 - 1;
 function checkDataDirectories({ epochs, dataFiles, myids }: Facts): FindingOf<"database">[] {
   return groupBy([...epochs, ...dataFiles], ({ evidence }) => folderOf(evidence.file)).flatMap(
     (group): FindingOf<"database">[] => {
-      const ofEpochs = group.filter((one): one is EpochFile => "epoch" in one);
+      const epochFiles = group.filter((one): one is EpochFile => "epoch" in one);
       const files = group.filter((one): one is DataFile => "zxid" in one);
-      const misfit = findDataProblem(ofEpochs, files);
-      if (!misfit) return [];
+      const dataProblem = findDataProblem(epochFiles, files);
+      if (!dataProblem) return [];
       const data = folderOf(folderOf(group[0].evidence.file));
       const owner = myids.find((myid) => folderOf(myid.file) === data)?.id;
-      const { evidence, ...detail } = misfit;
+      const { evidence, ...detail } = dataProblem;
       return [findingFromFiles("error", owner === undefined ? [] : [owner], evidence, { kind: "database", ...detail })];
     },
   );
 }
 
 function findDataProblem(epochs: readonly EpochFile[], files: readonly DataFile[]): DataProblem | undefined {
-  const of = (which: EpochFile["which"]) => epochs.find((one) => one.which === which);
-  const [current, accepted] = [of("currentEpoch"), of("acceptedEpoch")];
+  const findEpochFile = (which: EpochFile["which"]) => epochs.find((one) => one.which === which);
+  const [current, accepted] = [findEpochFile("currentEpoch"), findEpochFile("acceptedEpoch")];
   // QuorumPeer.readLongFromFile rejects an epoch file that does not contain a number.
-  const unread = epochs.find(({ evidence }) => !/^[+-]?\d+$/.test(evidence.text));
-  if (unread) return { problem: "epoch-file", reason: unread.evidence.text, evidence: [unread.evidence] };
+  const unreadable = epochs.find(({ evidence }) => !/^[+-]?\d+$/.test(evidence.text));
+  if (unreadable) return { problem: "epoch-file", reason: unreadable.evidence.text, evidence: [unreadable.evidence] };
   const large = epochs.filter(({ epoch }) => epoch >= maxEpoch);
   if (large[0]) {
     const reason = `${large[0].which} ${large[0].epoch}`;
@@ -112,8 +112,10 @@ function findDataProblem(epochs: readonly EpochFile[], files: readonly DataFile[
       ...(empty.which === "log" && { empty: [empty.name] }),
     };
   // Without epoch files, the user probably gave only part of the folder, so do not report a missing snapshot.
-  const isWhole = epochs.length > 0 && files.every(({ which }) => which === "log");
-  return isWhole ? { problem: "no-snapshot", reason: newest.evidence.file, evidence: [newest.evidence] } : undefined;
+  const isSnapshotMissing = epochs.length > 0 && files.every(({ which }) => which === "log");
+  return isSnapshotMissing
+    ? { problem: "no-snapshot", reason: newest.evidence.file, evidence: [newest.evidence] }
+    : undefined;
 }
 
 function folderOf(file: string): string {

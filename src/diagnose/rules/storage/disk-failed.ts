@@ -41,9 +41,7 @@ const hardwareProblems: ReadonlySet<DiskProblem> = new Set(["read-only", "broken
 
 /** Finds servers that cannot write their epoch file, and so can neither lead nor follow. */
 function findUnwrittenEpochs({ logs }: Facts): FindingOf<"disk-failed">[] {
-  const failed = logs.flatMap(({ sid, service }) =>
-    [...service.unwritten].map(([disk, one]) => ({ sid, disk, ...one })),
-  );
+  const failed = logs.flatMap(({ sid, roles }) => [...roles.diskErrors].map(([disk, one]) => ({ sid, disk, ...one })));
   return groupBy(failed, ({ disk }) => disk).map((group) => {
     const [{ disk, reason }] = group;
     return toDiskFinding(sidsOf(group), group, reason, disk, true);

@@ -29,22 +29,28 @@ const noZxid = 0xffff_ffff_ffff_ffffn;
  */
 function findEmptyDatabases(facts: Facts): FindingOf<"no-database">[] {
   const { data, tallies, members, configs, logs } = facts;
-  const said = tallies.of("no-database");
-  const own = [...data].filter(([, { held }]) => held?.zxid === noZxid);
-  const heard = logs.flatMap(({ sid, looking }) =>
-    looking ? [...(data.get(sid)?.voted ?? [])].flatMap(([peer, zxid]) => (zxid === noZxid ? [peer] : [])) : [],
+  const loggedMessages = tallies.of("no-database");
+  const serversWithoutZxid = [...data].filter(([, { lastZxid }]) => lastZxid?.zxid === noZxid);
+  const sidsFromVotes = logs.flatMap(({ sid, looking }) =>
+    looking
+      ? [...(data.get(sid)?.candidateZxids ?? [])].flatMap(([peer, zxid]) => (zxid === noZxid ? [peer] : []))
+      : [],
   );
-  const lines: Evidence[] = said.map(({ first }) => first);
-  const shown = own.flatMap(([sid, { held }]) => (held && !said.some((one) => one.sid === sid) ? [held.evidence] : []));
-  const sids = sortUnique(new Set([...own.map(([sid]) => sid), ...said.map(({ sid }) => sid), ...heard])).filter(
-    isKnownSid,
+  const lines: Evidence[] = loggedMessages.map(({ first }) => first);
+  const zxidEvidence = serversWithoutZxid.flatMap(([sid, { lastZxid }]) =>
+    lastZxid && !loggedMessages.some((one) => one.sid === sid) ? [lastZxid.evidence] : [],
   );
-  const isSearching = logs.some(({ looking }) => looking !== undefined);
-  if (lines.length + shown.length === 0 || !isSearching || determineLeadership(facts).isSeen) return [];
+  const sids = sortUnique(
+    new Set([...serversWithoutZxid.map(([sid]) => sid), ...loggedMessages.map(({ sid }) => sid), ...sidsFromVotes]),
+  ).filter(isKnownSid);
+  const isAnyLooking = logs.some(({ looking }) => looking !== undefined);
+  if (lines.length + zxidEvidence.length === 0 || !isAnyLooking || determineLeadership(facts).isSeen) return [];
   const { have, need } = members.standing(sids).support;
   if (have >= need) return [];
   const setting = configs.flatMap(({ settings }) => settings.get("db.autocreate")?.evidence ?? []).slice(0, 1);
   return [
-    findingFromLogs("error", sids, [...lines, ...shown, ...setting].map(singleOccurrence), { kind: "no-database" }),
+    findingFromLogs("error", sids, [...lines, ...zxidEvidence, ...setting].map(singleOccurrence), {
+      kind: "no-database",
+    }),
   ];
 }

@@ -15,20 +15,20 @@ export const slowDiskRule: Rule<"slow-disk"> = {
   check: ({ logs }) => findSlowDisks(logs),
 };
 
-/** One disk write (fsync) of this many ms causes a warning. Shorter slow writes must happen `manyFsyncs` times. */
+/** One disk write (fsync) of this many ms causes a warning. Shorter slow writes must happen `minSlowFsyncs` times. */
 const longFsyncMs = 2000;
 
-const manyFsyncs = 3;
+const minSlowFsyncs = 3;
 
 /** Returns one finding for all slow disks. If a leader lost its quorum while a disk was slow, the finding says so. */
 function findSlowDisks(logs: readonly ServerLog[]): FindingOf<"slow-disk">[] {
-  const slow = logs.flatMap(({ sid, service: { slowDisk } }) => (slowDisk ? [{ sid, ...slowDisk }] : []));
-  const reported = slow.filter(({ longestMs, count }) => longestMs >= longFsyncMs || count >= manyFsyncs);
+  const slow = logs.flatMap(({ sid, roles: { slowDisk } }) => (slowDisk ? [{ sid, ...slowDisk }] : []));
+  const reported = slow.filter(({ longestMs, count }) => longestMs >= longFsyncMs || count >= minSlowFsyncs);
   if (reported.length === 0) return [];
-  const isMeanwhile = (ms: number) =>
+  const isDuringSlowWrites = (ms: number) =>
     reported.some(({ first, last }) => ms >= (first.ms ?? 0) && ms - (last.ms ?? 0) < partitionWindowMs);
-  const lost = logs.flatMap(({ sid, service: { quorumLost } }) =>
-    isKnownSid(sid) && quorumLost && isMeanwhile(quorumLost.last.ms ?? 0)
+  const lost = logs.flatMap(({ sid, roles: { quorumLost } }) =>
+    isKnownSid(sid) && quorumLost && isDuringSlowWrites(quorumLost.last.ms ?? 0)
       ? [{ leader: sid, at: quorumLost.last.at ?? "" }]
       : [],
   )[0];

@@ -21,18 +21,33 @@ const minStandstillMs = 60_000;
 
 function findStandstills({ logs }: Facts): FindingOf<"standstill">[] {
   return logs.flatMap((log): FindingOf<"standstill">[] => {
-    const { sid, standstill, hasGaps } = log;
-    const { data, leaving } = standstill;
+    const { sid, stalls, hasGaps } = log;
+    const { slowestDataAccess, slowestShutdown } = stalls;
     // A long pause in a log may only mean that lines are missing. Trust a short excerpt only if it also mentions slow
     // loading or saving.
-    const isWhole = !hasGaps && (data !== undefined || !isFragment(log));
-    const own = leaving && isWhole && leaving.ms >= minStandstillMs ? leaving : undefined;
-    const longest = own ?? (data && data.ms >= minStandstillMs ? data : undefined);
+    const canTrustPause = !hasGaps && (slowestDataAccess !== undefined || !isFragment(log));
+    const slowShutdown =
+      slowestShutdown && canTrustPause && slowestShutdown.ms >= minStandstillMs ? slowestShutdown : undefined;
+    const longest =
+      slowShutdown ?? (slowestDataAccess && slowestDataAccess.ms >= minStandstillMs ? slowestDataAccess : undefined);
     if (!longest) return [];
-    const lines = [...(own ? [own.from] : []), ...(data && data.ms >= minStandstillMs ? [data.to] : [longest.to])];
-    const detail = { kind: "standstill", ms: longest.ms, dataMs: data?.ms ?? null, left: own !== undefined } as const;
+    const lines = [
+      ...(slowShutdown ? [slowShutdown.from] : []),
+      ...(slowestDataAccess && slowestDataAccess.ms >= minStandstillMs ? [slowestDataAccess.to] : [longest.to]),
+    ];
+    const detail = {
+      kind: "standstill",
+      ms: longest.ms,
+      dataMs: slowestDataAccess?.ms ?? null,
+      left: slowShutdown !== undefined,
+    } as const;
     return [
-      findingFromLogs(own ? "error" : "warning", isKnownSid(sid) ? [sid] : [], lines.map(singleOccurrence), detail),
+      findingFromLogs(
+        slowShutdown ? "error" : "warning",
+        isKnownSid(sid) ? [sid] : [],
+        lines.map(singleOccurrence),
+        detail,
+      ),
     ];
   });
 }

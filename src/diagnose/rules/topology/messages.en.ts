@@ -6,7 +6,7 @@ import { first, portPurposes, Servers } from "../../shared-messages/en/common.ts
 import { oneAtATime, separateDataDirs } from "../../shared-messages/en/procedures.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
-import { twoPorts } from "../../shared-messages/shared/format-addresses.ts";
+import { suggestPortPair } from "../../shared-messages/shared/format-addresses.ts";
 
 const portUseText = ({ id, what }: PortUse) =>
   id === null ? `the ${portPurposes[what]}` : `the ${portPurposes[what]} of S${id}`;
@@ -60,7 +60,7 @@ export const messages: Messages<
         : "A port can be opened only once. A server therefore fails to start, or cannot take part in elections.",
     fix: ({ lines, port }) =>
       lines
-        ? `Use two different ports:${numberSteps([`On all servers, write ${lines.length > 1 ? "each of these lines" : "the line"} as server.N=HOST:${twoPorts(port)}.`, "Open both ports in the firewalls.", `Restart the servers ${oneAtATime}.`])}`
+        ? `Use two different ports:${numberSteps([`On all servers, write ${lines.length > 1 ? "each of these lines" : "the line"} as server.N=HOST:${suggestPortPair(port)}.`, "Open both ports in the firewalls.", `Restart the servers ${oneAtATime}.`])}`
         : "If the servers are on different hosts, correct the host in the server line. Otherwise, change the ports so that each port is used only once.",
   },
   "shared-folder": {

@@ -4,7 +4,7 @@ import { list, padAfterChinese, servers } from "../../../locales/zh-CN/grammar.t
 import type { PortUse } from "../../model/findings/configs.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
-import { twoPorts } from "../../shared-messages/shared/format-addresses.ts";
+import { suggestPortPair } from "../../shared-messages/shared/format-addresses.ts";
 import { of, portPurposes } from "../../shared-messages/zh-CN/common.ts";
 import { oneAtATime, separateDataDirs } from "../../shared-messages/zh-CN/procedures.ts";
 
@@ -57,7 +57,7 @@ export const messages: Messages<
         : "该端口只能被监听一次，因此会有服务器无法启动或无法参加选举。",
     fix: ({ lines, port }) =>
       lines
-        ? `使用两个不同的端口：${numberSteps([`在所有服务器上写成 server.N=HOST:${twoPorts(port)}。`, "在防火墙中放行这两个端口。", `逐台重启服务器${oneAtATime}。`])}`
+        ? `使用两个不同的端口：${numberSteps([`在所有服务器上写成 server.N=HOST:${suggestPortPair(port)}。`, "在防火墙中放行这两个端口。", `逐台重启服务器${oneAtATime}。`])}`
         : "如果这些服务器在不同的主机上，改正 server 行中的主机；否则为每种用途分配不同的端口。",
   },
   "shared-folder": {

@@ -63,26 +63,34 @@ function findRepeatedPorts(config: ConfigFile, owner: number | undefined): Findi
     }),
   );
   const all = [...uses, ...(config.neighbours ? [] : ownClientPort(config, owner, uses))];
-  const places = new Map<string, AssignedPort[]>();
-  for (const use of all) places.set(`${use.host} ${use.port}`, [...(places.get(`${use.host} ${use.port}`) ?? []), use]);
+  const usesByHostAndPort = new Map<string, AssignedPort[]>();
+  for (const use of all)
+    usesByHostAndPort.set(`${use.host} ${use.port}`, [
+      ...(usesByHostAndPort.get(`${use.host} ${use.port}`) ?? []),
+      use,
+    ]);
   const sids = owner === undefined ? [] : [owner];
-  const twice = [...places.values()].filter((group) => new Set(group.map(({ id, what }) => `${id} ${what}`)).size > 1);
+  const collisions = [...usesByHostAndPort.values()].filter(
+    (group) => new Set(group.map(({ id, what }) => `${id} ${what}`)).size > 1,
+  );
   // A mistake such as `host:2888:2888` is usually repeated in every `server.N` line, so report it only once.
-  const isOfLine = (group: readonly AssignedPort[]) =>
+  const isWithinOneLine = (group: readonly AssignedPort[]) =>
     group.map(({ id, what }) => `${id} ${what}`).join() === peerPortsKey(group[0]);
-  return groupBy(twice, (group) => (isOfLine(group) ? String(group[0]?.port) : placeOf(group))).map((groups) => {
-    const all = groups.flat();
-    const [{ host = "", port = 0 } = {}] = all;
-    const detail = {
-      kind: "port-collision",
-      host: host.replace(/ .*$/, ""),
-      port,
-      uses: all.map(({ id, what }) => ({ id, what })),
-      ...(isOfLine(groups[0]) && { lines: groups.flatMap(([one]) => one?.id ?? []) }),
-    } as const;
-    const evidence = all.map((one) => one.evidence);
-    return findingFromFiles("error", sids, evidence, detail);
-  });
+  return groupBy(collisions, (group) => (isWithinOneLine(group) ? String(group[0]?.port) : hostAndPortOf(group))).map(
+    (groups) => {
+      const all = groups.flat();
+      const [{ host = "", port = 0 } = {}] = all;
+      const detail = {
+        kind: "port-collision",
+        host: host.replace(/ .*$/, ""),
+        port,
+        uses: all.map(({ id, what }) => ({ id, what })),
+        ...(isWithinOneLine(groups[0]) && { lines: groups.flatMap(([one]) => one?.id ?? []) }),
+      } as const;
+      const evidence = all.map((one) => one.evidence);
+      return findingFromFiles("error", sids, evidence, detail);
+    },
+  );
 }
 
 /** Returns a key such as "1 quorum,1 election", which means that server 1 uses one port for both purposes. */
@@ -90,7 +98,7 @@ function peerPortsKey(use: AssignedPort | undefined): string {
   return `${use?.id} quorum,${use?.id} election`;
 }
 
-function placeOf([first]: readonly AssignedPort[]): string {
+function hostAndPortOf([first]: readonly AssignedPort[]): string {
   return `${first?.host} ${first?.port}`;
 }
 
@@ -113,8 +121,8 @@ function ownClientPort(
       : undefined);
   const host = uses.find(({ id }) => id === own)?.host;
   if (own == null || host === undefined) return [];
-  const inLine = uses.some(({ id, what }) => id === own && what === "client");
-  return inLine ? [] : [{ id: own, what: "client", host, port, evidence: setting.evidence }];
+  const isInServerLine = uses.some(({ id, what }) => id === own && what === "client");
+  return isInServerLine ? [] : [{ id: own, what: "client", host, port, evidence: setting.evidence }];
 }
 
 /** Finds servers on one host with the same `clientPort`. */

@@ -1,7 +1,7 @@
 /** English phrases for replicas: several containers that start from one definition. */
 import type { Scaled } from "../../../deployment/compose.ts";
 import type { Setup } from "../../../deployment/look-up-image.ts";
-import { listFor } from "../shared/format-container-settings.ts";
+import { formatImageServerList } from "../shared/format-container-settings.ts";
 
 export function copiesOf({ as, name }: Scaled): string {
   return `${as === "service" ? "containers" : "pods"} of ${name}`;
@@ -15,13 +15,13 @@ export function oneByOne({ as, name }: Scaled, { id, list: variable }: Pick<Setu
     return `This image can only run a standalone server. Use an image that supports ensembles, such as zookeeper:3.9. ${oneByOne({ as, name }, { id: "ZOO_MY_ID", list: "ZOO_SERVERS" })}`;
   if (as === "service") {
     const names = [1, 2, 3].map((at) => `${name}${at}`);
-    return `Define one service per server, each with its own ${id}. Give all services the same ${variable}: ${listFor(id, names)}.`;
+    return `Define one service per server, each with its own ${id}. Give all services the same ${variable}: ${formatImageServerList(id, names)}.`;
   }
   const set =
     as === "Deployment"
       ? "Replace the Deployment with a StatefulSet, which numbers its pods, and add a headless Service. "
       : "";
-  return `${set}In the start command, derive the id from the pod name (export ${id}=$((\${HOSTNAME##*-}+1))). In ${variable}, list the pods by their names under the headless Service: ${listFor(
+  return `${set}In the start command, derive the id from the pod name (export ${id}=$((\${HOSTNAME##*-}+1))). In ${variable}, list the pods by their names under the headless Service: ${formatImageServerList(
     id,
     [0, 1, 2].map((at) => `${name}-${at}.SERVICE`),
   )}.`;

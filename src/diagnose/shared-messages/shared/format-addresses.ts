@@ -4,28 +4,28 @@ export function loopbackOf(address: string): string | undefined {
 }
 
 /** Matches a wildcard address. A server that connects to such an address reaches its own host. */
-export const anywhere = /(?:^|\/)(?:0\.0\.0\.0|\[::\]|\[0(?::0){7}\]):/;
+export const wildcardAddress = /(?:^|\/)(?:0\.0\.0\.0|\[::\]|\[0(?::0){7}\]):/;
 
 /** Suggests two different ports for a `server.N` line that has `port` twice. Example: 2888 gives "2888:3888". */
-export function twoPorts(port: number): string {
+export function suggestPortPair(port: number): string {
   const apart = port < 64_000 ? 1000 : -1000;
   return port === 3888 ? "2888:3888" : `${port}:${port + apart}`;
 }
 
 /** Returns whether a host name looks like that of a Kubernetes pod. */
-export function isOfPod(host: string): boolean {
+export function isPodHost(host: string): boolean {
   return /\.svc\b|-headless\b/.test(host);
 }
 
 /** Shortens labels such as "paste.txt (zk1)" to "zk1" if all of them name the same file. */
-export function partedPlaces(files: readonly string[]): readonly string[] {
+export function shortenFileLabels(files: readonly string[]): readonly string[] {
   const parts = files.map((file) => /^(.+) \(([^()]+)\)$/.exec(file) ?? []);
   const [first, ...others] = parts.map(([, file]) => file);
   return first !== undefined && others.every((file) => file === first) ? parts.map(([, , place = ""]) => place) : files;
 }
 
 /** Returns the port of an address if only root may use that port. */
-export function rootPort(address: string): number | undefined {
+export function privilegedPortOf(address: string): number | undefined {
   const port = Number(/(?:^|:)(\d+)$/.exec(address)?.[1] ?? Number.NaN);
   return port < 1024 ? port : undefined;
 }

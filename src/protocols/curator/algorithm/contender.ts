@@ -9,7 +9,7 @@
  * znode.
  */
 import type { Input } from "../../../simulation/protocol-runner/protocol-interface.ts";
-import { clientStep, clientWithLeader, type SessionNews } from "../../zookeeper-based/algorithm/client-session.ts";
+import { clientStep, clientWithLeader, type SessionChange } from "../../zookeeper-based/algorithm/client-session.ts";
 import type { Reply, Request } from "../../zookeeper-based/algorithm/messages.ts";
 import { initialSession } from "../../zookeeper-based/algorithm/zookeeper-store.ts";
 import {
@@ -39,13 +39,13 @@ interface Draft {
 export function contenderStep(contender: Contender, input: Input<CuratorMessage>): ContenderStep {
   if (input.kind === "initial-leader") return withLeader(contender, input.leader, input.up);
   const step = clientStep(contender.client, input);
-  const known = step.client === contender.client ? contender : { ...contender, client: step.client };
-  const draft: Draft = { contender: known, effects: [...step.effects] };
+  const updated = step.client === contender.client ? contender : { ...contender, client: step.client };
+  const draft: Draft = { contender: updated, effects: [...step.effects] };
   if (input.kind === "start") changeRole(draft, "LOOKING", input.reason);
   if (input.kind === "timer" && input.name === "turn") endTurn(draft);
   if (input.kind === "command" && input.name === "close") close(draft, input.argument);
   if (input.kind === "release") onScenarioStepStart(draft);
-  if (step.news !== null) onSessionChange(draft, step.news);
+  if (step.sessionChange !== null) onSessionChange(draft, step.sessionChange);
   for (const reply of step.replies) onReply(draft, reply);
   return draft;
 }
@@ -78,7 +78,7 @@ function withLeader(contender: Contender, leader: number, up: readonly number[])
   };
 }
 
-function onSessionChange(draft: Draft, news: SessionNews): void {
+function onSessionChange(draft: Draft, news: SessionChange): void {
   if (draft.contender.role === "OBSERVING") {
     // A LeaderSelector that left the election while disconnected could not delete its znode. Delete it now
     // (LockInternals.deleteOurPathQuietly).
@@ -86,19 +86,19 @@ function onSessionChange(draft: Draft, news: SessionNews): void {
     else if (news === "expired") draft.contender = { ...draft.contender, node: null };
     return;
   }
-  const selector = draft.contender.options.recipe === "LeaderSelector";
+  const isSelector = draft.contender.options.recipe === "LeaderSelector";
   switch (news) {
     case "connected":
       createZnode(draft);
       break;
     case "suspended":
-      if (selector || draft.contender.role === "LEADING") stopLeadingOrWaiting(draft, "suspended");
+      if (isSelector || draft.contender.role === "LEADING") stopLeadingOrWaiting(draft, "suspended");
       break;
     case "reconnected":
       if (draft.contender.creating) break;
       // After reconnecting, a LeaderSelector loses its place in the queue. A LeaderLatch keeps its place
       // (LeaderLatch.handleStateChange).
-      if (selector) requeue(draft);
+      if (isSelector) requeue(draft);
       else listQueue(draft);
       break;
     case "expired":
@@ -208,8 +208,8 @@ function stopLeadingOrWaiting(draft: Draft, reason: "suspended" | "session-expir
     draft.effects.push({ kind: "cancel", name: "turn" });
   }
   draft.contender = { ...draft.contender, before: null };
-  const stands = reason !== "closed" && (options.recipe === "LeaderLatch" || options.autoRequeue);
-  changeRole(draft, stands ? "LOOKING" : "OBSERVING", reason);
+  const staysInElection = reason !== "closed" && (options.recipe === "LeaderLatch" || options.autoRequeue);
+  changeRole(draft, staysInElection ? "LOOKING" : "OBSERVING", reason);
 }
 
 /**

@@ -135,7 +135,7 @@ function outcome(
 ): Outcome {
   const service = states.get("zookeeper");
   if (service?.kind !== "service") return { leader: null, eligible: [] };
-  const there = [...states.values()].filter(
+  const available = [...states.values()].filter(
     (state): state is Contender =>
       state.kind === "contender" &&
       state.role !== "OBSERVING" &&
@@ -143,8 +143,8 @@ function outcome(
       reachable(state.sid, "zookeeper"),
   );
   const queue = queueIn(service.store, options);
-  const next = queue.find(({ path }) => there.some(({ node }) => node === path));
-  const eligible = next ? [next.sid] : there.map(({ sid }) => sid);
+  const next = queue.find(({ path }) => available.some(({ node }) => node === path));
+  const eligible = next ? [next.sid] : available.map(({ sid }) => sid);
   const [first] = queue;
   const state = first && states.get(first.sid);
   const leads =

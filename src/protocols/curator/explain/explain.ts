@@ -25,12 +25,12 @@ type CuratorStep = Step<CuratorTrace["events"][number]>;
 /** Builds the explanation of a Curator trace. The leader is the server that is first in the queue. */
 export function explain(trace: CuratorTrace): ProtocolExplanation<CuratorFact> {
   const inTurns = requeueModeOf(trace);
-  const own: CuratorFact = inTurns ? { kind: "rounds", inTurns } : { kind: "keeps" };
+  const recipeNote: CuratorFact = inTurns ? { kind: "rounds", inTurns } : { kind: "keeps" };
   return {
     answer: answerOf(trace, inTurns),
     parts: viewOf(trace).steps.map((step) => partOf(trace, step, inTurns)),
     today: [
-      own,
+      recipeNote,
       inTurns ? { kind: "listener", interrupted: wasInterrupted(trace) } : { kind: "policy" },
       { kind: "timeout", ms: optionsOf(trace).sessionTimeout },
       { kind: "names", znode: inTurns ? "lock-0000000001" : "latch-0000000001" },
@@ -77,7 +77,7 @@ function partOf(trace: CuratorTrace, step: CuratorStep, inTurns: RequeueMode | n
   const { action } = step.step;
   const of = viewOf(trace).steps.length;
   const options = optionsOf(trace);
-  const what = sortFacts<CuratorFact>([
+  const stepFacts = sortFacts<CuratorFact>([
     ...stopFacts(step, Math.floor((options.sessionTimeout * 2) / 3)),
     ...sessionExpiryFacts(trace, step, options.sessionTimeout),
     ...overlapAndFencingFacts(trace, step),
@@ -91,7 +91,7 @@ function partOf(trace: CuratorTrace, step: CuratorStep, inTurns: RequeueMode | n
       ({ fact }) => !inTurns || (fact.kind === "gap" && fact.ms > options.turnMs),
     ),
   ]);
-  const told: Statement<CuratorFact>[] = what.length > 0 ? what : [{ fact: { kind: "nothing" }, lines: [] }];
+  const told: Statement<CuratorFact>[] = stepFacts.length > 0 ? stepFacts : [{ fact: { kind: "nothing" }, lines: [] }];
   return { heading: { kind: "step", number, of, action }, at: start, told: [...queueFacts(step), ...told] };
 }
 
@@ -161,15 +161,17 @@ function waitingFacts({ events: any, lineOf }: CuratorStep): Statement<CuratorFa
 
 function turnFacts({ events: any, lineOf }: CuratorStep, ms: number, inTurns: RequeueMode): Statement<CuratorFact>[] {
   const events = any as readonly TracedCuratorEvent[];
-  const began = events.flatMap((event, at) => (event.type === "turn" ? [{ event, line: lineOf(at) }] : []));
+  const turnEvents = events.flatMap((event, at) => (event.type === "turn" ? [{ event, line: lineOf(at) }] : []));
   // List the servers in the order in which they lead, including the leader at the start of the scenario step.
-  const order = began.filter(({ event }, at) => event.change === "begins" || at === 0).map(({ event }) => event.sid);
-  const last = began.at(-1)?.event;
+  const order = turnEvents
+    .filter(({ event }, at) => event.change === "begins" || at === 0)
+    .map(({ event }) => event.sid);
+  const last = turnEvents.at(-1)?.event;
   if (order.length === 0) return [];
   // A server that becomes leader twice in one scenario step stays leader until the next step. Find that server.
-  const turnsOfLast = began.filter(({ event }) => event.change === "begins" && event.sid === last?.sid).length;
+  const turnsOfLast = turnEvents.filter(({ event }) => event.change === "begins" && event.sid === last?.sid).length;
   const holds = last?.change === "begins" && turnsOfLast > 1 ? last.sid : null;
-  return [{ fact: { kind: "turns", order, ms, holds, inTurns }, lines: began.map(({ line }) => line) }];
+  return [{ fact: { kind: "turns", order, ms, holds, inTurns }, lines: turnEvents.map(({ line }) => line) }];
 }
 
 /**

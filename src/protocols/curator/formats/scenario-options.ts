@@ -46,7 +46,7 @@ const shape = objectSchema(["objectSuchAs", "{ recipe: LeaderSelector }"], {
 export const curatorExtension: ProtocolExtension<CuratorOptions> = {
   schema: shape,
   options: (data, cluster) => {
-    checkClosed(cluster);
+    validateCloseCommands(cluster);
     const given = data as v.InferOutput<typeof shape> | undefined;
     return {
       recipe: "LeaderLatch",
@@ -65,7 +65,7 @@ export const curatorExtension: ProtocolExtension<CuratorOptions> = {
  *
  * @throws InputError listing each sid that is not in the cluster
  */
-function checkClosed({ steps, servers }: Cluster): void {
+function validateCloseCommands({ steps, servers }: Cluster): void {
   const faults = findStepCommands(steps, "close").flatMap(({ argument, path }) =>
     findUnknownSids(path, argument as number[], servers),
   );

@@ -35,10 +35,10 @@ export const renderCuratorBoard: NonNullable<Presenter<TracedCuratorEvent, Curat
   const { language } = options;
   const words = znodeMessagesOf(language).board;
   const view = viewOf(trace);
-  const inTurns = optionsOf(trace).recipe === "LeaderSelector";
+  const isSelector = optionsOf(trace).recipe === "LeaderSelector";
   return renderProtocolBoard(trace, options, {
     leaderTitle: defaultLeaderTitle(language),
-    above: messagesOf(language).words.above(inTurns),
+    above: messagesOf(language).words.above(isSelector),
     extraColumn: { head: words.lineOf, cell: (index) => ({ text: words.line(queueAt(view, index), maxQueueLength) }) },
     cell: (sid, { state }, index) => cellOf(view, { sid, state, index }, words),
     step: ({ command }) => messagesOf(language).short.command(command),
@@ -66,9 +66,9 @@ function cellOf(
   server: { readonly sid: number; readonly state: ServerState; readonly index: number },
   words: ZnodeBoardMessages,
 ): BoardCell | undefined {
-  const line = queueAt(view, server.index);
-  const place = line.indexOf(server.sid);
-  const ahead = line[place - 1];
+  const queue = queueAt(view, server.index);
+  const place = queue.indexOf(server.sid);
+  const ahead = queue[place - 1];
   const follows =
     ahead === undefined
       ? { text: place === 0 ? words.first : words.waits }

@@ -23,15 +23,15 @@ export function renderSection(
   language: Language,
   signs: Symbols,
 ): Block[] {
-  const own = events as readonly TracedCuratorEvent[];
+  const curatorEvents = events as readonly TracedCuratorEvent[];
   const { table } = messagesOf(language).words;
-  const blocks = optionsOf(trace).recipe === "LeaderSelector" ? renderTurnsTable(own, language) : [];
-  const fired = own.filter((event) => event.type === "watch" && event.change === "fired").length;
-  const rows = rowsOf(own, language, signs);
+  const blocks = optionsOf(trace).recipe === "LeaderSelector" ? renderTurnsTable(curatorEvents, language) : [];
+  const fired = curatorEvents.filter((event) => event.type === "watch" && event.change === "fired").length;
+  const rows = rowsOf(curatorEvents, language, signs);
   if (blocks.length === 0 && rows.length > 0) {
     blocks.push({ kind: "table", table: { head: table.head, rows, flexible: undefined } });
   }
-  const held = own.flatMap((event) => ("held" in event ? [event.held] : []));
+  const held = curatorEvents.flatMap((event) => ("held" in event ? [event.held] : []));
   const [before = 0, after = before] = [held[0], held.at(-1)];
   const text = table.watches(fired, before === after ? String(after) : `${before} ${signs.arrow} ${after}`);
   return [...blocks, { kind: "line", text }];
@@ -47,15 +47,17 @@ function rowsOf(events: readonly TracedCuratorEvent[], language: Language, { arr
   const start = events[0]?.t ?? 0;
   return buildZnodeHistories(events).map(({ sid, znode, happenings }) => {
     const places = [placeIn(before, znode), placeIn(after, znode)];
-    const [was, is] = places;
+    const [placeBefore, placeAfter] = places;
     const ahead = before[before.findIndex((place) => place.znode === znode) - 1];
-    const what = happenings.map(({ t, happening }) => ({ text: table.after(t - start, table.happens(happening)) }));
+    const eventLines = happenings.map(({ t, happening }) => ({
+      text: table.after(t - start, table.happens(happening)),
+    }));
     return [
-      [{ text: was === is ? (was ?? "") : places.join(` ${arrow} `) }],
+      [{ text: placeBefore === placeAfter ? (placeBefore ?? "") : places.join(` ${arrow} `) }],
       [{ text: `S${sid}` }],
       [{ text: znode }],
       [{ text: ahead ? `S${ahead.sid}` : "" }],
-      what,
+      eventLines,
     ];
   });
 }
@@ -69,30 +71,30 @@ interface ZnodeHistory extends QueuePlace {
  * newest znode.
  */
 function buildZnodeHistories(events: readonly TracedCuratorEvent[]): ZnodeHistory[] {
-  const lines: ZnodeHistory[] = [];
+  const histories: ZnodeHistory[] = [];
   let places: readonly QueuePlace[] = [];
-  const newest = (sid: number) => lines.findLast((line) => line.sid === sid);
+  const newest = (sid: number) => histories.findLast((history) => history.sid === sid);
   for (const event of events) {
     const { t } = event;
-    const add = (line: ZnodeHistory | undefined, happening: CuratorTraceEvent) =>
-      line?.happenings.push({ t, happening });
+    const add = (history: ZnodeHistory | undefined, happening: CuratorTraceEvent) =>
+      history?.happenings.push({ t, happening });
     switch (event.type) {
       case "queue":
         places = event.places;
         for (const place of places) {
-          if (!lines.some(({ znode }) => znode === place.znode)) lines.push({ ...place, happenings: [] });
+          if (!histories.some(({ znode }) => znode === place.znode)) histories.push({ ...place, happenings: [] });
         }
         break;
       case "znode": {
         if (event.owner === null) break;
         const znode = nameOf(event.path);
         if (event.change === "created") {
-          const line = { sid: event.owner, znode, happenings: [] };
-          lines.push(line);
-          add(line, { kind: "created" });
+          const history = { sid: event.owner, znode, happenings: [] };
+          histories.push(history);
+          add(history, { kind: "created" });
         } else if (event.change === "deleted") {
-          const line = lines.find((other) => other.znode === znode);
-          add(line, { kind: event.why === "session-expired" ? "expired" : "deleted" });
+          const history = histories.find((other) => other.znode === znode);
+          add(history, { kind: event.why === "session-expired" ? "expired" : "deleted" });
         }
         break;
       }
@@ -115,7 +117,7 @@ function buildZnodeHistories(events: readonly TracedCuratorEvent[]): ZnodeHistor
         break;
     }
   }
-  return lines;
+  return histories;
 }
 
 function classifyStateChange(to: string, reason: string): "crash" | "leads" | "suspended" | "closed" | undefined {

@@ -34,13 +34,13 @@ type Choice =
  */
 export function chooseMaster(
   masters: readonly number[],
-  heard: readonly PingAnswer[],
+  answers: readonly PingAnswer[],
   candidates: readonly Candidate[],
   need: number,
 ): Choice {
-  const [named] = masters;
-  if (named !== undefined) {
-    return { why: heard.some(({ sid }) => sid === named) ? "named" : "unreachable", chosen: named };
+  const [reportedMaster] = masters;
+  if (reportedMaster !== undefined) {
+    return { why: answers.some(({ sid }) => sid === reportedMaster) ? "named" : "unreachable", chosen: reportedMaster };
   }
   const [first] = candidates;
   if (first === undefined || candidates.length < need) return { why: "too-few", chosen: null };

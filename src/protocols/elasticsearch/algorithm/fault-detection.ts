@@ -11,9 +11,9 @@ import {
   chainSteps,
   changeRole,
   countEligible,
-  idle,
   members,
   type Node,
+  withoutEffects,
   type ZenEffect,
   type ZenStep,
 } from "./state.ts";
@@ -23,7 +23,7 @@ import {
  * so losing one message does not cause a timeout.
  */
 export function pingNode(node: Node, to: number): ZenStep {
-  if (node.role.kind !== "master" || !members(node).includes(to)) return idle(node);
+  if (node.role.kind !== "master" || !members(node).includes(to)) return withoutEffects(node);
   const message = { kind: "node-ping", version: node.version, attempt: 1 } as const;
   return {
     state: node,
@@ -47,7 +47,7 @@ function retryPing({ version, options }: Node, to: number, attempt: number): Zen
  */
 export function onNodeAlive(node: Node, from: number): ZenStep {
   const { role } = node;
-  if (role.kind !== "master" || !members(node).includes(from)) return idle(node);
+  if (role.kind !== "master" || !members(node).includes(from)) return withoutEffects(node);
   const effects = startFaultDetection(node, from);
   if (role.unanswered[from] === undefined) return { state: node, effects };
   const { [from]: _, ...unanswered } = role.unanswered;
@@ -60,25 +60,25 @@ export function onNodeAlive(node: Node, from: number): ZenStep {
  */
 export function onNodeTimeout(node: Node, from: number): ZenStep {
   const { role } = node;
-  if (role.kind !== "master" || !members(node).includes(from)) return idle(node);
+  if (role.kind !== "master" || !members(node).includes(from)) return withoutEffects(node);
   const attempt = (role.unanswered[from] ?? 0) + 1;
   const { retries: of } = node.options.faultDetection;
-  const told: ZenEffect = { kind: "event", event: { type: "unanswered", sid: node.sid, from, attempt, of } };
+  const timeoutEvent: ZenEffect = { kind: "event", event: { type: "unanswered", sid: node.sid, from, attempt, of } };
   if (attempt < of) {
     const state: Node = { ...node, role: { ...role, unanswered: { ...role.unanswered, [from]: attempt } } };
-    return { state, effects: [told, ...retryPing(node, from, attempt + 1)] };
+    return { state, effects: [timeoutEvent, ...retryPing(node, from, attempt + 1)] };
   }
   // Tell the silent node that it has been removed from the cluster. A real node learns this from the reply to its own
   // next ping (NodeDoesNotExistOnMasterException).
   const message = { kind: "not-in-cluster" } as const;
-  return chainSteps({ state: node, effects: [told, { kind: "send", to: from, message }] }, (state) =>
+  return chainSteps({ state: node, effects: [timeoutEvent, { kind: "send", to: from, message }] }, (state) =>
     evictNode(state, from, "silent"),
   );
 }
 
 /** Removes a node from the master's cluster and stops pinging it. */
 export function evictNode(node: Node, gone: number, why: "crashed" | "silent"): ZenStep {
-  if (node.role.kind !== "master" || !members(node).includes(gone)) return idle(node);
+  if (node.role.kind !== "master" || !members(node).includes(gone)) return withoutEffects(node);
   const { [gone]: _, ...unanswered } = node.role.unanswered;
   const event = { type: "removed", sid: node.sid, node: gone, why } as const;
   const state: Node = { ...node, role: { ...node.role, unanswered } };
@@ -112,19 +112,28 @@ export function onPingFromMaster(node: Node, from: number, version: number, atte
  */
 function onPingFromOtherMaster(node: Node, other: number, otherVersion: number): ZenStep {
   const { role, sid, version } = node;
-  if (role.kind !== "master") return idle(node);
-  if (role.pings + 1 < maxPingsFromAnotherMaster) return idle({ ...node, role: { ...role, pings: role.pings + 1 } });
+  if (role.kind !== "master") return withoutEffects(node);
+  if (role.pings + 1 < maxPingsFromAnotherMaster)
+    return withoutEffects({ ...node, role: { ...role, pings: role.pings + 1 } });
   const yields = otherVersion > version ? sid : other;
   const event = { type: "another-master", sid, other, version, otherVersion, yields } as const;
-  const told: ZenStep = { state: { ...node, role: { ...role, pings: 0 } }, effects: [{ kind: "event", event }] };
+  const stepWithEvent: ZenStep = {
+    state: { ...node, role: { ...role, pings: 0 } },
+    effects: [{ kind: "event", event }],
+  };
   if (yields === sid)
-    return chainSteps(told, (state) => stepDown(state, "older-state", countEligible(state, members(state))));
-  return chainSteps(told, (state) => ({ state, effects: [{ kind: "send", to: other, message: { kind: "rejoin" } }] }));
+    return chainSteps(stepWithEvent, (state) => stepDown(state, "older-state", countEligible(state, members(state))));
+  return chainSteps(stepWithEvent, (state) => ({
+    state,
+    effects: [{ kind: "send", to: other, message: { kind: "rejoin" } }],
+  }));
 }
 
 /** Makes a master step down because another master asked it to (RejoinClusterRequestHandler). */
 export function onRejoinRequest(node: Node): ZenStep {
-  return node.role.kind === "master" ? stepDown(node, "told-to", countEligible(node, members(node))) : idle(node);
+  return node.role.kind === "master"
+    ? stepDown(node, "told-to", countEligible(node, members(node)))
+    : withoutEffects(node);
 }
 
 /**
@@ -132,16 +141,18 @@ export function onRejoinRequest(node: Node): ZenStep {
  */
 export function onMasterTimeout(node: Node): ZenStep {
   const { role, sid } = node;
-  if (role.kind !== "following") return idle(node);
+  if (role.kind !== "following") return withoutEffects(node);
   const { retries: of, timeout } = node.options.faultDetection;
   const attempt = role.unanswered + 1;
-  const told: ZenEffect = { kind: "event", event: { type: "unanswered", sid, from: role.master, attempt, of } };
+  const timeoutEvent: ZenEffect = { kind: "event", event: { type: "unanswered", sid, from: role.master, attempt, of } };
   if (attempt >= of)
-    return chainSteps({ state: node, effects: [told] }, (state) => onMasterGone(state, role.master, "master-silent"));
+    return chainSteps({ state: node, effects: [timeoutEvent] }, (state) =>
+      onMasterGone(state, role.master, "master-silent"),
+    );
   return {
     state: { ...node, role: { ...role, unanswered: attempt } },
     effects: [
-      told,
+      timeoutEvent,
       { kind: "send", to: role.master, message: { kind: "master-ping" } },
       { kind: "timer", name: "master", ms: timeout, awaited: true },
     ],
@@ -150,19 +161,19 @@ export function onMasterTimeout(node: Node): ZenStep {
 
 /** Answers a node that checks whether its master is alive (MasterFaultDetection.MasterPingRequestHandler). */
 export function onPingFromNode(node: Node, from: number): ZenStep {
-  const mine = node.role.kind === "master";
-  const kind = !mine ? "not-master" : members(node).includes(from) ? "master-alive" : "not-in-cluster";
+  const isMaster = node.role.kind === "master";
+  const kind = !isMaster ? "not-master" : members(node).includes(from) ? "master-alive" : "not-in-cluster";
   return { state: node, effects: [{ kind: "send", to: from, message: { kind } }] };
 }
 
 export function onMasterAlive(node: Node, from: number): ZenStep {
   const { role } = node;
-  if (role.kind !== "following" || role.master !== from) return idle(node);
+  if (role.kind !== "following" || role.master !== from) return withoutEffects(node);
   return { state: { ...node, role: { ...role, unanswered: 0 } }, effects: resetMasterTimeout(node) };
 }
 
 /** Starts looking for a new master, if this node was following `master` (ZenDiscovery.handleMasterGone). */
 export function onMasterGone(node: Node, master: number, reason: Reason): ZenStep {
-  if (node.role.kind !== "following" || node.role.master !== master) return idle(node);
+  if (node.role.kind !== "following" || node.role.master !== master) return withoutEffects(node);
   return chainSteps(changeRole(node, { kind: "pinging", answers: null }, reason, master), startPingRound);
 }

@@ -28,18 +28,18 @@ export function quietMs({ options }: Ensemble<ZenOptions>): number {
 export function outcome({ states, running, reachable }: ClusterView<Node>): Outcome {
   const up = [...states.values()].filter(({ sid }) => running(sid));
   const masters = up.filter(({ role }) => role.kind === "master").map(({ sid }) => sid);
-  const nodes = (master: number) =>
+  const reachableFollowersOf = (master: number) =>
     up.filter((node) => masterOf(node) === master && reachable(node.sid, master)).map(({ sid }) => sid);
   const enough = (node: Node, sids: readonly number[]) => countEligible(node, sids) >= node.options.minimumMasterNodes;
   const leading = up
-    .filter((node) => node.role.kind === "master" && enough(node, nodes(node.sid)))
+    .filter((node) => node.role.kind === "master" && enough(node, reachableFollowersOf(node.sid)))
     .map(({ sid }) => sid)
-    .sort((a, b) => nodes(b).length - nodes(a).length || a - b);
-  const wouldBe = (node: Node): boolean => {
+    .sort((a, b) => reachableFollowersOf(b).length - reachableFollowersOf(a).length || a - b);
+  const wouldBeElected = (node: Node): boolean => {
     const side = up.filter((other) => isEligible(other) && reachable(node.sid, other.sid));
     if (side.length < node.options.minimumMasterNodes || side.some(({ sid }) => leading.includes(sid))) return false;
     return rankCandidates(side, node.options.order)[0]?.sid === node.sid;
   };
-  const eligible = up.filter((node) => leading.includes(node.sid) || (isEligible(node) && wouldBe(node)));
+  const eligible = up.filter((node) => leading.includes(node.sid) || (isEligible(node) && wouldBeElected(node)));
   return { leader: leading[0] ?? null, eligible: eligible.map(({ sid }) => sid), masters };
 }

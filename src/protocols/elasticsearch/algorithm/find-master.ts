@@ -4,28 +4,28 @@ import { electSelf, requestJoin } from "./joining.ts";
 import { answersBySid } from "./ping-responses.ts";
 import { startPingRound } from "./pinging.ts";
 import { refuseJoins } from "./publishing.ts";
-import { chainSteps, idle, isEligible, isRedundant, type Node, type ZenStep } from "./state.ts";
+import { chainSteps, isEligible, isRepeatingRounds, type Node, withoutEffects, type ZenStep } from "./state.ts";
 
 /** Ends a ping round: joins a master that other nodes reported, or elects one (ZenDiscovery.findMaster). */
 export function findMaster(node: Node): ZenStep {
-  if (node.role.kind !== "pinging") return idle(node);
-  const heard = [...answersBySid(node.role.answers).values()];
+  if (node.role.kind !== "pinging") return withoutEffects(node);
+  const pingAnswers = [...answersBySid(node.role.answers).values()];
   const { minimumMasterNodes: need, order } = node.options;
-  const seen = [...heard, ...(isEligible(node) ? [{ sid: node.sid, version: node.version }] : [])];
+  const seen = [...pingAnswers, ...(isEligible(node) ? [{ sid: node.sid, version: node.version }] : [])];
   const candidates = rankCandidates(
     seen.filter(({ sid }) => isEligible(node, sid)),
     order,
   );
   // Ignore nodes that report this node as their master. They have not yet noticed that it stepped down.
-  const named = heard.flatMap(({ master }) => (master === null || master === node.sid ? [] : [master]));
-  const masters = [...new Set(named)].sort((a, b) => a - b);
-  const choice = chooseMaster(masters, heard, candidates, need);
+  const reportedMasters = pingAnswers.flatMap(({ master }) => (master === null || master === node.sid ? [] : [master]));
+  const masters = [...new Set(reportedMasters)].sort((a, b) => a - b);
+  const choice = chooseMaster(masters, pingAnswers, candidates, need);
   const sees = candidates.map(({ sid }) => sid);
   const versions = candidates.map(({ version }) => version);
   const event: PingRoundEvent = { type: "pinged", sid: node.sid, sees, versions, masters, need, ...choice };
   const state = recordRoundResult(node, event);
   return chainSteps(
-    { state, effects: [{ kind: "event", event, ...(isRedundant(state) && { redundant: true as const }) }] },
+    { state, effects: [{ kind: "event", event, ...(isRepeatingRounds(state) && { redundant: true as const }) }] },
     (next) => actOnChoice(next, choice),
   );
 }

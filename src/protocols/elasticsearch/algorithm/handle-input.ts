@@ -15,7 +15,7 @@ import {
   startFaultDetection,
   stepDown,
 } from "./publishing.ts";
-import { chainSteps, changeRole, countEligible, idle, members, type Node, type ZenStep } from "./state.ts";
+import { chainSteps, changeRole, countEligible, members, type Node, withoutEffects, type ZenStep } from "./state.ts";
 
 /** Handles one input of a node. Client writes are ignored, because they go to shards and not to the master. */
 export function step(node: Node, input: Input<ZenMessage>): ZenStep {
@@ -36,7 +36,7 @@ export function step(node: Node, input: Input<ZenMessage>): ZenStep {
     case "release":
       return stepDownIfTooFewNodes(node);
     default:
-      return idle(node);
+      return withoutEffects(node);
   }
 }
 
@@ -52,13 +52,13 @@ function withLeader(node: Node, master: number, up: readonly number[]): ZenStep 
 
 /** Makes a master step down if it has too few master-eligible nodes. A scenario can start in that state. */
 function stepDownIfTooFewNodes(node: Node): ZenStep {
-  if (node.role.kind !== "master") return idle(node);
+  if (node.role.kind !== "master") return withoutEffects(node);
   const have = countEligible(node, members(node));
-  return have < node.options.minimumMasterNodes ? stepDown(node, "not-enough-nodes", have) : idle(node);
+  return have < node.options.minimumMasterNodes ? stepDown(node, "not-enough-nodes", have) : withoutEffects(node);
 }
 
 function receive(node: Node, from: Address, message: ZenMessage): ZenStep {
-  if (from === "zookeeper") return idle(node);
+  if (from === "zookeeper") return withoutEffects(node);
   switch (message.kind) {
     case "ping":
       return answerPing(node, from, message);
@@ -116,7 +116,7 @@ function onTimer(node: Node, timerName: string): ZenStep {
     case "silent":
       return faults.onNodeTimeout(node, Number(sid));
     default:
-      return idle(node);
+      return withoutEffects(node);
   }
 }
 
@@ -126,10 +126,10 @@ function onDisconnected(node: Node, gone: number): ZenStep {
   switch (role.kind) {
     case "pinging": {
       const answers = withoutAnswersOf(role.answers, gone);
-      return idle({ ...node, role: { ...role, answers }, joins: node.joins.filter((sid) => sid !== gone) });
+      return withoutEffects({ ...node, role: { ...role, answers }, joins: node.joins.filter((sid) => sid !== gone) });
     }
     case "joining":
-      return role.master === gone ? restartPinging(node, "crashed") : idle(node);
+      return role.master === gone ? restartPinging(node, "crashed") : withoutEffects(node);
     case "elected":
       return onJoinerGone(node, gone);
     case "following":
@@ -137,6 +137,6 @@ function onDisconnected(node: Node, gone: number): ZenStep {
     case "master":
       return faults.evictNode(node, gone, "crashed");
     default:
-      return idle(node);
+      return withoutEffects(node);
   }
 }

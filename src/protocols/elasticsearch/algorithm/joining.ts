@@ -3,13 +3,26 @@ import type { RetryEvent } from "./events.ts";
 import { joinAttempts, joinRetryDelayMs } from "./options.ts";
 import { startPingRound } from "./pinging.ts";
 import { abandonElection, publish, startFaultDetection } from "./publishing.ts";
-import { chainSteps, countEligible, idle, isRedundant, members, type Node, type ZenStep } from "./state.ts";
+import {
+  chainSteps,
+  countEligible,
+  isRepeatingRounds,
+  members,
+  type Node,
+  withoutEffects,
+  type ZenStep,
+} from "./state.ts";
 
 export function requestJoin(node: Node, master: number, refusals = 0): ZenStep {
   return {
     state: { ...node, role: { kind: "joining", master, refusals } },
     effects: [
-      { kind: "send", to: master, message: { kind: "join" }, ...(isRedundant(node) && { heartbeat: true as const }) },
+      {
+        kind: "send",
+        to: master,
+        message: { kind: "join" },
+        ...(isRepeatingRounds(node) && { heartbeat: true as const }),
+      },
       { kind: "timer", name: "join", ms: node.options.joinTimeout, awaited: true },
     ],
   };
@@ -20,7 +33,7 @@ export function requestJoin(node: Node, master: number, refusals = 0): ZenStep {
  * become master.
  */
 export function onJoinRefused(node: Node, from: number): ZenStep {
-  if (node.role.kind !== "joining" || node.role.master !== from) return idle(node);
+  if (node.role.kind !== "joining" || node.role.master !== from) return withoutEffects(node);
   const refusals = node.role.refusals + 1;
   if (refusals >= joinAttempts) return restartPinging(node, "refused");
   return {
@@ -31,15 +44,15 @@ export function onJoinRefused(node: Node, from: number): ZenStep {
 
 /** Resends a refused join request after the retry delay (ZenDiscovery.joinElectedMaster). */
 export function retryJoin(node: Node): ZenStep {
-  return node.role.kind === "joining" ? requestJoin(node, node.role.master, node.role.refusals) : idle(node);
+  return node.role.kind === "joining" ? requestJoin(node, node.role.master, node.role.refusals) : withoutEffects(node);
 }
 
 /** Abandons the attempt to join the chosen master and starts a new ping round. */
 export function restartPinging(node: Node, why: RetryEvent["why"]): ZenStep {
-  if (node.role.kind !== "joining") return idle(node);
+  if (node.role.kind !== "joining") return withoutEffects(node);
   const event = { type: "again", sid: node.sid, chosen: node.role.master, why } as const;
   return chainSteps(
-    { state: node, effects: [{ kind: "event", event, ...(isRedundant(node) && { redundant: true as const }) }] },
+    { state: node, effects: [{ kind: "event", event, ...(isRepeatingRounds(node) && { redundant: true as const }) }] },
     startPingRound,
   );
 }
@@ -66,7 +79,7 @@ export function onJoinRequest(node: Node, from: number): ZenStep {
   const joins = node.joins.includes(from) ? node.joins : [...node.joins, from];
   switch (node.role.kind) {
     case "pinging":
-      return idle({ ...node, joins });
+      return withoutEffects({ ...node, joins });
     case "elected":
       return countJoins({ ...node, joins }, [from]);
     case "master": {
@@ -89,7 +102,7 @@ function countJoins(node: Node, from: readonly number[]): ZenStep {
   const event = { type: "joins", sid: node.sid, from, have, need } as const;
   const counted: ZenStep = {
     state: node,
-    effects: [{ kind: "event", event, ...(isRedundant(node) && { redundant: true as const }) }],
+    effects: [{ kind: "event", event, ...(isRepeatingRounds(node) && { redundant: true as const }) }],
   };
   return have < need ? counted : chainSteps(counted, (state) => publish(state, nodes));
 }
@@ -101,15 +114,15 @@ function countJoins(node: Node, from: readonly number[]): ZenStep {
 export function onJoinTimeout(node: Node): ZenStep {
   return node.role.kind === "elected" && node.publication === null
     ? abandonElection(node, "too-few-joins")
-    : idle(node);
+    : withoutEffects(node);
 }
 
 /** Removes the vote of node `gone`, which disconnected while this node was trying to become master. */
 export function onJoinerGone(node: Node, gone: number): ZenStep {
   const joins = node.joins.filter((sid) => sid !== gone);
   const next = { ...node, joins };
-  if (node.publication === null) return idle(next);
+  if (node.publication === null) return withoutEffects(next);
   const nodes = [node.sid, ...joins].sort((a, b) => a - b);
   if (countEligible(node, nodes) < node.options.minimumMasterNodes) return abandonElection(next, "too-few-joins");
-  return members(node).includes(gone) ? publish(next, nodes) : idle(next);
+  return members(node).includes(gone) ? publish(next, nodes) : withoutEffects(next);
 }

@@ -1,6 +1,15 @@
 /** Master discovery: a node without a master pings all other nodes (UnicastZenPing, ZenDiscovery.pingAndWait). */
 import { answersBySid, type PingAnswer } from "./ping-responses.ts";
-import { chainSteps, idle, isRedundant, masterOf, type Node, withRole, type ZenEffect, type ZenStep } from "./state.ts";
+import {
+  chainSteps,
+  isRepeatingRounds,
+  masterOf,
+  type Node,
+  withoutEffects,
+  withRole,
+  type ZenEffect,
+  type ZenStep,
+} from "./state.ts";
 
 /**
  * Starts a ping round, in which this node asks all other nodes for their master. A silent node is pinged up to three
@@ -15,7 +24,7 @@ export function startPingRound(node: Node): ZenStep {
   };
   const { pingTimeout } = node.options;
   const effects: ZenEffect[] = [
-    ...endAttempt,
+    ...cancelAttemptTimers,
     { kind: "timer", name: "round", ms: pingTimeout, awaited: true },
     { kind: "timer", name: "ask 2", ms: Math.floor(pingTimeout / 3) },
     { kind: "timer", name: "ask 3", ms: Math.floor((2 * pingTimeout) / 3) },
@@ -24,17 +33,23 @@ export function startPingRound(node: Node): ZenStep {
 }
 
 /** Effects that cancel a node's timers for finding, joining or following a master. */
-export const endAttempt: readonly ZenEffect[] = ["round", "ask 2", "ask 3", "join", "joins", "commit", "master"].map(
-  (name) => ({ kind: "cancel", name }),
-);
+export const cancelAttemptTimers: readonly ZenEffect[] = [
+  "round",
+  "ask 2",
+  "ask 3",
+  "join",
+  "joins",
+  "commit",
+  "master",
+].map((name) => ({ kind: "cancel", name }));
 
 /** Pings the nodes that have not answered in this round. */
 export function sendPings(node: Node): ZenStep {
   const { role, round } = node;
-  if (role.kind !== "pinging") return idle(node);
+  if (role.kind !== "pinging") return withoutEffects(node);
   const heard = answersBySid(role.answers);
   const silent = node.peers.filter((peer) => !heard.has(peer));
-  const redundant = isRedundant(node);
+  const redundant = isRepeatingRounds(node);
   const message = { kind: "ping", round, ...(redundant && { vain: true as const }) } as const;
   return {
     state: node,
@@ -43,13 +58,13 @@ export function sendPings(node: Node): ZenStep {
 }
 
 /** Replies to a ping with this node's master and cluster state version. */
-export function answerPing(node: Node, from: number, asked: { round: number; vain?: true }): ZenStep {
-  const message = { kind: "ping-response", round: asked.round, master: masterOf(node), version: node.version } as const;
-  return { state: node, effects: [{ kind: "send", to: from, message, ...(asked.vain && { heartbeat: true }) }] };
+export function answerPing(node: Node, from: number, ping: { round: number; vain?: true }): ZenStep {
+  const message = { kind: "ping-response", round: ping.round, master: masterOf(node), version: node.version } as const;
+  return { state: node, effects: [{ kind: "send", to: from, message, ...(ping.vain && { heartbeat: true }) }] };
 }
 
 /** Records a ping reply. Replies to an earlier round are ignored. */
-export function onPingResponse(node: Node, what: PingAnswer, round: number): ZenStep {
-  if (node.role.kind !== "pinging" || round !== node.round) return idle(node);
-  return idle(withRole(node, { kind: "pinging", answers: { newest: what, earlier: node.role.answers } }));
+export function onPingResponse(node: Node, answer: PingAnswer, round: number): ZenStep {
+  if (node.role.kind !== "pinging" || round !== node.round) return withoutEffects(node);
+  return withoutEffects(withRole(node, { kind: "pinging", answers: { newest: answer, earlier: node.role.answers } }));
 }

@@ -1,17 +1,17 @@
 /** How a master sends a new cluster state to its nodes (PublishClusterStateAction), and what happens if that fails. */
 import type { SteppedDownEvent } from "./events.ts";
 import { commitTimeoutMs } from "./options.ts";
-import { endAttempt, startPingRound } from "./pinging.ts";
+import { cancelAttemptTimers, startPingRound } from "./pinging.ts";
 import {
   chainSteps,
   changeRole,
   countEligible,
-  idle,
-  isRedundant,
+  isRepeatingRounds,
   masterOf,
   members,
   type Node,
   type Publication,
+  withoutEffects,
   type ZenEffect,
   type ZenStep,
 } from "./state.ts";
@@ -20,7 +20,7 @@ import {
 export function publish(node: Node, nodes: readonly number[]): ZenStep {
   const version = (node.publication ?? node).version + 1;
   const effects: ZenEffect[] = [
-    ...toOthers(node, nodes, { kind: "publish", version, nodes }),
+    ...sendToOthers(node, nodes, { kind: "publish", version, nodes }),
     { kind: "timer", name: "commit", ms: commitTimeoutMs, awaited: true },
   ];
   const publication = { version, nodes, acked: [node.sid], refused: [] };
@@ -36,7 +36,7 @@ export function onPublishAck(node: Node, from: number, version: number): ZenStep
   if (publication?.version === version) {
     return commitIfEnough(node, { ...publication, acked: [...publication.acked, from] });
   }
-  if (node.role.kind !== "master" || version !== node.version) return idle(node);
+  if (node.role.kind !== "master" || version !== node.version) return withoutEffects(node);
   return { state: node, effects: [{ kind: "send", to: from, message: { kind: "commit", version } }] };
 }
 
@@ -45,11 +45,11 @@ export function onPublishAck(node: Node, from: number, version: number): ZenStep
  * too few master-eligible nodes remain.
  */
 export function onPublishRefused(node: Node, from: number, version: number): ZenStep {
-  if (node.publication?.version !== version) return idle(node);
+  if (node.publication?.version !== version) return withoutEffects(node);
   const publication = { ...node.publication, refused: [...node.publication.refused, from] };
   const left = publication.nodes.filter((sid) => !publication.refused.includes(sid));
   const next = { ...node, publication };
-  return countEligible(node, left) < node.options.minimumMasterNodes ? onPublishFailed(next) : idle(next);
+  return countEligible(node, left) < node.options.minimumMasterNodes ? onPublishFailed(next) : withoutEffects(next);
 }
 
 /**
@@ -57,7 +57,7 @@ export function onPublishRefused(node: Node, from: number, version: number): Zen
  * abandons its election.
  */
 export function onPublishFailed(node: Node): ZenStep {
-  if (node.publication === null) return idle(node);
+  if (node.publication === null) return withoutEffects(node);
   const have = countEligible(node, node.publication.acked);
   if (node.role.kind === "master") return stepDown(node, "failed-to-publish", have);
   return abandonElection(node, "failed-to-publish");
@@ -65,9 +65,9 @@ export function onPublishFailed(node: Node): ZenStep {
 
 function commitIfEnough(node: Node, publication: Publication): ZenStep {
   const { version, nodes, acked } = publication;
-  if (countEligible(node, acked) < node.options.minimumMasterNodes) return idle({ ...node, publication });
+  if (countEligible(node, acked) < node.options.minimumMasterNodes) return withoutEffects({ ...node, publication });
   const effects: ZenEffect[] = [
-    ...toOthers(node, acked, { kind: "commit", version }),
+    ...sendToOthers(node, acked, { kind: "commit", version }),
     { kind: "cancel", name: "commit" },
     { kind: "event", event: { type: "nodes", sid: node.sid, version, nodes } },
   ];
@@ -75,12 +75,12 @@ function commitIfEnough(node: Node, publication: Publication): ZenStep {
 }
 
 function becomeMaster(node: Node): ZenStep {
-  if (node.role.kind === "master") return idle(node);
+  if (node.role.kind === "master") return withoutEffects(node);
   const { state, effects } = changeRole(node, { kind: "master", unanswered: {}, pings: 0 }, "elected");
   const watched = state.nodes.flatMap((sid) => (sid === node.sid ? [] : startFaultDetection(node, sid)));
   return {
     state: { ...state, joins: [], last: { result: "", times: 0 } },
-    effects: [...endAttempt, ...effects, ...watched],
+    effects: [...cancelAttemptTimers, ...effects, ...watched],
   };
 }
 
@@ -108,21 +108,24 @@ export function stepDown(node: Node, why: SteppedDownEvent["why"], have: number)
   const { sid, options } = node;
   const { state, effects } = changeRole(node, { kind: "pinging", answers: null }, "stepped-down");
   const event = { type: "stepped-down", sid, why, have, need: options.minimumMasterNodes } as const;
-  const told = toOthers(node, members(node), { kind: "not-master" });
-  const ended = stopFaultDetection(members(node));
-  return chainSteps({ state, effects: [{ kind: "event", event }, ...effects, ...ended, ...told] }, startPingRound);
+  const notifications = sendToOthers(node, members(node), { kind: "not-master" });
+  const cancelledTimers = stopFaultDetection(members(node));
+  return chainSteps(
+    { state, effects: [{ kind: "event", event }, ...effects, ...cancelledTimers, ...notifications] },
+    startPingRound,
+  );
 }
 
 /** Gives up trying to become master. The node refuses the pending join requests and starts pinging again. */
 export function abandonElection(node: Node, why: "too-few-joins" | "failed-to-publish"): ZenStep {
   const event = { type: "again", sid: node.sid, chosen: node.sid, why } as const;
-  const told: ZenEffect = { kind: "event", event, ...(isRedundant(node) && { redundant: true as const }) };
-  return chainSteps(refuseJoins(node), (state) => chainSteps({ state, effects: [told] }, startPingRound));
+  const retryEvent: ZenEffect = { kind: "event", event, ...(isRepeatingRounds(node) && { redundant: true as const }) };
+  return chainSteps(refuseJoins(node), (state) => chainSteps({ state, effects: [retryEvent] }, startPingRound));
 }
 
 /** Refuses all pending join requests (NodeJoinController.stopElectionContext). */
 export function refuseJoins(node: Node): ZenStep {
-  return { state: { ...node, joins: [] }, effects: toOthers(node, node.joins, { kind: "join-refused" }) };
+  return { state: { ...node, joins: [] }, effects: sendToOthers(node, node.joins, { kind: "join-refused" }) };
 }
 
 /**
@@ -131,16 +134,16 @@ export function refuseJoins(node: Node): ZenStep {
  */
 export function onStatePublished(node: Node, from: number, version: number, nodes: readonly number[]): ZenStep {
   const master = masterOf(node);
-  const takes = master === null || (master === from && version >= node.version);
-  const kind = takes ? "publish-ack" : "publish-refused";
-  const state = takes ? { ...node, pending: { from, version, nodes } } : node;
+  const accepts = master === null || (master === from && version >= node.version);
+  const kind = accepts ? "publish-ack" : "publish-refused";
+  const state = accepts ? { ...node, pending: { from, version, nodes } } : node;
   return { state, effects: [{ kind: "send", to: from, message: { kind, version } }] };
 }
 
 /** Handles a master's commit message. The node applies the new cluster state and follows that master. */
 export function onStateCommitted(node: Node, from: number, version: number): ZenStep {
   const { pending } = node;
-  if (pending?.from !== from || pending.version !== version || node.role.kind === "master") return idle(node);
+  if (pending?.from !== from || pending.version !== version || node.role.kind === "master") return withoutEffects(node);
   const joined = changeRole(node, { kind: "following", master: from, unanswered: 0 }, "joined", from);
   const applied = chainSteps(joined, refuseJoins);
   return {
@@ -152,7 +155,7 @@ export function onStateCommitted(node: Node, from: number, version: number): Zen
       publication: null,
       last: { result: "", times: 0 },
     },
-    effects: [...endAttempt, ...applied.effects, ...resetMasterTimeout(node)],
+    effects: [...cancelAttemptTimers, ...applied.effects, ...resetMasterTimeout(node)],
   };
 }
 
@@ -173,7 +176,7 @@ export function removeNode(node: Node, gone: number): ZenStep {
   return stepDown({ ...node, nodes, publication: null }, "not-enough-nodes", have);
 }
 
-function toOthers(
+function sendToOthers(
   node: Node,
   sids: readonly number[],
   message: Extract<ZenEffect, { kind: "send" }>["message"],

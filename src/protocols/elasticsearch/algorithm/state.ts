@@ -67,7 +67,7 @@ export type ZenStep = Step<Node, ZenMessage, ZenEvent>;
 
 /** Creates the initial state of every node. All nodes are down. */
 export function createInitialNodes({ servers, leader, options }: Ensemble<ZenOptions>): ReadonlyMap<Address, Node> {
-  const newest = servers.find(({ sid }) => sid === leader)?.zxid;
+  const leaderZxid = servers.find(({ sid }) => sid === leader)?.zxid;
   const sids = servers.map(({ sid }) => sid);
   const eligible = new Set(servers.filter(({ role }) => role === "participant").map(({ sid }) => sid));
   return new Map(
@@ -75,13 +75,13 @@ export function createInitialNodes({ servers, leader, options }: Ensemble<ZenOpt
       const peers = sids.filter((other) => other !== sid);
       // Use the counter part of the zxid as the node's initial cluster state version. It must be at least 1, because 0
       // means "no cluster state".
-      const version = Math.max(1, counterOf(newest !== undefined && newest < zxid ? newest : zxid));
-      return [sid, { ...blank, sid, options, peers, eligible, version }];
+      const version = Math.max(1, counterOf(leaderZxid !== undefined && leaderZxid < zxid ? leaderZxid : zxid));
+      return [sid, { ...downNodeDefaults, sid, options, peers, eligible, version }];
     }),
   );
 }
 
-const blank = {
+const downNodeDefaults = {
   role: { kind: "down" },
   round: 0,
   nodes: [],
@@ -93,7 +93,7 @@ const blank = {
 
 /** Returns a node's state after a crash. Its cluster state version becomes 0, which means "no cluster state". */
 export function crash({ sid, options, peers, eligible, round }: Node): Node {
-  const { role, nodes, joins, publication, pending, last } = blank;
+  const { role, nodes, joins, publication, pending, last } = downNodeDefaults;
   return { sid, options, peers, eligible, role, round, version: 0, nodes, joins, publication, pending, last };
 }
 
@@ -143,8 +143,8 @@ export function changeRole(node: Node, role: Role, reason: Reason, master?: numb
   const next = { ...node, role };
   const [from, to] = [stateOf(node), stateOf(next)];
   if (from === to) return { state: next, effects: [] };
-  const whose = master !== undefined && { master };
-  const event = { type: "state", sid: node.sid, from, to, reason, ...whose } as const;
+  const masterField = master !== undefined && { master };
+  const event = { type: "state", sid: node.sid, from, to, reason, ...masterField } as const;
   return { state: next, effects: [{ kind: "event", event }] };
 }
 
@@ -155,7 +155,7 @@ export function chainSteps(step: ZenStep, next: (node: Node) => ZenStep): ZenSte
 }
 
 /** Wraps a node state as a result with no effects (no messages, timers or events). */
-export function idle(state: Node): ZenStep {
+export function withoutEffects(state: Node): ZenStep {
   return { state, effects: [] };
 }
 
@@ -163,6 +163,6 @@ export function idle(state: Node): ZenStep {
  * Whether the node's last three ping rounds all had the same result. The simulation then stops waiting for this node's
  * pings.
  */
-export function isRedundant({ last }: Node): boolean {
+export function isRepeatingRounds({ last }: Node): boolean {
   return last.times > 2;
 }

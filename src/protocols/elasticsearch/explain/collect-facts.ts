@@ -31,18 +31,18 @@ export function listZenEvents(
  * sentence.
  */
 export function collectFacts(trace: ZenTrace, { from, to }: Range): ZenStatement[] {
-  const told: ZenStatement[] = [];
+  const statements: ZenStatement[] = [];
   const start = trace.events[from]?.t ?? 0;
   const unanswered = new Map<number, number>();
   let joins: Extract<TimedZenEvent, { type: "joins" }> | undefined;
   for (const { event, line } of listZenEvents(trace, { from, to })) {
     if (event.type === "unanswered") unanswered.set(event.sid, event.attempt);
     if (event.type === "joins") joins = event;
-    const counts = { afterMs: event.t - start, tries: unanswered.get(event.sid) ?? 0 };
-    const fact = factOf(event, counts, joins);
-    if (fact) addOrMerge(told, fact, line);
+    const context = { afterMs: event.t - start, tries: unanswered.get(event.sid) ?? 0 };
+    const fact = factOf(event, context, joins);
+    if (fact) addOrMerge(statements, fact, line);
   }
-  return told;
+  return statements;
 }
 
 /**
@@ -109,11 +109,11 @@ function stateFact(
 }
 
 /** Adds a sentence to the explanation. Similar sentences are merged, such as the same event on two nodes. */
-function addOrMerge(told: ZenStatement[], fact: ZenFact, line: number): void {
-  const at = told.findLastIndex((earlier) => mergeKey(earlier.fact) === mergeKey(fact));
-  const earlier = told[at];
-  if (earlier) told[at] = { fact: mergeFacts(earlier.fact, fact), lines: [...earlier.lines, line] };
-  else told.push({ fact, lines: [line] });
+function addOrMerge(statements: ZenStatement[], fact: ZenFact, line: number): void {
+  const at = statements.findLastIndex((earlier) => mergeKey(earlier.fact) === mergeKey(fact));
+  const earlier = statements[at];
+  if (earlier) statements[at] = { fact: mergeFacts(earlier.fact, fact), lines: [...earlier.lines, line] };
+  else statements.push({ fact, lines: [line] });
 }
 
 /**

@@ -22,7 +22,7 @@ const mastersOf = oncePerTrace((trace: ZenTrace) => {
   const before = [...view.servers.at(0)].map(([sid, { state }]): [number, { master: number | undefined }] => {
     return [sid, { master: state === "DOWN" ? undefined : (leader ?? undefined) }];
   });
-  return view.follow(new Map(before), (event) => {
+  return view.trackPerServer(new Map(before), (event) => {
     if (event.type !== "state") return undefined;
     if (event.to === "LEADING") return { master: event.sid };
     const follows = event.to === "FOLLOWING" || event.to === "OBSERVING";

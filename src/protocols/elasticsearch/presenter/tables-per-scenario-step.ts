@@ -16,24 +16,24 @@ import { fullMessagesOf, type ZenFactFormatter } from "./messages.ts";
  * Renders one scenario step: the events that caused the election, a table of ping rounds, and the resulting masters.
  */
 export function renderSection(
-  part: Section<ZenEvent & { readonly t: number }>,
+  section: Section<ZenEvent & { readonly t: number }>,
   trace: ZenTrace,
   language: Language,
   signs: Symbols,
 ): Block[] {
   const words = fullMessagesOf(language);
-  const told = collectFacts(trace, part);
-  const before = told.filter(({ fact }) => introductoryKinds.has(fact.kind)).map(({ fact }) => words.say(fact));
-  const rounds = told.flatMap(({ fact, lines }) => (fact.kind === "round" ? [{ fact, lines }] : []));
+  const statements = collectFacts(trace, section);
+  const before = statements.filter(({ fact }) => introductoryKinds.has(fact.kind)).map(({ fact }) => words.say(fact));
+  const rounds = statements.flatMap(({ fact, lines }) => (fact.kind === "round" ? [{ fact, lines }] : []));
   const head = words.columns;
   const rows = rounds.map(({ fact, lines }): Cell[] => [
     [{ text: serverCell(fact.sids) }],
     [{ text: formatCandidates(fact, trace) }],
     [{ text: words.enough(fact.sees.length, fact.need), ...(fact.sees.length < fact.need && { tone: "lost" }) }],
     [{ text: words.chooses(fact) }],
-    outcomeCell(trace, fact, lines, part, words, signs),
+    outcomeCell(trace, fact, lines, section, words, signs),
   ]);
-  const sides = sidesAt(trace, part.to);
+  const sides = sidesAt(trace, section.to);
   const tone = sides.length === 1 ? "strong" : "bad";
   return [
     ...before.map((text): Block => ({ kind: "line", text })),
@@ -58,21 +58,24 @@ function outcomeCell(
   trace: ZenTrace,
   { sids, times }: RoundFact,
   lines: ZenStatement["lines"],
-  part: Range,
+  range: Range,
   words: ZenFactFormatter,
   signs: Symbols,
 ): Cell {
-  const own = listZenEvents(trace, part).flatMap(({ event, line }) => ("sid" in event ? [{ event, line }] : []));
+  const nodeEvents = listZenEvents(trace, range).flatMap(({ event, line }) =>
+    "sid" in event ? [{ event, line }] : [],
+  );
   const next = (sid: number) => {
-    const last = own.findLast(({ event, line }) => event.sid === sid && lines.includes(line))?.line ?? 0;
-    return own.find(({ event, line }) => line > last && event.sid === sid && roundOutcomeTypes.has(event.type))?.event;
+    const last = nodeEvents.findLast(({ event, line }) => event.sid === sid && lines.includes(line))?.line ?? 0;
+    return nodeEvents.find(({ event, line }) => line > last && event.sid === sid && roundOutcomeTypes.has(event.type))
+      ?.event;
   };
   const groups = groupBy(sids, (sid) => words.came(next(sid), 1));
-  const often = times > 1 ? `${words.times(times)} ${signs.dot} ` : "";
+  const repeatPrefix = times > 1 ? `${words.times(times)} ${signs.dot} ` : "";
   return groups.map(([first, ...rest]): CellLine => {
     const text = words.came(next(first), rest.length + 1);
     return {
-      text: often + (groups.length === 1 ? text : words.each(serverCell([first, ...rest]), text)),
+      text: repeatPrefix + (groups.length === 1 ? text : words.each(serverCell([first, ...rest]), text)),
     };
   });
 }

@@ -45,12 +45,12 @@ export function brokerStep(broker: Broker, input: Input<KafkaMessage>): BrokerSt
     return { state, effects };
   }
   if (broker.role === "DOWN" && input.kind !== "start") return { state: broker, effects: [] };
-  const answers = handleRoutineInput(broker, input);
-  if (answers !== null) return { state: broker, effects: answers };
-  const { client, effects, news, replies } = clientStep(broker.client, input);
+  const routineEffects = handleRoutineInput(broker, input);
+  if (routineEffects !== null) return { state: broker, effects: routineEffects };
+  const { client, effects, sessionChange, replies } = clientStep(broker.client, input);
   const draft = draftOf(broker, client, effects);
-  if (news === "expired") onSessionLost(draft);
-  if (news === "connected") registerBroker(draft);
+  if (sessionChange === "expired") onSessionLost(draft);
+  if (sessionChange === "connected") registerBroker(draft);
   for (const reply of replies) onZooKeeperReply(draft, reply);
   handleInput(draft, input);
   return stepOf(draft);
@@ -70,8 +70,8 @@ function handleRoutineInput(broker: Broker, input: Input<KafkaMessage>): readonl
   if (input.kind !== "message") return null;
   const { from, message } = input;
   if (message.kind === "pong" && !broker.client.suspended) return clientStep(broker.client, input).effects;
-  const isSignOfLife = message.kind === "Fetch" && message.partitions.length === 0;
-  return isSignOfLife && from !== "zookeeper" && !broker.lagging.has(from) ? [lagTimer(broker, from)] : null;
+  const isHeartbeat = message.kind === "Fetch" && message.partitions.length === 0;
+  return isHeartbeat && from !== "zookeeper" && !broker.lagging.has(from) ? [lagTimer(broker, from)] : null;
 }
 
 function isFollowerOf({ replicas }: Broker, sid: Address): boolean {

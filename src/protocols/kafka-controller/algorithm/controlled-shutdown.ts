@@ -14,7 +14,7 @@ const retryMs = 5000;
  */
 export function requestControlledShutdown(draft: Draft): void {
   draft.leaving = { failed: 0, remaining: [], ...draft.leaving, waits: false };
-  if (draft.active === null) waitToLeave(draft, ledWithOthers(draft));
+  if (draft.active === null) scheduleShutdownRetry(draft, ledReplicatedPartitions(draft));
   else draft.effects.push({ kind: "send", to: draft.active, message: { kind: "ControlledShutdown" } });
 }
 
@@ -26,16 +26,16 @@ export function requestControlledShutdown(draft: Draft): void {
  */
 export function onShutdownReply(draft: Draft, remaining: readonly string[]): void {
   if (draft.leaving === null) return;
-  if (remaining.length === 0) leave(draft, []);
-  else waitToLeave(draft, remaining);
+  if (remaining.length === 0) completeShutdown(draft, []);
+  else scheduleShutdownRetry(draft, remaining);
 }
 
 /** Returns the partitions that this broker leads, except those with only one replica. */
-function ledWithOthers({ replicas }: Draft): string[] {
+function ledReplicatedPartitions({ replicas }: Draft): string[] {
   return [...replicas].flatMap(([name, { led }]) => (led !== null && led.replicas.length > 1 ? [name] : []));
 }
 
-function waitToLeave(draft: Draft, remaining: readonly string[]): void {
+function scheduleShutdownRetry(draft: Draft, remaining: readonly string[]): void {
   draft.leaving = { failed: (draft.leaving?.failed ?? 0) + 1, remaining, waits: true };
   draft.effects.push({ kind: "timer", name: shutdownTimer, ms: retryMs, awaited: true });
 }
@@ -46,11 +46,11 @@ export const shutdownTimer = "shut-down";
 export function retryControlledShutdown(draft: Draft): void {
   if (draft.leaving === null) return;
   if (draft.leaving.failed < maxShutdownAttempts) requestControlledShutdown(draft);
-  else leave(draft, draft.leaving.remaining);
+  else completeShutdown(draft, draft.leaving.remaining);
 }
 
 /** Completes the shutdown. The broker closes its session, which deletes its znodes immediately. */
-function leave(draft: Draft, remaining: readonly string[]): void {
+function completeShutdown(draft: Draft, remaining: readonly string[]): void {
   const { sid, controller } = draft;
   emitEvent(draft, { type: "left", sid, remaining });
   if (controller !== null) {

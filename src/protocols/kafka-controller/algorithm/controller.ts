@@ -117,14 +117,15 @@ function brokersFound(draft: Draft, found: ReadonlyMap<number, number>): void {
 /** Returns the names of the partitions that a task of the controller may affect. */
 function partitionsOf({ controller, options }: Draft, task: Task): string[] {
   const names = options.partitions.map(({ name }) => name);
-  const having = (broker: number) => (name: string) => controller?.partitions.get(name)?.replicas.includes(broker);
+  const hasReplicaOn = (broker: number) => (name: string) =>
+    controller?.partitions.get(name)?.replicas.includes(broker);
   switch (task.kind) {
     case "gone":
-      return names.filter((name) => task.brokers.some((broker) => having(broker)(name)));
+      return names.filter((name) => task.brokers.some((broker) => hasReplicaOn(broker)(name)));
     case "back":
-      return names.filter((name) => [...task.brokers.keys()].some((broker) => having(broker)(name)));
+      return names.filter((name) => [...task.brokers.keys()].some((broker) => hasReplicaOn(broker)(name)));
     case "shut-down":
-      return names.filter(having(task.broker));
+      return names.filter(hasReplicaOn(task.broker));
     case "preferred":
       return names.filter((name) => task.partitions?.includes(name) ?? true);
     case "reassign":
@@ -149,8 +150,8 @@ function readPartitions(draft: Draft, task: Task): void {
  * they catch up.
  */
 function readPartition(draft: Draft, task: Task, name: string): void {
-  const moves = draft.controller?.partitions.get(name)?.target !== undefined;
-  const watch = moves || task.kind === "reassign" || task.kind === "moving";
+  const isReassigning = draft.controller?.partitions.get(name)?.target !== undefined;
+  const watch = isReassigning || task.kind === "reassign" || task.kind === "moving";
   sendToZooKeeper(draft, (session) => ({ kind: "exists", session, path: statePath(name), watch }));
 }
 

@@ -124,8 +124,8 @@ export function onEpochRaised(draft: Draft, reply: Extract<Reply, { kind: "done"
     return;
   }
   const epoch = Number(reply.znode.data);
-  const nothing = { live: new Map(), leaving: new Set<number>(), partitions: ShardedMap.empty };
-  draft.controller = { epoch, ...nothing, tasks: [], work: null };
+  const emptyState = { live: new Map(), leaving: new Set<number>(), partitions: ShardedMap.empty };
+  draft.controller = { epoch, ...emptyState, tasks: [], work: null };
   draft.active = sid;
   emitEvent(draft, { type: "controller", sid, change: "elected", epoch });
   changeRole(draft, "LEADING", "elected");

@@ -15,14 +15,16 @@ export function outcome(
   const service = states.get("zookeeper") as Service;
   const { znodes } = service.store;
   const brokers = [...states.values()].filter((state): state is Broker => state.kind === "broker");
-  const able = brokers.filter(({ sid, role }) => role !== "DOWN" && running(sid) && reachable(sid, "zookeeper"));
+  const eligibleBrokers = brokers.filter(
+    ({ sid, role }) => role !== "DOWN" && running(sid) && reachable(sid, "zookeeper"),
+  );
   const owner = znodes.get(controllerPath)?.session ?? -1;
-  const leader = able.find(
+  const leader = eligibleBrokers.find(
     ({ controller, registered, client }) => controller !== null && registered && client.session === owner,
   );
   const partitions = ensemble.options.partitions.map(({ name }) => {
     const { replicas, isr, leader: led, leaderEpoch } = decodePartitionState(znodes.get(statePath(name))?.data ?? "");
     return { partition: name, replicas, isr, leader: led, epoch: leaderEpoch };
   });
-  return { leader: leader?.sid ?? null, eligible: able.map(({ sid }) => sid), partitions };
+  return { leader: leader?.sid ?? null, eligible: eligibleBrokers.map(({ sid }) => sid), partitions };
 }

@@ -32,7 +32,7 @@ export function repeatFetches(broker: Broker): readonly KafkaEffect[] {
 function buildFetches(
   { replicas, sid }: Pick<Broker, "replicas" | "sid">,
   names: ReadonlySet<string> | null,
-  again: boolean,
+  isPeriodic: boolean,
 ): KafkaEffect[] {
   const effects: KafkaEffect[] = [];
   const byLeader = new Map<number, PartitionFetchRequest[]>();
@@ -44,9 +44,9 @@ function buildFetches(
     byLeader.set(leader, list);
   }
   for (const [leader, partitions] of byLeader) {
-    if (!again && partitions.length === 0) continue;
+    if (!isPeriodic && partitions.length === 0) continue;
     const message = { kind: "Fetch", partitions } as const;
-    effects.push({ kind: "send", to: leader, message, ...(again && { heartbeat: true }) });
+    effects.push({ kind: "send", to: leader, message, ...(isPeriodic && { heartbeat: true }) });
   }
   if (byLeader.size > 0) effects.push({ kind: "timer", name: "fetch", ms: fetchIntervalMs });
   return effects;
@@ -55,16 +55,16 @@ function buildFetches(
 /** Applies a leader's fetch response, and fetches again for each partition that changed. */
 export function onFetchResponse(draft: Draft, from: number, parts: readonly PartitionFetchResponse[]): void {
   const replicas = new Map(draft.replicas);
-  const more = new Set<string>();
+  const toFetchAgain = new Set<string>();
   for (const part of parts) {
     const replica = replicas.get(part.partition);
     if (replica?.leader !== from || replica.epoch !== part.epoch) continue;
     const next = applyFetchResponse(draft, replica, part);
-    if (next.waiting) more.add(part.partition);
+    if (next.waiting) toFetchAgain.add(part.partition);
     replicas.set(part.partition, next);
   }
   draft.replicas = replicas;
-  if (more.size > 0) sendFetches(draft, more);
+  if (toFetchAgain.size > 0) sendFetches(draft, toFetchAgain);
 }
 
 /**
@@ -80,7 +80,7 @@ function applyFetchResponse(
   if (diverging) {
     const own = endOfEpoch(log, diverging.epoch);
     const end = Math.min(own.end, diverging.end);
-    const cut = truncateLog(log, end);
+    const truncatedLog = truncateLog(log, end);
     emitEvent(draft, {
       type: "records",
       sid: draft.sid,
@@ -90,12 +90,12 @@ function applyFetchResponse(
       to: log.end,
       epoch,
     });
-    return { ...replica, log: cut, highWatermark: Math.min(replica.highWatermark, end), waiting: true };
+    return { ...replica, log: truncatedLog, highWatermark: Math.min(replica.highWatermark, end), waiting: true };
   }
   const fits = records !== undefined && records.from === log.end;
   const grown = fits ? appendBatch(log, records) : log;
-  const known = Math.max(replica.highWatermark, Math.min(highWatermark, grown.end));
-  return { ...replica, log: grown, highWatermark: known, waiting: fits };
+  const newHighWatermark = Math.max(replica.highWatermark, Math.min(highWatermark, grown.end));
+  return { ...replica, log: grown, highWatermark: newHighWatermark, waiting: fits };
 }
 
 /** Handles a broken connection to broker `sid`. Fetch requests to it are lost, so they are marked to be sent again. */

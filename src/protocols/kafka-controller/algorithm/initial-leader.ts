@@ -63,14 +63,14 @@ export function initialReplicas(
   counts: ReadonlyMap<number, number>,
   sid: number,
 ): Map<string, Replica> {
-  const nobody = { leader: null, epoch: -1, waiting: false, led: null };
+  const withoutLeader = { leader: null, epoch: -1, waiting: false, led: null };
   return new Map(
     partitions
       .filter(({ replicas }) => replicas.includes(sid))
       .map((partition) => {
         const end = initialLogEnd(partition, counts, sid);
         const committed = Math.min(...partition.isr.map((other) => initialLogEnd(partition, counts, other)));
-        return [partition.name, { log: logOf(end), highWatermark: Math.min(end, committed), ...nobody }];
+        return [partition.name, { log: logOf(end), highWatermark: Math.min(end, committed), ...withoutLeader }];
       }),
   );
 }
@@ -85,19 +85,21 @@ export function brokerWithLeader(broker: Broker, leader: number, up: readonly nu
   const { sid, options } = broker;
   const { client, effects: session } = clientWithLeader(options.sessionTimeout, initialSession(up, sid));
   const replicas = new Map(broker.replicas);
-  const heard = new Set<number>();
+  const followerSids = new Set<number>();
   for (const partition of options.partitions) {
     const replica = replicas.get(partition.name);
     if (!replica) continue;
     const stored = initialStoredPartition(partition, up);
-    if (stored.leader === sid) for (const other of stored.replicas) heard.add(other);
+    if (stored.leader === sid) for (const other of stored.replicas) followerSids.add(other);
     replicas.set(partition.name, replicaWithLeader(replica, partition, broker, up));
   }
-  heard.delete(sid);
+  followerSids.delete(sid);
   const follows = [...replicas.values()].some((replica) => replica.leader !== null && replica.led === null);
   const effects: KafkaEffect[] = [
     ...session,
-    ...[...heard].map((other): KafkaEffect => ({ kind: "timer", name: `lag-${other}`, ms: options.replicaLagMs })),
+    ...[...followerSids].map(
+      (other): KafkaEffect => ({ kind: "timer", name: `lag-${other}`, ms: options.replicaLagMs }),
+    ),
     ...(follows ? [{ kind: "timer", name: "fetch", ms: [1, fetchIntervalMs] } as const] : []),
   ];
   const controller = sid === leader ? controllerWithLeader(options, up) : null;

@@ -16,8 +16,8 @@ import {
 import { encodePartitionState, partitionOf, statePath } from "./model/znodes.ts";
 
 /** Makes the replica the partition's leader (Partition.makeLeader). */
-export function makeLeader(draft: Draft, replica: Replica, told: AnnouncedPartition): Replica {
-  const { partition, leaderEpoch: epoch, isr, replicas, version, controllerEpoch, target } = told;
+export function makeLeader(draft: Draft, replica: Replica, announced: AnnouncedPartition): Replica {
+  const { partition, leaderEpoch: epoch, isr, replicas, version, controllerEpoch, target } = announced;
   const { log, highWatermark } = replica;
   emitEvent(draft, { type: "leads", sid: draft.sid, partition, epoch, end: log.end, highWatermark });
   const state = { replicas, isr, asked: null, version, controllerEpoch, target };
@@ -106,25 +106,25 @@ function respond(
  * Handles a follower's fetch request. The leader answers when it has new records, but always answers a follower's first
  * request. A request with a different leader epoch is refused.
  */
-export function onFetchRequest(draft: Draft, from: number, wants: readonly PartitionFetchRequest[]): void {
+export function onFetchRequest(draft: Draft, from: number, requests: readonly PartitionFetchRequest[]): void {
   draft.effects.push(lagTimer(draft, from));
   if (draft.lagging.has(from)) draft.lagging = new Set([...draft.lagging].filter((sid) => sid !== from));
-  if (wants.length === 0) return;
-  const parts: PartitionFetchResponse[] = [];
+  if (requests.length === 0) return;
+  const responses: PartitionFetchResponse[] = [];
   const refused: string[] = [];
   const replicas = new Map(draft.replicas);
-  for (const want of wants) {
-    const replica = replicas.get(want.partition);
-    if (!replica?.led || replica.epoch !== want.epoch) refused.push(want.partition);
-    else replicas.set(want.partition, serveFetch(draft, replica, replica.led, from, want, parts));
+  for (const request of requests) {
+    const replica = replicas.get(request.partition);
+    if (!replica?.led || replica.epoch !== request.epoch) refused.push(request.partition);
+    else replicas.set(request.partition, serveFetch(draft, replica, replica.led, from, request, responses));
   }
   draft.replicas = replicas;
-  if (parts.length > 0 || refused.length > 0) respond(draft, from, parts, refused);
+  if (responses.length > 0 || refused.length > 0) respond(draft, from, responses, refused);
   answerPendingFetches(
     draft,
-    wants.map(({ partition }) => partition),
+    requests.map(({ partition }) => partition),
   );
-  for (const { partition } of wants) reviewIsr(draft, partition);
+  for (const { partition } of requests) reviewIsr(draft, partition);
 }
 
 function serveFetch(
@@ -132,21 +132,21 @@ function serveFetch(
   replica: Replica,
   led: LeaderPartitionState,
   from: number,
-  want: PartitionFetchRequest,
-  parts: PartitionFetchResponse[],
+  request: PartitionFetchRequest,
+  responses: PartitionFetchResponse[],
 ): Replica {
-  const { partition, epoch, offset, last } = want;
-  const parting = findDivergence(replica.log, last, offset);
-  if (parting) {
-    parts.push({ partition, epoch, highWatermark: replica.highWatermark, diverging: parting });
+  const { partition, epoch, offset, last } = request;
+  const divergence = findDivergence(replica.log, last, offset);
+  if (divergence) {
+    responses.push({ partition, epoch, highWatermark: replica.highWatermark, diverging: divergence });
     return replica;
   }
   const first = !led.followers.has(from);
   const followers = new Map(led.followers).set(from, { end: offset, sent: offset });
-  const heard = advanceHighWatermark(draft, partition, { ...replica, led: { ...led, followers } });
-  const held = draft.reach?.includes(from) === false || heard.log.end > offset;
-  if (first && !held) parts.push({ partition, epoch, highWatermark: heard.highWatermark });
-  return heard;
+  const updated = advanceHighWatermark(draft, partition, { ...replica, led: { ...led, followers } });
+  const held = draft.reach?.includes(from) === false || updated.log.end > offset;
+  if (first && !held) responses.push({ partition, epoch, highWatermark: updated.highWatermark });
+  return updated;
 }
 
 /**

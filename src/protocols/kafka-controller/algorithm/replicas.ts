@@ -28,8 +28,8 @@ export function onControllerRpc(draft: Draft, from: number, rpc: ControllerRpc):
     emitEvent(draft, { type: "accepted", sid, from, rpc: kind, epoch, leads: 0, follows: 0 });
     return;
   }
-  const told = kind === "LeaderAndIsr" ? applyAll(draft, rpc.partitions) : stopAll(draft, rpc);
-  emitEvent(draft, { type: "accepted", sid, from, rpc: kind, epoch, ...told });
+  const roleCounts = kind === "LeaderAndIsr" ? applyLeaderAndIsr(draft, rpc.partitions) : applyStopReplica(draft, rpc);
+  emitEvent(draft, { type: "accepted", sid, from, rpc: kind, epoch, ...roleCounts });
   // A broker that is shutting down does not fetch, because it would exit before the response arrived.
   if (draft.leaving === null) sendFetches(draft, null);
 }
@@ -38,18 +38,21 @@ export function onControllerRpc(draft: Draft, from: number, rpc: ControllerRpc):
  * Applies a LeaderAndIsr request, which makes the broker a leader or follower of each listed partition. Skips
  * partitions whose leader epoch is not new.
  */
-function applyAll(draft: Draft, partitions: readonly AnnouncedPartition[]): { leads: number; follows: number } {
+function applyLeaderAndIsr(
+  draft: Draft,
+  partitions: readonly AnnouncedPartition[],
+): { leads: number; follows: number } {
   const replicas = new Map(draft.replicas);
   let leads = 0;
   let follows = 0;
-  for (const told of partitions) {
-    const replica = replicas.get(told.partition) ?? emptyReplica;
-    if (told.leaderEpoch <= replica.epoch) continue;
-    if (told.leader === draft.sid) {
-      replicas.set(told.partition, makeLeader(draft, replica, told));
+  for (const announced of partitions) {
+    const replica = replicas.get(announced.partition) ?? emptyReplica;
+    if (announced.leaderEpoch <= replica.epoch) continue;
+    if (announced.leader === draft.sid) {
+      replicas.set(announced.partition, makeLeader(draft, replica, announced));
       leads++;
     } else {
-      replicas.set(told.partition, makeFollower(replica, told));
+      replicas.set(announced.partition, makeFollower(replica, announced));
       follows++;
     }
   }
@@ -57,7 +60,7 @@ function applyAll(draft: Draft, partitions: readonly AnnouncedPartition[]): { le
   return { leads, follows };
 }
 
-function stopAll(draft: Draft, { partitions, remove }: Extract<ControllerRpc, { kind: "StopReplica" }>) {
+function applyStopReplica(draft: Draft, { partitions, remove }: Extract<ControllerRpc, { kind: "StopReplica" }>) {
   const replicas = new Map(draft.replicas);
   for (const partition of partitions) {
     const replica = replicas.get(partition);

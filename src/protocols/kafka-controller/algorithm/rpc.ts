@@ -10,17 +10,20 @@ import { statePath } from "./model/znodes.ts";
 export function notifyBrokers(draft: Draft, controller: Controller, work: ActiveTask): void {
   const { task, changed } = work;
   const names = draft.options.partitions.map(({ name }) => name).filter((name) => controller.partitions.get(name));
-  const told = new Map(names.map((name) => [name, announcedPartition(controller, name)] as const));
-  const fresh = task.kind === "failover" ? controller.live : task.kind === "back" ? task.brokers : new Map();
-  const news = new Set(changed);
+  const announced = new Map(names.map((name) => [name, announcedPartition(controller, name)] as const));
+  const newBrokers = task.kind === "failover" ? controller.live : task.kind === "back" ? task.brokers : new Map();
+  const changedNames = new Set(changed);
   const liveChanged = task.kind === "failover" || task.kind === "back" || task.kind === "gone";
   for (const broker of [...controller.live.keys()]) {
-    const all = fresh.has(broker);
-    const partitions = [...told.values()].filter(({ partition }) => all || news.has(partition));
+    const needsAllPartitions = newBrokers.has(broker);
+    const partitions = [...announced.values()].filter(
+      ({ partition }) => needsAllPartitions || changedNames.has(partition),
+    );
     sendStopReplica(draft, controller, broker, work);
-    const leaves = controller.leaving.has(broker);
+    const isShuttingDown = controller.leaving.has(broker);
     const hosted = partitions.filter(
-      ({ partition, replicas }) => replicas.includes(broker) && (!leaves || ledBefore(work, partition) === broker),
+      ({ partition, replicas }) =>
+        replicas.includes(broker) && (!isShuttingDown || previousLeaderOf(work, partition) === broker),
     );
     if (hosted.length > 0) {
       send(draft, broker, { kind: "LeaderAndIsr", controllerEpoch: controller.epoch, partitions: hosted });
@@ -38,7 +41,7 @@ export function notifyBrokers(draft: Draft, controller: Controller, work: Active
  * Returns who led the partition before the controller's current task. Returns undefined if the task did not change the
  * partition.
  */
-function ledBefore({ asked }: ActiveTask, partition: string): number | null | undefined {
+function previousLeaderOf({ asked }: ActiveTask, partition: string): number | null | undefined {
   return asked.get(statePath(partition))?.was.leader;
 }
 
@@ -57,7 +60,9 @@ function sendStopReplica(draft: Draft, controller: Controller, broker: number, w
     .map(({ name }) => name)
     .filter((name) => {
       const { replicas = [], leader = null } = partitions.get(name) ?? {};
-      return replicas.length > 1 && replicas.includes(broker) && ![leader, ledBefore(work, name)].includes(broker);
+      return (
+        replicas.length > 1 && replicas.includes(broker) && ![leader, previousLeaderOf(work, name)].includes(broker)
+      );
     });
   if (followed.length > 0) {
     send(draft, broker, { kind: "StopReplica", controllerEpoch, partitions: followed, remove: false });

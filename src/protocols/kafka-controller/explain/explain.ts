@@ -9,10 +9,10 @@ import { controllerPath } from "../algorithm/model/znodes.ts";
 import { raceFacts } from "./controller-election-facts.ts";
 import type { KafkaFact, ReplicaState } from "./explanation-types.ts";
 import { sumOf } from "./group-partitions.ts";
-import { termFacts } from "./missing-or-stale-controller.ts";
+import { missingOrStaleControllerFacts } from "./missing-or-stale-controller.ts";
 import { inSyncFacts, leaderSelectionFacts } from "./partition-facts.ts";
 import { leaderChanges } from "./records-after-leader-change.ts";
-import { dropRepeatedRpcFacts, rpcFacts } from "./rpc-facts.ts";
+import { mergeConsecutiveRpcFacts, rpcFacts } from "./rpc-facts.ts";
 import type { KafkaTrace } from "./trace-types.ts";
 import { writeFacts } from "./write-facts.ts";
 
@@ -24,25 +24,31 @@ export function explain(trace: KafkaTrace): ProtocolExplanation<KafkaFact> {
   const changes = leaderChanges(events);
   // A note says that Kafka runs preferred leader elections by itself. If the last scenario step is such an election,
   // the note is printed with that step.
-  const endsSo = isPreferredElection(steps.at(-1)?.step.action ?? {});
+  const endsWithPreferredElection = isPreferredElection(steps.at(-1)?.step.action ?? {});
   const parts = steps.map((step, index): Part<KafkaFact> => {
     const { from, to, number } = step;
     const { action, t } = step.step;
     const heading: KafkaFact = { kind: "step", number, of: steps.length, action };
     const happened = [
       ...raceFacts(trace, from, to),
-      ...termFacts(trace, step),
+      ...missingOrStaleControllerFacts(trace, step),
       ...leaderSelectionFacts(trace, from, to),
       ...rpcFacts(trace, from, to),
       ...inSyncFacts(trace, from, to),
       ...writeFacts(trace, from, to, changes),
     ].sort((a, b) => (a.lines[0] ?? 0) - (b.lines[0] ?? 0));
-    const byItself: KafkaStatement[] =
-      endsSo && number === steps.length ? [{ fact: { kind: "rebalance", asked: true }, lines: [] }] : [];
-    const told = [...(index === 0 ? initialStateFacts(trace) : []), ...dropRepeatedRpcFacts(happened), ...byItself];
+    const rebalanceNote: KafkaStatement[] =
+      endsWithPreferredElection && number === steps.length
+        ? [{ fact: { kind: "rebalance", asked: true }, lines: [] }]
+        : [];
+    const told = [
+      ...(index === 0 ? initialStateFacts(trace) : []),
+      ...mergeConsecutiveRpcFacts(happened),
+      ...rebalanceNote,
+    ];
     return { heading, at: t, told: told.length > 0 ? told : [{ fact: { kind: "nothing" }, lines: [lineOf(from)] }] };
   });
-  const rebalance: KafkaFact[] = endsSo ? [] : [{ kind: "rebalance", asked: false }];
+  const rebalance: KafkaFact[] = endsWithPreferredElection ? [] : [{ kind: "rebalance", asked: false }];
   return {
     answer: answerOf(trace),
     parts,

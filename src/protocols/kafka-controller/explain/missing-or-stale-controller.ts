@@ -6,7 +6,7 @@ import type { KafkaFact } from "./explanation-types.ts";
 import type { KafkaTrace } from "./trace-types.ts";
 
 /** Reports the times in one scenario step when there was no controller, or more than one. */
-export function termFacts(trace: KafkaTrace, step: Range): Statement<KafkaFact>[] {
+export function missingOrStaleControllerFacts(trace: KafkaTrace, step: Range): Statement<KafkaFact>[] {
   return [...vacantFacts(trace, step), ...staleFacts(trace, step)];
 }
 

@@ -50,19 +50,19 @@ function changedFacts(
   firsts: ReadonlySet<number>,
   events: readonly AnyEvent[],
 ): KafkaStatement[] {
-  const single = found.length <= maxSeparateChanges;
-  const still = notRunningAt(events, new Set(found.map(({ line }) => line)));
+  const reportsEachSeparately = found.length <= maxSeparateChanges;
+  const notRunning = notRunningAt(events, new Set(found.map(({ line }) => line)));
   const leaderStill = ({ event: { was, leader }, line }: IndexedEvent<"partition">) =>
-    leader !== null && leader !== was && still.get(line)?.has(leader) === true;
+    leader !== null && leader !== was && notRunning.get(line)?.has(leader) === true;
   const missing = (placed: IndexedEvent<"partition">) =>
-    targetOf(events, placed).filter((sid) => still.get(placed.line)?.has(sid));
+    targetOf(events, placed).filter((sid) => notRunning.get(placed.line)?.has(sid));
   const fromBefore = ({ event, line }: IndexedEvent<"partition">) => event.was !== null && firsts.has(line);
   const groups = groupByKey(found, (placed) => {
     const { partition, epoch, sid, selector, reason, was, leader } = placed.event;
-    if (single) return [partition, epoch];
+    if (reportsEachSeparately) return [partition, epoch];
     return [sid, selector, reason, was, leader, fromBefore(placed), leaderStill(placed), missing(placed)];
   });
-  const shown = groups.slice(0, Math.max(maxGroups, single ? maxSeparateChanges : 0)).map((group) => {
+  const shown = groups.slice(0, Math.max(maxGroups, reportsEachSeparately ? maxSeparateChanges : 0)).map((group) => {
     const [first] = group;
     return changedFact(group, group.every(fromBefore), leaderStill(first), missing(first));
   });

@@ -116,20 +116,20 @@ export function findWrittenRecords(records: readonly IndexedEvent<"records">[]):
   const appended: IndexedEvent<"records">[] = [];
   const committed: IndexedEvent<"records">[] = [];
   const proofs: IndexedEvent<"records">[] = [];
-  for (const placed of records) {
-    const { partition, sid, change, to } = placed.event;
+  for (const occurrence of records) {
+    const { partition, sid, change, to } = occurrence.event;
     const key = `${sid} ${partition}`;
     const own = waiting.get(key) ?? [];
     if (change === "appended") {
-      appended.push(placed);
-      waiting.set(key, [...own, placed]);
+      appended.push(occurrence);
+      waiting.set(key, [...own, occurrence]);
     } else if (change === "truncated") {
       waiting.delete(key);
     } else {
       const done = own.filter(({ event }) => event.to <= to);
       if (done.length === 0) continue;
       committed.push(...done);
-      proofs.push(placed);
+      proofs.push(occurrence);
       waiting.set(
         key,
         own.filter(({ event }) => event.to > to),

@@ -42,11 +42,11 @@ interface SentRpc {
 }
 
 /** Lists the controllers' RPCs in the order in which they were sent, and whether each one arrived. */
-function findSentRpcs(part: readonly AnyEvent[], from: number): SentRpc[] {
+function findSentRpcs(events: readonly AnyEvent[], from: number): SentRpc[] {
   const arrivals = new Map<string, number>();
   const sent: SentRpc[] = [];
-  for (let at = part.length - 1; at >= 0; at--) {
-    const event = part[at] as AnyEvent;
+  for (let at = events.length - 1; at >= 0; at--) {
+    const event = events[at] as AnyEvent;
     if (event.type === "accepted" || event.type === "fenced") {
       const key = [event.from, event.sid, event.rpc, event.epoch].join(" ");
       arrivals.set(key, (arrivals.get(key) ?? 0) + 1);
@@ -78,15 +78,15 @@ function sentRpcFacts(part: readonly AnyEvent[], from: number): KafkaStatement[]
 }
 
 /** Merges consecutive sentences about RPCs from the same controller. */
-export function dropRepeatedRpcFacts<F extends Statement<KafkaFact>>(facts: readonly F[]): F[] {
-  const once: F[] = [];
+export function mergeConsecutiveRpcFacts<F extends Statement<KafkaFact>>(facts: readonly F[]): F[] {
+  const merged: F[] = [];
   for (const next of facts) {
-    const last = once.at(-1);
+    const last = merged.at(-1);
     const both = last && mergeRpcFacts(last.fact, next.fact);
-    if (last && both) once[once.length - 1] = { ...last, fact: both, lines: [...last.lines, ...next.lines] };
-    else once.push(next);
+    if (last && both) merged[merged.length - 1] = { ...last, fact: both, lines: [...last.lines, ...next.lines] };
+    else merged.push(next);
   }
-  return once;
+  return merged;
 }
 
 function mergeRpcFacts(one: KafkaFact, other: KafkaFact): RpcFact | null {

@@ -20,9 +20,17 @@ export function summarize(trace: KafkaTrace): Summary {
   const attempts = view.ofType("controller").filter(({ event }) => event.change === "attempt").length;
   const changes = leaderChanges(events);
   const kept = changes.some((change) => change.kept > 0);
-  const gone = changes.some((change) => change.lost > 0);
-  const broken = changes.some((change) => change.committedLost > 0);
-  const fate = broken ? "committed-lost" : kept && gone ? "split" : kept ? "kept" : gone ? "lost" : undefined;
+  const hasLostUncommitted = changes.some((change) => change.lost > 0);
+  const hasLostCommitted = changes.some((change) => change.committedLost > 0);
+  const fate = hasLostCommitted
+    ? "committed-lost"
+    : kept && hasLostUncommitted
+      ? "split"
+      : kept
+        ? "kept"
+        : hasLostUncommitted
+          ? "lost"
+          : undefined;
   const write = fate ?? (hasUndecidedRecords(events) ? "open" : "none");
   return { watches, attempts: { count: attempts, unit: "attempt" }, write, ...measureZnodeOutages(trace) };
 }

@@ -47,12 +47,18 @@ function appendFacts(
   for (const { event } of appended) {
     leaders.set(event.partition, (leaders.get(event.partition) ?? new Set()).add(event.sid));
   }
-  const many = (placed: readonly IndexedEvent<"records">[]) => sumOf(placed, ({ event }) => event.to - event.from);
-  const later = waiting.length > 0 ? many(findCommittedLater(waiting, after())) : 0;
+  const countRecords = (placed: readonly IndexedEvent<"records">[]) =>
+    sumOf(placed, ({ event }) => event.to - event.from);
+  const later = waiting.length > 0 ? countRecords(findCommittedLater(waiting, after())) : 0;
   return [
     {
       fact: {
-        ...{ kind: "written", records: many(appended), committed: many(committed), partitions: leaders.size },
+        ...{
+          kind: "written",
+          records: countRecords(appended),
+          committed: countRecords(committed),
+          partitions: leaders.size,
+        },
         twoLeaders: [...leaders.values()].filter((sids) => sids.size > 1).length,
         ...(later > 0 && { later }),
       },
@@ -62,16 +68,18 @@ function appendFacts(
 }
 
 function recordOutcomeFacts(changes: readonly PartitionLeaderChange[]): KafkaStatement[] {
-  const told = changes.filter(({ kept, lost, committedLost }) => kept + lost + committedLost > 0);
-  return groupByKey(told, ({ sid, kept, lost, committedLost }) => [sid, kept, lost, committedLost]).map((group) => {
-    const [{ sid, kept, lost, committedLost }] = group;
-    const partitions = toPartitionGroup(group.map(({ partition }) => partition));
-    const fact: KafkaFact =
-      committedLost > 0
-        ? { kind: "dataLoss", partitions, sid, committedLost, lost }
-        : { kind: "uncommitted", partitions, sid, kept, lost };
-    return { fact, lines: group.map(({ line }) => line) };
-  });
+  const relevantChanges = changes.filter(({ kept, lost, committedLost }) => kept + lost + committedLost > 0);
+  return groupByKey(relevantChanges, ({ sid, kept, lost, committedLost }) => [sid, kept, lost, committedLost]).map(
+    (group) => {
+      const [{ sid, kept, lost, committedLost }] = group;
+      const partitions = toPartitionGroup(group.map(({ partition }) => partition));
+      const fact: KafkaFact =
+        committedLost > 0
+          ? { kind: "dataLoss", partitions, sid, committedLost, lost }
+          : { kind: "uncommitted", partitions, sid, kept, lost };
+      return { fact, lines: group.map(({ line }) => line) };
+    },
+  );
 }
 
 function truncationFacts(records: readonly IndexedEvent<"records">[]): KafkaStatement[] {

@@ -25,7 +25,7 @@ import { validateCommands } from "./validate-scenario-commands.ts";
 
 /** Maximum number of partitions. Larger runs would be slow without showing anything new. */
 export const maxPartitions = 10_000;
-export const maxName = 249;
+export const maxNameLength = 249;
 
 const sid = integer(0, maxSid, "sid");
 const sids = listSchema(sid, ["sidList", "[1, 2, 3]"], maxServers);
@@ -33,7 +33,7 @@ const maybeSids = v.pipe(v.array(sid, expectedMessage(["sidList", "[1, 2]"])), v
 const positiveMs = integer(1, maxMs, "milliseconds");
 const flag = v.boolean(expectedMessage(["either", "true", "false"]));
 // The topic names that Kafka accepts (Topic.validate).
-const legalName = new RegExp(`^[A-Za-z0-9._-]{1,${maxName}}$`);
+const legalName = new RegExp(`^[A-Za-z0-9._-]{1,${maxNameLength}}$`);
 const name = v.pipe(
   v.string(expectedMessage(["partitionName", "orders-0"])),
   v.regex(legalName, expectedMessage(["partitionName", "orders-0"])),
@@ -130,8 +130,8 @@ function options(data: unknown, cluster: Cluster): Options {
   if (replicationFactor !== undefined && replicationFactor > brokers.length) {
     report("replicationFactor", ["tooFewBrokers", replicationFactor, brokers.length]);
   }
-  const one = typeof given === "number" && (data as Data | undefined)?.partitions === undefined;
-  const factor = replicationFactor ?? (one ? brokers.length : Math.min(3, brokers.length));
+  const usesDefaultPartition = typeof given === "number" && (data as Data | undefined)?.partitions === undefined;
+  const factor = replicationFactor ?? (usesDefaultPartition ? brokers.length : Math.min(3, brokers.length));
   const list = typeof given === "number" ? assignReplicas(given, factor, brokers, cluster.leader) : given;
   validatePartitions(list, brokers, report);
   const known = list.map(({ name }) => name);
@@ -191,7 +191,7 @@ function validatePartitions(
 function asPartition({ name, replicas, isr: given }: PartitionData, { servers }: Cluster): Partition {
   const records = new Map(servers.map(({ sid, zxid }) => [sid, counterOf(zxid)]));
   const candidates = given ? replicas.filter((sid) => given.includes(sid)) : replicas;
-  const most = Math.max(...candidates.map((sid) => records.get(sid) ?? 0));
-  const full = candidates.filter((sid) => records.get(sid) === most);
-  return { name, replicas, isr: given ? candidates : full, leader: full[0] ?? candidates[0] ?? 0 };
+  const maxRecords = Math.max(...candidates.map((sid) => records.get(sid) ?? 0));
+  const upToDate = candidates.filter((sid) => records.get(sid) === maxRecords);
+  return { name, replicas, isr: given ? candidates : upToDate, leader: upToDate[0] ?? candidates[0] ?? 0 };
 }

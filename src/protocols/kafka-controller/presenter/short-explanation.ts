@@ -27,8 +27,8 @@ function lastRace(trace: KafkaTrace): ReadonlySet<number> | undefined {
   return new Set(race.map(({ event }) => event.sid));
 }
 
-function whyNot(trace: KafkaTrace, sid: number, asked: ReadonlySet<number>): LossReason {
-  if (asked.has(sid)) return "late";
+function whyNot(trace: KafkaTrace, sid: number, contenders: ReadonlySet<number>): LossReason {
+  if (contenders.has(sid)) return "late";
   const { leaderships, trace: whole } = viewOf(trace);
   const { events } = whole;
   const crashed = events.some((event) => event.type === "state" && event.sid === sid && event.to === "DOWN");

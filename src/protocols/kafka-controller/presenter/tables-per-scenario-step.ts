@@ -62,10 +62,10 @@ function endedLines(view: KafkaView, part: Range, words: KafkaTableMessages): Bl
 /** Renders a table of the attempts to create /controller, in order, with their results. */
 function raceBlocks(view: KafkaView, part: Range, words: KafkaTableMessages): Block[] {
   const start = view.trace.events[part.from]?.t ?? 0;
-  const told = view.ofType("controller", part).map(({ event }) => event);
-  const asked = told.flatMap((event, at) => {
+  const controllerEvents = view.ofType("controller", part).map(({ event }) => event);
+  const attempts = controllerEvents.flatMap((event, at) => {
     if (event.change !== "attempt") return [];
-    const answer = told
+    const answer = controllerEvents
       .slice(at + 1)
       .find(({ sid, change }) => sid === event.sid && (change === "elected" || change === "lost-race"));
     const { sid, t } = event;
@@ -73,9 +73,9 @@ function raceBlocks(view: KafkaView, part: Range, words: KafkaTableMessages): Bl
       { t, won: answer?.change === "elected", cells: [`S${sid}`, `${t - start} ms`, outcomeText(answer, words)] },
     ];
   });
-  if (asked.length === 0) return [];
+  if (attempts.length === 0) return [];
   // Among attempts in the same millisecond, list the winner first, because ZooKeeper received its request first.
-  const rows = asked.sort((a, b) => a.t - b.t || Number(b.won) - Number(a.won)).map(({ cells }) => cells.map(cell));
+  const rows = attempts.sort((a, b) => a.t - b.t || Number(b.won) - Number(a.won)).map(({ cells }) => cells.map(cell));
   return [
     { kind: "subheading", text: words.raceTitle },
     { kind: "table", table: { head: words.race, rows, flexible: undefined } },
@@ -119,21 +119,21 @@ interface Row {
 function rowsOf(trace: KafkaTrace, part: Section<TracedEvent>, words: KafkaTableMessages): Row[] {
   const rows = new Map<string, Row>();
   trace.events.slice(0, part.to).forEach((event, at) => {
-    const here = at >= part.from;
+    const isInStep = at >= part.from;
     if (event.type === "partitions") {
       for (const { partition, replicas, isr, leader } of event.partitions) {
         rows.set(partition, { partition, replicas, isrs: [isr], leaders: [leader], why: [] });
       }
     } else if (event.type === "partition") {
       const { partition, replicas, isr, leader, selector, reason } = event;
-      const row = (here && rows.get(partition)) || { isrs: [], leaders: [], why: [] };
+      const row = (isInStep && rows.get(partition)) || { isrs: [], leaders: [], why: [] };
       const why = selector === null ? words.why[reason] : words.by(selector, words.why[reason]);
       rows.set(partition, {
         partition,
         replicas,
         isrs: [...row.isrs, isr],
         leaders: [...row.leaders, leader],
-        why: here ? [...row.why, why] : [],
+        why: isInStep ? [...row.why, why] : [],
       });
     } else if (event.type === "isr") {
       const row = rows.get(event.partition);
@@ -142,9 +142,9 @@ function rowsOf(trace: KafkaTrace, part: Section<TracedEvent>, words: KafkaTable
       const why = isr.length > event.isrWas.length ? words.caughtUp : words.lagged;
       rows.set(
         event.partition,
-        here ? { ...row, isrs: [...row.isrs, isr], why: [...row.why, why] } : { ...row, isrs: [isr] },
+        isInStep ? { ...row, isrs: [...row.isrs, isr], why: [...row.why, why] } : { ...row, isrs: [isr] },
       );
-    } else if (event.type === "kept" && here) {
+    } else if (event.type === "kept" && isInStep) {
       for (const name of event.partitions) {
         const row = rows.get(name);
         const why = words.by(event.selector, words.keeps);
@@ -218,12 +218,15 @@ function countsTable(rows: readonly Row[], words: KafkaTableMessages): Block {
 function recordLines(trace: KafkaTrace, part: Section<TracedEvent>, words: KafkaTableMessages): Block[] {
   const records = viewOf(trace).ofType("records", part);
   const { appended, committed: done } = findWrittenRecords(records);
-  const many = (placed: readonly (typeof records)[number][]) => sumOf(placed, ({ event }) => event.to - event.from);
-  const blocks = appended.length > 0 ? [line(words.written(many(appended), many(done)))] : [];
-  const here = leaderChanges(trace.events).filter((own) => own.line >= lineOf(part.from) && own.line < lineOf(part.to));
-  const committed = sumOf(here, ({ committedLost }) => committedLost);
-  const lost = sumOf(here, (own) => own.lost);
-  const kept = sumOf(here, (own) => own.kept);
+  const countRecords = (placed: readonly (typeof records)[number][]) =>
+    sumOf(placed, ({ event }) => event.to - event.from);
+  const blocks = appended.length > 0 ? [line(words.written(countRecords(appended), countRecords(done)))] : [];
+  const stepChanges = leaderChanges(trace.events).filter(
+    (own) => own.line >= lineOf(part.from) && own.line < lineOf(part.to),
+  );
+  const committed = sumOf(stepChanges, ({ committedLost }) => committedLost);
+  const lost = sumOf(stepChanges, (own) => own.lost);
+  const kept = sumOf(stepChanges, (own) => own.kept);
   if (committed > 0) return [...blocks, line(words.lost(committed, lost), "bad")];
   return kept + lost > 0 ? [...blocks, line(words.uncommitted(kept, lost))] : blocks;
 }

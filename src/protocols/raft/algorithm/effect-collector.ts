@@ -34,10 +34,10 @@ export class EffectCollector {
     if (from === to) return;
     const { sid, currentTerm: term } = this.server;
     if (from === "LEADING" || to === "LEADING") this.#redundant = false;
-    this.tell({ type: "state", sid, from, to, reason, term });
+    this.emitEvent({ type: "state", sid, from, to, reason, term });
   }
 
-  tell(event: RaftEvent): void {
+  emitEvent(event: RaftEvent): void {
     this.effects.push({ kind: "event", event, ...(this.redundant && { redundant: true }) });
   }
 
@@ -47,7 +47,7 @@ export class EffectCollector {
   }
 
   /** Sends a message as a heartbeat. The simulation does not wait for heartbeats before it ends a scenario step. */
-  sendRoutine(to: Address, message: RaftMessage): void {
+  sendHeartbeat(to: Address, message: RaftMessage): void {
     this.effects.push({ kind: "send", to, message, heartbeat: true });
   }
 
@@ -56,7 +56,7 @@ export class EffectCollector {
   }
 
   /** Restarts a voter's election timer with a new random timeout (Raft paper §5.2). */
-  resetElection(): void {
+  resetElectionTimer(): void {
     if (isVoter(this.server)) this.setTimer("election", this.server.config.options.electionTimeout);
   }
 

@@ -43,8 +43,8 @@ function requestVotes(
 ): void {
   const { sid, log, config } = collector.server;
   const { term: lastLogTerm, index: lastLogIndex } = endOf(log);
-  collector.tell({ type: "candidate", sid, term, pre: kind === "PreVote", cause, lastLogTerm, lastLogIndex });
-  collector.resetElection();
+  collector.emitEvent({ type: "candidate", sid, term, pre: kind === "PreVote", cause, lastLogTerm, lastLogIndex });
+  collector.resetElectionTimer();
   for (const voter of config.voters)
     if (voter !== sid) collector.send(voter, { kind, term, lastLogTerm, lastLogIndex });
 }
@@ -58,7 +58,7 @@ export function onVoteRequest(collector: EffectCollector, from: number, request:
   emitBallot(collector, from, request, why);
   if (voteGranted && !pre) {
     collector.set({ votedFor: from });
-    collector.resetElection();
+    collector.resetElectionTimer();
   }
   const kind = pre ? "PreVoteResult" : "RequestVoteResult";
   collector.send(from, { kind, term: collector.server.currentTerm, asked: request.term, voteGranted });
@@ -92,7 +92,7 @@ function emitBallot(collector: EffectCollector, candidate: number, request: Vote
     ...(why === "already-voted" && votedFor !== null && { votedFor }),
     ...(why === "leader-alive" && leader !== null && { leader }),
   };
-  collector.tell(ballot);
+  collector.emitEvent(ballot);
 }
 
 /** Handles a voter's answer. Answers from an earlier election are ignored. */
@@ -127,7 +127,7 @@ export function learnTerm(
   const { sid, currentTerm: was } = collector.server;
   if (term <= was) return;
   collector.set({ currentTerm: term, votedFor: null });
-  collector.tell({ type: "term", sid, term, was, from, by: kind });
+  collector.emitEvent({ type: "term", sid, term, was, from, by: kind });
   stepDown(collector, "higher-term");
 }
 
@@ -144,5 +144,5 @@ export function stepDown(collector: EffectCollector, reason: "higher-term" | "le
   });
   if (!led) return;
   collector.cancel("heartbeat");
-  collector.resetElection();
+  collector.resetElectionTimer();
 }

@@ -37,7 +37,7 @@ export function onAppendEntries(collector: EffectCollector, from: number, messag
   advanceCommitIndex(collector, Math.min(message.leaderCommit, index));
   if (isHeartbeat) {
     const term = collector.server.currentTerm;
-    collector.sendRoutine(from, { kind: "AppendEntriesResult", term, success: true, index });
+    collector.sendHeartbeat(from, { kind: "AppendEntriesResult", term, success: true, index });
   } else answer(collector, from, { success: true, index });
 }
 
@@ -59,7 +59,7 @@ function acceptLeader(collector: EffectCollector, leader: number): void {
   if (collector.server.leader !== leader || (options.preVote && !collector.server.leaderAlive)) {
     collector.set({ leader, leaderAlive: true, unanswered: 0 });
   }
-  collector.resetElection();
+  collector.resetElectionTimer();
   if (options.preVote) collector.setTimer("lease", options.electionTimeout[0]);
 }
 
@@ -76,16 +76,16 @@ function mergeEntries(collector: EffectCollector, leader: number, prevLogIndex: 
   if (shared === last) return;
   if (shared < length) {
     const discarded = entriesAfter(log, shared);
-    collector.tell({ type: "discard", sid, leader, term, first: shared + 1, last: length, entries: discarded });
+    collector.emitEvent({ type: "discard", sid, leader, term, first: shared + 1, last: length, entries: discarded });
   }
   const added = entriesAfter(entries, shared - prevLogIndex);
   collector.set({ log: append(entriesUpTo(log, shared), added) });
-  collector.tell({ type: "append", sid, leader, term, first: shared + 1, last, entries: added });
+  collector.emitEvent({ type: "append", sid, leader, term, first: shared + 1, last, entries: added });
 }
 
 function advanceCommitIndex(collector: EffectCollector, index: number): void {
   const { sid, commitIndex: was, currentTerm: term } = collector.server;
   if (index <= was) return;
   collector.set({ commitIndex: index });
-  collector.tell({ type: "commit", sid, term, index, was });
+  collector.emitEvent({ type: "commit", sid, term, index, was });
 }

@@ -7,7 +7,7 @@ import { startWithLeader } from "./initial-leader.ts";
 import type { RaftMessage } from "./messages.ts";
 import {
   appendClientEntries,
-  countAnswers,
+  commitReleasedEntries,
   onAppendEntriesResult,
   onPeerDisconnected,
   releaseHeldEntries,
@@ -29,7 +29,7 @@ function handle(collector: EffectCollector, input: Input<RaftMessage>): void {
       break;
     case "start":
       collector.become("follower", input.reason);
-      collector.resetElection();
+      collector.resetElectionTimer();
       break;
     case "message":
       if (typeof input.from === "number") receive(collector, input.from, input.message);
@@ -75,6 +75,6 @@ function receive(collector: EffectCollector, from: number, message: RaftMessage)
 function expire(collector: EffectCollector, name: string): void {
   if (name === "election") onElectionTimeout(collector);
   else if (name === "heartbeat") sendHeartbeats(collector);
-  else if (name === "answers") countAnswers(collector);
+  else if (name === "answers") commitReleasedEntries(collector);
   else collector.set({ leaderAlive: false });
 }

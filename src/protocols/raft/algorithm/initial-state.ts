@@ -5,7 +5,7 @@ import { type Config, createDownServer, type Disk, type RaftOptions, type Server
 
 /** Creates the initial state of every server. All servers are down, and their disk contents come from the scenario. */
 export function createInitialServers({ servers, options }: Ensemble<RaftOptions>): ReadonlyMap<number, Server> {
-  const common = commonCounters(servers);
+  const common = countTransactionsByEpoch(servers);
   const logs = new Map(servers.map((server) => [server.sid, logOf(server, common)]));
   // No server starts in a lower term than the newest log entry has. Otherwise a term that already had a leader could be
   // won again.
@@ -24,14 +24,14 @@ export function createInitialServers({ servers, options }: Ensemble<RaftOptions>
 
 /** Converts a server's zxids to a Raft log. Each zxid becomes an entry whose term is the zxid's epoch. */
 function logOf({ zxid, log }: ConfiguredServer, common: ReadonlyMap<number, number>): Log {
-  return log ? append(historyUpTo(common, beforeLog(log)), entriesOf(log)) : historyUpTo(common, zxid);
+  return log ? append(historyUpTo(common, zxidBeforeLog(log)), entriesOf(log)) : historyUpTo(common, zxid);
 }
 
 /** Returns the number of transactions in each epoch, estimated from the highest zxid of that epoch. */
-function commonCounters(servers: readonly ConfiguredServer[]): ReadonlyMap<number, number> {
+function countTransactionsByEpoch(servers: readonly ConfiguredServer[]): ReadonlyMap<number, number> {
   const counters = new Map<number, number>();
   for (const { zxid, log } of servers) {
-    const last = log ? beforeLog(log) : zxid;
+    const last = log ? zxidBeforeLog(log) : zxid;
     counters.set(epochOf(last), Math.max(counters.get(epochOf(last)) ?? 0, counterOf(last)));
   }
   return new Map([...counters].sort(([a], [b]) => a - b));
@@ -60,7 +60,7 @@ function entriesOf(zxids: readonly bigint[]): Log {
 }
 
 /** Returns the zxid just before the first one in a scenario's `log` list, or 0 if the list is empty. */
-function beforeLog([first = 1n]: readonly bigint[]): bigint {
+function zxidBeforeLog([first = 1n]: readonly bigint[]): bigint {
   return first - 1n;
 }
 
@@ -70,12 +70,12 @@ function beforeLog([first = 1n]: readonly bigint[]): bigint {
  */
 export function initialCommitIndex({ disks, voters, majority }: Config, leader: number): number {
   const logs = voters.map((sid) => disks.get(sid)?.log ?? emptyLog);
-  const own = disks.get(leader)?.log ?? emptyLog;
-  const shared = logs.map((log) => commonPrefixLength(log, own)).sort((a, b) => b - a);
+  const leaderLog = disks.get(leader)?.log ?? emptyLog;
+  const shared = logs.map((log) => commonPrefixLength(log, leaderLog)).sort((a, b) => b - a);
   const electable = logs.filter((log) => {
     return logs.filter((other) => isUpToDate(endOf(log), endOf(other))).length >= majority;
   });
-  return Math.min(shared[majority - 1] ?? 0, ...electable.map((log) => commonPrefixLength(log, own)));
+  return Math.min(shared[majority - 1] ?? 0, ...electable.map((log) => commonPrefixLength(log, leaderLog)));
 }
 
 /**
@@ -85,8 +85,8 @@ export function initialCommitIndex({ disks, voters, majority }: Config, leader: 
  * least 1, because every election increments it (Raft paper §5.2).
  */
 export function initialTerm({ disks }: Config, leader: number, up: readonly number[]): number {
-  const own = disks.get(leader)?.log ?? emptyLog;
+  const leaderLog = disks.get(leader)?.log ?? emptyLog;
   const term = Math.max(...up.map((sid) => disks.get(sid)?.term ?? 0));
   const others = [...disks.values()].filter(({ log }) => endOf(log).term === term);
-  return Math.max(1, others.every(({ log }) => commonPrefixLength(log, own) === lengthOf(log)) ? term : term + 1);
+  return Math.max(1, others.every(({ log }) => commonPrefixLength(log, leaderLog) === lengthOf(log)) ? term : term + 1);
 }

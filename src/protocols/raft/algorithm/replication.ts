@@ -9,7 +9,7 @@ import type { Progress } from "./server.ts";
 export function becomeLeader(collector: EffectCollector): void {
   const { sid, currentTerm: term, log, votes } = collector.server;
   const next = lengthOf(log) + 1;
-  collector.tell({ type: "won", sid, term, votes: [...votes].sort((a, b) => a - b) });
+  collector.emitEvent({ type: "won", sid, term, votes: [...votes].sort((a, b) => a - b) });
   const progress = new Map(
     others(collector).map((other): [number, Progress] => [other, { match: 0, next, probing: true }]),
   );
@@ -53,7 +53,7 @@ export function releaseHeldEntries(collector: EffectCollector): void {
 }
 
 /** Commits the log entries that a scenario's `write` step withheld from some servers, if a majority has them. */
-export function countAnswers(collector: EffectCollector): void {
+export function commitReleasedEntries(collector: EffectCollector): void {
   if (collector.server.role === "leader") advanceCommit(collector);
 }
 
@@ -63,7 +63,7 @@ function appendOwn(collector: EffectCollector, count: number, noop: boolean): vo
   const last = lengthOf(log) + count;
   collector.set({ log: append(log, entries) });
   const first = last - count + 1;
-  collector.tell({ type: "append", sid, leader: sid, term, first, last, entries, ...(noop && { noop }) });
+  collector.emitEvent({ type: "append", sid, leader: sid, term, first, last, entries, ...(noop && { noop }) });
 }
 
 function others({ server: { sid, config } }: EffectCollector): number[] {
@@ -88,7 +88,7 @@ function sendEntries(collector: EffectCollector, to: number): void {
 /** Sends an empty AppendEntries to every other server. The replies show which servers lack entries. */
 export function sendHeartbeats(collector: EffectCollector): void {
   if (collector.server.role !== "leader") return;
-  for (const other of others(collector)) collector.sendRoutine(other, heartbeatTo(collector, other));
+  for (const other of others(collector)) collector.sendHeartbeat(other, heartbeatTo(collector, other));
   collector.setTimer("heartbeat", collector.server.config.options.heartbeat);
 }
 
@@ -148,7 +148,7 @@ function advanceCommit(collector: EffectCollector): void {
   const index = hold ? Math.min(onMajority, hold.index) : onMajority;
   if (index <= was || termAt(log, index) !== term) return;
   collector.set({ commitIndex: index });
-  collector.tell({ type: "commit", sid, term, index, was });
+  collector.emitEvent({ type: "commit", sid, term, index, was });
 }
 
 function progressOf({ server }: EffectCollector, sid: number): Progress {

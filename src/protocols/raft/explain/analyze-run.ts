@@ -119,8 +119,9 @@ export function initialMembers({ header, events }: RaftTrace): Map<number, Membe
  */
 export function firstTerm(events: readonly Event[], term: number, up: readonly number[]): number {
   const first = events.find((event) => {
-    const tells = event.type === "append" || event.type === "commit" || (event.type === "candidate" && !event.pre);
-    return (tells && up.includes(event.sid)) || (event.type === "step" && event.action["wipe"] !== undefined);
+    const revealsTerm =
+      event.type === "append" || event.type === "commit" || (event.type === "candidate" && !event.pre);
+    return (revealsTerm && up.includes(event.sid)) || (event.type === "step" && event.action["wipe"] !== undefined);
   });
   if (first?.type === "candidate") return Math.min(term, first.term - 1);
   return first?.type === "append" || first?.type === "commit" ? Math.min(term, first.term) : term;

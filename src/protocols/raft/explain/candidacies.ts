@@ -6,14 +6,14 @@ import { type RepeatedFailedTerms, roundsOf, sortBySid, votesOf } from "./voting
 type RaftStatement = Statement<RaftFact>;
 
 /** Reports the candidates in one scenario step and the votes that they received, term by term. */
-export function buildElectionFacts(step: Step, story: RaftRun): RaftStatement[] {
-  const { shown, likewise, rest } = roundsOf(step, story);
+export function buildElectionFacts(step: Step, run: RaftRun): RaftStatement[] {
+  const { shown, likewise, rest } = roundsOf(step, run);
   const rounds = (list: typeof shown) =>
-    list.flatMap(({ candidacies }) => candidacies.map((one) => candidacyFact(one, candidacies, step, story)));
-  return [...rounds(shown), ...(likewise ? [repeatedTermsFact(likewise, story)] : []), ...rounds(rest)];
+    list.flatMap(({ candidacies }) => candidacies.map((one) => candidacyFact(one, candidacies, step, run)));
+  return [...rounds(shown), ...(likewise ? [repeatedTermsFact(likewise, run)] : []), ...rounds(rest)];
 }
 
-function candidacyFact(candidacy: Candidacy, all: readonly Candidacy[], step: Step, story: RaftRun): RaftStatement {
+function candidacyFact(candidacy: Candidacy, all: readonly Candidacy[], step: Step, run: RaftRun): RaftStatement {
   const { event, end, ballots, won, line } = candidacy;
   const { sid, term, pre, cause, t } = event;
   const answered = new Set(ballots.map((ballot) => ballot.event.sid));
@@ -31,10 +31,10 @@ function candidacyFact(candidacy: Candidacy, all: readonly Candidacy[], step: St
       end,
       yes: yes.map((ballot) => ballot.event.sid),
       no: groupRefusals(no.map((ballot) => ballot.event)),
-      silent: story.voters.filter((voter) => voter !== sid && !answered.has(voter)),
+      silent: run.voters.filter((voter) => voter !== sid && !answered.has(voter)),
       votes: votes.length,
-      need: story.majority,
-      of: story.voters.length,
+      need: run.majority,
+      of: run.voters.length,
       won: won !== undefined,
       first: step.candidacies[0] === candidacy,
       rivals: all.map((one) => one.event.sid).filter((other) => other !== sid),
@@ -61,7 +61,7 @@ export function groupRefusals(ballots: readonly RaftEventOf<"ballot">[]): Answer
 }
 
 function isAlike(one: Answer, other: Answer): boolean {
-  const essence = ({ why, end, term, votedFor, leader, sids: [sid] }: Answer) => {
+  const keyOf = ({ why, end, term, votedFor, leader, sids: [sid] }: Answer) => {
     switch (why) {
       case "granted":
         return why;
@@ -75,7 +75,7 @@ function isAlike(one: Answer, other: Answer): boolean {
         return `${why} ${leader === sid ? "itself" : leader}`;
     }
   };
-  return essence(one) === essence(other);
+  return keyOf(one) === keyOf(other);
 }
 
 function repeatedTermsFact(

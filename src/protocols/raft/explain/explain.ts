@@ -22,12 +22,12 @@ type RaftStatement = Statement<RaftFact>;
 
 /** Builds the explanation of a Raft trace: who leads and why, and what happened in each scenario step. */
 export function explain(trace: RaftTrace): ProtocolExplanation<RaftFact> {
-  const story = analyzeRun(trace);
-  const steps = story.steps.filter(({ events }) => events[0]?.event.type === "step");
-  const parts = steps.map((step, at) => partOf(step, at + 1, steps.length, story));
-  const answer = answerOf(trace, story);
-  const preVote = story.steps.some(({ candidacies }) => candidacies.some(({ event }) => event.pre));
-  const others = explainLosses(trace, story);
+  const run = analyzeRun(trace);
+  const steps = run.steps.filter(({ events }) => events[0]?.event.type === "step");
+  const parts = steps.map((step, at) => partOf(step, at + 1, steps.length, run));
+  const answer = answerOf(trace, run);
+  const preVote = run.steps.some(({ candidacies }) => candidacies.some(({ event }) => event.pre));
+  const others = explainLosses(trace, run);
   return {
     answer,
     parts: [
@@ -44,29 +44,30 @@ export function explain(trace: RaftTrace): ProtocolExplanation<RaftFact> {
   };
 }
 
-function answerOf({ header, events, result }: RaftTrace, story: RaftRun): RaftStatement {
-  const last = story.steps.at(-1);
+function answerOf({ header, events, result }: RaftTrace, run: RaftRun): RaftStatement {
+  const last = run.steps.at(-1);
   const settled = events.findLast((event) => event.type === "settled");
   const leader = result ? result.leader : settled?.type === "settled" ? settled.leader : undefined;
   if (!last) return { fact: { kind: "unknown" }, lines: [] };
   const resultLine = result ? [events.length + 2] : [];
   if (typeof leader === "number") {
-    for (const step of story.steps.toReversed()) {
+    for (const step of run.steps.toReversed()) {
       const candidacy = step.candidacies.findLast(({ won, event }) => won && event.sid === leader);
-      if (candidacy?.won) return leadsFact(candidacy, step, story);
+      if (candidacy?.won) return leadsFact(candidacy, step, run);
       const won = findLateWins(step).findLast(({ event }) => event.sid === leader);
-      if (won) return leadsLateFact(won, step, story);
+      if (won) return leadsLateFact(won, step, run);
     }
     return { fact: { kind: "still-leads", leader, term: last.after.get(leader)?.term ?? 0 }, lines: resultLine };
   }
-  const of = story.voters.length;
-  const need = story.majority;
-  const up = story.voters.filter((sid) => (last.after.get(sid)?.state ?? "DOWN") !== "DOWN").length;
+  const of = run.voters.length;
+  const need = run.majority;
+  const up = run.voters.filter((sid) => (last.after.get(sid)?.state ?? "DOWN") !== "DOWN").length;
   const rounds = new Set(last.candidacies.filter(({ event }) => !event.pre).map(({ event }) => event.term));
   const lines = [...last.candidacies.map(({ line }) => line), ...resultLine];
   if (up < need) return { fact: { kind: "too-few", up, of, need, terms: rounds.size }, lines };
-  const [believes] = last.leaders;
-  if (believes) return { fact: { kind: "cut-off", leader: believes.sid, term: believes.term, need, of }, lines };
+  const [isolatedLeader] = last.leaders;
+  if (isolatedLeader)
+    return { fact: { kind: "cut-off", leader: isolatedLeader.sid, term: isolatedLeader.term, need, of }, lines };
   if (last.candidacies.length === 0) return { fact: { kind: "unknown" }, lines };
   const won = eventsOfType(last, "won");
   const terms = new Set([...rounds, ...won.map(({ event }) => event.term)]).size;
@@ -81,13 +82,13 @@ function answerOf({ header, events, result }: RaftTrace, story: RaftRun): RaftSt
   return { fact, lines: [...lines, ...won.map(({ line }) => line)].sort((a, b) => a - b) };
 }
 
-function leadsFact(candidacy: Candidacy, step: Step, story: RaftRun): RaftStatement {
+function leadsFact(candidacy: Candidacy, step: Step, run: RaftRun): RaftStatement {
   const { event, end, won, line, ballots } = candidacy;
   // Find when the winner's election timeout expired. With pre-vote, that was before the real vote request.
-  const asked = step.candidacies.findLast(
+  const timeoutCandidacy = step.candidacies.findLast(
     (one) => one.event.sid === event.sid && one.event.cause === "timeout" && one.line <= line,
   );
-  const before = step.candidacies.filter((one) => one.line < (asked ?? candidacy).line);
+  const before = step.candidacies.filter((one) => one.line < (timeoutCandidacy ?? candidacy).line);
   const refused = before.filter(
     (one) => one.event.sid !== event.sid && one.ballots.some((ballot) => ballot.event.why === "log-behind"),
   );
@@ -97,11 +98,11 @@ function leadsFact(candidacy: Candidacy, step: Step, story: RaftRun): RaftStatem
       leader: event.sid,
       term: event.term,
       votes: won?.event.votes ?? [],
-      of: story.voters.length,
-      ms: (asked ?? candidacy).event.t - step.t,
+      of: run.voters.length,
+      ms: (timeoutCandidacy ?? candidacy).event.t - step.t,
       end,
       first: before.length === 0,
-      split: countSplitTerms(before, event.term, story),
+      split: countSplitTerms(before, event.term, run),
       behind: sortUnique(refused.map((one) => one.event.sid)),
     },
     lines: [
@@ -113,14 +114,14 @@ function leadsFact(candidacy: Candidacy, step: Step, story: RaftRun): RaftStatem
 }
 
 /** Explains who leads and why, for a leader that asked for votes in one scenario step and won in a later one. */
-function leadsLateFact({ event, line }: Occurrence<RaftEventOf<"won">>, step: Step, story: RaftRun): RaftStatement {
+function leadsLateFact({ event, line }: Occurrence<RaftEventOf<"won">>, step: Step, run: RaftRun): RaftStatement {
   const { sid: leader, term, votes } = event;
   const granted = eventsOfType(step, "ballot").filter(
     ({ event: ballot }) => ballot.candidate === leader && ballot.term === term && !ballot.pre && ballot.granted,
   );
   const end = endOf(step.before.get(leader)?.log ?? []);
   return {
-    fact: { kind: "leads-late", leader, term, votes, of: story.voters.length, end },
+    fact: { kind: "leads-late", leader, term, votes, of: run.voters.length, end },
     lines: [...granted.map((ballot) => ballot.line), line],
   };
 }
@@ -139,17 +140,17 @@ function countSplitTerms(candidacies: readonly Candidacy[], term: number, { step
   return new Set(split.map(({ event }) => event.term)).size;
 }
 
-function partOf(step: Step, number: number, of: number, story: RaftRun): Part<RaftFact> {
+function partOf(step: Step, number: number, of: number, run: RaftRun): Part<RaftFact> {
   const [begin] = step.events;
   const action = begin?.event.type === "step" ? begin.event.action : {};
   const told = [
-    ...leaderLossFacts(step, story),
-    ...buildElectionFacts(step, story),
+    ...leaderLossFacts(step, run),
+    ...buildElectionFacts(step, run),
     ...findLateRequests(step),
-    ...buildLateWinFacts(step, story),
+    ...buildLateWinFacts(step, run),
     ...stepDownFacts(step),
-    ...resumedLeaderFacts(step, story),
-    ...buildLogFacts(step, story),
+    ...resumedLeaderFacts(step, run),
+    ...buildLogFacts(step, run),
   ];
   // Sort the sentences by their first trace line. Those without trace lines come last.
   const when = ({ lines: [first = Number.POSITIVE_INFINITY] }: RaftStatement) => first;
@@ -195,7 +196,7 @@ function stepDownFacts(step: Step): RaftStatement[] {
   for (const { event, line } of eventsOfType(step, "state").toReversed()) {
     if (event.from === "LEADING") stepDownLines.set(`${event.sid} ${event.term}`, line);
   }
-  const told = eventsOfType(step, "term").flatMap(({ event, line }): RaftStatement[] => {
+  const statements = eventsOfType(step, "term").flatMap(({ event, line }): RaftStatement[] => {
     const stepDownLine = stepDownLines.get(`${event.sid} ${event.term}`);
     if (stepDownLine === undefined) return [];
     const { sid, was, term, from } = event;
@@ -204,10 +205,10 @@ function stepDownFacts(step: Step): RaftStatement[] {
   const [leader, ...stale] = step.leaders;
   for (const { sid, term } of stale) {
     if (leader && eventsOfType(step, "won").some(({ event }) => event.sid === leader.sid))
-      told.push({
+      statements.push({
         fact: { kind: "two-leaders", old: sid, oldTerm: term, leader: leader.sid, term: leader.term },
         lines: [],
       });
   }
-  return told;
+  return statements;
 }

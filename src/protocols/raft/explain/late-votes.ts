@@ -10,29 +10,31 @@ import type { LateFact, WonLateFact } from "./explanation-types.ts";
  * unreachable or paused.
  */
 export function findLateRequests(step: Step): Statement<LateFact>[] {
-  const own = new Set(step.candidacies.flatMap(({ ballots }) => ballots.map(({ line }) => line)));
-  const ballots = eventsOfType(step, "ballot").filter(({ line }) => !own.has(line));
-  const asked = new Set(ballots.map(({ event }) => `${event.candidate} ${event.pre}`));
-  return [...asked].map((key): Statement<LateFact> => {
-    const those = ballots.filter(({ event }) => `${event.candidate} ${event.pre}` === key);
-    const terms = those.map(({ event }) => event.term);
-    const { candidate = 0, pre = false } = those[0]?.event ?? {};
+  const currentBallotLines = new Set(step.candidacies.flatMap(({ ballots }) => ballots.map(({ line }) => line)));
+  const ballots = eventsOfType(step, "ballot").filter(({ line }) => !currentBallotLines.has(line));
+  const requestKeys = new Set(ballots.map(({ event }) => `${event.candidate} ${event.pre}`));
+  return [...requestKeys].map((key): Statement<LateFact> => {
+    const requestBallots = ballots.filter(({ event }) => `${event.candidate} ${event.pre}` === key);
+    const terms = requestBallots.map(({ event }) => event.term);
+    const { candidate = 0, pre = false } = requestBallots[0]?.event ?? {};
     const last = maxOf(terms);
-    const newest = new Map(those.filter(({ event }) => event.term === last).map(({ event }) => [event.sid, event]));
+    const newest = new Map(
+      requestBallots.filter(({ event }) => event.term === last).map(({ event }) => [event.sid, event]),
+    );
     const yes = [...newest.values()].filter(({ granted }) => granted).map(({ sid }) => sid);
     const no = groupRefusals([...newest.values()].filter(({ granted }) => !granted));
     return {
       fact: { kind: "late", candidate, pre, first: minOf(terms), last, yes, no },
-      lines: those.map(({ line }) => line),
+      lines: requestBallots.map(({ line }) => line),
     };
   });
 }
 
 /** Explains each election that a candidate wins in `step` with votes that it requested in an earlier step. */
-export function buildLateWinFacts(step: Step, story: RaftRun): Statement<WonLateFact>[] {
+export function buildLateWinFacts(step: Step, run: RaftRun): Statement<WonLateFact>[] {
   return findLateWins(step).map(({ event, line }): Statement<WonLateFact> => {
     const { sid, term, votes } = event;
-    return { fact: { kind: "won-late", sid, term, votes, of: story.voters.length }, lines: [line] };
+    return { fact: { kind: "won-late", sid, term, votes, of: run.voters.length }, lines: [line] };
   });
 }
 

@@ -17,33 +17,33 @@ import type { RaftFact } from "./explanation-types.ts";
 type RaftStatement = Statement<RaftFact>;
 
 /** Explains which Raft log entries were appended, replicated and discarded in one scenario step. */
-export function buildLogFacts(step: Step, story: RaftRun): RaftStatement[] {
+export function buildLogFacts(step: Step, run: RaftRun): RaftStatement[] {
   return [
     ...rejectedWriteFacts(step),
-    ...appendFacts(step, story),
-    ...discardFacts(step, story),
-    ...catchUpFacts(step, story),
+    ...appendFacts(step, run),
+    ...discardFacts(step, run),
+    ...catchUpFacts(step, run),
   ];
 }
 
 function rejectedWriteFacts(step: Step): RaftStatement[] {
   const [begin] = step.events;
   if (begin?.event.type !== "step" || begin.event.action.write === undefined) return [];
-  const isTaken = eventsOfType(step, "append").some(({ event }) => event.sid === event.leader && !event.noop);
-  return isTaken ? [] : [{ fact: { kind: "not-written" }, lines: [begin.line] }];
+  const isAccepted = eventsOfType(step, "append").some(({ event }) => event.sid === event.leader && !event.noop);
+  return isAccepted ? [] : [{ fact: { kind: "not-written" }, lines: [begin.line] }];
 }
 
-function appendFacts(step: Step, story: RaftRun): RaftStatement[] {
-  const of = story.voters.length;
-  const need = story.majority;
+function appendFacts(step: Step, run: RaftRun): RaftStatement[] {
+  const of = run.voters.length;
+  const need = run.majority;
   return eventsOfType(step, "append").flatMap(({ event, line }): RaftStatement[] => {
     const { sid: leader, first, last, term, noop } = event;
     if (event.leader !== leader) return [];
     const copies = eventsOfType(step, "append").filter(
       ({ event: copy }) => copy.leader === leader && copy.term === term && copy.last >= last && copy.first <= last,
     );
-    const have = new Set([leader, ...copies.map(({ event: copy }) => copy.sid)]);
-    const on = story.voters.filter((sid) => have.has(sid));
+    const replicatedSids = new Set([leader, ...copies.map(({ event: copy }) => copy.sid)]);
+    const on = run.voters.filter((sid) => replicatedSids.has(sid));
     const commit = eventsOfType(step, "commit").find(
       ({ event: one }) => one.sid === leader && one.term === term && one.index >= last,
     );
@@ -52,11 +52,11 @@ function appendFacts(step: Step, story: RaftRun): RaftStatement[] {
       ...copies.filter((copy) => copy.line !== line).map((copy) => copy.line),
       ...(commit ? [commit.line] : []),
     ];
-    const later = commit ? undefined : committedAfter(step, { index: last, term }, story);
-    const inLater = later !== undefined && { later };
+    const later = commit ? undefined : findLaterCommitStep(step, { index: last, term }, run);
+    const laterField = later !== undefined && { later };
     if (noop) {
       const commits = commit?.event.index;
-      return [{ fact: { kind: "no-op", leader, term, index: last, commits, ...inLater, on, of }, lines }];
+      return [{ fact: { kind: "no-op", leader, term, index: last, commits, ...laterField, on, of }, lines }];
     }
     return [
       {
@@ -69,7 +69,7 @@ function appendFacts(step: Step, story: RaftRun): RaftStatement[] {
           of,
           need,
           committed: commit !== undefined,
-          ...inLater,
+          ...laterField,
         },
         lines,
       },
@@ -81,7 +81,7 @@ function appendFacts(step: Step, story: RaftRun): RaftStatement[] {
  * Finds the first scenario step after `step` in which a server commits the log entry. Returns the step's number (from
  * 1), if there is one.
  */
-function committedAfter(step: Step, { index, term }: End, { steps }: RaftRun): number | undefined {
+function findLaterCommitStep(step: Step, { index, term }: End, { steps }: RaftRun): number | undefined {
   const later = steps.slice(steps.indexOf(step) + 1);
   const found = later.find((one) =>
     eventsOfType(one, "commit").some(
@@ -92,8 +92,8 @@ function committedAfter(step: Step, { index, term }: End, { steps }: RaftRun): n
   return begin?.type === "step" ? begin.index + 1 : undefined;
 }
 
-function discardFacts(step: Step, story: RaftRun): RaftStatement[] {
-  const wiped = wipedBefore(step, story);
+function discardFacts(step: Step, run: RaftRun): RaftStatement[] {
+  const wiped = wipedBefore(step, run);
   const groups = new Map<string, { sids: number[]; lines: number[]; event: (typeof all)[number]["event"] }>();
   const all = eventsOfType(step, "discard");
   for (const { event, line } of all) {
@@ -129,15 +129,15 @@ function catchUpFacts(step: Step, { voters, learners }: RaftRun): RaftStatement[
   const [leader] = step.leaders;
   const log = leader && step.after.get(leader.sid)?.log;
   if (!leader || !log) return [];
-  const old = step.before.get(leader.sid)?.log ?? [];
+  const leaderLogBefore = step.before.get(leader.sid)?.log ?? [];
   const behind = [...voters, ...learners].filter((sid) => {
     const member = step.after.get(sid);
-    const had = step.before.get(sid)?.log ?? [];
+    const logBefore = step.before.get(sid)?.log ?? [];
     return (
       sid !== leader.sid &&
       member &&
-      isSame(member.log, log) &&
-      commonPrefixLength(had, log) < Math.min(lengthOf(old), commonPrefixLength(old, log))
+      isSameLog(member.log, log) &&
+      commonPrefixLength(logBefore, log) < Math.min(lengthOf(leaderLogBefore), commonPrefixLength(leaderLogBefore, log))
     );
   });
   if (behind.length === 0) return [];
@@ -147,7 +147,7 @@ function catchUpFacts(step: Step, { voters, learners }: RaftRun): RaftStatement[
   return [{ fact: { kind: "caught-up", sids: behind, last: endOf(log) }, lines }];
 }
 
-function isSame(one: Log, other: Log): boolean {
+function isSameLog(one: Log, other: Log): boolean {
   return (
     commonPrefixLength(one, other) === lengthOf(one) &&
     entriesAfter(other, lengthOf(one)).length === 0 &&

@@ -32,14 +32,14 @@ interface CommittedLog {
  * overwrites them (Raft paper §5.4). The initial logs are checked only if the scenario starts with a leader.
  */
 export function writeOutcomeOf(trace: RaftTrace): Summary["write"] {
-  const begun = initialEntries(trace);
-  const isAsked = trace.events.some((event) => isWrite(event as TimedRaftEvent) || isWipe(event));
-  if (begun.pending.length === 0 && !isAsked) return "none";
+  const initial = initialEntries(trace);
+  const hasWritesOrWipes = trace.events.some((event) => isWrite(event as TimedRaftEvent) || isWipe(event));
+  if (initial.pending.length === 0 && !hasWritesOrWipes) return "none";
   const members = initialMembers(trace);
-  let { pending, decided } = begun;
+  let { pending, decided } = initial;
   let kept = false;
   let lost = false;
-  const judge = () => {
+  const classifyAllPending = () => {
     const judged = pending.map((entries) => classifyPending(entries, decided));
     kept ||= judged.some((one) => one.kept);
     lost ||= judged.some((one) => one.lost);
@@ -54,7 +54,7 @@ export function writeOutcomeOf(trace: RaftTrace): Summary["write"] {
     members.set(event.sid, now);
     if (isWrite(event)) {
       pending.push({ log: now.log, first: event.first, term: event.term });
-      judge();
+      classifyAllPending();
     } else if (
       event.type === "commit" &&
       commonPrefixLength(now.log, decided.log) < Math.min(event.index, lengthOf(decided.log))
@@ -63,14 +63,14 @@ export function writeOutcomeOf(trace: RaftTrace): Summary["write"] {
       return "committed-lost";
     } else if (event.type === "commit" && event.index > lengthOf(decided.log)) {
       decided = { log: entriesUpTo(now.log, event.index), term: event.term };
-      judge();
+      classifyAllPending();
     }
   }
   const { leader } = trace.result ?? {};
-  const last = typeof leader === "number" ? members.get(leader) : undefined;
+  const finalLeader = typeof leader === "number" ? members.get(leader) : undefined;
   // Treat the final leader's log as committed, because all servers would copy it if the run continued.
-  if (last) decided = last;
-  judge();
+  if (finalLeader) decided = finalLeader;
+  classifyAllPending();
   if (kept && lost) return "split";
   if (kept) return "kept";
   if (lost) return "lost";

@@ -33,21 +33,21 @@ const shownFailedRounds = 2;
  */
 export function roundsOf(
   step: Step,
-  story: RaftRun,
+  run: RaftRun,
 ): {
   readonly shown: readonly Round[];
   readonly likewise: RepeatedFailedTerms | undefined;
   readonly rest: readonly Round[];
 } {
   const rounds = groupIntoRounds(step.candidacies);
-  const end = rounds.findIndex(isWon);
-  const inVain = end < 0 ? rounds.length : Math.max(0, end - 1);
-  if (inVain <= maxFailedRounds) return { shown: rounds, likewise: undefined, rest: [] };
-  const hidden = rounds.slice(shownFailedRounds, inVain);
+  const wonIndex = rounds.findIndex(isWon);
+  const failedCount = wonIndex < 0 ? rounds.length : Math.max(0, wonIndex - 1);
+  if (failedCount <= maxFailedRounds) return { shown: rounds, likewise: undefined, rest: [] };
+  const hidden = rounds.slice(shownFailedRounds, failedCount);
   return {
     shown: rounds.slice(0, shownFailedRounds),
-    likewise: summarizeFailedRounds(hidden, story),
-    rest: rounds.slice(inVain),
+    likewise: summarizeFailedRounds(hidden, run),
+    rest: rounds.slice(failedCount),
   };
 }
 

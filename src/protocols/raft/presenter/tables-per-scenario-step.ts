@@ -25,7 +25,7 @@ import { messagesOf } from "./messages.ts";
 
 interface Context {
   readonly step: Step;
-  readonly story: RaftRun;
+  readonly run: RaftRun;
   readonly texts: RaftTableMessages;
   readonly signs: Symbols;
 }
@@ -37,27 +37,32 @@ export function renderSection(
   language: Language,
   signs: Symbols,
 ): Block[] {
-  const story = analyzeRun(trace);
-  const step = story.steps.find((one) => one.from === from);
-  return step ? stepBlocks({ step, story, texts: messagesOf(language).tables, signs }) : [];
+  const run = analyzeRun(trace);
+  const step = run.steps.find((one) => one.from === from);
+  return step ? stepBlocks({ step, run, texts: messagesOf(language).tables, signs }) : [];
 }
 
 function stepBlocks(context: Context): Block[] {
-  const { step, story, texts } = context;
-  const { shown, likewise, rest } = roundsOf(step, story);
+  const { step, run, texts } = context;
+  const { shown, likewise, rest } = roundsOf(step, run);
   const rounds = (list: readonly Round[]): PositionedBlocks[] =>
     list.map((round) => ({ line: round.candidacies[0]?.line ?? 0, blocks: roundBlocks(round, context) }));
-  const told = [
+  const positioned = [
     ...rounds(shown),
     ...(likewise ? [{ line: likewise.lines[0] ?? 0, blocks: [repeatedTermsBlock(likewise, context)] }] : []),
     ...rounds(rest),
     ...stepDownLines(context),
     ...lateLines(context),
   ];
-  told.sort((a, b) => a.line - b.line);
-  const first = story.steps.find((one) => one.candidacies.length > 0 || changedLogs(one).length > 0);
+  positioned.sort((a, b) => a.line - b.line);
+  const first = run.steps.find((one) => one.candidacies.length > 0 || changedLogs(one).length > 0);
   const legend: Block[] = step === first ? [{ kind: "line", text: texts.legend, tone: "quiet" }] : [];
-  return [...legend, ...told.flatMap(({ blocks }) => blocks), ...replicationBlocks(context), ...endBlocks(context)];
+  return [
+    ...legend,
+    ...positioned.flatMap(({ blocks }) => blocks),
+    ...replicationBlocks(context),
+    ...endBlocks(context),
+  ];
 }
 
 /** The output about one event, with the event's trace line for sorting. */
@@ -92,15 +97,15 @@ function noteOf({ candidacies }: Round, { step, texts }: Context): string {
 }
 
 function candidacyRow(candidacy: Candidacy, context: Context): Cell[] {
-  const { story, texts, signs } = context;
+  const { run, texts, signs } = context;
   const { event, end, ballots, won } = candidacy;
   const answered = new Set(ballots.map((ballot) => ballot.event.sid));
-  const silent = story.voters.filter((sid) => sid !== event.sid && !answered.has(sid));
+  const silent = run.voters.filter((sid) => sid !== event.sid && !answered.has(sid));
   const lines = answerLines(sortBySid(ballots), texts);
   if (silent.length > 0) lines.push({ text: texts.said(serverCell(silent), texts.silent) });
   const votes = won?.event.votes ?? votesOf(candidacy);
-  const amount = `${serverCell(votes)} ${signs.arrow} ${texts.amount(votes.length, story.voters.length)}`;
-  const verdict = won ? texts.leads : event.pre && votes.length >= story.majority ? texts.majority : undefined;
+  const amount = `${serverCell(votes)} ${signs.arrow} ${texts.amount(votes.length, run.voters.length)}`;
+  const verdict = won ? texts.leads : event.pre && votes.length >= run.majority ? texts.majority : undefined;
   const tally: CellLine = verdict ? { text: `${amount} ${signs.check} ${verdict}`, tone: "quorum" } : { text: amount };
   return [line(`S${event.sid}`), line(endText(end)), lines, [tally]];
 }
@@ -116,38 +121,38 @@ function answerLines(ballots: readonly Occurrence<RaftEventOf<"ballot">>[], text
   });
 }
 
-function answerText(ballot: RaftEventOf<"ballot">, many: boolean, texts: RaftTableMessages): string {
+function answerText(ballot: RaftEventOf<"ballot">, isPlural: boolean, texts: RaftTableMessages): string {
   const { sid, why, pre, voterTerm, votedFor, leader } = ballot;
-  const own = endText({ term: ballot.lastLogTerm, index: ballot.lastLogIndex });
-  const its = endText({ term: ballot.candidateLogTerm, index: ballot.candidateLogIndex });
+  const voterLogEnd = endText({ term: ballot.lastLogTerm, index: ballot.lastLogIndex });
+  const candidateLogEnd = endText({ term: ballot.candidateLogTerm, index: ballot.candidateLogIndex });
   switch (why) {
     case "granted":
       return texts.yes(pre);
     case "log-behind":
-      return texts.logBehind(own, its, many);
+      return texts.logBehind(voterLogEnd, candidateLogEnd, isPlural);
     case "already-voted":
-      return votedFor === undefined || votedFor === sid ? texts.votedItself(many) : texts.votedFor(votedFor);
+      return votedFor === undefined || votedFor === sid ? texts.votedItself(isPlural) : texts.votedFor(votedFor);
     case "older-term":
-      return texts.olderTerm(voterTerm, many);
+      return texts.olderTerm(voterTerm, isPlural);
     case "leader-alive":
-      return leader === undefined || leader === sid ? texts.leadsItself(many) : texts.leaderAlive(leader, many);
+      return leader === undefined || leader === sid ? texts.leadsItself(isPlural) : texts.leaderAlive(leader, isPlural);
   }
 }
 
 function repeatedTermsBlock(
   { pre, first, last, candidates, unanswered }: RepeatedFailedTerms,
-  { texts, story }: Context,
+  { texts, run }: Context,
 ): Block {
-  return { kind: "line", text: texts.likewise(pre, first, last, candidates, unanswered, story.majority) };
+  return { kind: "line", text: texts.likewise(pre, first, last, candidates, unanswered, run.majority) };
 }
 
 /** Describes delayed vote requests, which were sent in an earlier scenario step, and the elections won with them. */
-function lateLines({ step, story, texts }: Context): PositionedBlocks[] {
-  const said = [
+function lateLines({ step, run, texts }: Context): PositionedBlocks[] {
+  const sentences = [
     ...findLateRequests(step).map(({ fact, lines }) => ({ text: texts.late(fact), lines })),
-    ...buildLateWinFacts(step, story).map(({ fact, lines }) => ({ text: texts.wonLate(fact), lines })),
+    ...buildLateWinFacts(step, run).map(({ fact, lines }) => ({ text: texts.wonLate(fact), lines })),
   ];
-  return said.map(({ text, lines }) => ({ line: lines[0] ?? 0, blocks: [{ kind: "line", text }] }));
+  return sentences.map(({ text, lines }) => ({ line: lines[0] ?? 0, blocks: [{ kind: "line", text }] }));
 }
 
 /**
@@ -195,7 +200,7 @@ function isChanged(before: Member, after: Member): boolean {
 
 function logCells(before: Member, now: Member, { texts, signs }: Pick<Context, "texts" | "signs">): Cell[] {
   const shared = commonPrefixLength(before.log, now.log);
-  const entries = (log: Log) => runLines(log, shared, { texts, signs });
+  const entries = (log: Log) => formatEntriesByTerm(log, shared, { texts, signs });
   const committed = before.commit === now.commit ? String(now.commit) : `${before.commit} ${signs.arrow} ${now.commit}`;
   return [
     line(endText(endOf(before.log))),
@@ -207,7 +212,7 @@ function logCells(before: Member, now: Member, { texts, signs }: Pick<Context, "
 }
 
 /** Formats the entries after index `from`, with one line per term, for example `9–10, term 2`. */
-function runLines(log: Log, from: number, { texts, signs }: Pick<Context, "texts" | "signs">): Cell {
+function formatEntriesByTerm(log: Log, from: number, { texts, signs }: Pick<Context, "texts" | "signs">): Cell {
   let last = from;
   return entriesAfter(log, from).map(({ term, count }) => {
     const first = last + 1;
@@ -231,22 +236,22 @@ function stepDownLines({ step, texts }: Context): PositionedBlocks[] {
 /**
  * Describes who leads at the end of the scenario step, including old leaders that do not know that they were replaced.
  */
-function endBlocks({ step, story, texts }: Context): Block[] {
-  const said: string[] = [];
+function endBlocks({ step, run, texts }: Context): Block[] {
+  const sentences: string[] = [];
   const [leader, ...stale] = step.leaders;
-  const up = story.voters.filter((sid) => (step.after.get(sid)?.state ?? "DOWN") !== "DOWN");
+  const up = run.voters.filter((sid) => (step.after.get(sid)?.state ?? "DOWN") !== "DOWN");
   const settled = step.events.findLast(({ event }) => event.type === "settled")?.event;
   const leading = settled?.type === "settled" ? settled.leader : leader?.sid;
   if (leader && leading === leader.sid) {
     const follows = up.filter((sid) => sid !== leader.sid && step.after.get(sid)?.term === leader.term);
     const followers = follows.filter((sid) => step.after.get(sid)?.state === "FOLLOWING");
-    said.push(texts.nowLeads(leader.sid, leader.term, followers));
-    said.push(...stale.map(({ sid, term }) => texts.believes(sid, term)));
+    sentences.push(texts.nowLeads(leader.sid, leader.term, followers));
+    sentences.push(...stale.map(({ sid, term }) => texts.believes(sid, term)));
   } else {
-    said.push(texts.nobody(up.length, story.voters.length, story.majority));
-    said.push(...step.leaders.map(({ sid, term }) => texts.believes(sid, term)));
+    sentences.push(texts.nobody(up.length, run.voters.length, run.majority));
+    sentences.push(...step.leaders.map(({ sid, term }) => texts.believes(sid, term)));
   }
-  return said.map((text): Block => ({ kind: "line", text }));
+  return sentences.map((text): Block => ({ kind: "line", text }));
 }
 
 function line(text: string): Cell {

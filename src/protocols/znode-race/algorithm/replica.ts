@@ -3,7 +3,7 @@
  * deleted, all replicas try to create it. ZooKeeper's recipes warn against this as the "herd effect".
  */
 import type { Input } from "../../../simulation/protocol-runner/protocol-interface.ts";
-import { clientStep, clientWithLeader, type SessionNews } from "../../zookeeper-based/algorithm/client-session.ts";
+import { clientStep, clientWithLeader, type SessionChange } from "../../zookeeper-based/algorithm/client-session.ts";
 import type { Reply, Request } from "../../zookeeper-based/algorithm/messages.ts";
 import { initialSession } from "../../zookeeper-based/algorithm/zookeeper-store.ts";
 import {
@@ -37,7 +37,7 @@ export function replicaStep(replica: Replica, input: Input<RaceMessage>): Replic
   const known = step.client === replica.client ? replica : { ...replica, client: step.client };
   const draft: Draft = { replica: known, effects: [...step.effects] };
   if (input.kind === "start") begin(draft, input.reason);
-  if (step.news !== null) onSessionChange(draft, step.news);
+  if (step.sessionChange !== null) onSessionChange(draft, step.sessionChange);
   for (const reply of step.replies) onReply(draft, reply);
   return draft;
 }
@@ -58,7 +58,7 @@ function begin(draft: Draft, reason: string): void {
 }
 
 /** Handles a session change. A disconnected leader keeps leading until ZooKeeper reports that its session expired. */
-function onSessionChange(draft: Draft, news: SessionNews): void {
+function onSessionChange(draft: Draft, news: SessionChange): void {
   const { leaders } = draft.replica;
   if (news === "connected") {
     leaders.forEach((_, index) => {

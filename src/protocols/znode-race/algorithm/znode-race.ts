@@ -103,13 +103,13 @@ function withLeader(
  */
 function outcome({ states, running, reachable }: ClusterView<RaceState>): Outcome {
   const service = states.get("zookeeper");
-  const there = (sid: number) => running(sid) && reachable(sid, "zookeeper");
+  const isAvailable = (sid: number) => running(sid) && reachable(sid, "zookeeper");
   const eligible = [...states.values()].flatMap((state) =>
-    state.kind === "replica" && there(state.sid) ? [state.sid] : [],
+    state.kind === "replica" && isAvailable(state.sid) ? [state.sid] : [],
   );
   if (service?.kind !== "service") return { leader: null, eligible };
   const owner = service.store.znodes.get(leaderPath(1))?.owner ?? null;
   const state = owner === null ? undefined : states.get(owner);
-  const leads = state?.kind === "replica" && owner !== null && there(owner) && roleOf(state) === "LEADING";
+  const leads = state?.kind === "replica" && owner !== null && isAvailable(owner) && roleOf(state) === "LEADING";
   return { leader: leads ? owner : null, eligible, watches: service.store.held };
 }

@@ -10,12 +10,12 @@ import {
 } from "../../zookeeper-based/explain/explanation-types.ts";
 import { measureZnodeOutages } from "../../zookeeper-based/explain/outages.ts";
 import {
+  collectStepStatistics,
   partitionsOf,
   type RaceFact,
   type RaceTrace,
-  type Tally,
+  type StepStatistics,
   type TracedRaceEvent,
-  tallyOf,
   timeoutOf,
 } from "./explanation-types.ts";
 
@@ -24,15 +24,15 @@ type RaceStep = Step<RaceTrace["events"][number]>;
 /** Builds the explanation of a znode-race trace. The leader is the server that created the znode first. */
 export function explain(trace: RaceTrace): ProtocolExplanation<RaceFact> {
   const { steps } = viewOf(trace);
-  const tallies = steps.map(tallyOf);
+  const tallies = steps.map(collectStepStatistics);
   return {
     answer: answerOf(trace, tallies),
-    parts: steps.map((step, at) => partOf(trace, step, tallies[at] ?? tallyOf(step))),
+    parts: steps.map((step, at) => partOf(trace, step, tallies[at] ?? collectStepStatistics(step))),
     today: [{ kind: "choice" }, { kind: "kafka" }, { kind: "simulated" }],
   };
 }
 
-function answerOf(trace: RaceTrace, tallies: readonly Tally[]): Statement<RaceFact> {
+function answerOf(trace: RaceTrace, tallies: readonly StepStatistics[]): Statement<RaceFact> {
   const { events, result } = trace;
   const settled = events.findLast(({ type }) => type === "settled") as { readonly leader?: number | null } | undefined;
   const leader = result ? result.leader : (settled?.leader ?? null);
@@ -48,7 +48,7 @@ function answerOf(trace: RaceTrace, tallies: readonly Tally[]): Statement<RaceFa
   return { fact: { kind: "leads", leader, tried, partitions: partitionsOf(trace), led }, lines };
 }
 
-function partOf(trace: RaceTrace, step: RaceStep, tally: Tally): Part<RaceFact> {
+function partOf(trace: RaceTrace, step: RaceStep, tally: StepStatistics): Part<RaceFact> {
   const { number, start } = step;
   const { action } = step.step;
   const of = viewOf(trace).steps.length;
@@ -68,13 +68,16 @@ function partOf(trace: RaceTrace, step: RaceStep, tally: Tally): Part<RaceFact> 
   return { heading: { kind: "step", number, of, action }, at: start, told: [...told, ...nothing] };
 }
 
-function herdFacts(trace: RaceTrace, { fired, woken, before, after, firedLines }: Tally): Statement<RaceFact>[] {
+function herdFacts(
+  trace: RaceTrace,
+  { fired, woken, before, after, firedLines }: StepStatistics,
+): Statement<RaceFact>[] {
   if (fired === 0) return [];
   const partitions = partitionsOf(trace);
   return [{ fact: { kind: "herd", fired, partitions, woken, before, after }, lines: firedLines }];
 }
 
-function raceFacts(tally: Tally): Statement<RaceFact>[] {
+function raceFacts(tally: StepStatistics): Statement<RaceFact>[] {
   return tally.races.map((order) => {
     const winner = order.find(({ won }) => won)?.sid ?? null;
     const sids = order.map(({ sid }) => sid);
@@ -91,13 +94,16 @@ function ownZnodeFacts({ events, lineOf }: RaceStep): Statement<RaceFact>[] {
   });
 }
 
-function distributionFacts(trace: RaceTrace, { races: { length }, won, tried, refused }: Tally): Statement<RaceFact>[] {
+function distributionFacts(
+  trace: RaceTrace,
+  { races: { length }, won, tried, refused }: StepStatistics,
+): Statement<RaceFact>[] {
   if (length === 0 || partitionsOf(trace) === 1) return [];
   const shares = [...won].sort(([a], [b]) => a - b);
   return [{ fact: { kind: "spread", won: shares, tried, refused }, lines: [] }];
 }
 
-function viewFacts(trace: RaceTrace, tally: Tally): Statement<RaceFact>[] {
+function viewFacts(trace: RaceTrace, tally: StepStatistics): Statement<RaceFact>[] {
   const first = tally.views.get(1);
   if (!first || first.first.sid === first.last.sid) return [];
   const spans = [...tally.views.values()].map((view) => view.last.t - view.first.t);
@@ -108,7 +114,7 @@ function viewFacts(trace: RaceTrace, tally: Tally): Statement<RaceFact>[] {
   return [{ fact: { ...fact, partitions: partitionsOf(trace) }, lines }];
 }
 
-function loadFacts(trace: RaceTrace, { messages, after, tried }: Tally): Statement<RaceFact>[] {
+function loadFacts(trace: RaceTrace, { messages, after, tried }: StepStatistics): Statement<RaceFact>[] {
   if (tried === 0) return [];
   const partitions = partitionsOf(trace);
   const replicas = Math.round(after / partitions);

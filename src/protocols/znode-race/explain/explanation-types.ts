@@ -61,7 +61,7 @@ export type RaceFact =
   | { readonly kind: "kafka" };
 
 /** Statistics for one scenario step of the znode race: the watches, the attempts to create znodes, and the messages. */
-export interface Tally {
+export interface StepStatistics {
   /** Number of watches that were set in ZooKeeper before the scenario step. `after` is the number at its end. */
   readonly before: number;
   readonly after: number;
@@ -79,20 +79,20 @@ export interface Tally {
   readonly races: readonly Race[];
   readonly messages: number;
   /** For each partition with a new leader, the first and the last replica to learn of it. */
-  readonly views: ReadonlyMap<number, View>;
+  readonly views: ReadonlyMap<number, LeaderDiscovery>;
   /** The trace lines of the first and last watch that fired. Empty if none fired. */
   readonly firedLines: readonly number[];
 }
 
 export type Race = readonly { readonly sid: number; readonly won: boolean; readonly line: number }[];
 
-export interface View {
+export interface LeaderDiscovery {
   readonly first: { readonly sid: number; readonly t: number; readonly line: number };
   readonly last: { readonly sid: number; readonly t: number; readonly line: number };
 }
 
 /** Counts the watches, requests and messages in one scenario step. */
-export function tallyOf({ events, lineOf }: Section<TracedRaceEvent>): Tally {
+export function collectStepStatistics({ events, lineOf }: Section<TracedRaceEvent>): StepStatistics {
   let before = 0;
   let after = 0;
   let fired = 0;
@@ -102,7 +102,7 @@ export function tallyOf({ events, lineOf }: Section<TracedRaceEvent>): Tally {
   const woken = new Set<number>();
   const won = new Map<number, number>();
   const races: Race[number][][] = [[]];
-  const views = new Map<number, View>();
+  const views = new Map<number, LeaderDiscovery>();
   const firedLines: number[] = [];
   events.forEach((any, at) => {
     const event = any as TracedRaceEvent | { readonly type: "message" | "step" | "settled" };
@@ -153,12 +153,16 @@ export function tallyOf({ events, lineOf }: Section<TracedRaceEvent>): Tally {
 /**
  * Records when a replica learns who leads a partition. If the partition gets another leader, the record starts again.
  */
-function recordView(views: Map<number, View>, { sid, partition, leader, t }: Traced<"view">, line: number): void {
+function recordView(
+  views: Map<number, LeaderDiscovery>,
+  { sid, partition, leader, t }: Traced<"view">,
+  line: number,
+): void {
   if (leader === null) return;
   const moment = { sid, t, line };
-  const there = views.get(partition);
+  const existing = views.get(partition);
   if (leader === sid) views.set(partition, { first: moment, last: moment });
-  else if (there?.first.sid === leader) views.set(partition, { ...there, last: moment });
+  else if (existing?.first.sid === leader) views.set(partition, { ...existing, last: moment });
 }
 
 export function partitionsOf(trace: RaceTrace): number {

@@ -1,7 +1,12 @@
 import { viewOf } from "../../../trace/view/indexed-trace.ts";
 import type { Presenter } from "../../api/presenter-interface.ts";
 import { explainNonLeaders } from "../../zookeeper-based/explain/why-not-leader.ts";
-import { type RaceFact, type RaceTrace, type TracedRaceEvent, tallyOf } from "../explain/explanation-types.ts";
+import {
+  collectStepStatistics,
+  type RaceFact,
+  type RaceTrace,
+  type TracedRaceEvent,
+} from "../explain/explanation-types.ts";
 import type { LossReason } from "./en/explain-short.ts";
 import { messagesOf } from "./messages.ts";
 
@@ -13,7 +18,7 @@ export const shortExplanation: NonNullable<Presenter<TracedRaceEvent, RaceFact>[
   words: (language) => messagesOf(language).short.facts,
   others(trace, language) {
     const last = viewOf(trace)
-      .steps.flatMap((step) => tallyOf(step).races)
+      .steps.flatMap((step) => collectStepStatistics(step).races)
       .findLast((race) => race.some(({ won }) => won));
     const late = new Set((last ?? []).flatMap(({ sid, won }) => (won ? [] : [sid])));
     const { why } = messagesOf(language).short;

@@ -5,11 +5,11 @@ import type { Symbols } from "../../../render/style.ts";
 import type { Section } from "../../api/presenter-interface.ts";
 import { leaderPath } from "../algorithm/types.ts";
 import {
+  collectStepStatistics,
   partitionsOf,
   type RaceTrace,
-  type Tally,
+  type StepStatistics,
   type TracedRaceEvent,
-  tallyOf,
 } from "../explain/explanation-types.ts";
 import type { Row } from "./en/explain-full.ts";
 import { messagesOf } from "./messages.ts";
@@ -40,7 +40,7 @@ export function renderSection(
     cell(sids.length === 0 ? "ZooKeeper" : serverCell(sids)),
     cell(words.row(row)),
   ]);
-  const tally = tallyOf(part);
+  const tally = collectStepStatistics(part);
   const blocks: Block[] = [];
   if (partitions > 1) blocks.push({ kind: "subheading", text: words.firstPartition(leaderPath(1)) });
   blocks.push({ kind: "table", table: { head, rows, flexible: 1 } });
@@ -55,7 +55,7 @@ function cell(text: string): Cell {
   return [{ text }];
 }
 
-function numberRows(tally: Tally, partitions: number, language: Language, { arrow }: Symbols): Cell[][] {
+function numberRows(tally: StepStatistics, partitions: number, language: Language, { arrow }: Symbols): Cell[][] {
   const { numbers } = messagesOf(language).words.table;
   const { before, after, fired, tried, refused, messages, won, views } = tally;
   const rows: [string, ...string[]][] = [
@@ -78,9 +78,9 @@ function numberRows(tally: Tally, partitions: number, language: Language, { arro
 function linesOf(events: readonly TracedRaceEvent[]): Line[] {
   const lines: Line[] = [];
   for (const event of events) {
-    const said = lineOf(event, events);
-    if (!said) continue;
-    const { sid, row } = said;
+    const converted = lineOf(event, events);
+    if (!converted) continue;
+    const { sid, row } = converted;
     const last = lines.at(-1);
     const same = last?.t === event.t && sid !== null && JSON.stringify(last.row) === JSON.stringify(row);
     if (same) last.sids.push(sid);

@@ -20,14 +20,14 @@ export interface Client {
 }
 
 /** A change in the session's state. On `expired`, the client has already requested a new session. */
-export type SessionNews = "connected" | "suspended" | "reconnected" | "expired";
+export type SessionChange = "connected" | "suspended" | "reconnected" | "expired";
 
 type ClientEffect = Effect<Request, never>;
 
 export interface ClientStep {
   readonly client: Client;
   readonly effects: readonly ClientEffect[];
-  readonly news: SessionNews | null;
+  readonly sessionChange: SessionChange | null;
   /** The replies from ZooKeeper that the caller must now handle, in order. */
   readonly replies: readonly Reply[];
 }
@@ -41,7 +41,7 @@ export function newClient(timeoutMs: number): Client {
  * Creates a client that is already connected, for a scenario that starts with a leader. The time of its last ping is
  * chosen at random.
  */
-export function clientWithLeader(timeoutMs: number, session: number): Omit<ClientStep, "news" | "replies"> {
+export function clientWithLeader(timeoutMs: number, session: number): Omit<ClientStep, "sessionChange" | "replies"> {
   const together = pingTimerKey(session);
   const effects: ClientEffect[] = [
     { kind: "timer", name: "ping", ms: remainingIntervalRange(pingIntervalMs(timeoutMs), timeoutMs), together },
@@ -57,7 +57,7 @@ export function clientWithLeader(timeoutMs: number, session: number): Omit<Clien
 export function clientStep<M extends Message>(client: Client, input: Input<M>): ClientStep {
   switch (input.kind) {
     case "start":
-      return { client, effects: [connect(client)], news: null, replies: [] };
+      return { client, effects: [connect(client)], sessionChange: null, replies: [] };
     case "timer":
       return onTimer(client, input.name);
     case "message":
@@ -70,7 +70,7 @@ export function clientStep<M extends Message>(client: Client, input: Input<M>): 
     case "release":
       break;
   }
-  return { client, effects: [], news: null, replies: [] };
+  return { client, effects: [], sessionChange: null, replies: [] };
 }
 
 function connect({ timeoutMs }: Client): ClientEffect {
@@ -86,43 +86,43 @@ const reconnectEveryMs = 1000;
 
 function onTimer(client: Client, name: string): ClientStep {
   const { session, suspended, timeoutMs } = client;
-  const every = pingIntervalMs(timeoutMs);
+  const pingMs = pingIntervalMs(timeoutMs);
   if (name === "ping" && session !== null) {
     const effects: ClientEffect[] = [
       { kind: "send", to: "zookeeper", message: { kind: "ping", session }, heartbeat: true },
-      { kind: "timer", name: "ping", ms: suspended ? Math.min(every, reconnectEveryMs) : every },
+      { kind: "timer", name: "ping", ms: suspended ? Math.min(pingMs, reconnectEveryMs) : pingMs },
     ];
-    return { client, effects, news: null, replies: [] };
+    return { client, effects, sessionChange: null, replies: [] };
   }
   if (name === "silent" && session !== null && !suspended) {
     const effects: ClientEffect[] =
-      every > reconnectEveryMs ? [{ kind: "timer", name: "ping", ms: reconnectEveryMs }] : [];
-    return { client: { ...client, suspended: true }, effects, news: "suspended", replies: [] };
+      pingMs > reconnectEveryMs ? [{ kind: "timer", name: "ping", ms: reconnectEveryMs }] : [];
+    return { client: { ...client, suspended: true }, effects, sessionChange: "suspended", replies: [] };
   }
-  return { client, effects: [], news: null, replies: [] };
+  return { client, effects: [], sessionChange: null, replies: [] };
 }
 
 function onReply(client: Client, reply: Reply): ClientStep {
   const { session, suspended } = client;
-  const nothing: ClientStep = { client, effects: [], news: null, replies: [] };
+  const nothing: ClientStep = { client, effects: [], sessionChange: null, replies: [] };
   if (reply.kind === "connected") return onConnected(client, reply.session);
   if (reply.kind === "expired") return reply.session === session ? onExpired(client) : nothing;
   const stale = session === null || (reply.kind === "watch" && reply.session !== session);
   if (stale) return nothing;
   const alive = silentTimer(client.timeoutMs);
   if (reply.kind === "pong") {
-    if (!suspended) return { client, effects: [alive], news: null, replies: [] };
+    if (!suspended) return { client, effects: [alive], sessionChange: null, replies: [] };
     const back = { ...client, suspended: false, late: [] };
-    return { client: back, effects: [alive], news: "reconnected", replies: client.late };
+    return { client: back, effects: [alive], sessionChange: "reconnected", replies: client.late };
   }
   if (suspended) return { ...nothing, client: { ...client, late: [...client.late, reply] } };
-  return { client, effects: [alive], news: null, replies: [reply] };
+  return { client, effects: [alive], sessionChange: null, replies: [reply] };
 }
 
 function onConnected({ timeoutMs }: Client, session: number): ClientStep {
   const ping: ClientEffect = { kind: "timer", name: "ping", ms: pingIntervalMs(timeoutMs) };
   const client = { ...newClient(timeoutMs), session };
-  return { client, effects: [ping, silentTimer(timeoutMs)], news: "connected", replies: [] };
+  return { client, effects: [ping, silentTimer(timeoutMs)], sessionChange: "connected", replies: [] };
 }
 
 function onExpired(client: Client): ClientStep {
@@ -131,5 +131,5 @@ function onExpired(client: Client): ClientStep {
     { kind: "cancel", name: "silent" },
     connect(client),
   ];
-  return { client: newClient(client.timeoutMs), effects, news: "expired", replies: [] };
+  return { client: newClient(client.timeoutMs), effects, sessionChange: "expired", replies: [] };
 }

@@ -10,37 +10,37 @@ export class ShardedMap<V> {
     0,
   );
 
-  readonly #parts: readonly ReadonlyMap<string, V>[];
+  readonly #shards: readonly ReadonlyMap<string, V>[];
   readonly size: number;
 
   private constructor(parts: readonly ReadonlyMap<string, V>[], size: number) {
-    this.#parts = parts;
+    this.#shards = parts;
     this.size = size;
   }
 
   get(key: string): V | undefined {
-    return this.#parts[shardOf(key)]?.get(key);
+    return this.#shards[shardOf(key)]?.get(key);
   }
 
   with(key: string, value: V): ShardedMap<V> {
-    const part = new Map(this.#parts[shardOf(key)]);
+    const part = new Map(this.#shards[shardOf(key)]);
     const size = part.has(key) ? this.size : this.size + 1;
-    return new ShardedMap(this.#parts.with(shardOf(key), part.set(key, value)), size);
+    return new ShardedMap(this.#shards.with(shardOf(key), part.set(key, value)), size);
   }
 
   without(key: string): ShardedMap<V> {
     if (this.get(key) === undefined) return this;
-    const part = new Map(this.#parts[shardOf(key)]);
+    const part = new Map(this.#shards[shardOf(key)]);
     part.delete(key);
-    return new ShardedMap(this.#parts.with(shardOf(key), part), this.size - 1);
+    return new ShardedMap(this.#shards.with(shardOf(key), part), this.size - 1);
   }
 
   *entries(): Generator<[string, V]> {
-    for (const part of this.#parts) if (part.size > 0) yield* part;
+    for (const part of this.#shards) if (part.size > 0) yield* part;
   }
 
   *values(): Generator<V> {
-    for (const part of this.#parts) if (part.size > 0) yield* part.values();
+    for (const part of this.#shards) if (part.size > 0) yield* part.values();
   }
 }
 

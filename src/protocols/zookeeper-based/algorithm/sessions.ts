@@ -24,10 +24,10 @@ export function readTimeoutMs(timeoutMs: number): number {
  * Returns the range of time, in ms, that is left on a timer when the scenario starts. The timer has been running since
  * the client's last ping, whose exact time is unknown.
  *
- * @param interval the timer's full duration in ms, which must be at least the ping interval
+ * @param durationMs the timer's full duration in ms, which must be at least the ping interval
  */
-export function remainingIntervalRange(interval: number, timeoutMs: number): readonly [min: number, max: number] {
-  return [interval - pingIntervalMs(timeoutMs) + 1, interval];
+export function remainingIntervalRange(durationMs: number, timeoutMs: number): readonly [min: number, max: number] {
+  return [durationMs - pingIntervalMs(timeoutMs) + 1, durationMs];
 }
 
 /**

@@ -7,8 +7,8 @@ export const noWatches: Watches = ShardedMap.empty;
 
 /** Returns a copy of `watches` in which the session watches `path`. Returns null if it already does. */
 export function setWatch(watches: Watches, path: string, session: number): Watches | null {
-  const there = watches.get(path) ?? [];
-  return there.includes(session) ? null : watches.with(path, [...there, session]);
+  const sessions = watches.get(path) ?? [];
+  return sessions.includes(session) ? null : watches.with(path, [...sessions, session]);
 }
 
 /**
@@ -16,9 +16,9 @@ export function setWatch(watches: Watches, path: string, session: number): Watch
  * is no such watch.
  */
 export function withoutWatch(watches: Watches, path: string, session: number): Watches | null {
-  const there = watches.get(path) ?? [];
-  if (!there.includes(session)) return null;
-  const others = there.filter((other) => other !== session);
+  const sessions = watches.get(path) ?? [];
+  if (!sessions.includes(session)) return null;
+  const others = sessions.filter((other) => other !== session);
   return others.length > 0 ? watches.with(path, others) : watches.without(path);
 }
 

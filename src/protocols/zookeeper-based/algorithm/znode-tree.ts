@@ -43,8 +43,8 @@ export function deleteZnode(
   draft.lastZxid++;
   draft.znodes = draft.znodes.without(path);
   emitEvent(draft, znodeEvent(znode, "deleted", why, by));
-  const told = triggerWatches(draft, "data", path, "deleted");
-  triggerWatches(draft, "children", path, "deleted", told);
+  const notified = triggerWatches(draft, "data", path, "deleted");
+  triggerWatches(draft, "children", path, "deleted", notified);
   triggerWatches(draft, "children", parentOf(path), "children");
 }
 
@@ -73,14 +73,14 @@ export function removeWatch(draft: Draft, path: string, session: number): boolea
 /**
  * Fires and removes the watches on a path (WatchManager.triggerWatch), and returns their sessions.
  *
- * @param told sessions that were already notified of this change and get no second notification
+ * @param notified sessions that were already notified of this change and get no second notification
  */
 export function triggerWatches(
   draft: Draft,
   on: "data" | "children",
   path: string,
   change: WatchEventType,
-  told: readonly number[] = [],
+  notified: readonly number[] = [],
 ): readonly number[] {
   const watches = on === "data" ? draft.dataWatches : draft.childWatches;
   const sessions = watches.get(path) ?? [];
@@ -92,7 +92,7 @@ export function triggerWatches(
     const sid = draft.sessions.get(session)?.sid;
     if (sid === undefined) continue;
     emitEvent(draft, { type: "watch", sid, session, path, on, change: "fired", event: change, held: draft.held });
-    if (!told.includes(session)) reply(draft, sid, { kind: "watch", session, path, change });
+    if (!notified.includes(session)) reply(draft, sid, { kind: "watch", session, path, change });
   }
   return sessions;
 }

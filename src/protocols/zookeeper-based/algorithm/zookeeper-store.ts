@@ -55,13 +55,13 @@ export interface InitialLeadership {
  * Adds the sessions, znodes and watches for a scenario that starts with a leader. The time of each session's last ping
  * is chosen at random.
  */
-export function storeWithLeader(store: Store, office: InitialLeadership): StoreStep {
-  const { up, timeoutMs } = office;
+export function storeWithLeader(store: Store, leadership: InitialLeadership): StoreStep {
+  const { up, timeoutMs } = leadership;
   const draft = draftOf(store);
   draft.sessions = new Map(up.map((sid) => [initialSession(up, sid), { sid, timeoutMs }]));
   draft.lastSession = up.length;
-  for (const { path, data, owner } of office.znodes) addZnode(draft, path, data, initialSession(up, owner));
-  for (const { sid, path, on } of office.watches) addWatch(draft, on, path, initialSession(up, sid));
+  for (const { path, data, owner } of leadership.znodes) addZnode(draft, path, data, initialSession(up, owner));
+  for (const { sid, path, on } of leadership.watches) addWatch(draft, on, path, initialSession(up, sid));
   for (const session of draft.sessions.keys()) {
     const ms = remainingIntervalRange(timeoutMs, timeoutMs);
     draft.effects.push({ kind: "timer", name: timerOf(session), ms, together: pingTimerKey(session) });

@@ -124,13 +124,13 @@ export function expiryNoticeFacts<E extends OwnEvent>(
  * Sorts an explanation's sentences by time. Sentences about two simultaneous leaders, and those that cite no trace
  * line, come last.
  */
-export function sortFacts<F extends { readonly kind: string }>(told: readonly Statement<F>[]): Statement<F>[] {
+export function sortFacts<F extends { readonly kind: string }>(statements: readonly Statement<F>[]): Statement<F>[] {
   const lineOf = ({ fact, lines }: Statement<F>) => {
     // For an expired session, the first cited line may be the crash. Sort by the expiry, which is the last line.
     const line = fact.kind === "expired" ? lines.at(-1) : lines[0];
     return fact.kind === "two" ? Number.POSITIVE_INFINITY : (line ?? Number.POSITIVE_INFINITY);
   };
-  return [...told].sort((a, b) => (lineOf(a) < lineOf(b) ? -1 : lineOf(a) > lineOf(b) ? 1 : 0));
+  return [...statements].sort((a, b) => (lineOf(a) < lineOf(b) ? -1 : lineOf(a) > lineOf(b) ? 1 : 0));
 }
 
 /** Finds the periods with two simultaneous leaders that begin in this scenario step. */

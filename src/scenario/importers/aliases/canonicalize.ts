@@ -19,43 +19,50 @@ type Data = Record<string, unknown>;
  * `servers: [{ sid: 1 }, { sid: 2 }]`, `S3` becomes 3, and `30s` becomes 30000. Unrecognized values are left unchanged,
  * so that the schema check reports them.
  */
-export function canonicalize(as: Description): Description {
-  if (!isMapping(as.data) || !hasTooManySteps(as.data)) return canonicalizeAll(as);
+export function canonicalize(original: Description): Description {
+  if (!isMapping(original.data) || !hasTooManySteps(original.data)) return canonicalizeAll(original);
   // There are too many steps, so do not waste time converting them. They will be rejected, unless flags replace them.
-  const others = canonicalizeAll({ ...as, data: { ...as.data, steps: [] } });
-  return { ...others, data: { ...(others.data as Data), steps: as.data["steps"] } };
+  const others = canonicalizeAll({ ...original, data: { ...original.data, steps: [] } });
+  return { ...others, data: { ...(others.data as Data), steps: original.data["steps"] } };
 }
 
-function canonicalizeAll(as: Description): Description {
-  const description = translateChineseFields(as);
+function canonicalizeAll(original: Description): Description {
+  const description = translateChineseFields(original);
   const { data: written } = description;
   const isBare = Array.isArray(written) && written.some(looksLikeServer);
   const all = isBare ? { servers: written } : written;
   if (!isMapping(all)) return description;
-  const alone = findTopLevelStep(all);
-  const data = alone === undefined ? all : withStep(all, alone);
-  const { pathOf, notices = [], steps: standing, ...said } = canonicalizeServers(data);
+  const topLevelStep = findTopLevelStep(all);
+  const data = topLevelStep === undefined ? all : withStep(all, topLevelStep);
+  const { pathOf, notices = [], steps: setupSteps, ...serverFields } = canonicalizeServers(data);
   const steps = canonicalizeSteps(data["steps"]);
-  const made: Data = { ...data, ...("steps" in data ? { steps } : standing && { steps: standing }), ...said };
+  const canonical: Data = {
+    ...data,
+    ...("steps" in data ? { steps } : setupSteps && { steps: setupSteps }),
+    ...serverFields,
+  };
   for (const field of ["leader", "steps", "network", "timing", "expect", "commitLogCount"]) {
-    if (field in made) made[field] = convertUnits(field, made[field]);
+    if (field in canonical) canonical[field] = convertUnits(field, canonical[field]);
   }
-  const before = "steps" in data ? buildSetupSteps(made["steps"], standing) : [];
-  if (before.length > 0) made["steps"] = [...before, ...(made["steps"] as readonly unknown[])];
-  if (typeof made["epoch"] === "string") made["epoch"] = parseCellValue("epoch", made["epoch"]);
-  if ("release" in made) made["release"] = findEquivalentRelease(made["release"]);
+  const before = "steps" in data ? buildSetupSteps(canonical["steps"], setupSteps) : [];
+  if (before.length > 0) canonical["steps"] = [...before, ...(canonical["steps"] as readonly unknown[])];
+  if (typeof canonical["epoch"] === "string") canonical["epoch"] = parseCellValue("epoch", canonical["epoch"]);
+  if ("release" in canonical) canonical["release"] = findEquivalentRelease(canonical["release"]);
   return {
     ...description,
-    data: made,
+    data: canonical,
     notices: mergeNotices(description.notices, notices),
-    ...(standing && !("steps" in data) && { implied: [...(description.implied ?? []), "steps"] }),
+    ...(setupSteps && !("steps" in data) && { implied: [...(description.implied ?? []), "steps"] }),
     place: (path, key) => {
       const [first, index, ...rest] = path;
       if (first === "steps" && typeof index === "number" && before.length > 0) {
         const at = index - before.length;
-        return description.place(at < 0 ? ["servers"] : alone === undefined ? ["steps", at, ...rest] : rest, key);
+        return description.place(
+          at < 0 ? ["servers"] : topLevelStep === undefined ? ["steps", at, ...rest] : rest,
+          key,
+        );
       }
-      if (alone !== undefined && first === "steps") return description.place(rest, key);
+      if (topLevelStep !== undefined && first === "steps") return description.place(rest, key);
       const inList: Path =
         first === "servers" && typeof index === "number" ? ["servers", ...pathOf(index, rest)] : path;
       return description.place(isBare && first === "servers" ? inList.slice(1) : inList, key);

@@ -103,9 +103,9 @@ function listOf(written: readonly unknown[]): Listed {
  * Converts a map of servers, such as `{ 1: 8, 2: { zxid: 9 } }`, to a list. Each key is a sid. Each value is a zxid,
  * the server's fields, or null.
  *
- * @param places the index of each entry if the input was a list such as `[{ 1: 8 }, { 2: 9 }]`; otherwise empty
+ * @param listIndexes the index of each entry if the input was a list such as `[{ 1: 8 }, { 2: 9 }]`; otherwise empty
  */
-function bySid(entries: readonly [string, unknown][], places: readonly number[]): Listed | undefined {
+function bySid(entries: readonly [string, unknown][], listIndexes: readonly number[]): Listed | undefined {
   const isBySid = entries.every(
     ([key, server]) => sidOf(key) !== undefined && !Array.isArray(server) && !(isMapping(server) && "sid" in server),
   );
@@ -124,7 +124,7 @@ function bySid(entries: readonly [string, unknown][], places: readonly number[])
     })),
     pathOf: (index, rest) => {
       const [key, server] = entries[index] ?? [index];
-      return [...places.slice(index, index + 1), key, ...(isBareZxid(server) ? [] : rest)];
+      return [...listIndexes.slice(index, index + 1), key, ...(isBareZxid(server) ? [] : rest)];
     },
   };
 }
@@ -155,10 +155,10 @@ function canonicalizeServer(server: Data, { leader }: Data) {
     fields.some(({ name }) => zabStateFields.test(name)) && fields.some(({ column }) => column === "zxid");
   for (const { name, value, column, rank = 0 } of fields) {
     const isBest = fields.every((one) => one.name === name || one.column !== column || (one.rank ?? 0) > rank);
-    const isNone =
+    const isUnusable =
       (column === "counter" && (!("epoch" in server) || fields.some((one) => one.column === "zxid"))) ||
       (isStatusColumn(column) && !parseStatusCell(column, String(value ?? "?")));
-    if (column && isBest && !isNone) {
+    if (column && isBest && !isUnusable) {
       names.set(column, name);
       recognized.push({ column, name, value });
     } else if (isZabState) {
@@ -167,14 +167,14 @@ function canonicalizeServer(server: Data, { leader }: Data) {
       unread.push(name);
     else others[name] = value;
   }
-  const { server: plain, standing } = buildServerFromFields(recognized);
-  const contradictsLeader = standing.role === "leader" && leader !== undefined && sidOf(leader) !== plain["sid"];
+  const { server: plain, status } = buildServerFromFields(recognized);
+  const contradictsLeader = status.role === "leader" && leader !== undefined && sidOf(leader) !== plain["sid"];
   const name = recognized.find(({ column }) => column === "sid")?.value;
-  if (!contradictsLeader) return { parsed: { server: { ...others, ...plain }, standing }, names, unread, name };
+  if (!contradictsLeader) return { parsed: { server: { ...others, ...plain }, status: status }, names, unread, name };
   // This server is marked as the leader, but the scenario's `leader` is another server. Leave the marking as written,
   // so that validation rejects it.
-  const standings = recognized.filter(({ column }) => column === "role" || isStatusColumn(column));
-  const asWritten = Object.fromEntries(standings.map(({ name, value }) => [name, value]));
-  const parsed = { server: { ...others, ...plain, ...asWritten }, standing: {} };
+  const statusFields = recognized.filter(({ column }) => column === "role" || isStatusColumn(column));
+  const asWritten = Object.fromEntries(statusFields.map(({ name, value }) => [name, value]));
+  const parsed = { server: { ...others, ...plain, ...asWritten }, status: {} };
   return { parsed, names, unread, name };
 }

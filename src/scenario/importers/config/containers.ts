@@ -92,17 +92,19 @@ async function readManifests(text: string, file: string): Promise<Description | 
  * errors.
  */
 function applyContainerState(
-  { faults, off, elsewhere }: ContainerEnsemble,
+  { faults, off, externalSids }: ContainerEnsemble,
   description: Description,
   order?: PodOrder,
 ): Description {
   const { servers } = fieldsOf(description.data);
-  const isOff = Array.isArray(servers) && servers.length <= off.length;
-  const nobody: LocatedError[] = isOff ? [{ ...description.place(["servers"]), fault: ["nobodyToStart"] }] : [];
-  const merged = { ...description, faults: [...description.faults, ...faults, ...nobody] };
+  const areAllOff = Array.isArray(servers) && servers.length <= off.length;
+  const noServerErrors: LocatedError[] = areAllOff
+    ? [{ ...description.place(["servers"]), fault: ["nobodyToStart"] }]
+    : [];
+  const merged = { ...description, faults: [...description.faults, ...faults, ...noServerErrors] };
   const notices = mergeNotices(
     merged.notices,
-    elsewhere.length > 0 ? [{ kind: "external-servers", sids: elsewhere }] : [],
+    externalSids.length > 0 ? [{ kind: "external-servers", sids: externalSids }] : [],
   );
   return applyPodOrder(order, { ...merged, ...(off.length > 0 && { off }), notices });
 }
@@ -152,6 +154,6 @@ function matchPods(
   return {
     faults: isShort ? [{ file, line, fault: ["podsUnlisted", count, pods.length] }] : [],
     off: pods.filter(({ number }) => number < start || number >= start + count).map(({ sid }) => sid),
-    elsewhere: [],
+    externalSids: [],
   };
 }

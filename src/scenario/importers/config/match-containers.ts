@@ -15,7 +15,7 @@ export interface ContainerEnsemble {
   /** The sids of the servers that are configured but never started, because their container has 0 replicas. */
   readonly off: readonly number[];
   /** The sids that have a `server.N` line but no container in this file. Empty if any container's id is unknown. */
-  readonly elsewhere: readonly number[];
+  readonly externalSids: readonly number[];
 }
 
 /**
@@ -25,7 +25,7 @@ export interface ContainerEnsemble {
 export function matchContainers(all: readonly ConfiguredContainer[], file: string): ContainerEnsemble {
   const members = findEnsembleMembers(all.find(isListed), all.filter(isListed));
   const [first] = members;
-  if (!first) return { faults: [], off: [], elsewhere: [] };
+  if (!first) return { faults: [], off: [], externalSids: [] };
   const running = members.filter(({ copies }) => copies > 0);
   const faults = [...findListMismatches(members), ...findDuplicateIds(running), ...findUnlistedIds(running)];
   const own = new Set(members.map(({ myid }) => Number(myid?.text)));
@@ -33,8 +33,8 @@ export function matchContainers(all: readonly ConfiguredContainer[], file: strin
   const isKnown = all.every(
     ({ myid, settings }) => myid !== undefined || (settings.length > 0 && !hasServerLines(settings)),
   );
-  const elsewhere = isKnown ? [...rolesIn(first).keys()].filter((sid) => !own.has(sid)) : [];
-  return { faults: faults.map((fault) => ({ file, ...fault })), off, elsewhere };
+  const externalSids = isKnown ? [...rolesIn(first).keys()].filter((sid) => !own.has(sid)) : [];
+  return { faults: faults.map((fault) => ({ file, ...fault })), off, externalSids };
 }
 
 function isListed({ settings }: ConfiguredContainer): boolean {

@@ -85,14 +85,14 @@ function findIntendedKey({ key, value }: Property): string | undefined {
 }
 
 function noServersError(properties: readonly Property[], file: string): LocatedError {
-  const [almost] = properties.filter((property) => findIntendedKey(property)?.startsWith("server."));
-  if (almost) {
-    const { line, column, key } = almost;
-    return { file, line, column, fault: ["unknownNear", "field", quote(key), [findIntendedKey(almost) ?? ""]] };
+  const [misspelt] = properties.filter((property) => findIntendedKey(property)?.startsWith("server."));
+  if (misspelt) {
+    const { line, column, key } = misspelt;
+    return { file, line, column, fault: ["unknownNear", "field", quote(key), [findIntendedKey(misspelt) ?? ""]] };
   }
-  const elsewhere = properties.find(({ key }) => key === "dynamicConfigFile");
-  if (!elsewhere) return { file, fault: ["noServerLine"] };
-  const { line, column, key: path, value } = elsewhere;
+  const dynamicFile = properties.find(({ key }) => key === "dynamicConfigFile");
+  if (!dynamicFile) return { file, fault: ["noServerLine"] };
+  const { line, column, key: path, value } = dynamicFile;
   return { file, line, column, path, fault: ["serversElsewhere", quote(value)] };
 }
 
@@ -170,7 +170,7 @@ class ZooCfgReader {
     }
     this.groups.add(group);
     for (const member of property.value.split(":").map((part) => part.trim())) {
-      const server = this.known(property, member);
+      const server = this.findServer(property, member);
       if (!server) continue;
       if (server.group !== undefined) {
         const again = server.group === group;
@@ -183,7 +183,7 @@ class ZooCfgReader {
   }
 
   weight(property: Property, id: string): void {
-    const server = this.known(property, id);
+    const server = this.findServer(property, id);
     if (!server) return;
     if (server.weight !== undefined) {
       this.report(property, ["weightAgain", server.sid]);
@@ -229,7 +229,7 @@ class ZooCfgReader {
   }
 
   /** Looks up a server by the sid in `id`. Reports an error if the sid is malformed or unknown. */
-  private known(property: Property, id: string): ServerData | undefined {
+  private findServer(property: Property, id: string): ServerData | undefined {
     const sid = readId(id);
     const server = sid === undefined ? undefined : this.servers.get(sid);
     if (server) return server;

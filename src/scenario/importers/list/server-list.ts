@@ -21,12 +21,12 @@ export const maxLength = 100_000;
 /** The possible separators between the servers of a plain-text list, most reliable first. */
 const separators = [/\n/, /[\n;]/, /[\n;。]|\.(?=\s|$)/, /[\n;,、]|\s(?:and|和|以及)\s/] as const;
 
-interface Part {
+interface ListFragment {
   readonly text: string;
   readonly at: number;
 }
 
-interface ParsedPart extends Part {
+interface ParsedFragment extends ListFragment {
   readonly phrase: ServerEntry;
 }
 
@@ -39,17 +39,21 @@ export function readServerList(text: string, file: string): Description | undefi
   if (text.length > maxLength) return undefined;
   const plain = text.normalize("NFKC");
   if (scenarioSyntax.test(plain)) return undefined;
-  const readings = [...separators.map((separator) => splitAtSeparator(plain, separator)), splitBeforeNames(plain)]
-    .map(parseParts)
+  const candidateSplits = [
+    ...separators.map((separator) => splitAtSeparator(plain, separator)),
+    splitBeforeNames(plain),
+  ]
+    .map(parseFragments)
     .filter((reading) => reading !== undefined);
-  const entries = readings.find((reading) => reading.every(({ phrase }) => !phrase.unknown)) ?? readings[0];
+  const entries =
+    candidateSplits.find((reading) => reading.every(({ phrase }) => !phrase.unknown)) ?? candidateSplits[0];
   const [first] = entries ?? [];
   if (!entries || !first) return undefined;
   const refusal = (at: number, fault: ErrorCode) => new InputError([{ file, ...positionAt(plain, at), fault }]);
-  const odd = entries.find(({ phrase }) => phrase.unknown);
-  if (odd?.phrase.unknown) {
-    const { text: found, at } = odd.phrase.unknown;
-    throw refusal(odd.at + at, ["expected", ["oneOf", statusWords], ["written", quote(found)]]);
+  const unclearEntry = entries.find(({ phrase }) => phrase.unknown);
+  if (unclearEntry?.phrase.unknown) {
+    const { text: found, at } = unclearEntry.phrase.unknown;
+    throw refusal(unclearEntry.at + at, ["expected", ["oneOf", statusWords], ["written", quote(found)]]);
   }
   const voting = entries.map(({ phrase }) => phrase).filter(({ numbers }) => numbers.length > 0);
   const sids = voting.map(({ values }) => sidFromName(values.get("sid") ?? "") ?? "");
@@ -72,8 +76,8 @@ export function readServerList(text: string, file: string): Description | undefi
 }
 
 /** Splits the text at a separator, ignoring separators inside parentheses. */
-function splitAtSeparator(text: string, separator: RegExp): readonly Part[] {
-  const parts: Part[] = [];
+function splitAtSeparator(text: string, separator: RegExp): readonly ListFragment[] {
+  const parts: ListFragment[] = [];
   let begin = 0;
   for (const { 0: found, index } of text.matchAll(new RegExp(String.raw`\([^()\n]*\)|${separator.source}`, "giu"))) {
     if (found.startsWith("(")) continue;
@@ -93,7 +97,7 @@ const firstName = /^(?:[^\n\d:]*[:\n])?\W*?(?:(\p{L}{1,20})[\s_=:#-]*\d|[a-j](?=
  * Splits a list before each server name. This is needed if commas separate both servers and values, as in `sid=1,
  * zxid=8, sid=2, zxid=8`.
  */
-function splitBeforeNames(text: string): readonly Part[] {
+function splitBeforeNames(text: string): readonly ListFragment[] {
   const [first, word] = firstName.exec(text) ?? [];
   if (first === undefined) return [];
   const name = word === undefined ? String.raw`[a-j]\s*[(:=]` : String.raw`${word}[\s_=:#-]*\d`;
@@ -113,13 +117,13 @@ function splitBeforeNames(text: string): readonly Part[] {
  * - at least two servers
  * - a zxid or vote, and no unknown words, for at least half of them
  */
-function parseParts(parts: readonly Part[]): readonly ParsedPart[] | undefined {
-  const all = parts.flatMap(({ text, at }): readonly Part[] => {
+function parseFragments(parts: readonly ListFragment[]): readonly ParsedFragment[] | undefined {
+  const all = parts.flatMap(({ text, at }): readonly ListFragment[] => {
     const indent = text.length - text.trimStart().length;
     return text.trim() === "" ? [] : [{ text: text.trim(), at: at + indent }];
   });
   const [first] = all;
-  const entries: (Part & { readonly phrase: ServerEntry | undefined })[] = [];
+  const entries: (ListFragment & { readonly phrase: ServerEntry | undefined })[] = [];
   for (const part of all) {
     const phrase = parseServerEntry(part.text);
     // Every piece of text must name a server. Only the first may be a title instead.
@@ -136,7 +140,7 @@ function parseParts(parts: readonly Part[]): readonly ParsedPart[] | undefined {
 }
 
 /** Removes a title such as `Servers:` from the start of a list, and parses the server after it, if there is one. */
-function withoutTitle(part: Part): readonly (Part & { readonly phrase: ServerEntry | undefined })[] {
+function withoutTitle(part: ListFragment): readonly (ListFragment & { readonly phrase: ServerEntry | undefined })[] {
   if (!/\d/.test(part.text)) return [];
   const [title = ""] = /^[^\d:]*:\s*/.exec(part.text) ?? [];
   const text = part.text.slice(title.length);

@@ -26,7 +26,7 @@ const relativeClause =
   /^\s*(?:an?|any|every|each|servers|nodes|followers|observers|leaders)\b.*\b(?:that|which|who|with)\b/;
 /** Matches a conditional prediction: `It will rejoin when it comes back`. */
 const prediction = /\b(?:will|would|can)\b.*\b(?:if|when|once|after)\b/;
-const attribute = /^(?:的|后的|的时候)/;
+const chineseAttributive = /^(?:的|后的|的时候)/;
 
 /** Matches words that are typical of explanations rather than of events, such as "protocol" or "phase". */
 const explanationWords =
@@ -60,43 +60,44 @@ export function isGeneralStatement(text: string, words: readonly Token[]): boole
   const lower = text.toLowerCase();
   if (words.some(isServerNameToken)) return false;
   let isHypothetical = false;
-  let isEventful = false;
-  let isOfObservers = false;
-  let isRuled = false;
+  let hasEvent = false;
+  let isAboutObservers = false;
+  let hasRuleWord = false;
   if (observerGlossaryEntry.test(lower) && !words.some(({ kind }) => kind === "number")) return true;
   const isExplained = explanationWords.test(lower);
-  const isMeant = clausesOf(lower, words).every((clause) => {
+  const areAllGeneral = clausesOf(lower, words).every((clause) => {
     const events = clause.words.filter(({ kind }, at) => eventKinds.has(kind) || isCount(clause.words, at));
     const [first] = events;
-    const wasRuled = isRuled;
-    isRuled ||= rule.test(clause.text);
+    const followsRule = hasRuleWord;
+    hasRuleWord ||= rule.test(clause.text);
     const last = events.at(-1);
     if (!first || !last) return true;
-    isEventful = true;
+    hasEvent = true;
     const before = clause.text.slice(0, first.at - clause.at).replace(sequencePhrase, "");
     const after = clause.text.slice(last.at + last.text.length - clause.at);
     // Remove the event phrases first. The "can" in `can no longer reach` must not be mistaken for a general rule.
     const others = events.reduce((rest, { text: event }) => rest.replace(event, " "), clause.text);
     const isCondition = condition.test(before) || (chineseTimeClause.test(after) && /\p{Script=Han}/u.test(after));
     // A number after a general rule is only an example, as in `use an odd number of servers, for example 3`.
-    const isExample = wasRuled && events.every(({ kind }) => kind === "number");
-    const isOwn =
+    const isExample = followsRule && events.every(({ kind }) => kind === "number");
+    const hasGeneralWording =
       isCondition ||
       isExample ||
       rule.test(others) ||
       relativeClause.test(before) ||
       prediction.test(clause.text) ||
-      attribute.test(after);
+      chineseAttributive.test(after);
     // The clause states a general rule if any of these is true:
     // - It has words such as "if" or "usually".
     // - It follows an "if" clause.
     // - The sentence explains a concept, and this clause mentions no crash.
-    const isRule = isOwn || isHypothetical || (isExplained && !clause.words.some(({ kind }) => kind === "down"));
+    const isRule =
+      hasGeneralWording || isHypothetical || (isExplained && !clause.words.some(({ kind }) => kind === "down"));
     isHypothetical ||= isCondition && events.some(({ kind }) => kind !== "start");
-    isOfObservers ||= describesObservers(clause);
-    return isRule || listsAllRoles(clause) || isOfObservers;
+    isAboutObservers ||= describesObservers(clause);
+    return isRule || listsAllRoles(clause) || isAboutObservers;
   });
-  return isEventful && isMeant;
+  return hasEvent && areAllGeneral;
 }
 
 function listsAllRoles({ words }: Clause): boolean {

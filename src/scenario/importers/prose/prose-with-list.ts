@@ -14,7 +14,7 @@ import { findNotice, mergeNotices } from "../../model/import-notice.ts";
 import type { Description } from "../../model/unvalidated-scenario.ts";
 import { parseTupleHeading, votePattern } from "../../values/vote-tuples.ts";
 import type { Fact } from "./sentence/statement-types.ts";
-import { findUnaccounted, notUnderstood } from "./sentence-errors.ts";
+import { findNotUnderstood, notUnderstoodError } from "./sentence-errors.ts";
 import { dropOutcomes } from "./skip-narrated-outcomes.ts";
 import { isProse, isTableRow, listFactKinds, splitProseFromList } from "./split-prose-from-list.ts";
 import {
@@ -57,8 +57,8 @@ export function readProseWithList(text: string, file: string, readList: ReadList
   const list = sentences.length > 0 ? readListWithout(sentences, plain, readList) : undefined;
   if (list) return applySentences(list, sentences, plain, file);
   try {
-    const alone = readList(text);
-    if (alone) return alone;
+    const listOnly = readList(text);
+    if (listOnly) return listOnly;
   } catch (error) {
     if (error instanceof InputError) rejectUnclearSentence(plain, file, sentences, readList);
     throw error;
@@ -87,7 +87,7 @@ function rejectUnclearSentence(
   sentences: readonly TextFragment[],
   readList: ReadList,
 ): void {
-  const isOdd = ({ text: one, parsed }: Sentence) =>
+  const isUnclear = ({ text: one, parsed }: Sentence) =>
     isProse(one) && one.search(votePattern) === -1 && !parsed.facts.some(({ says }) => listFactKinds.has(says));
   let next = 0;
   const others = splitAtBoundaries(text, 0, boundaryPatterns.sentence).filter((part) => {
@@ -95,23 +95,23 @@ function rejectUnclearSentence(
     const isKnown = (sentences[next]?.at ?? Infinity) < part.at + part.text.length;
     return part.text.length <= maxSentenceLength && !isKnown;
   });
-  const odd = others
+  const unclear = others
     .filter((part) => !isTableRow(part.text))
     .map(readSentence)
-    .filter(isOdd);
-  const [first] = odd;
+    .filter(isUnclear);
+  const [first] = unclear;
   if (
     !first ||
     !tryReadList(
       blankOut(
         text,
-        [...sentences, ...odd].sort((a, b) => a.at - b.at),
+        [...sentences, ...unclear].sort((a, b) => a.at - b.at),
       ),
       readList,
     )
   )
     return;
-  throw notUnderstood(first, text, file);
+  throw notUnderstoodError(first, text, file);
 }
 
 function tryReadList(text: string, readList: ReadList): Description | undefined {
@@ -138,8 +138,8 @@ function applySentences(list: Description, sentences: readonly Sentence[], text:
     text,
     file,
   );
-  const unclear = findUnaccounted(sentences, unused);
-  if (unclear) throw notUnderstood(unclear, text, file);
+  const unclear = findNotUnderstood(sentences, unused);
+  if (unclear) throw notUnderstoodError(unclear, text, file);
   if (!conversion || Object.values(conversion.flags).length === 0) return whole;
   const description = applyFlags(whole, conversion.flags);
   const args = [...(findNotice(whole.notices, "read-as")?.args ?? []), ...flagsToArgv(conversion.flags, {})];
@@ -172,10 +172,10 @@ function rejectUnknownServers(
   file: string,
 ): void {
   const odd = sentences.find(
-    ({ parsed }) => parsed.facts.length === 0 && !parsed.isAsked && parsed.names.some((sid) => !sids.includes(sid)),
+    ({ parsed }) => parsed.facts.length === 0 && !parsed.isAsked && parsed.namedSids.some((sid) => !sids.includes(sid)),
   );
   if (!odd) return;
-  throw notUnderstood(odd, text, file);
+  throw notUnderstoodError(odd, text, file);
 }
 
 /**
@@ -223,15 +223,15 @@ function addMentionedServers(list: Description, facts: readonly Fact[]): Descrip
   // An added server is down from the start, with two exceptions:
   // - The text calls it the leader.
   // - The scenario has a leader, and the text says that this server crashes.
-  const isLed = leader !== undefined || leads.length > 0;
-  const off = others.filter((sid) => !leads.includes(sid) && !(isLed && failing.includes(sid)));
+  const hasLeader = leader !== undefined || leads.length > 0;
+  const off = others.filter((sid) => !leads.includes(sid) && !(hasLeader && failing.includes(sid)));
   const added = others.map((sid) => ({ sid, ...(!off.includes(sid) && { zxid: unknownZxid }) }));
   const servers = [...data["servers"], ...added].sort((a, b) => Number(a.sid) - Number(b.sid));
   const isDown = new Set([...down, ...off]);
   const up = servers.map(({ sid }) => Number(sid)).filter((sid) => !isDown.has(sid));
   const conversion: StepFlag[] =
-    off.length === 0 ? [] : [isLed ? { flag: "fail", text: off.join(",") } : { flag: "start", text: up.join("+") }];
-  const steps = isDown.size === 0 ? [] : isLed ? [{ fail: [...isDown] }] : [{ start: up }];
+    off.length === 0 ? [] : [hasLeader ? { flag: "fail", text: off.join(",") } : { flag: "start", text: up.join("+") }];
+  const steps = isDown.size === 0 ? [] : hasLeader ? [{ fail: [...isDown] }] : [{ start: up }];
   const args = flagsToArgv(
     { servers: isCounted ? String(count) : servers.map(({ sid }) => sid).join(","), steps: conversion },
     {},

@@ -7,7 +7,7 @@ import { applyFlags } from "../../flags/apply-flags.ts";
 import { flagsToArgv } from "../../flags/to-argv.ts";
 import { mergeNotices } from "../../model/import-notice.ts";
 import type { Description } from "../../model/unvalidated-scenario.ts";
-import { findUnaccounted, notUnderstood } from "./sentence-errors.ts";
+import { findNotUnderstood, notUnderstoodError } from "./sentence-errors.ts";
 import { dropOutcomes } from "./skip-narrated-outcomes.ts";
 import {
   boundaryPatterns,
@@ -36,10 +36,10 @@ export function readProseOnly(text: string, file: string): Description {
     ]);
   }
   const unclear =
-    findUnaccounted(sentences, conversion.unused) ??
+    findNotUnderstood(sentences, conversion.unused) ??
     parts.find((part) => part.text.length > maxSentenceLength) ??
-    sentences.find(({ parsed }) => parsed.hasNumbers || parsed.hasUnreadEvent);
-  if (unclear) throw notUnderstood(unclear, plain, file);
+    sentences.find(({ parsed }) => parsed.hasUnknownNumbers || parsed.hasUnreadEvent);
+  if (unclear) throw notUnderstoodError(unclear, plain, file);
   const description = applyFlags(undefined, conversion.flags);
   const args = ["simulate", ...flagsToArgv(conversion.flags, {})];
   return { ...description, notices: mergeNotices(description.notices, [{ kind: "read-as", args }]) };

@@ -6,16 +6,16 @@ import type { Fact } from "./sentence/statement-types.ts";
 import type { Sentence, TextFragment } from "./split-sentences.ts";
 
 /** Maximum length of a sentence that an error message quotes in full. */
-const maxQuoted = 60;
+const maxQuotedLength = 60;
 
 /**
  * Returns the text to quote in an error about the word at `offset`. In a long sentence, the quote starts near that
  * word, so that the word stays visible when the quote is shortened.
  */
-function partAt({ text, at }: TextFragment, offset: number): TextFragment {
-  if (text.trim().length <= maxQuoted) return { text, at };
+function fragmentToQuote({ text, at }: TextFragment, offset: number): TextFragment {
+  if (text.trim().length <= maxQuotedLength) return { text, at };
   const clause = text.lastIndexOf(",", offset - 1) + 1;
-  const from = offset - clause < maxQuoted - 15 ? clause : offset;
+  const from = offset - clause < maxQuotedLength - 15 ? clause : offset;
   return { text: text.slice(from), at: at + from };
 }
 
@@ -24,26 +24,26 @@ function partAt({ text, at }: TextFragment, offset: number): TextFragment {
  *
  * @param unused statements that were parsed but could not be converted to flags
  */
-export function findUnaccounted(sentences: readonly Sentence[], unused: readonly Fact[]): TextFragment | undefined {
+export function findNotUnderstood(sentences: readonly Sentence[], unused: readonly Fact[]): TextFragment | undefined {
   const hasFailure = sentences.some(({ parsed }) =>
     parsed.facts.some((fact) => fact.says === "event" && fact.event === "fail"),
   );
   const firstFact = sentences.findIndex(({ parsed }) => parsed.facts.length > 0);
   const lastQuestion = sentences.findLastIndex(({ parsed }) => parsed.isAsked);
   for (const [index, sentence] of sentences.entries()) {
-    const { facts, gaps, isOpaque } = sentence.parsed;
+    const { facts, unparsedWords, isOpaque } = sentence.parsed;
     // An unknown sentence in the middle of the text may describe an event, so reject it. At the start or the end, it
     // may be just a title or an instruction.
     if (isOpaque && firstFact !== -1 && index > firstFact && index < lastQuestion) return sentence;
     // The noun "the crash" is harmless if the text also says that a server crashes.
-    const gap = gaps.find(({ word }) => word.kind !== "failure" || !hasFailure);
+    const gap = unparsedWords.find(({ word }) => word.kind !== "failure" || !hasFailure);
     const offset = gap?.word.at ?? facts.find((fact) => unused.includes(fact))?.at;
-    if (offset !== undefined) return partAt(sentence, offset);
+    if (offset !== undefined) return fragmentToQuote(sentence, offset);
   }
   return undefined;
 }
 
-export function notUnderstood(part: TextFragment, text: string, file: string): InputError {
+export function notUnderstoodError(part: TextFragment, text: string, file: string): InputError {
   const position = positionAt(text, part.at + part.text.search(/\S/));
   return new InputError([{ file, ...position, fault: ["unclearSentence", quote(part.text.trim())] }]);
 }

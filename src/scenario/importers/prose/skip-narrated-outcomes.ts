@@ -39,13 +39,16 @@ export function dropOutcomes<Sentence extends WithParseResult>(sentences: readon
   return sentences.map((sentence, at) => {
     const { parsed } = sentence;
     const start = startOf(sentence);
-    if (at < begin || (!parsed.hasTalk && !start)) return sentence;
+    if (at < begin || (!parsed.mentionsVoting && !start)) return sentence;
     const facts = parsed.facts.filter((fact) =>
       fact.says === "start"
         ? fact.who.sids.length > 0 || fact.who.meant === "others"
         : keptFactKinds.has(fact.says) || (fact.says === "unsupported" && fact.isRecognized),
     );
-    const gaps = parsed.gaps.filter(({ isComment }) => !isComment);
-    return { ...sentence, parsed: { ...parsed, facts, gaps, hasUnreadEvent: false, hasNumbers: false } };
+    const unparsedWords = parsed.unparsedWords.filter(({ isRemark }) => !isRemark);
+    return {
+      ...sentence,
+      parsed: { ...parsed, facts, unparsedWords, hasUnreadEvent: false, hasUnknownNumbers: false },
+    };
   });
 }

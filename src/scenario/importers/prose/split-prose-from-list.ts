@@ -32,23 +32,24 @@ export function isProse(text: string): boolean {
   const characters = text.match(/\p{Script=Han}/gu)?.length ?? 0;
   // A glossary entry such as `LOOKING: seeks a leader` counts as prose even if it is short.
   const isEntry = /:\s*\S/.test(text) && !/\d/.test(text);
-  const least = isEntry || /[.!?。;:]$/.test(text.trimEnd()) ? 3 : 5;
-  return words >= least || characters >= least || /^\s*[A-Z][a-z]+ [A-Za-z ]+$/.test(text);
+  const minLength = isEntry || /[.!?。;:]$/.test(text.trimEnd()) ? 3 : 5;
+  return words >= minLength || characters >= minLength || /^\s*[A-Z][a-z]+ [A-Za-z ]+$/.test(text);
 }
 
 /** Returns true if the sentence is not part of the server list: it is a question, an event, or unrelated prose. */
 function isOutsideList({ text, parsed, general }: Sentence, textHasVotes = false): boolean {
-  const { facts, isAsked, hasUnreadEvent, hasNumbers, hasTalk, names } = parsed;
+  const { facts, isAsked, hasUnreadEvent, hasUnknownNumbers, mentionsVoting, namedSids } = parsed;
   // Detect a sentence that does not change the scenario: a general rule, or a remark such as `S1 votes for S2`.
-  const isNothing = general !== undefined || (!hasNumbers && !hasUnreadEvent && (hasTalk || names.length === 0));
-  if (facts.length === 0 && !isAsked && isNothing) return isProse(text);
+  const hasNoEffect =
+    general !== undefined || (!hasUnknownNumbers && !hasUnreadEvent && (mentionsVoting || namedSids.length === 0));
+  if (facts.length === 0 && !isAsked && hasNoEffect) return isProse(text);
   // A sentence about the leader or an event is prose, even if it repeats data from the server list. Example: `The SIDs
   // are 1 to 5, S3 is the leader, and the zxids are in the table below`.
-  const isStory = facts.some(({ says }) => says === "leader" || says === "event");
-  const isAgain = (says: Fact["says"]) =>
-    isStory && (textHasVotes || (says === "members" && /下表|table|below/i.test(text)));
+  const hasLeaderOrEvent = facts.some(({ says }) => says === "leader" || says === "event");
+  const repeatsListData = (says: Fact["says"]) =>
+    hasLeaderOrEvent && (textHasVotes || (says === "members" && /下表|table|below/i.test(text)));
   return (
-    !facts.some(({ says }) => listFactKinds.has(says) && !isAgain(says)) &&
+    !facts.some(({ says }) => listFactKinds.has(says) && !repeatsListData(says)) &&
     (isAsked || facts.some((fact) => fact.says !== "unsupported" || fact.isRecognized))
   );
 }
@@ -112,7 +113,7 @@ export function splitProseFromList(text: string): readonly Sentence[] {
     // Parse the remaining clauses together, because a word such as "it" may refer from one clause to another.
     const trailing = first
       ? [
-          (whole?.parsed.names.length ? readSpecific : readSentence)({
+          (whole?.parsed.namedSids.length ? readSpecific : readSentence)({
             text: text.slice(first.at, part.at + part.text.length),
             at: first.at,
           }),
@@ -148,10 +149,10 @@ function findProseAroundVotes({ text, at }: TextFragment): readonly Sentence[] {
   const [title = ""] = text.includes("?") ? [before] : (/^.*:/s.exec(before) ?? []);
   const gap = /^[\s,]*(?=\S)/.exec(text.slice(end))?.[0].length ?? 0;
   const rest = text.slice(end + gap);
-  const isOwn = rest.includes("?") || parseServerReference(tokenize(toSimplifiedChinese(rest)), 0) !== undefined;
-  const isEmpty = ({ parsed: { facts, hasUnreadEvent, names, hasNumbers } }: Sentence) =>
-    facts.length + names.length === 0 && !hasUnreadEvent && !hasNumbers;
-  return [{ text: title, at }, ...(isOwn ? [{ text: rest, at: at + end + gap }] : [])]
+  const isRestProse = rest.includes("?") || parseServerReference(tokenize(toSimplifiedChinese(rest)), 0) !== undefined;
+  const isEmpty = ({ parsed: { facts, hasUnreadEvent, namedSids, hasUnknownNumbers } }: Sentence) =>
+    facts.length + namedSids.length === 0 && !hasUnreadEvent && !hasUnknownNumbers;
+  return [{ text: title, at }, ...(isRestProse ? [{ text: rest, at: at + end + gap }] : [])]
     .map(readSentence)
     .filter((part) => part.text !== "" && (isOutsideList(part) || (text.includes("?") && isEmpty(part))));
 }

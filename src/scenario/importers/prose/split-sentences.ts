@@ -63,20 +63,27 @@ export function readSentence({ text, at }: TextFragment): Sentence {
   if (
     parsed.isAsked ||
     (refersBack && parsed.facts.some(({ says }) => says === "event")) ||
-    parsed.facts.some(isOfServers) ||
+    parsed.facts.some(isAboutSpecificServers) ||
     !isGeneralStatement(plain, words)
   )
     return { text, at, parsed };
   return {
     text,
     at,
-    parsed: { ...parsed, facts: [], gaps: [], isOpaque: false, hasUnreadEvent: false, hasNumbers: false },
+    parsed: {
+      ...parsed,
+      facts: [],
+      unparsedWords: [],
+      isOpaque: false,
+      hasUnreadEvent: false,
+      hasUnknownNumbers: false,
+    },
     general: parsed.facts,
   };
 }
 
 /** Returns true if a statement is about particular servers ("S3 crashes"), so it is not a general rule. */
-function isOfServers(fact: Fact): boolean {
+function isAboutSpecificServers(fact: Fact): boolean {
   if (fact.says === "event" || fact.says === "start" || fact.says === "absent") return fact.who.sids.length > 0;
   if (fact.says === "split") return fact.who === undefined;
   return fact.says !== "unsupported" && fact.says !== "count" && fact.says !== "heal";

@@ -24,7 +24,7 @@ export interface FlagConversion {
   readonly unused: readonly Fact[];
 }
 
-type Of<Says extends Fact["says"]> = Extract<Fact, { readonly says: Says }>;
+type FactOfKind<Says extends Fact["says"]> = Extract<Fact, { readonly says: Says }>;
 
 /** Maximum number of servers in a scenario that is described in sentences. */
 export const maxProseServers = 99;
@@ -56,8 +56,8 @@ class FlagBuilder {
     this.leader = known?.leader;
   }
 
-  private all<Says extends Fact["says"]>(says: Says): readonly Of<Says>[] {
-    return this.facts.filter((fact): fact is Of<Says> => fact.says === says);
+  private all<Says extends Fact["says"]>(says: Says): readonly FactOfKind<Says>[] {
+    return this.facts.filter((fact): fact is FactOfKind<Says> => fact.says === says);
   }
 
   private markUnused(fact: Fact): void {
@@ -90,8 +90,9 @@ class FlagBuilder {
     if (any !== undefined) {
       // "Two servers crash" does not say which two. That is acceptable only if there is no leader, and no zxids or
       // epochs are given.
-      const isAlike = !this.known && leader === undefined && this.all("zxid").length + this.all("epoch").length === 0;
-      return any === up.length ? up : isAlike && any < up.length ? up.slice(-any) : undefined;
+      const areServersAlike =
+        !this.known && leader === undefined && this.all("zxid").length + this.all("epoch").length === 0;
+      return any === up.length ? up : areServersAlike && any < up.length ? up.slice(-any) : undefined;
     }
     const named = meant === undefined ? [] : this.meant(meant, others);
     return named && [...new Set([...sids, ...named])];
@@ -115,8 +116,8 @@ class FlagBuilder {
 
   conversion(): FlagConversion | undefined {
     if (this.sids.length === 0 || (!this.known && this.sids.length < 2)) return undefined;
-    const isStory = this.startOrder() !== undefined;
-    this.findLeader(isStory);
+    const hasStartOrder = this.startOrder() !== undefined;
+    this.findLeader(hasStartOrder);
     const observers = this.all("observers").flatMap((fact) => {
       if (fact.sids.every(this.isMember)) return fact.sids;
       this.markUnused(fact);
@@ -132,12 +133,12 @@ class FlagBuilder {
     const start = this.start();
     const zxid = this.values("zxid");
     const epoch = this.values("epoch");
-    const isCounted = [...this.sids].sort((a, b) => a - b).every((sid, at) => sid === at + 1);
+    const areSidsOneToN = [...this.sids].sort((a, b) => a - b).every((sid, at) => sid === at + 1);
     const steps = [...(start === undefined ? [] : [{ flag: "start", text: start } as const]), ...this.steps];
     return {
       unused: this.unused,
       flags: {
-        ...(!this.known && { servers: isCounted ? String(this.sids.length) : this.sids.join(",") }),
+        ...(!this.known && { servers: areSidsOneToN ? String(this.sids.length) : this.sids.join(",") }),
         ...(zxid !== undefined && { zxid }),
         ...(epoch !== undefined && { epoch }),
         ...(observers.length > 0 && { observers: observers.join(",") }),
@@ -151,8 +152,8 @@ class FlagBuilder {
    * Sets `this.leader` to the server that leads when the scenario begins. A server that only wins a later election does
    * not count.
    */
-  private findLeader(isStory: boolean): void {
-    if (isStory) {
+  private findLeader(hasStartOrder: boolean): void {
+    if (hasStartOrder) {
       // A scenario with a start order has no initial leader. Reject a text that names one before the first start.
       const before = this.facts.slice(
         0,
@@ -210,7 +211,7 @@ class FlagBuilder {
     }
   }
 
-  private addEvent(fact: Of<"event">): void {
+  private addEvent(fact: FactOfKind<"event">): void {
     const { event, isTogether } = fact;
     const who = this.resolveReference(fact.who);
     const isDown = (sid: number) => this.down.has(sid);
@@ -255,7 +256,7 @@ class FlagBuilder {
   }
 
   /** Returns true if an event is out of order, such as the crash of S2 in "S1 crashes. S2 crashes first." */
-  private isMisplaced(fact: Of<"event">): boolean {
+  private isMisplaced(fact: FactOfKind<"event">): boolean {
     const steps = this.facts.filter(isStep);
     return fact.when !== undefined && fact !== (fact.when === "first" ? steps[0] : steps.at(-1));
   }
@@ -264,7 +265,7 @@ class FlagBuilder {
    * Returns true if it is unclear which servers the event affects. For example, "the leader" is unclear after a new
    * election.
    */
-  private isAmbiguous({ who, event, isBackReference }: Of<"event">): boolean {
+  private isAmbiguous({ who, event, isBackReference }: FactOfKind<"event">): boolean {
     if (who.any !== undefined) return event === "fail" && this.steps.length > 0;
     if (!this.mayHaveNewLeader || (who.meant !== "leader" && who.meant !== "followers")) return false;
     const isOldLeader = who.meant === "leader" && this.down.has(this.leader ?? -1);
@@ -284,7 +285,7 @@ class FlagBuilder {
   }
 
   /** Rejects a statement such as `Servers 1 and 2 are left` if it disagrees with the crashes described so far. */
-  private checkStillUp(fact: Of<"up">): void {
+  private checkStillUp(fact: FactOfKind<"up">): void {
     const up = this.sids.filter((sid) => !this.down.has(sid));
     const { any, sids, meant } = fact.who;
     const isSame =
@@ -300,11 +301,11 @@ class FlagBuilder {
    * assumed if the text gives the servers' data, but no leader and no earlier start or event.
    */
   private isBeforeFirstElection(): boolean {
-    const differ = this.known !== undefined || this.all("zxid").length + this.all("epoch").length > 0;
-    return this.leader === undefined && differ && this.steps.length === 0 && !this.hasStarted;
+    const hasServerData = this.known !== undefined || this.all("zxid").length + this.all("epoch").length > 0;
+    return this.leader === undefined && hasServerData && this.steps.length === 0 && !this.hasStarted;
   }
 
-  private split(fact: Of<"split">): void {
+  private split(fact: FactOfKind<"split">): void {
     const [given = [], second] = fact.sides;
     const first = fact.who ? (this.resolveReference(fact.who) ?? []) : given;
     const others = (sids: readonly number[]) => this.sids.filter((sid) => !sids.includes(sid));
@@ -325,7 +326,7 @@ class FlagBuilder {
   /**
    * Returns the statements that give a start order, such as "S1 starts, then S2", or undefined if there is no order.
    */
-  private startOrder(): readonly Of<"start">[] | undefined {
+  private startOrder(): readonly FactOfKind<"start">[] | undefined {
     const starts = this.all("start").filter(
       ({ who, inOrder }) => inOrder || who.sids.length > 0 || who.meant === "others",
     );
@@ -343,23 +344,23 @@ class FlagBuilder {
       }
     }
     const up = this.sids.filter((sid) => !this.absent.has(sid) && !this.known?.down.includes(sid));
-    const alone = this.all("start").flatMap(({ who }) => who.sids);
+    const startedSids = this.all("start").flatMap(({ who }) => who.sids);
     if (starts.length === 0) {
-      if (alone.length > 0 && this.leader !== undefined) return alone.join("+");
-      const first = alone.length > 0 ? alone : up;
-      return first.length < this.sids.length && (this.absent.size > 0 || alone.length > 0)
+      if (startedSids.length > 0 && this.leader !== undefined) return startedSids.join("+");
+      const first = startedSids.length > 0 ? startedSids : up;
+      return first.length < this.sids.length && (this.absent.size > 0 || startedSids.length > 0)
         ? first.join("+")
         : undefined;
     }
     const named = new Set(starts.flatMap(({ who }) => who.sids));
     const rest = up.filter((sid) => !named.has(sid));
     const inTurn = starts.some(({ inOrder }) => inOrder);
-    const groupsOf = ({ who, inOrder }: Of<"start">): readonly string[] => {
+    const groupsOf = ({ who, inOrder }: FactOfKind<"start">): readonly string[] => {
       const sids = who.sids.length > 0 ? who.sids : rest;
       return inOrder ? sids.map(String) : [sids.join("+")];
     };
     const isMarked = starts.some(({ when }) => when !== undefined);
-    const isLate = ({ when }: Of<"start">) => when === "last" || when === "later";
+    const isLate = ({ when }: FactOfKind<"start">) => when === "last" || when === "later";
     const before = starts.filter((fact) => !isLate(fact)).flatMap(groupsOf);
     const after = starts.filter(isLate).flatMap(groupsOf);
     const isRestNamed = starts.some(({ who }) => who.sids.length === 0);
@@ -391,7 +392,7 @@ class FlagBuilder {
       const isKnown = of.every(this.isMember) && (isOne || fact.values.length === of.length);
       // Allow an exception to a shared value: "All zxids are 8. S3 has zxid 9." Otherwise, two different values for one
       // server are a contradiction.
-      const isDefault =
+      const overridesSharedValue =
         fact.of.length > 0 &&
         facts
           .slice(0, index)
@@ -399,20 +400,20 @@ class FlagBuilder {
             (other) => !other.of.some((sid) => of.includes(sid)) && (other.of.length > 0 || other.values.length === 1),
           );
       const isChanged = of.some((sid, at) => values.has(sid) && values.get(sid) !== fact.values[isOne ? 0 : at]);
-      if (!isKnown || (isChanged && !isDefault)) this.markUnused(fact);
+      if (!isKnown || (isChanged && !overridesSharedValue)) this.markUnused(fact);
       else for (const [at, sid] of of.entries()) values.set(sid, fact.values[isOne ? 0 : at] ?? 0);
     }
     if (this.known) {
       // The input also has a server list. The sentences may repeat its zxids, but must not contradict them.
       const given = this.known.zxids;
       const isUnknown = (zxid: unknown) => zxid === undefined || zxid === unknownZxid;
-      const isOther = this.sids.some(
+      const contradictsList = this.sids.some(
         (sid, at) => values.has(sid) && !isUnknown(given[at]) && String(given[at]) !== String(values.get(sid)),
       );
       const [fact] = facts;
-      const isMissing = says === "epoch" ? !this.known.hasEpochs : !isOther && given.some(isUnknown);
+      const isMissing = says === "epoch" ? !this.known.hasEpochs : !contradictsList && given.some(isUnknown);
       const isNew = isMissing && values.size === this.sids.length;
-      if (fact && isOther && !isNew) this.markUnused(fact);
+      if (fact && contradictsList && !isNew) this.markUnused(fact);
       if (!isNew) return undefined;
     }
     if (values.size === 0) return undefined;
@@ -465,8 +466,8 @@ export function factsToFlags(
   known?: KnownServers,
 ): FlagConversion | undefined {
   const conversion = buildFlags(facts, known);
-  const isLed = known?.leader !== undefined || conversion?.flags.leader !== undefined;
-  if (!isLed || conversion?.flags.steps || !sentences.some(({ parsed }) => parsed.isAsked)) return conversion;
+  const hasLeader = known?.leader !== undefined || conversion?.flags.leader !== undefined;
+  if (!hasLeader || conversion?.flags.steps || !sentences.some(({ parsed }) => parsed.isAsked)) return conversion;
   const rules = sentences.flatMap(({ general = [] }) => general);
   const failure = rules.find((fact) => fact.says === "event" && fact.event === "fail" && fact.who.meant === "leader");
   return failure ? buildFlags([...facts, failure], known) : conversion;

@@ -6,10 +6,12 @@ const characters = {
     "务启启动节点机选举领导观从随当溃断网开关号台个为为与这谁么么后于们结获胜发较续状态还会时现员复连线离电坏挂数据权组写余顺编纪轮过没无请问几样给将让并并达赞处协运转进间只两丛报义总属逻辑应变吗误杀陆旧检测广确该题仅场区损链层档担认设试响讯优级别来",
 } as const;
 
-const simple = new Map([...characters.traditional].map((one, at) => [one, [...characters.simplified][at] ?? one]));
-const known = new RegExp(`[${characters.traditional}]`, "gu");
+const simplifiedByTraditional = new Map(
+  [...characters.traditional].map((one, at) => [one, [...characters.simplified][at] ?? one]),
+);
+const traditionalPattern = new RegExp(`[${characters.traditional}]`, "gu");
 
 /** Converts known traditional characters to simplified ones. The length does not change, so offsets stay valid. */
 export function toSimplifiedChinese(text: string): string {
-  return text.replace(known, (one) => simple.get(one) ?? one);
+  return text.replace(traditionalPattern, (one) => simplifiedByTraditional.get(one) ?? one);
 }

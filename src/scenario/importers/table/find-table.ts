@@ -19,12 +19,12 @@ const maxHeaderSearchLines = 20;
 export function readTable(text: string, file: string): Description | undefined {
   if (/^[^\S\n]*servers["']?[^\S\n]*[:：=]/m.test(text)) return undefined;
   const lines = text.split("\n");
-  const begin = lines.flatMap((line, at) => (line.trim() === "" ? [] : [at])).slice(0, maxHeaderSearchLines);
+  const firstLineIndexes = lines.flatMap((line, at) => (line.trim() === "" ? [] : [at])).slice(0, maxHeaderSearchLines);
   for (const separator of separators) {
     const rowAt = (line: string, at: number) => parseRow(line, at + 1, separator);
     const below = (line: number) => withoutComments(lines, line).map((one, at) => rowAt(one, line + at));
     // Ignore a leading `#`, because a table's header may be written as a comment.
-    const head = begin.map((at) => rowAt((lines[at] ?? "").replace(/^\s*#+/, blanked), at));
+    const head = firstLineIndexes.map((at) => rowAt((lines[at] ?? "").replace(/^\s*#+/, blanked), at));
     const header = head.find(isHeader);
     const table = header && { header, rows: below(header.line).filter(({ cells }) => cells.length > 0) };
     if (
@@ -37,11 +37,11 @@ export function readTable(text: string, file: string): Description | undefined {
       return { ...description, faults: [...description.faults, ...unclear] };
     }
     const rows = head.map((row) => (separator.isSure ? row : withCornerCell(row)));
-    const sids = rows.find(areSids);
+    const sids = rows.find(isSidHeader);
     const others = sids && below(sids.line);
-    const isTable = separator.isSure || (sids && others && areFields(others, sids.cells.length));
-    const turned = sids && others && isTable && transpose([sids, ...others]);
-    if (turned) return tableToDescription(turned, file);
+    const isTable = separator.isSure || (sids && others && areFieldRows(others, sids.cells.length));
+    const transposed = sids && others && isTable && transpose([sids, ...others]);
+    if (transposed) return tableToDescription(transposed, file);
   }
   const stacked = readOneCellPerLine(lines);
   if (stacked) return tableToDescription(stacked, file);
@@ -104,7 +104,7 @@ function startsWithSid(table: Table): boolean {
 }
 
 /** Returns true for a row such as `sid, 1, 2, 3`: the header of a table with one server per column. */
-function areSids({ cells: [first, ...others] }: Row): boolean {
+function isSidHeader({ cells: [first, ...others] }: Row): boolean {
   const isName = first?.text === "" || matchColumnName(first?.text ?? "")?.column === "sid";
   return isName && others.length > 1 && others.every(({ text }) => typeof parseCellValue("sid", text) === "number");
 }
@@ -113,15 +113,15 @@ function areSids({ cells: [first, ...others] }: Row): boolean {
 function withCornerCell(row: Row): Row {
   const { cells, line } = row;
   const [first] = cells;
-  const isSidAlone = first !== undefined && typeof parseCellValue("sid", first.text) === "number";
-  return isSidAlone ? { ...row, cells: [{ text: "", line, column: 1 }, ...cells] } : row;
+  const startsWithServer = first !== undefined && typeof parseCellValue("sid", first.text) === "number";
+  return startsWithServer ? { ...row, cells: [{ text: "", line, column: 1 }, ...cells] } : row;
 }
 
 /**
  * Returns true if every row starts with a field name such as "zxid" and has `length` cells. This distinguishes a
  * space-separated table from ordinary sentences.
  */
-function areFields(rows: readonly Row[], length: number): boolean {
+function areFieldRows(rows: readonly Row[], length: number): boolean {
   const written = rows.filter(({ cells }) => cells.length > 0);
   return written.every(({ cells }) => cells.length === length && matchColumnName(cells[0]?.text ?? "") !== undefined);
 }
@@ -131,9 +131,9 @@ function transpose(rows: readonly Row[]): Table | undefined {
   const named = rows.filter(({ cells, isSeparated }) => isSeparated && cells.length > 0);
   if (!named.slice(1).some(({ cells }) => matchColumnName(cells[0]?.text ?? ""))) return undefined;
   const [first] = named;
-  const nothing = ({ line }: Row): Cell => ({ text: "", line, column: 1 });
+  const emptyCell = ({ line }: Row): Cell => ({ text: "", line, column: 1 });
   const columnAt = (at: number): Row => {
-    const cells = named.map((row) => row.cells[at] ?? nothing(row));
+    const cells = named.map((row) => row.cells[at] ?? emptyCell(row));
     return { cells, line: first?.line ?? 1, isSeparated: true };
   };
   const header = columnAt(0);

@@ -52,8 +52,8 @@ export function tableToDescription(written: Table, file: string): Description {
   const report = ({ line, column }: Cell, fault: ErrorCode) => faults.push({ file, line, column, fault });
   const unread: string[] = [];
   for (const [at, cell] of header.cells.entries()) {
-    const isAgain = matchColumnName(cell.text) && header.cells.slice(0, at).some(({ text }) => text === cell.text);
-    if (isAgain) report(cell, ["givenTwice", quote(cell.text)]);
+    const isDuplicate = matchColumnName(cell.text) && header.cells.slice(0, at).some(({ text }) => text === cell.text);
+    if (isDuplicate) report(cell, ["givenTwice", quote(cell.text)]);
     const known = matchColumnName(cell.text)?.column;
     // No warning is needed for a column that is unnamed, in use, or a duplicate.
     if (cell.text === "" || columns[at] || columnFields.some((field) => field === known)) continue;
@@ -67,8 +67,10 @@ export function tableToDescription(written: Table, file: string): Description {
   const isUsed = columns.map((_, at) => rows.some(({ cells }) => (cells[at]?.text ?? "") !== ""));
   const parsed = rows.map(({ cells }) => {
     // A value in a column without a name is an error. The first column is exempt, because it may hold row numbers.
-    const spare = cells.find(({ text }, at) => text !== "" && at > 0 && (header.cells[at]?.text ?? "") === "");
-    if (spare) report(spare, unexpectedCellError(spare));
+    const cellWithoutHeader = cells.find(
+      ({ text }, at) => text !== "" && at > 0 && (header.cells[at]?.text ?? "") === "",
+    );
+    if (cellWithoutHeader) report(cellWithoutHeader, unexpectedCellError(cellWithoutHeader));
     return buildServerFromFields(
       columns.flatMap((column, at) => {
         const { text = "" } = cells[at] ?? {};
@@ -79,7 +81,7 @@ export function tableToDescription(written: Table, file: string): Description {
       }),
     );
   });
-  const leader = parsed.findIndex(({ standing }) => standing.role === "leader");
+  const leader = parsed.findIndex(({ status }) => status.role === "leader");
   const data = serversToDescription(parsed);
   const sidAt = columns.indexOf("sid");
   const renamed =
@@ -119,8 +121,8 @@ function findMismatchedNames(header: Row, rows: readonly Row[], sidAt: number): 
   const named = rows.flatMap(({ cells }) => {
     const { text: name = "" } = cells[at] ?? {};
     const sid = sidFromName(cells[sidAt]?.text ?? "");
-    const meant = sidFromName(name);
-    return meant === undefined || sid === undefined || meant === sid ? [] : [{ name, sid }];
+    const sidInName = sidFromName(name);
+    return sidInName === undefined || sid === undefined || sidInName === sid ? [] : [{ name, sid }];
   });
   return named.length > 0 ? named : undefined;
 }
@@ -130,9 +132,9 @@ function expandSidRange(row: Row, at: number): readonly Row[] {
   const { text = "" } = row.cells[at] ?? {};
   const [sids] = typeof parseCellValue("sid", text) === "number" ? [] : (parseStepFlag("fail", text) ?? []);
   if (!Array.isArray(sids)) return [row];
-  const ofOne = (sid: unknown) =>
+  const cellsForSid = (sid: unknown) =>
     row.cells.map((cell, index) => (index === at ? { ...cell, text: String(sid) } : cell));
-  return sids.map((sid) => ({ ...row, cells: ofOne(sid) }));
+  return sids.map((sid) => ({ ...row, cells: cellsForSid(sid) }));
 }
 
 /** Returns true if an empty cell in this column must not be skipped, because the column affects the election. */
@@ -146,20 +148,20 @@ function isRequiredCell(column: Column, isUsed: boolean | undefined): boolean {
  * - a column of zxid counters, if the table has full zxids too or has no epochs
  */
 function keepUsableColumns(columns: Columns, { rows }: Table): Columns {
-  const isHalf = columns.includes("epoch") && !columns.includes("zxid");
+  const needsCounter = columns.includes("epoch") && !columns.includes("zxid");
   return columns.map((column, at) => {
-    if (column === "counter") return isHalf ? column : undefined;
+    if (column === "counter") return needsCounter ? column : undefined;
     if (!isStatusColumn(column)) return column;
     const given = rows.map(({ cells }) => cells[at]?.text ?? "");
     // In an "is up" column, an empty cell normally means no. It is ambiguous if other cells say "no" explicitly.
-    const isOpen =
+    const isAmbiguous =
       column === "isUp" && given.includes("") && given.some((text) => text && parseStatusCell(column, text)?.isDown);
-    return !isOpen && given.every((text) => parseStatusCell(column, text)) ? column : undefined;
+    return !isAmbiguous && given.every((text) => parseStatusCell(column, text)) ? column : undefined;
   });
 }
 
 /** Matches the labels of a spreadsheet's summary row. */
-const summary = /^(?:(?:grand )?totals?|sum|average|mean|合计|总计|總計|合計|小计|平均)[:：]?$/i;
+const summaryRowLabel = /^(?:(?:grand )?totals?|sum|average|mean|合计|总计|總計|合計|小计|平均)[:：]?$/i;
 
 /**
  * Returns the table rows that describe servers. Reports an error if a second table follows, or a setting such as
@@ -171,7 +173,7 @@ function serverRows({ rows }: Table, columns: Columns, report: (cell: Cell, faul
   const [cell] = rows[second]?.cells ?? [];
   if (cell) report(cell, ["secondTable"]);
   return rows.slice(0, second === -1 ? undefined : second).filter((row) => {
-    if (row.cells.some(({ text }) => summary.test(text))) return false;
+    if (row.cells.some(({ text }) => summaryRowLabel.test(text))) return false;
     if (row.isSeparated || typeof parseCellValue("sid", row.cells[sid]?.text ?? "") === "number") return true;
     // Ignore ordinary text below the table. Report a setting such as `leader: 3`, because the user expects it to work.
     const [first] = row.cells;

@@ -15,7 +15,7 @@ export function trackLastWrites(view: ZooKeeperView): ServerTimeline<LastWrite> 
     now.set(sid, zxid);
     return { zxid };
   };
-  return view.follow(new Map([...now].map(([sid, zxid]) => [sid, { zxid }])), (event) => {
+  return view.trackPerServer(new Map([...now].map(([sid, zxid]) => [sid, { zxid }])), (event) => {
     switch (event.type) {
       case "propose":
       case "logged":

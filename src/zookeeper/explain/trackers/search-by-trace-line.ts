@@ -1,9 +1,9 @@
-interface OrderedFact {
+interface HasLine {
   readonly line: number;
 }
 
 /** Counts the items before a line, using binary search. The items must be sorted by line. */
-export function countBeforeLine(items: readonly OrderedFact[], line: number): number {
+export function countBeforeLine(items: readonly HasLine[], line: number): number {
   let low = 0;
   let high = items.length;
   while (low < high) {
@@ -15,7 +15,7 @@ export function countBeforeLine(items: readonly OrderedFact[], line: number): nu
 }
 
 /** Returns the last item before a line. The items must be sorted by line. */
-export function lastBeforeLine<Item extends OrderedFact>(
+export function lastBeforeLine<Item extends HasLine>(
   items: readonly Item[] | undefined,
   line: number,
 ): Item | undefined {

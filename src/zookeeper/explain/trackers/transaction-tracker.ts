@@ -140,11 +140,11 @@ export class TransactionTracker {
   }
 
   #voted({ sid, by, vote: { leader, zxid } }: VoteEvent, line: number): void {
-    const brought = this.#brought.get(sid);
-    if (by !== "initial" || leader !== sid || !brought || zxid === 0n || counterOf(zxid) !== 0) return;
-    const { mode, zxid: ends, leader: sender } = brought.event.detail;
+    const lastSync = this.#brought.get(sid);
+    if (by !== "initial" || leader !== sid || !lastSync || zxid === 0n || counterOf(zxid) !== 0) return;
+    const { mode, zxid: ends, leader: sender } = lastSync.event.detail;
     if (mode !== "SNAP" || ends !== zxid) return;
-    const events = [brought.line, line];
+    const events = [lastSync.line, line];
     this.facts.push({ line, fact: { kind: "snapshot-vote", sid, leader: sender, zxid, events } });
   }
 
@@ -220,14 +220,14 @@ export class TransactionTracker {
       const fate = now.find(({ range: [first, last] }) => first <= range[0] && last >= range[0]);
       if (!fate) continue;
       // Always report a lost write. Report a surviving write only if the trace shows it being sent to another server.
-      const isNews = fate.lost !== undefined || passedOn.includes(range);
+      const shouldReport = fate.lost !== undefined || passedOn.includes(range);
       const kind = fate.lost ? "lost" : "survived";
       const doubt = fate.lost && !fate.proposed && findPossibleConfirmation(this.#cluster, this.#hadAtFirst(range));
       const more = doubt && { mayBeConfirmed: doubt };
-      if (isNews) this.#settle(event, line, decide, servers, (settled) => ({ kind, range, ...settled, ...more }));
+      if (shouldReport) this.#settle(event, line, decide, servers, (settled) => ({ kind, range, ...settled, ...more }));
       if (fate.lost || range[1] <= (this.#committed?.zxid ?? -1n)) continue;
       const written = this.#written.get(`${event.sid} ${event.detail.epoch}`);
-      if (written && isNews) this.#committed = { ...written, zxid: range[1] };
+      if (written && shouldReport) this.#committed = { ...written, zxid: range[1] };
     }
   }
 

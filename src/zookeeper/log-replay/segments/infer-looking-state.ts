@@ -15,9 +15,9 @@ export type InferredLooking = "first" | "again";
 export class InferredLookingTracker {
   readonly #logged: ReadonlySet<number>;
   /** The time at which each server found its leader, by sid. Infinity while the server has none. */
-  readonly #decided = new Map<number, number>();
+  readonly #decidedAtMs = new Map<number, number>();
   /** The time of each server's last attempt to find the existing leader, by sid. */
-  readonly #looked = new Map<number, number>();
+  readonly #lastLookingMs = new Map<number, number>();
 
   /** @param logged the sids of the servers whose logs are available */
   constructor(logged: ReadonlySet<number>) {
@@ -29,27 +29,27 @@ export class InferredLookingTracker {
    * "again" if so.
    */
   take({ record: { sid, entry }, ms, claimant, died }: TimedRecord): InferredLooking | undefined {
-    if (died) for (const gone of died) this.#looked.delete(gone);
+    if (died) for (const gone of died) this.#lastLookingMs.delete(gone);
     if (claimant > 0) return undefined;
-    if (entry.kind === "look" || entry.kind === "start") this.#decided.set(sid, Number.POSITIVE_INFINITY);
+    if (entry.kind === "look" || entry.kind === "start") this.#decidedAtMs.set(sid, Number.POSITIVE_INFINITY);
     else if (entry.kind === "state" || entry.kind === "phase") this.#become(sid, entry.state !== "LOOKING", ms);
-    else if (entry.kind === "broken") this.#looked.delete(entry.to);
+    else if (entry.kind === "broken") this.#lastLookingMs.delete(entry.to);
     if (entry.kind !== "notification") return undefined;
     this.#become(sid, entry.myState !== "LOOKING", ms);
-    const isLate = ms - (this.#decided.get(sid) ?? Number.NEGATIVE_INFINITY) <= maxLateVoteMs;
+    const isLate = ms - (this.#decidedAtMs.get(sid) ?? Number.NEGATIVE_INFINITY) <= maxLateVoteMs;
     if (isLate || entry.state !== "LOOKING" || this.#logged.has(entry.from)) return undefined;
-    const since = ms - (this.#looked.get(entry.from) ?? Number.NEGATIVE_INFINITY);
-    this.#looked.set(entry.from, ms);
+    const since = ms - (this.#lastLookingMs.get(entry.from) ?? Number.NEGATIVE_INFINITY);
+    this.#lastLookingMs.set(entry.from, ms);
     return since > maxResendIntervalMs ? "first" : "again";
   }
 
   #become(sid: number, hasLeader: boolean, ms: number): void {
-    const since = this.#decided.get(sid);
-    if (!hasLeader) this.#decided.set(sid, Number.POSITIVE_INFINITY);
+    const since = this.#decidedAtMs.get(sid);
+    if (!hasLeader) this.#decidedAtMs.set(sid, Number.POSITIVE_INFINITY);
     else if (since === Number.POSITIVE_INFINITY) {
-      this.#decided.set(sid, ms);
+      this.#decidedAtMs.set(sid, ms);
       // Forget the LOOKING notifications seen so far: they belong to the election that has just ended.
-      if (this.#looked.size > 0) this.#looked.clear();
+      if (this.#lastLookingMs.size > 0) this.#lastLookingMs.clear();
     }
   }
 }

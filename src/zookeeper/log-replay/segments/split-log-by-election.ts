@@ -30,45 +30,45 @@ export class Segmenter {
   #records: AnnotatedRecord[] = [];
   readonly #looking = new Set<number>();
   /** The servers that have logged their state since they last started. */
-  readonly #known = new Set<number>();
-  readonly #heard: InferredLookingTracker;
+  readonly #hasLoggedState = new Set<number>();
+  readonly #lookingTracker: InferredLookingTracker;
   /**
    * The time of the current election's first vote, if it came from a server with a missing log. Otherwise -Infinity.
    */
-  #heardMs = Number.NEGATIVE_INFINITY;
+  #inferredStartMs = Number.NEGATIVE_INFINITY;
   #leader: number | undefined;
   /** True if an election is about to start or in progress. */
-  #isOpen = false;
+  #isElectionOpen = false;
 
   /** @param logged the sids of the servers whose logs are available */
   constructor(to: SegmentSink, logged: ReadonlySet<number>) {
     this.#sink = to;
-    this.#heard = new InferredLookingTracker(logged);
+    this.#lookingTracker = new InferredLookingTracker(logged);
   }
 
   add(timed: TimedRecord): void {
-    const heard = this.#heard.take(timed);
-    const opens = this.#opens(timed);
-    if (!this.#isOpen && (opens || heard === "first")) {
+    const heard = this.#lookingTracker.take(timed);
+    const opens = this.#startsElection(timed);
+    if (!this.#isElectionOpen && (opens || heard === "first")) {
       // Do not start a second election if another server was seen LOOKING just before: both lost the same leader.
-      const isSame = timed.ms - this.#heardMs <= sameLeaderLossMs;
+      const isSame = timed.ms - this.#inferredStartMs <= sameLeaderLossMs;
       if (!isSame) {
         this.#flush();
         this.#sink.cut();
       }
-      this.#heardMs = opens ? Number.NEGATIVE_INFINITY : timed.ms;
+      this.#inferredStartMs = opens ? Number.NEGATIVE_INFINITY : timed.ms;
       // If only a server with a missing log is LOOKING, no election is in progress. It will join the existing leader.
-      this.#isOpen = opens;
+      this.#isElectionOpen = opens;
     }
     this.#trackLooking(timed);
     if (isReplayed(timed)) this.#records.push(heard ? { ...timed, heard } : timed);
-    if (this.#records.length >= (this.#isOpen ? maxElectionBatchSize : maxIdleBatchSize)) this.#flush();
+    if (this.#records.length >= (this.#isElectionOpen ? maxElectionBatchSize : maxIdleBatchSize)) this.#flush();
   }
 
   /** Flushes the buffered records unless an election is in progress. Returns true if it flushed. */
   pause(): boolean {
-    if (!this.#isOpen) this.#flush();
-    return !this.#isOpen;
+    if (!this.#isElectionOpen) this.#flush();
+    return !this.#isElectionOpen;
   }
 
   finish(): void {
@@ -76,11 +76,11 @@ export class Segmenter {
   }
 
   /** Checks whether a record starts an election or will cause one. */
-  #opens({ record: { sid, entry }, died, claimant }: TimedRecord): boolean {
+  #startsElection({ record: { sid, entry }, died, claimant }: TimedRecord): boolean {
     if (claimant > 0) return false;
     if (entry.kind === "look" || entry.kind === "left") return true;
     if (entry.kind === "exit" && sid === this.#leader) return true;
-    if (entry.kind === "notification") return entry.myState === "LOOKING" && !this.#known.has(sid);
+    if (entry.kind === "notification") return entry.myState === "LOOKING" && !this.#hasLoggedState.has(sid);
     // The leader's death starts an election, unless only a startup line reveals that death. In that case all servers
     // were stopped, and none is LOOKING yet.
     return entry.kind !== "start" && this.#leader !== undefined && died?.includes(this.#leader) === true;
@@ -96,18 +96,19 @@ export class Segmenter {
     const before = this.#looking.size;
     if (died) for (const gone of died) this.#looking.delete(gone);
     if (claimant === 0) {
-      if (entry.kind === "start") this.#known.delete(sid);
-      else if (entry.kind === "look" || entry.kind === "state" || entry.kind === "phase") this.#known.add(sid);
+      if (entry.kind === "start") this.#hasLoggedState.delete(sid);
+      else if (entry.kind === "look" || entry.kind === "state" || entry.kind === "phase") this.#hasLoggedState.add(sid);
       // A starting server receives notifications shortly before it logs that it is LOOKING.
       const isFirst = entry.kind === "notification" && entry.myState === "LOOKING" && this.#looking.size === 0;
-      if (entry.kind === "look" || (isFirst && this.#isOpen && !this.#known.has(sid))) this.#looking.add(sid);
+      if (entry.kind === "look" || (isFirst && this.#isElectionOpen && !this.#hasLoggedState.has(sid)))
+        this.#looking.add(sid);
       else if (entry.kind === "start" || entry.kind === "exit") this.#looking.delete(sid);
       else if ((entry.kind === "state" || entry.kind === "phase") && entry.state !== "LOOKING") {
         this.#looking.delete(sid);
         if (entry.state === "LEADING") this.#leader = sid;
       }
     }
-    if (before > 0 && this.#looking.size === 0) this.#isOpen = false;
+    if (before > 0 && this.#looking.size === 0) this.#isElectionOpen = false;
   }
 }
 

@@ -6,7 +6,7 @@ import type { Ballot } from "./replay-context.ts";
  * also sends them to itself.
  */
 export class ExpectedVotes {
-  #due: { readonly ballot: Ballot; optional: boolean }[] = [];
+  #expected: { readonly ballot: Ballot; optional: boolean }[] = [];
   #last: Ballot | undefined;
 
   /**
@@ -16,19 +16,19 @@ export class ExpectedVotes {
    * resend
    */
   add(ballot: Ballot, optional: boolean): void {
-    this.#due.push({ ballot, optional });
+    this.#expected.push({ ballot, optional });
   }
 
   /**
    * Marks all expected votes as optional. Called when a new election begins, because the old election's votes may never
    * be logged.
    */
-  loosen(): void {
-    for (const each of this.#due) each.optional = true;
+  makeAllOptional(): void {
+    for (const each of this.#expected) each.optional = true;
   }
 
   forget(): void {
-    this.#due = [];
+    this.#expected = [];
     this.#last = undefined;
   }
 
@@ -37,19 +37,19 @@ export class ExpectedVotes {
    *
    * @returns undefined if it matches; otherwise the predicted vote, or null if none was predicted
    */
-  found(ballot: Ballot): Ballot | null | undefined {
-    const at = this.#due.findIndex((each) => same(each.ballot, ballot));
-    const skipped = this.#due.slice(0, Math.max(at, 0)).find(({ optional }) => !optional);
+  matchLoggedVote(ballot: Ballot): Ballot | null | undefined {
+    const at = this.#expected.findIndex((each) => same(each.ballot, ballot));
+    const skipped = this.#expected.slice(0, Math.max(at, 0)).find(({ optional }) => !optional);
     if (at >= 0) {
-      this.#due.splice(0, at + 1);
+      this.#expected.splice(0, at + 1);
       this.#last = ballot;
       return skipped?.ballot;
     }
     if (this.#last && same(this.#last, ballot)) return undefined;
     this.#last = ballot;
-    const due = this.#due.findIndex(({ optional }) => !optional);
+    const due = this.#expected.findIndex(({ optional }) => !optional);
     // The log shows a different vote than expected. Return the expected vote, and stop waiting for it.
-    return due < 0 ? null : (this.#due.splice(0, due + 1).at(-1)?.ballot ?? null);
+    return due < 0 ? null : (this.#expected.splice(0, due + 1).at(-1)?.ballot ?? null);
   }
 }
 

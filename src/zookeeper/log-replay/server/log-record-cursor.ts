@@ -32,7 +32,7 @@ export class Lookahead {
   }
 
   /** Looks ahead in the server's log. Returns true if the server leaves LOOKING without first voting for `leader`. */
-  decidesBefore(sid: number, leader: number | null): boolean {
+  decidesWithoutVotingFor(sid: number, leader: number | null): boolean {
     for (const { record } of this.#rest()) {
       const { entry } = record;
       if (entry.kind === "state" || entry.kind === "phase") return entry.state !== "LOOKING";
@@ -43,7 +43,7 @@ export class Lookahead {
   }
 
   /** Looks ahead in the server's log. Returns true if the server is still LOOKING in the same election. */
-  looksStill(): boolean {
+  isStillLooking(): boolean {
     for (const { record } of this.#rest()) {
       const { entry } = record;
       if (entry.kind === "notification") return entry.myState === "LOOKING";
@@ -54,7 +54,7 @@ export class Lookahead {
   }
 
   /** Looks ahead in the server's log. Returns true if the server's next state change is the start of an election. */
-  looksNext(): boolean {
+  startsElectionNext(): boolean {
     for (const { record } of this.#rest()) {
       const { entry } = record;
       if (entry.kind === "look") return true;

@@ -11,7 +11,7 @@ export interface ReplayContext {
   /**
    * Returns the quorum rules that a server uses, and whether it votes. A non-member is assumed to think that it votes.
    */
-  electorateOf(sid: number): Pick<ServerConfig, "verifier" | "votes">;
+  electorateOf(sid: number): Pick<ServerConfig, "verifier" | "canVote">;
   readonly timing: ElectionTimeouts;
   /** The state of every server according to the trace so far. */
   readonly states: Map<number, ServerState>;

@@ -16,8 +16,8 @@ import { ballotOf, type Lookahead } from "./log-record-cursor.ts";
 import type { Act } from "./log-vs-algorithm-mismatch.ts";
 import { type DecidedEffect, inferLoggedDecision } from "./logged-decision.ts";
 import type { Ballot, ReplayContext } from "./replay-context.ts";
-import { countOvertaking, endsFinalizeWait } from "./requeued-notification.ts";
-import { AnsweredVotes } from "./votes-before-election.ts";
+import { countNotificationsAhead, endsFinalizeWait } from "./requeued-notification.ts";
+import { VotesBeforeElection } from "./votes-before-election.ts";
 import { findLeaveReason } from "./why-server-left-role.ts";
 
 type LoggedNotification = Extract<Entry, { kind: "notification" }>;
@@ -49,19 +49,19 @@ export class Replica {
   /** Set while the algorithm says that the server has joined an existing leader, but the log does not show that yet. */
   #joined: DecidedEffect | null = null;
   /** The reason for the next election, if the server has just stopped leading or following. */
-  #leaving: { readonly reason: StateReason; readonly detail: string } | null = null;
+  #leaveReason: { readonly reason: StateReason; readonly detail: string } | null = null;
   /** The last vote received from a FOLLOWING or LEADING server in this election. */
   #reportedLeader: Ballot | null = null;
   /** Notifications received before the election began and queued for it (FastLeaderElection.recvqueue). */
-  #early: TimedRecord[] = [];
+  #queuedBeforeElection: TimedRecord[] = [];
   /**
    * A better vote that interrupted finalizeWait and went back into the receive queue, with `behind` notifications ahead
    * of it.
    */
   #requeued: { readonly record: LogRecord; behind: number } | null = null;
-  readonly #answered = new AnsweredVotes();
+  readonly #answered = new VotesBeforeElection();
   /** When the server last handled a notification, in ms since 1970. */
-  #heardMs = Number.NEGATIVE_INFINITY;
+  #lastNotificationMs = Number.NEGATIVE_INFINITY;
   /** When the server last began to wait for a notification, in ms since 1970. */
   #waitingSinceMs = 0;
   /** True if the server has waited longer than its notification timeout, and has not logged that timeout yet. */
@@ -115,11 +115,11 @@ export class Replica {
         if (this.fle) this.fle = { ...this.fle, logicalClock: 0 };
         break;
       case "state":
-        this.#takeState(entry.state, ms);
+        this.#handleLoggedState(entry.state, ms);
         break;
       case "phase":
         this.#logsPhases = true;
-        this.#takeState(entry.state, ms);
+        this.#handleLoggedState(entry.state, ms);
         if (entry.phase) this.#enterPhase(entry.phase, entry.mode, ms);
         break;
       case "sync":
@@ -136,16 +136,16 @@ export class Replica {
       case "left":
         // Several log lines may report that the server stopped leading or following. Keep the first one that gives a
         // reason.
-        if (!this.#leaving || (this.#leaving.reason === "left" && this.#leaving.detail === "")) {
+        if (!this.#leaveReason || (this.#leaveReason.reason === "left" && this.#leaveReason.detail === "")) {
           const { cause = "" } = record;
-          this.#leaving = {
+          this.#leaveReason = {
             reason: findLeaveReason(entry, cause, this.#phases.isServing),
             detail: maskSecrets(cause || entry.reason),
           };
         }
         break;
       case "exit":
-        this.die(ms, record, "exited");
+        this.markDown(ms, record, "exited");
         break;
       case "sending":
         this.#reporter.sending(entry, ms);
@@ -167,15 +167,15 @@ export class Replica {
   }
 
   /** Marks the server as DOWN. `record` is the log record that proves it. */
-  die(ms: number, record: LogRecord, reason: StateReason): void {
-    this.#flushEarly();
+  markDown(ms: number, record: LogRecord, reason: StateReason): void {
+    this.#ignoreQueued();
     this.#reporter.at = record;
     const from = this.#reporter.state;
     const electionEpoch = this.fle?.logicalClock ?? 0;
     this.fle = null;
     this.#looking = false;
     this.#joined = null;
-    this.#leaving = null;
+    this.#leaveReason = null;
     this.#clockKnown = false;
     this.#votes.forget();
     if (from !== "DOWN") this.#reporter.changeState(ms, electionEpoch, from, "DOWN", reason);
@@ -183,7 +183,7 @@ export class Replica {
 
   #start(ms: number): void {
     const { at } = this.#reporter;
-    if (at) this.die(ms, at, "crash");
+    if (at) this.markDown(ms, at, "crash");
     this.fle = newServer(this.self, 0);
     this.#clockKnown = true;
   }
@@ -199,10 +199,10 @@ export class Replica {
     if (initial && !this.#clockKnown) before = { ...before, logicalClock: initial.electionEpoch - 1 };
     this.#clockKnown ||= initial !== undefined;
     const currentEpoch = initial?.vote.peerEpoch ?? this.currentEpoch ?? epochOf(zxid);
-    this.#votes.loosen();
+    this.#votes.makeAllOptional();
     this.#versioned.clear();
     this.#reporter.forget(this);
-    this.zxid = this.self.votes && !this.#hasOnlyStates ? zxid : undefined;
+    this.zxid = this.self.canVote && !this.#hasOnlyStates ? zxid : undefined;
     this.currentEpoch = currentEpoch;
     const { state, effects } = stepElection(before, { kind: "look", zxid, currentEpoch });
     this.fle = state;
@@ -214,12 +214,12 @@ export class Replica {
     this.#isTimeoutOverdue = false;
     // Check whether the process has just started: it logged a start, it ran earlier, or its electionEpoch is 1.
     const isStart = from === "DOWN" && (hasStarted || this.decided !== null || initial?.electionEpoch === 1);
-    const { reason, detail } = this.#leaving ?? { reason: isStart ? this.#startReason() : "left", detail: "" };
-    this.#leaving = null;
+    const { reason, detail } = this.#leaveReason ?? { reason: isStart ? this.#startReason() : "left", detail: "" };
+    this.#leaveReason = null;
     if (from !== "LOOKING") this.#reporter.changeState(ms, state.logicalClock, from, "LOOKING", reason, detail);
     if (!this.#hasOnlyStates) this.#perform(ms, before, effects);
-    const early = this.#early;
-    this.#early = [];
+    const early = this.#queuedBeforeElection;
+    this.#queuedBeforeElection = [];
     this.#hasVotes = early.length > 0;
     for (const { record, ...timed } of early) {
       this.#reporter.at = record;
@@ -234,11 +234,11 @@ export class Replica {
   }
 
   #handleNotification(timed: TimedRecord, entry: LoggedNotification, ahead: Lookahead): void {
-    this.#learnRules(entry);
+    this.#selectReleaseRules(entry);
     this.#hasVotes = true;
     if (entry.from === this.sid && entry.state === "LOOKING") this.#checkVote(timed, entry);
     if (entry.myState !== "LOOKING") {
-      if (this.#looking && ahead.looksStill()) {
+      if (this.#looking && ahead.isStillLooking()) {
         // This notification arrived just before the election but was logged during it. The server replied without
         // counting it.
         this.#answered.add(entry, timed);
@@ -249,14 +249,15 @@ export class Replica {
       this.#answered.add(entry, timed);
       this.#feed(timed, entry);
     } else if (!this.#looking) {
-      if (this.#leaving || !this.fle || this.fle.round === 0 || ahead.looksNext()) this.#early.push(timed);
+      if (this.#leaveReason || !this.fle || this.fle.round === 0 || ahead.startsElectionNext())
+        this.#queuedBeforeElection.push(timed);
       else this.#ignore(timed, entry);
     } else this.#handleInElection(timed, entry, ahead);
   }
 
   #handleInElection(timed: TimedRecord, entry: LoggedNotification, ahead: Lookahead): void {
     const requeued = this.#requeued;
-    if (this.#joined || this.#hasDecided(entry, ahead)) this.#ignore(timed, entry);
+    if (this.#joined || this.#arrivedAfterDecision(entry, ahead)) this.#ignore(timed, entry);
     else if (requeued || !this.#requeue(timed, entry, ahead)) this.#feed(timed, entry);
     if (!requeued || --requeued.behind > 0) return;
     this.#requeued = null;
@@ -273,7 +274,7 @@ export class Replica {
   #requeue({ record }: TimedRecord, entry: LoggedNotification, ahead: Lookahead): boolean {
     if (!this.fle || !endsFinalizeWait(this.fle, entry.vote)) return false;
     const later = ahead.notificationsWhileLooking().map((each) => this.#notificationOf(each));
-    const behind = countOvertaking(this.fle, this.#notificationOf(entry), later);
+    const behind = countNotificationsAhead(this.fle, this.#notificationOf(entry), later);
     if (behind === 0) return false;
     this.fle = { ...this.fle, finalizing: false };
     this.#requeued = { record, behind };
@@ -284,9 +285,9 @@ export class Replica {
    * Checks whether a better vote came too late, just after finalizeWait ended. The server then decides without adopting
    * it.
    */
-  #hasDecided({ vote, state }: LoggedNotification, ahead: Lookahead): boolean {
+  #arrivedAfterDecision({ vote, state }: LoggedNotification, ahead: Lookahead): boolean {
     if (!this.fle || state !== "LOOKING") return false;
-    return endsFinalizeWait(this.fle, vote) && ahead.decidesBefore(this.sid, vote.leader);
+    return endsFinalizeWait(this.fle, vote) && ahead.decidesWithoutVotingFor(this.sid, vote.leader);
   }
 
   /**
@@ -295,7 +296,7 @@ export class Replica {
    * In a rolling upgrade, only some notifications have a version field. Votes then count as equal if they name the same
    * leader (Vote.equals).
    */
-  #learnRules({ release, state, unversioned }: LoggedNotification): void {
+  #selectReleaseRules({ release, state, unversioned }: LoggedNotification): void {
     if (state === "FOLLOWING" || state === "LEADING") this.#versioned.add(unversioned === undefined);
     const isMixed = this.#versioned.size > 1;
     if (release === this.#release && isMixed === this.#isMixed) return;
@@ -310,7 +311,7 @@ export class Replica {
   #feed({ ms }: TimedRecord, entry: LoggedNotification): void {
     const notification = this.#notificationOf(entry);
     const before = this.fle;
-    this.#heardMs = ms;
+    this.#lastNotificationMs = ms;
     if (before && !before.finalizing && ms - this.#waitingSinceMs >= before.notTimeout) this.#isTimeoutOverdue = true;
     this.#waitingSinceMs = ms;
     if (entry.state === "LEADING" || entry.state === "FOLLOWING") this.#reportedLeader = notification;
@@ -348,13 +349,13 @@ export class Replica {
       if (!this.fle || kind !== "broadcast") continue;
       const proposal = proposalNotification(this.fle);
       const isNewer = notification && before.logicalClock < proposal.electionEpoch;
-      if (isNewer && this.self.votes && !sameVote(before.proposal, proposal.vote)) {
+      if (isNewer && this.self.canVote && !sameVote(before.proposal, proposal.vote)) {
         // The log may show the server's old vote with the new electionEpoch. lookForLeader updates the epoch first, and
         // WorkerReceiver.run may send a reply before the vote is updated.
         this.#votes.add({ vote: before.proposal, electionEpoch: proposal.electionEpoch }, true);
       }
       if (!this.#reporter.silent) this.#context.casts.cast(this.sid, proposal, proposal.round, ms);
-      if (this.self.votes) this.#votes.add(proposal, false);
+      if (this.self.canVote) this.#votes.add(proposal, false);
     }
   }
 
@@ -388,7 +389,7 @@ export class Replica {
     const ballot = ballotOf(entry);
     if (!this.fle || this.fle.round === 0) return;
     this.#countLateVote(ballot, ms);
-    const expected = this.#votes.found(ballot);
+    const expected = this.#votes.matchLoggedVote(ballot);
     if (expected === undefined) return;
     const act = expected ? voteAct(expected) : ({ kind: "none" } as const);
     const unknown = this.#reconfigured;
@@ -411,7 +412,8 @@ export class Replica {
     if (!this.fle || !this.#looking || this.#joined) return;
     // A timeout can fire before the server has a quorum, but be logged afterwards. That is not a mismatch: another
     // thread logged the votes first. On a busy machine, the delay can be long.
-    const isLate = this.fle.finalizing && (this.#isTimeoutOverdue || ms - this.#heardMs < this.self.finalizeWait);
+    const isLate =
+      this.fle.finalizing && (this.#isTimeoutOverdue || ms - this.#lastNotificationMs < this.self.finalizeWait);
     this.#waitingSinceMs = ms;
     this.#isTimeoutOverdue = false;
     if (this.fle.finalizing && !isLate) {
@@ -429,17 +431,17 @@ export class Replica {
     const { state, effects } = stepElection(before, { kind: "timeout", delivered: false });
     this.fle = { ...state, finalizing: isLate };
     this.#perform(ms, before, effects);
-    if (this.self.votes) this.#votes.add(proposalNotification(state), true);
+    if (this.self.canVote) this.#votes.add(proposalNotification(state), true);
   }
 
-  #takeState(state: PeerState, ms: number): void {
+  #handleLoggedState(state: PeerState, ms: number): void {
     if (state === "LOOKING") {
-      this.#leaving ??= this.#looking || !this.fle || this.fle.round === 0 ? null : { reason: "left", detail: "" };
+      this.#leaveReason ??= this.#looking || !this.fle || this.fle.round === 0 ? null : { reason: "left", detail: "" };
     } else if (this.#looking) this.#decide(ms, state);
     else {
-      this.#flushEarly();
+      this.#ignoreQueued();
       if (!this.fle) this.#adoptState(ms, state);
-      else if (this.decided && (state !== this.#reporter.state || this.#leaving)) this.#handOver(ms, state);
+      else if (this.decided && (state !== this.#reporter.state || this.#leaveReason)) this.#handOver(ms, state);
     }
   }
 
@@ -455,7 +457,7 @@ export class Replica {
     const vote = { ...this.decided.vote, leader };
     this.decided = { ...this.decided, vote };
     this.fle = { ...before, peerState: state, current: { ...before.current, vote } };
-    this.#leaving = null;
+    this.#leaveReason = null;
     this.#phases.begin();
     const from = this.#reporter.state;
     if (from !== state) this.#reporter.changeState(ms, before.logicalClock, from, state, "reconfigured");
@@ -474,16 +476,16 @@ export class Replica {
 
   /** Emits the remaining events at the end of the log. */
   finish(): void {
-    this.#flushEarly();
+    this.#ignoreQueued();
   }
 
   /**
    * Reports queued notifications as ignored. Called if the election that they were waiting for never appears in the
    * log.
    */
-  #flushEarly(): void {
-    const [now, early] = [this.#reporter.at, this.#early];
-    this.#early = [];
+  #ignoreQueued(): void {
+    const [now, early] = [this.#reporter.at, this.#queuedBeforeElection];
+    this.#queuedBeforeElection = [];
     for (const timed of early) {
       this.#reporter.at = timed.record;
       this.#ignore(timed, timed.record.entry as LoggedNotification);
@@ -526,7 +528,7 @@ export class Replica {
     }
     this.#joined = null;
     this.#looking = false;
-    this.#leaving = null;
+    this.#leaveReason = null;
     this.#phases.begin();
     this.#isSynchronized = false;
     if (state === "LEADING") this.#context.established.delete(this.sid);

@@ -23,7 +23,11 @@ export function endsFinalizeWait({ finalizing, proposal, self }: ServerState, vo
  *
  * @param later the notifications logged after `requeued` in the same election, including the server's own votes
  */
-export function countOvertaking(server: ServerState, requeued: Notification, later: readonly Notification[]): number {
+export function countNotificationsAhead(
+  server: ServerState,
+  requeued: Notification,
+  later: readonly Notification[],
+): number {
   const isNewOwnVote = ({ from, state, electionEpoch, vote }: Notification) =>
     from === server.self.sid &&
     state === "LOOKING" &&

@@ -14,7 +14,7 @@ const maxLogLineGapMs = 1000;
  * Remembers the last few votes that a server received while it was not LOOKING. It may still adopt one of them if an
  * election starts at that moment.
  */
-export class AnsweredVotes {
+export class VotesBeforeElection {
   #kept: readonly { readonly heard: NotificationEntry; readonly ms: number }[] = [];
 
   add(heard: NotificationEntry, { ms }: TimedRecord): void {

@@ -55,7 +55,7 @@ export function lookUpPage(phrase: string, language: Language): FaqPage {
     const about = answerSystemQuestion(systems, question, [...called, ...found], [...called, ...listQuestionWords()]);
     const page = about && buildPageForEntry(about, language);
     if (page) return markAsBestMatch(page, language);
-    const nearest = buildPageForEntry({ terms: systems.flatMap(({ elects }) => elects) }, language);
+    const nearest = buildPageForEntry({ terms: systems.flatMap(({ electionTerms }) => electionTerms) }, language);
     if (nearest && !isAboutUncoveredSystem(question)) return markAsClosestMatch(nearest, language);
   }
   const answer = findAnswerPage(question, words, language);
@@ -85,7 +85,7 @@ function findAnswerPage(question: string, words: readonly Token[], language: Lan
   if (!counting) return markAsBestMatch(listed, language);
   const computed = prependQuorumAnswers(counts, listed, language);
   // An unknown word may change the meaning of the question, so label the answer as only the closest match.
-  return words.some(({ means }) => means.size === 0) ? markAsClosestMatch(computed, language) : computed;
+  return words.some(({ meanings }) => meanings.size === 0) ? markAsClosestMatch(computed, language) : computed;
 }
 
 /** Returns the FAQ page for a misconception's id, such as "half-survives". */
@@ -117,8 +117,8 @@ function listQuestionWords() {
  * code, or consist only of known names.
  */
 function findPageForNameIn(phrase: string, words: readonly Token[], language: Language): FaqPage | undefined {
-  const isQuestion = words.some(({ means }) => [...means].some((one) => Object.hasOwn(en, one)));
-  const isKnown = words.every(({ means }) => means.size > 0);
+  const isQuestion = words.some(({ meanings }) => [...meanings].some((one) => Object.hasOwn(en, one)));
+  const isKnown = words.every(({ meanings }) => meanings.size > 0);
   if ((isQuestion || !isKnown) && !looksLikeCode.test(phrase)) return undefined;
   return extractCandidateNames(phrase)
     .map((name) => buildPageForNames([name], language))

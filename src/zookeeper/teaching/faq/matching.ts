@@ -9,14 +9,23 @@ import { type FaqEntry, faqAnswers } from "./question-patterns.ts";
 import { isNumeral } from "./quorum-questions.ts";
 import type { Token } from "./tokenize.ts";
 
-type Aspect = keyof FaqMessages;
-type Meaning = Aspect | TermId | "epoch";
+type WordCategory = keyof FaqMessages;
+type Meaning = WordCategory | TermId | "epoch";
 
 /** Word categories that may appear in any question without affecting which FAQ entry matches. */
 const neutralMeanings: readonly Meaning[] = ["filler", "how", "what", "needs", "and", "server", "ensemble"];
 
 /** Word categories that may appear in a request for a definition, such as "what is a zxid". */
-const definitionMeanings: readonly Aspect[] = ["filler", "how", "what", "needs", "and", "acts", "purpose", "differ"];
+const definitionMeanings: readonly WordCategory[] = [
+  "filler",
+  "how",
+  "what",
+  "needs",
+  "and",
+  "acts",
+  "purpose",
+  "differ",
+];
 /** Terms such as "server" that are too common to show what a question is about. The most common group comes first. */
 const generalTerms: readonly (readonly string[])[] = [
   ["server", "ensemble"],
@@ -25,20 +34,20 @@ const generalTerms: readonly (readonly string[])[] = [
 ];
 
 /** A parsed question pattern. Example: [["why", "purpose"], ["majority"]] means (why or purpose) and majority. */
-type Parts = readonly (readonly string[])[];
+type Pattern = readonly (readonly string[])[];
 
 /**
  * Returns the FAQ entry with the longest pattern that matches the question. The `fits` callback can reject a pattern.
  */
 function findBestEntry(
   words: readonly Token[],
-  fits: (parts: Parts, besides: readonly string[]) => boolean,
+  fits: (parts: Pattern, besides: readonly string[]) => boolean,
 ): FaqEntry | undefined {
-  const fitting = faqAnswers.flatMap(({ entry, asked, besides = "" }) =>
-    asked
+  const fitting = faqAnswers.flatMap(({ entry, patterns, alsoAllowed = "" }) =>
+    patterns
       .map(parsePattern)
       .filter((parts) => parts.every((part) => words.some((word) => canMean(word, part))))
-      .filter((parts) => fits(parts, besides.split(" ")))
+      .filter((parts) => fits(parts, alsoAllowed.split(" ")))
       .map((parts) => ({ entry, parts: parts.length })),
   );
   const [best] = fitting.toSorted((a, b) => b.parts - a.parts);
@@ -47,7 +56,7 @@ function findBestEntry(
 
 /** Returns the FAQ entry that matches a question exactly, with no word left over, or undefined. */
 export function findFaqEntry(words: readonly Token[]): FaqEntry | undefined {
-  if (words.some(({ means }) => means.size === 0)) return undefined;
+  if (words.some(({ meanings }) => meanings.size === 0)) return undefined;
   const best = findBestEntry(words, (parts, besides) =>
     words.every((word) => canMean(word, [...parts.flat(), ...besides, ...neutralMeanings])),
   );
@@ -62,13 +71,13 @@ export function rankFaqEntries(question: readonly Token[]): FaqEntry[] {
   const words = withoutNumerals(question);
   const common = [...neutralMeanings, ...generalTerms.flat(), ...questionMeanings, "elects", "not"];
   const specific = words.filter((word) => !canMean(word, common));
-  const scored = faqAnswers.map(({ entry, asked, besides = "" }) => {
+  const scored = faqAnswers.map(({ entry, patterns: asked, alsoAllowed = "" }) => {
     const patterns = asked.map(parsePattern);
     const matching = patterns.filter((parts) => parts.every((part) => words.some((word) => canMean(word, part))));
     const longest = Math.max(0, ...matching.map(({ length }) => length));
     const named = specific.filter((word) => canMean(word, patterns.flat(2)));
     const rarity = named.reduce((sum, word) => sum + 2 / countEntriesWith(word), 0);
-    const covered = words.filter((word) => canMean(word, [...patterns.flat(2), ...besides.split(" ")])).length;
+    const covered = words.filter((word) => canMean(word, [...patterns.flat(2), ...alsoAllowed.split(" ")])).length;
     return { entry, score: longest + rarity + covered / (4 * words.length) };
   });
   return scored
@@ -83,10 +92,10 @@ function withoutNumerals(words: readonly Token[]): readonly Token[] {
 }
 
 function countEntriesWith(word: Token): number {
-  return faqAnswers.filter(({ asked }) => canMean(word, asked.flatMap(parsePattern).flat())).length;
+  return faqAnswers.filter(({ patterns }) => canMean(word, patterns.flatMap(parsePattern).flat())).length;
 }
 
-function parsePattern(pattern: string): Parts {
+function parsePattern(pattern: string): Pattern {
   return pattern.split(" ").map((part) => part.split("|"));
 }
 
@@ -121,7 +130,7 @@ export function findQuorumFaqEntry(
 export function findClosestFaqEntry(words: readonly Token[]): FaqEntry | undefined {
   if (!words.some((word) => canMean(word, questionMeanings))) return undefined;
   const best = findBestEntry(withoutNumerals(words), (parts) => parts.length > 1 || isSpecific(parts));
-  const terms = [...new Set(findSubjectTerms(words).flatMap(({ means }) => termsAmong(means)))];
+  const terms = [...new Set(findSubjectTerms(words).flatMap(({ meanings }) => termsAmong(meanings)))];
   return best ?? (terms.length > 0 ? { terms: terms.slice(0, maxTerms) } : undefined);
 }
 
@@ -130,14 +139,14 @@ const specificMeanings = "firstStart ties sites grows speed consistent sequence 
   " ",
 );
 
-function isSpecific(parts: Parts): boolean {
+function isSpecific(parts: Pattern): boolean {
   return parts.flat().every((part) => specificMeanings.includes(part));
 }
 
 /** The maximum number of terms shown as the closest match. A longer list would not help the reader. */
 const maxTerms = 3;
 /** Word categories that show that a phrase is a question, such as `why` and `how`. */
-const questionMeanings: readonly Aspect[] = [
+const questionMeanings: readonly WordCategory[] = [
   "why",
   "what",
   "how",
@@ -155,7 +164,7 @@ function findDefinitionEntry(words: readonly Token[]): FaqEntry | undefined {
   const subjects = findSubjectTerms(words);
   const isAsked = (word: Token) =>
     subjects.includes(word) || canMean(word, [...definitionMeanings, ...generalTerms.flat()]);
-  const terms = [...new Set(subjects.map(({ means }) => termsAmong(means).join(" ")))];
+  const terms = [...new Set(subjects.map(({ meanings }) => termsAmong(meanings).join(" ")))];
   if (terms.length === 0 || (terms.length > 1 && !isList(words)) || !words.every(isAsked)) return undefined;
   return { terms: [...new Set(terms.flatMap((one) => one.split(" ")))] };
 }
@@ -165,25 +174,27 @@ function findDefinitionEntry(words: readonly Token[]): FaqEntry | undefined {
  * ones.
  */
 export function findSubjectTerms(words: readonly Token[]): readonly Token[] {
-  const named = words.filter(({ means }) => termsAmong(means).length > 0);
+  const named = words.filter(({ meanings }) => termsAmong(meanings).length > 0);
   const tests = [
     (word: Token) => !canMean(word, definitionMeanings),
     ...(isList(words) ? generalTerms.slice(0, 1) : generalTerms).map(
-      (ids) => (word: Token) => !termsAmong(word.means).every((id) => ids.includes(id)),
+      (ids) => (word: Token) => !termsAmong(word.meanings).every((id) => ids.includes(id)),
     ),
   ];
-  return tests.reduce((left, says) => (left.some(says) ? left.filter(says) : left), named);
+  return tests.reduce((remaining, test) => (remaining.some(test) ? remaining.filter(test) : remaining), named);
 }
 
 /** Checks whether a phrase asks about several terms together, as in `leader / follower` or `zxid 和 epoch 的区别`. */
 function isList(words: readonly Token[]): boolean {
-  return words.every(({ means }) => termsAmong(means).length > 0) || words.some((w) => canMean(w, ["differ", "and"]));
+  return (
+    words.every(({ meanings }) => termsAmong(meanings).length > 0) || words.some((w) => canMean(w, ["differ", "and"]))
+  );
 }
 
 function termsAmong(means: ReadonlySet<string>): string[] {
   return [...means].filter((one) => !Object.hasOwn(en, one));
 }
 
-function canMean({ means }: Token, meanings: readonly string[]): boolean {
+function canMean({ meanings: means }: Token, meanings: readonly string[]): boolean {
   return meanings.some((one) => means.has(one));
 }

@@ -9,9 +9,9 @@ export interface OtherSystem {
   /**
    * The glossary terms that explain this system's election. They are the default answer to a question about the system.
    */
-  readonly elects: readonly TermId[];
+  readonly electionTerms: readonly TermId[];
   /** The FAQ question that compares the system with ZooKeeper. */
-  readonly differs?: QuestionId;
+  readonly comparisonQuestion?: QuestionId;
   /** Extra search words for each of this system's glossary terms. Example: for Kafka, "replica" finds the term ISR. */
   readonly terms: Partial<Record<TermId, readonly string[]>>;
 }
@@ -19,7 +19,7 @@ export interface OtherSystem {
 const systems: readonly OtherSystem[] = [
   {
     names: ["kafka"],
-    elects: ["controller", "ISR"],
+    electionTerms: ["controller", "ISR"],
     terms: {
       controller: ["epoch", "split brain", "broker", "master", "脑裂", "腦裂"],
       ISR: ["partition", "partition leader", "replica", "分区", "分區", "副本"],
@@ -28,25 +28,29 @@ const systems: readonly OtherSystem[] = [
   },
   {
     names: ["kraft", "kafka raft", "kafka without zookeeper"],
-    elects: ["KRaft"],
-    differs: "zab-raft",
+    electionTerms: ["KRaft"],
+    comparisonQuestion: "zab-raft",
     terms: { KRaft: ["controller", "quorum", "mode", "kafka", "控制器"], ISR: ["partition", "分区", "分區"] },
   },
   {
     names: ["raft", "etcd", "consul"],
-    elects: ["candidate"],
-    differs: "zab-raft",
+    electionTerms: ["candidate"],
+    comparisonQuestion: "zab-raft",
     terms: { candidate: ["term", "log", "任期", "日志", "日誌"], "pre-vote": [] },
   },
   {
     names: ["elasticsearch", "elastic search", "es"],
-    elects: ["zen-discovery"],
+    electionTerms: ["zen-discovery"],
     terms: {
       "zen-discovery": ["master"],
       minimum_master_nodes: ["quorum", "split brain", "脑裂", "腦裂", "过半", "過半"],
     },
   },
-  { names: ["curator"], elects: ["LeaderLatch", "LeaderSelector"], terms: { LeaderLatch: [], LeaderSelector: [] } },
+  {
+    names: ["curator"],
+    electionTerms: ["LeaderLatch", "LeaderSelector"],
+    terms: { LeaderLatch: [], LeaderSelector: [] },
+  },
 ];
 
 /**
@@ -74,9 +78,9 @@ export function isOtherSystem(name: string): boolean {
 
 /** Returns the systems other than ZooKeeper, such as Kafka, that a phrase names. */
 export function findOtherSystems(phrase: string): readonly OtherSystem[] {
-  const names = systems.flatMap((system) => system.names.map((name) => [name, system.elects.join()] as const));
-  const named = tokenize(phrase, buildDictionary(names, [])).flatMap(({ means }) => [...means]);
-  return systems.filter(({ elects }) => named.includes(elects.join()));
+  const names = systems.flatMap((system) => system.names.map((name) => [name, system.electionTerms.join()] as const));
+  const named = tokenize(phrase, buildDictionary(names, [])).flatMap(({ meanings }) => [...meanings]);
+  return systems.filter(({ electionTerms }) => named.includes(electionTerms.join()));
 }
 
 /**
@@ -99,15 +103,20 @@ export function answerSystemQuestion(
     ...Object.entries(terms).flatMap(([id, words = []]) => words.map((word) => [word, id] as const)),
   ];
   const words = tokenize(phrase, buildDictionary(own, others));
-  const means = (ids: readonly string[]) => words.filter((word) => ids.some((id) => word.means.has(id)));
+  const means = (ids: readonly string[]) => words.filter((word) => ids.some((id) => word.meanings.has(id)));
   const ids = Object.keys(terms);
   const versions = words.filter(({ text }) => /^\d/.test(text));
   if (new Set([...means([...coveredMeanings, ...ids, "Zab"]), ...versions]).size < words.length) return undefined;
   const named = ids.filter((id) => means([id]).length > 0);
   const isCompared = means(["Zab"]).length > 0 && means(["differ", "and"]).length > 0;
-  const question = isCompared ? asked.find(({ differs }) => differs !== undefined)?.differs : undefined;
+  const question = isCompared
+    ? asked.find(({ comparisonQuestion }) => comparisonQuestion !== undefined)?.comparisonQuestion
+    : undefined;
   return {
-    terms: [...(isCompared ? ["Zab"] : []), ...(named.length > 0 ? named : asked.flatMap(({ elects }) => elects))],
+    terms: [
+      ...(isCompared ? ["Zab"] : []),
+      ...(named.length > 0 ? named : asked.flatMap(({ electionTerms }) => electionTerms)),
+    ],
     ...(question && { question }),
   };
 }

@@ -43,7 +43,7 @@ const afterFailedCount = new RegExp(
 const beforeFailedCount =
   /(?:\b(?:los(?:e|es|ing|t)|loss of|tolerat(?:e|es|ing)|surviv(?:e|es|ing)|withstand|handle|kill|stop|without)(?: up to| the (?:loss|failure|crash) of| any)?|(?:容忍|容许|容許|允许|允許|承受|宕|挂|掛|坏|壞|故障|停|死|失去)(?:机|機|掉|了|其中|任意)*)\s*$/;
 const isLatin = /[a-z]\s*$/;
-const left = new RegExp(
+const afterRemainingCount = new RegExp(
   String.raw`^${outOf}${measure}(?:${noun})?\s*(?:is|are|还|還)?\s*(?:still )?(?:left|alive|up\b|running|remain|online|available|healthy|存活|在线|在線|活着|正常)`,
 );
 const beforeRemainingCount = /(?:剩|剩下|剩余|剩餘|还有|還有)\s*$/;
@@ -60,7 +60,7 @@ const afterNonCount = /^(?:[a-z+*/]|[.:]\d)/;
  * Matches questions about observers, weights, groups or data centres. Their quorum cannot be computed from a server
  * count.
  */
-const isUneven = /observer|观察者|觀察者|weight|权重|權重|group|分组|分組|data ?cent|机房|機房/;
+const mentionsSpecialQuorum = /observer|观察者|觀察者|weight|权重|權重|group|分组|分組|data ?cent|机房|機房/;
 const asksHowMany = /how many|number of|needed|need|require|minimum|size|几|幾|多少|需要|至少/;
 
 /** The largest number that is accepted as a server count. */
@@ -72,7 +72,7 @@ const maxServerCount = 1000;
  */
 export function parseQuorumQuestion(question: string): readonly QuorumCounts[] {
   const text = replaceNumberWords(question.toLowerCase());
-  if (isUneven.test(text)) return [];
+  if (mentionsSpecialQuorum.test(text)) return [];
   const found = { all: new Set<number>(), failed: new Set<number>(), left: new Set<number>() };
   for (const { 0: digits, index } of text.matchAll(/\d+/g)) {
     const kind = kindOf(text.slice(0, index), text.slice(index + digits.length));
@@ -91,7 +91,7 @@ function kindOf(before: string, after: string): "all" | "failed" | "left" | unde
   if (beforeFailedCount.test(before) && (isLatin.test(before) || afterServerCount.test(after))) return "failed";
   if (beforeTotal.test(before)) return "all";
   if (afterFailedCount.test(after)) return "failed";
-  if (beforeRemainingCount.test(before) || left.test(after)) return "left";
+  if (beforeRemainingCount.test(before) || afterRemainingCount.test(after)) return "left";
   return afterServerCount.test(after) ? "all" : undefined;
 }
 
@@ -121,10 +121,10 @@ function quorumCountsFor(servers: number): QuorumCounts {
 function replaceNumberWords(text: string): string {
   return numerals.reduceRight((all, [english = "", ...chinese], at) => {
     const digits = String(at + 1);
-    const signs = new RegExp(
+    const chineseNumerals = new RegExp(
       `(?<![第十一二三四五六七八九])(?:${chinese.join("|")})(?=\\s*(?:[台臺]|[个個]?(?:服|伺|节|節|机器|機器)))`,
       "g",
     );
-    return all.replace(new RegExp(`\\b${english}\\b`, "g"), digits).replace(signs, digits);
+    return all.replace(new RegExp(`\\b${english}\\b`, "g"), digits).replace(chineseNumerals, digits);
   }, text);
 }

@@ -5,7 +5,7 @@ import type { FaqMessages } from "../../locales/en/faq.ts";
 export interface Token {
   readonly text: string;
   /** What the word can mean: categories such as `why`, or ids of glossary terms. Empty if the word is unknown. */
-  readonly means: ReadonlySet<string>;
+  readonly meanings: ReadonlySet<string>;
 }
 
 export type Dictionary = ReadonlyMap<string, ReadonlySet<string>>;
@@ -16,10 +16,13 @@ const pieces = /\p{Script=Han}|[a-z]+|\d+|\?/gu;
 /**
  * Builds a dictionary from pairs of word and meaning. A word may have several meanings.
  *
- * @param further fallback meanings, used only for words that are not in `entries`
+ * @param fallbacks fallback meanings, used only for words that are not in `entries`
  */
-export function buildDictionary(entries: readonly DictionaryEntry[], further: readonly DictionaryEntry[]): Dictionary {
-  return new Map([...meaningsOf(further), ...meaningsOf(entries)]);
+export function buildDictionary(
+  entries: readonly DictionaryEntry[],
+  fallbacks: readonly DictionaryEntry[],
+): Dictionary {
+  return new Map([...meaningsOf(fallbacks), ...meaningsOf(entries)]);
 }
 
 function meaningsOf(entries: readonly DictionaryEntry[]): Dictionary {
@@ -46,10 +49,10 @@ export function tokenize(phrase: string, dictionary: Dictionary): Token[] {
   const parts = piecesOf(`${phrase.replace(/[\s?？。.!！]+$/, "")} ?`);
   const words: Token[] = [];
   for (let at = 0; at < parts.length; ) {
-    const { length, means } = findLongestMatch(parts, at, dictionary);
+    const { length, means: meanings } = findLongestMatch(parts, at, dictionary);
     const [first, last] = [parts[at], parts[at + length - 1]];
     const text = phrase.slice(first?.at, last && last.at + last.text.length);
-    if (first?.text !== "?") words.push({ text, means });
+    if (first?.text !== "?") words.push({ text, meanings });
     at += length;
   }
   return words;

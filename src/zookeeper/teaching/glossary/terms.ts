@@ -53,14 +53,14 @@ export function findTermsByName(name: string, languages: readonly GlossaryMessag
   const isAmong = (names: readonly string[]) => names.map(normalizeTermName).includes(asked);
   const isOwn = (id: TermId) => isAmong([id, ...languages.map(({ terms: texts }) => texts[id].label ?? id)]);
   const called = ids.find(isOwn) ?? ids.find((id) => isAmong(namesOf(id, languages)));
-  return called === undefined ? ids.filter((id) => isAmong(foundBy(id, languages))) : [called];
+  return called === undefined ? ids.filter((id) => isAmong(keywordsOf(id, languages))) : [called];
 }
 
 /** Returns [word, id] pairs for all glossary terms: names in `called`, search keywords in `found`. */
 export function listTermNames(languages: readonly GlossaryMessages[]) {
   const pairs = (names: (id: TermId) => readonly string[]) =>
     ids.flatMap((id) => names(id).map((name) => [name, id] as const));
-  return { called: pairs((id) => [id, ...namesOf(id, languages)]), found: pairs((id) => foundBy(id, languages)) };
+  return { called: pairs((id) => [id, ...namesOf(id, languages)]), found: pairs((id) => keywordsOf(id, languages)) };
 }
 
 function namesOf(id: TermId, languages: readonly GlossaryMessages[]): readonly string[] {
@@ -70,21 +70,21 @@ function namesOf(id: TermId, languages: readonly GlossaryMessages[]): readonly s
   ];
 }
 
-function foundBy(id: TermId, languages: readonly GlossaryMessages[]): readonly string[] {
+function keywordsOf(id: TermId, languages: readonly GlossaryMessages[]): readonly string[] {
   return [...(termOf(id).found ?? []), ...languages.flatMap(({ terms: texts }) => texts[id].found ?? [])];
 }
 
 /**
  * Renders a glossary entry: its definition, a common misunderstanding, Java names, synonyms and an example command.
  *
- * @param isOneOf whether the page shows several terms
+ * @param isOneOfSeveral whether the page shows several terms
  */
-export function renderGlossaryEntry(entry: Entry, { labels }: GlossaryMessages, isOneOf: boolean): Block[] {
+export function renderGlossaryEntry(entry: Entry, { labels }: GlossaryMessages, isOneOfSeveral: boolean): Block[] {
   const { term, text, rule, not, names, java, command } = entry;
   const line = (label: string, value: string, whole = false): Block[] =>
     value === "" ? [] : [{ kind: "entry", label, text: value, ...(whole && { whole }) }];
   return [
-    { kind: isOneOf ? "heading" : "subheading", text: term },
+    { kind: isOneOfSeveral ? "heading" : "subheading", text: term },
     { kind: "entry", text },
     ...(rule ? line(rule.term, rule.text) : []),
     ...line(labels.not, not ?? ""),

@@ -37,7 +37,7 @@ interface LookingServer {
 
 export function clockQuestions(view: ZooKeeperView): ClockQuestion[] {
   const questions: ClockQuestion[] = [];
-  const searches = new Map<number, LookingServer>();
+  const lookingServers = new Map<number, LookingServer>();
   view.trace.events.forEach((event, index) => {
     if (event.type === "state") begin(event, index);
     if (event.type === "vote" && event.by !== "initial") change(event, index);
@@ -47,27 +47,27 @@ export function clockQuestions(view: ZooKeeperView): ClockQuestion[] {
   return questions;
 
   function begin({ sid, to, electionEpoch: clock }: StateEvent, last: number): void {
-    if (to === "LOOKING") searches.set(sid, { was: clock - 1, changes: 0, clock, newer: undefined, last });
-    else searches.delete(sid);
+    if (to === "LOOKING") lookingServers.set(sid, { was: clock - 1, changes: 0, clock, newer: undefined, last });
+    else lookingServers.delete(sid);
   }
 
   function change({ sid, electionEpoch }: VoteEvent, index: number): void {
-    const search = searches.get(sid);
-    if (!search) return;
-    search.clock = electionEpoch;
-    search.changes++;
-    search.last = index;
+    const looking = lookingServers.get(sid);
+    if (!looking) return;
+    looking.clock = electionEpoch;
+    looking.changes++;
+    looking.last = index;
   }
 
   function hear({ sid, from, electionEpoch }: ReceiveEvent): void {
-    const search = searches.get(sid);
-    if (search) search.newer = { sid: from, electionEpoch };
+    const looking = lookingServers.get(sid);
+    if (looking) looking.newer = { sid: from, electionEpoch };
   }
 
   function ask({ sid }: DecideEvent, before: number): void {
-    const search = searches.get(sid);
-    if (!search || search.changes === 0) return;
-    const { was, changes, clock, newer, last } = search;
+    const looking = lookingServers.get(sid);
+    if (!looking || looking.changes === 0) return;
+    const { was, changes, clock, newer, last } = looking;
     const choices = buildChoices<number>(
       clock,
       [newer ? ["clock-counts-up", was + 1] : ["epoch-per-vote", was + 1 + changes], ["clock-stays", was]],

@@ -26,12 +26,12 @@ export function buildQuestions(view: ZooKeeperView): Question[] {
     .map(({ question }) => question);
 }
 
-interface Placed {
+interface IndexedQuestion {
   readonly question: Question;
   readonly at: number;
 }
 
-function byTime(a: Placed, b: Placed): number {
+function byTime(a: IndexedQuestion, b: IndexedQuestion): number {
   return a.question.before - b.question.before || a.at - b.at;
 }
 
@@ -41,19 +41,21 @@ export type QuestionCounts = Map<string, number>;
 /**
  * Selects the most instructive quiz questions. Prefers question kinds and misconceptions that have not appeared yet.
  *
- * @param most the maximum number of questions
+ * @param maxCount the maximum number of questions
  * @param asked the counts from earlier elections; updated with the selected questions
  */
 export function selectQuestions(
   questions: readonly Question[],
-  most: number,
+  maxCount: number,
   asked: QuestionCounts = new Map(),
 ): Question[] {
-  const left = new Set(questions);
+  const remaining = new Set(questions);
   const chosen: Question[] = [];
-  while (chosen.length < most && left.size > 0) {
-    const next = [...left].reduce((best, one) => (scoreQuestion(one, asked) > scoreQuestion(best, asked) ? one : best));
-    left.delete(next);
+  while (chosen.length < maxCount && remaining.size > 0) {
+    const next = [...remaining].reduce((best, one) =>
+      scoreQuestion(one, asked) > scoreQuestion(best, asked) ? one : best,
+    );
+    remaining.delete(next);
     // Skip a question if a selected question of the same kind already tests the same misconceptions.
     if (chosen.some((other) => signatureOf(other) === signatureOf(next))) continue;
     for (const key of keysOf(next)) asked.set(key, (asked.get(key) ?? 0) + 1);
@@ -76,7 +78,7 @@ const weights: Record<Question["kind"], number> = {
 };
 
 function scoreQuestion(question: Question, asked: ReadonlyMap<string, number>): number {
-  const isNew = (key: string) => 1 / (1 + (asked.get(key) ?? 0));
+  const novelty = (key: string) => 1 / (1 + (asked.get(key) ?? 0));
   const mistakes = question.choices.flatMap(({ mistake }) => mistake ?? []);
-  return weights[question.kind] * isNew(question.kind) + mistakes.reduce((sum, mistake) => sum + isNew(mistake), 0);
+  return weights[question.kind] * novelty(question.kind) + mistakes.reduce((sum, mistake) => sum + novelty(mistake), 0);
 }

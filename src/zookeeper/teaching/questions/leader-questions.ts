@@ -26,20 +26,20 @@ interface Candidate {
 
 /** Builds two kinds of quiz question: who leads after each scenario step, and how many votes a leader needs. */
 export function leaderQuestions(view: ZooKeeperView): (LeaderQuestion | NeededQuestion)[] {
-  const own = new Map<number, Omit<Candidate, "sid" | "isLooking">>();
-  const reached = new Map<number, Vote>();
+  const initialVotes = new Map<number, Omit<Candidate, "sid" | "isLooking">>();
+  const votesWithQuorum = new Map<number, Vote>();
   return view.segments.flatMap((segment) => {
-    const decided = [...reached.values()].at(-1);
+    const decided = [...votesWithQuorum.values()].at(-1);
     for (const event of segment.events) {
-      if (event.type === "state") reached.delete(event.sid);
-      if (event.type === "tally" && event.quorum) reached.set(event.sid, event.vote);
+      if (event.type === "state") votesWithQuorum.delete(event.sid);
+      if (event.type === "tally" && event.quorum) votesWithQuorum.set(event.sid, event.vote);
       if (event.type !== "vote" || event.by !== "initial" || event.vote.leader === null) continue;
-      own.set(event.sid, { vote: event.vote, electionEpoch: event.electionEpoch });
+      initialVotes.set(event.sid, { vote: event.vote, electionEpoch: event.electionEpoch });
     }
     const before = findFirstExchange(segment);
     const settled = segment.settled;
     if (before === undefined || !settled || settled.event.repeats !== undefined) return [];
-    const candidates = [...own].flatMap(([sid, vote]) => {
+    const candidates = [...initialVotes].flatMap(([sid, vote]) => {
       const { presence, state } = view.servers.of(sid, before) ?? {};
       return presence === "up" ? [{ sid, ...vote, isLooking: state === "LOOKING" }] : [];
     });
@@ -57,16 +57,16 @@ export function leaderQuestions(view: ZooKeeperView): (LeaderQuestion | NeededQu
  * there on, because they reveal the answer.
  */
 function findFirstExchange({ events, from }: ZooKeeperSegment): number | undefined {
-  const isOwn = (event: TraceEvent) => {
+  const needsNoOtherServer = (event: TraceEvent) => {
     if (event.type === "receive") return event.from === event.sid;
     if (event.type === "vote") return event.by === "initial";
     return ["step", "state", "send", "tally", "timeout"].includes(event.type);
   };
-  const looks = events.findIndex((event) => {
+  const firstVoteIndex = events.findIndex((event) => {
     return event.type === "vote" && event.by === "initial" && event.vote.leader !== null;
   });
-  if (looks < 0) return undefined;
-  const next = events.findIndex((event, at) => at > looks && !isOwn(event));
+  if (firstVoteIndex < 0) return undefined;
+  const next = events.findIndex((event, at) => at > firstVoteIndex && !needsNoOtherServer(event));
   return next < 0 ? undefined : from + next;
 }
 
@@ -140,7 +140,7 @@ function buildNeededQuestion(view: ZooKeeperView, segment: ZooKeeperSegment, bef
   return choices ? [{ kind: "needed", voters: of, up, choices, before, lines: [tally.line] }] : [];
 }
 
-const moments: readonly DecisionTiming[] = ["at-once", "after-wait", "all-voted"];
+const timingOrder: readonly DecisionTiming[] = ["at-once", "after-wait", "all-voted"];
 
 /** Builds quiz questions that ask: a server has a quorum of votes, so when does it become leader? */
 export function decisionQuestions(view: ZooKeeperView): DecisionQuestion[] {
@@ -152,7 +152,7 @@ export function decisionQuestions(view: ZooKeeperView): DecisionQuestion[] {
     const last = tallies.at(-1);
     if (!last?.event.quorum || t <= last.event.t) return [];
     const support = supportOf(cluster, last.event.supporters);
-    const order = (a: DecisionTiming, b: DecisionTiming) => moments.indexOf(a) - moments.indexOf(b);
+    const order = (a: DecisionTiming, b: DecisionTiming) => timingOrder.indexOf(a) - timingOrder.indexOf(b);
     const choices = buildChoices<DecisionTiming>(
       "after-wait",
       [

@@ -8,13 +8,13 @@ import { mistakenVotes } from "./vote-rules.ts";
 const maxReceivedVotes = 3;
 
 /** Collects the votes that one server receives, to build the quiz question "What does it vote for now?". */
-class Listener {
+class VoteQuestionBuilder {
   readonly sid: number;
   readonly #initial: Vote;
   #held: Vote;
   #clock: number;
   #hasQuorum = false;
-  #since: { readonly holds: Vote; readonly clock: number; readonly hasQuorum: boolean } | undefined;
+  #stateAtBegin: { readonly holds: Vote; readonly clock: number; readonly hasQuorum: boolean } | undefined;
   #heard: (IncomingVote & { readonly index: number })[] = [];
   /** The event index of the first vote change since `begin()` was called. The quiz hides that event and later ones. */
   #changedAt: number | undefined;
@@ -28,29 +28,29 @@ class Listener {
   }
 
   begin(): void {
-    this.#since = { holds: this.#held, clock: this.#clock, hasQuorum: this.#hasQuorum };
+    this.#stateAtBegin = { holds: this.#held, clock: this.#clock, hasQuorum: this.#hasQuorum };
     this.#heard = [];
     this.#changedAt = undefined;
   }
 
   /** Records that some server changed its vote at this event index. */
-  notes(index: number): void {
+  recordVoteChange(index: number): void {
     this.#changedAt ??= index;
   }
 
-  counts(quorum: boolean): void {
+  setHasQuorum(quorum: boolean): void {
     this.#hasQuorum = quorum;
   }
 
-  votes(vote: Vote, clock: number): void {
+  setVote(vote: Vote, clock: number): void {
     this.#held = vote;
     this.#clock = clock;
     this.#hasQuorum = false;
   }
 
   /** Adds a received vote to the quiz question that is being built. Returns false if the question cannot take it. */
-  hears({ from, vote, electionEpoch }: ReceiveEvent, index: number): boolean {
-    if (!this.#since || this.#heard.length === maxReceivedVotes || this.#heard.some((one) => one.from === from))
+  addReceivedVote({ from, vote, electionEpoch }: ReceiveEvent, index: number): boolean {
+    if (!this.#stateAtBegin || this.#heard.length === maxReceivedVotes || this.#heard.some((one) => one.from === from))
       return false;
     this.#heard.push({ from, vote, electionEpoch, index });
     return true;
@@ -58,8 +58,8 @@ class Listener {
 
   /** Finishes the quiz question that is being built, and returns it. Undefined if there is nothing to ask. */
   end(lineOf: (index: number) => number): VoteQuestion | undefined {
-    const [since, heard] = [this.#since, this.#heard];
-    this.#since = undefined;
+    const [since, heard] = [this.#stateAtBegin, this.#heard];
+    this.#stateAtBegin = undefined;
     this.#heard = [];
     const last = heard.at(-1);
     if (!since || !last) return undefined;
@@ -79,7 +79,7 @@ class Listener {
 export function voteQuestions(view: ZooKeeperView): VoteQuestion[] {
   const { events, header } = view.trace;
   const voters = new Set(header.cluster.servers.flatMap(({ sid, role }) => (role === "participant" ? [sid] : [])));
-  const listeners = new Map<number, Listener>();
+  const listeners = new Map<number, VoteQuestionBuilder>();
   const questions: VoteQuestion[] = [];
   const end = (sid: number) => {
     const question = listeners.get(sid)?.end((index) => view.lineOf(index));
@@ -101,16 +101,16 @@ export function voteQuestions(view: ZooKeeperView): VoteQuestion[] {
       listeners.delete(sid);
     } else if (event.type === "vote") {
       if (event.by === "initial" && event.vote.leader !== null) {
-        listeners.set(sid, new Listener(sid, event.vote, event.electionEpoch));
+        listeners.set(sid, new VoteQuestionBuilder(sid, event.vote, event.electionEpoch));
       } else {
-        listener?.votes(event.vote, event.electionEpoch);
-        for (const each of listeners.values()) each.notes(index);
+        listener?.setVote(event.vote, event.electionEpoch);
+        for (const each of listeners.values()) each.recordVoteChange(index);
       }
-    } else if (event.type === "tally") listener?.counts(event.quorum);
-    else if (event.type === "receive" && event.from !== sid && isCompared(event)) {
+    } else if (event.type === "tally") listener?.setHasQuorum(event.quorum);
+    else if (event.type === "receive" && event.from !== sid && isValidVote(event)) {
       // Use a vote in the quiz only if its sender is still LOOKING. An outdated vote would confuse the user.
-      const isNow = event.state === "LOOKING" && view.servers.of(event.from, index)?.state === "LOOKING";
-      if (!isNow || !listener?.hears(event, index)) end(sid);
+      const isSenderLooking = event.state === "LOOKING" && view.servers.of(event.from, index)?.state === "LOOKING";
+      if (!isSenderLooking || !listener?.addReceivedVote(event, index)) end(sid);
     }
   });
   for (const sid of listeners.keys()) end(sid);
@@ -118,7 +118,7 @@ export function voteQuestions(view: ZooKeeperView): VoteQuestion[] {
 }
 
 /** Checks whether ZooKeeper's lookForLeader treats this notification as a valid vote. */
-function isCompared({ by }: ReceiveEvent): boolean {
+function isValidVote({ by }: ReceiveEvent): boolean {
   return by !== "observer" && by !== "member" && by !== "zxid-unknown";
 }
 

@@ -89,11 +89,11 @@ export function lastWriteQuestions(view: ZooKeeperView): LastWriteQuestion[] {
       return sid === before?.sid && state === "DOWN";
     });
     if (!before || !crash || !settled || after == null) return [];
-    const had = [...writes.at(from)].map(([sid, { zxid }]) => ({ sid, zxid })).sort((a, b) => a.sid - b.sid);
-    const left = writes.of(after, to)?.zxid ?? 0n;
-    const largest = had.reduce((most, { zxid }) => (zxid > most ? zxid : most), 0n);
+    const lastWrites = [...writes.at(from)].map(([sid, { zxid }]) => ({ sid, zxid })).sort((a, b) => a.sid - b.sid);
+    const survivingZxid = writes.of(after, to)?.zxid ?? 0n;
+    const largest = lastWrites.reduce((most, { zxid }) => (zxid > most ? zxid : most), 0n);
     const choices = buildChoices<bigint>(
-      left,
+      survivingZxid,
       [
         ["newest-write-stays", largest],
         ["only-committed-stay", committedAt(view, from)],
@@ -101,7 +101,7 @@ export function lastWriteQuestions(view: ZooKeeperView): LastWriteQuestion[] {
       (a, b) => (a < b ? -1 : a > b ? 1 : 0),
     );
     if (!choices) return [];
-    const question = { failed: before.sid, leader: after, writes: had, choices };
+    const question = { failed: before.sid, leader: after, writes: lastWrites, choices };
     return [{ kind: "last-write", ...question, before: settled.index, lines: [crash.line, settled.line] }];
   });
 }

@@ -60,8 +60,8 @@ export function renderBoardBefore(view: ZooKeeperView, index: number, context: B
 
 /** Picks the example vote for a quiz table's legend. It takes the first vote, which does not reveal the winner. */
 function firstVoteIn(frames: readonly Frame[]): Vote | undefined {
-  for (const { holdings } of frames) {
-    for (const holding of holdings.values()) if (holding.kind === "vote") return holding.vote;
+  for (const { cellStates } of frames) {
+    for (const holding of cellStates.values()) if (holding.kind === "vote") return holding.vote;
   }
   return undefined;
 }

@@ -168,17 +168,17 @@ function voteTexts(question: VoteQuestion, notation: BoardNotation, words: QuizM
   const right = choices.find(({ mistake }) => mistake === undefined)?.value ?? holds;
   const newest = Math.max(...heard.map((one) => one.electionEpoch));
   const restarts = newest > electionEpoch ? [words.restarts(sid, newest, write(initial))] : [];
-  const over = (votes: readonly Vote[]) => {
+  const explainWinOver = (votes: readonly Vote[]) => {
     const worse = distinct(votes).filter((vote) => isBetterVote(right, vote));
     const texts = worse.map((vote) => ({ vote: write(vote), sign: formatComparison(right, vote, notation) }));
     return worse.length === 0 ? undefined : words.wins(restarts.length > 0 ? write(right) : undefined, texts);
   };
-  const wins = over([holds, ...heard.map(({ vote }) => vote)]) ?? words.older(sid);
+  const wins = explainWinOver([holds, ...heard.map(({ vote }) => vote)]) ?? words.older(sid);
   return {
     text: words.vote(sid, write(holds), isOneElection ? undefined : electionEpoch, hasQuorum, rendered),
     choices: choices.map(({ value }) => write(value)),
     because: words.reasons([...restarts, wins]),
-    against: choices.map(({ value }) => (isOneElection ? over([value]) : undefined)),
+    against: choices.map(({ value }) => (isOneElection ? explainWinOver([value]) : undefined)),
   };
 }
 

@@ -12,15 +12,15 @@ const maxServers = 9;
  * Returns the votes that each server has counted (its recvset) at one row of the election table. For a row with vote
  * changes, only votes received in earlier rounds count.
  *
- * @param now each server's state in the scene. If the scene still shows a server's old vote, only that vote is listed.
+ * @param shownStates each server's state in the scene. If the scene still shows a server's old vote, only that vote is listed.
  */
 export function findCountedVotes(
   frame: Frame,
-  now: ReadonlyMap<number, CellState>,
+  shownStates: ReadonlyMap<number, CellState>,
   { view, rows: { notation } }: SceneContext,
 ): readonly (readonly KnownVote[])[] | undefined {
-  const { election, holdings, depth = Number.POSITIVE_INFINITY } = frame;
-  if (!election || holdings.size > maxServers) return undefined;
+  const { election, cellStates, traceRound = Number.POSITIVE_INFINITY } = frame;
+  if (!election || cellStates.size > maxServers) return undefined;
   const counted = new Map<number, Map<number, Vote>>();
   const decided = new Set<number>();
   for (let index = election.from; index < election.to; index++) {
@@ -29,13 +29,13 @@ export function findCountedVotes(
     if (event?.type !== "receive") continue;
     const { sid, from, state, vote, round, outcome } = event;
     const isCounted = state === "LOOKING" && (outcome === "adopted" || outcome === "kept");
-    if (!isCounted || decided.has(sid) || from === sid || round >= depth) continue;
+    if (!isCounted || decided.has(sid) || from === sid || round >= traceRound) continue;
     const votes = counted.get(sid) ?? new Map<number, Vote>();
     counted.set(sid, votes.set(from, vote));
   }
-  return [...now].map(([sid, holding]) => {
+  return [...shownStates].map(([sid, holding]) => {
     if (holding.kind !== "vote") return [];
-    const heard = isSameCellState(holdings.get(sid), holding) ? counted.get(sid) : undefined;
+    const heard = isSameCellState(cellStates.get(sid), holding) ? counted.get(sid) : undefined;
     const votes = new Map(heard).set(sid, holding.vote);
     return [...votes]
       .sort(([a], [b]) => a - b)

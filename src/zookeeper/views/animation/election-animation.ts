@@ -93,7 +93,7 @@ export function buildElectionAnimation(view: ZooKeeperView, { words, messages, s
   return {
     subject,
     title: words.headline(subject, describeOutcome(view, chapters, words)).replace(/[.。]$/, ""),
-    rule: describeRule(view, frames, context, messages),
+    rule: renderAnimationLegend(view, frames, context, messages),
     columns,
     rows,
     scenes: [...scenes, ...notes.map((caption) => buildClosingScene(caption, scenes.at(-1), rows.length))],
@@ -112,7 +112,7 @@ function buildClosingScene(caption: string, last: Scene | undefined, rowCount: n
  * Returns the animation's legend: what a quorum is, and how to read a vote. It has no example vote, which could reveal
  * the winner.
  */
-function describeRule(
+function renderAnimationLegend(
   view: ZooKeeperView,
   frames: readonly Frame[],
   context: RowContext,
@@ -134,15 +134,15 @@ function buildInitialScene(frame: Frame, row: number, context: SceneContext): Pl
   // Real logs show a server's zxid only when it votes, so they cannot show who lacks data at the start.
   if (context.view.trace.header.source === "log") return scene;
   const moment = { steps: 0 };
-  const [leader, rival] = [...frame.holdings].flatMap(([sid, { kind }]) => (kind === "leads" ? [sid] : []));
+  const [leader, rival] = [...frame.cellStates].flatMap(([sid, { kind }]) => (kind === "leads" ? [sid] : []));
   if (leader === undefined || rival !== undefined) return { ...scene, moment };
   const { label: _, ...rest } = scene;
-  const compared = comparedWith(leader, context.lastWrites.at(0));
+  const compared = compareWithLeader(leader, context.lastWrites.at(0));
   return { ...rest, moment, statement: { kind: "initial", leader, ...compared, events: [1] } };
 }
 
 /** Lists the servers that are behind or ahead of the leader's last write. A zxid with counter 0 is not a write. */
-function comparedWith(leader: number, writes: Writes) {
+function compareWithLeader(leader: number, writes: Writes) {
   const own = writes.get(leader)?.zxid ?? 0n;
   const having = (fits: (zxid: bigint) => boolean) =>
     sortUnique([...writes].flatMap(([sid, { zxid }]) => (fits(zxid) ? [sid] : [])));

@@ -34,7 +34,10 @@ export function buildElectionScenes(
   const { cause, changes } = frame;
   if (cause.kind === "elected") return buildElectedScenes(cause.leader, frame, above, row, context);
   if (above && changes.length > 0)
-    return [...buildRefusedScene(frame, above, row, context), ...buildTakenScenes(frame, above, row, context)];
+    return [
+      ...buildRejectedVoteScene(frame, above, row, context),
+      ...buildVoteChangeScenes(frame, above, row, context),
+    ];
   return buildOpeningScenes(frame, above, row, context);
 }
 
@@ -49,8 +52,8 @@ function buildOpeningScenes(
   context: SceneContext,
 ): PlannedScene[] {
   const { view } = context;
-  const { holdings, moment, cause, counts } = frame;
-  const voters = [...holdings].flatMap(([sid, { kind }]) => (kind === "vote" ? [sid] : []));
+  const { cellStates, moment, cause, counts } = frame;
+  const voters = [...cellStates].flatMap(([sid, { kind }]) => (kind === "vote" ? [sid] : []));
   // Collect the servers' votes for themselves, except those that an earlier table row has already shown.
   const casts = voters.flatMap((sid) => {
     const cast = timelineOf(view).voteAt(sid, moment);
@@ -66,22 +69,22 @@ function buildOpeningScenes(
     const flights = [dropped, sent, finder.replies(joiners)].find(({ length }) => length > 0);
     return [{ ...plain, ...(flights && { flights }) }];
   }
-  const before = new Map<number, CellState>(holdings);
+  const before = new Map<number, CellState>(cellStates);
   for (const { event, line } of casts) before.set(event.sid, { kind: "looking", line: line - 1 });
   const support = supportOf(view.clusterAt(moment), voters);
   const looking = { kind: "looking", sids: voters, support, events: [view.lineBefore(moment)] } as const;
   // The caption says how many servers are LOOKING. Omit that for real logs, which may not show every server, and for
   // quorums that are not a simple majority.
-  const isCounted = support.unit === "votes" && view.trace.header.source === "simulation";
+  const showsLookingCount = support.unit === "votes" && view.trace.header.source === "simulation";
   const own = buildScene(frame, row + 1, context);
   const votes = { sids: sidsOf(casts.map(({ event }) => event)), events: sortUnique(casts.map(({ line }) => line)) };
   return [
     {
       ...plain,
-      ...buildScene({ holdings: before, moment }, row, context),
+      ...buildScene({ cellStates: before, moment }, row, context),
       network: plain.network,
       flights: dropped,
-      ...(isCounted && { statement: looking }),
+      ...(showsLookingCount && { statement: looking }),
     },
     { ...own, statement: { kind: "own-votes", ...votes }, source: sceneSourceCode.looking },
     { ...own, statement: { kind: "sent", ...votes }, flights: sent, source: sceneSourceCode.sent },
@@ -89,21 +92,21 @@ function buildOpeningScenes(
 }
 
 /** Builds the animation scenes for vote changes. Servers that adopt the same vote for the same reason share a scene. */
-function buildTakenScenes(frame: Frame, above: Frame, row: number, context: SceneContext): PlannedScene[] {
-  const holdings = new Map(above.holdings);
+function buildVoteChangeScenes(frame: Frame, above: Frame, row: number, context: SceneContext): PlannedScene[] {
+  const cellStates = new Map(above.cellStates);
   const keyOf = (change: VoteChange) =>
     [decidingRuleOf(change), change.vote.leader, change.vote.zxid, change.vote.peerEpoch].join(" ");
   return groupBy(frame.changes, keyOf).map((group, at, groups) => {
     const [change] = group;
     const { vote } = change;
     const sids = sidsOf(group);
-    for (const sid of sids) holdings.set(sid, frame.holdings.get(sid) ?? { kind: "vote", vote });
+    for (const sid of sids) cellStates.set(sid, frame.cellStates.get(sid) ?? { kind: "vote", vote });
     const rule = decidingRuleOf(change);
-    const compared = rule === "restart" ? undefined : compareFields(closestOf(group), context);
-    const known = findCountedVotes(frame, holdings, context);
+    const compared = rule === "restart" ? undefined : compareFields(pickClosestChange(group), context);
+    const known = findCountedVotes(frame, cellStates, context);
     const rowCount = at === groups.length - 1 ? row + 1 : row;
     return {
-      ...buildScene({ holdings, moment: frame.moment }, rowCount, context, new Set(sids)),
+      ...buildScene({ cellStates, moment: frame.moment }, rowCount, context, new Set(sids)),
       statement: { kind: "taken", sids, vote, rule, events: sortUnique(group.map(({ line }) => line)) },
       focus: { kind: "taken", columns: columnsOf(frame, sids), vote: formatBoardVote(vote, context.rows.notation) },
       flights: new FlightFinder(frame, context).changedVotes(group),
@@ -115,7 +118,7 @@ function buildTakenScenes(frame: Frame, above: Frame, row: number, context: Scen
 }
 
 /** Picks the vote change to show as an example: the one whose old vote lost most narrowly. */
-function closestOf(changes: readonly [VoteChange, ...VoteChange[]]): VoteChange {
+function pickClosestChange(changes: readonly [VoteChange, ...VoteChange[]]): VoteChange {
   return changes.reduce((best, change) => (isBetterVote(change.was, best.was) ? change : best));
 }
 
@@ -123,25 +126,25 @@ function closestOf(changes: readonly [VoteChange, ...VoteChange[]]): VoteChange 
  * Builds an animation scene in which the highest sid loses because of its zxid or epoch. Many users expect the highest
  * sid to win.
  */
-function buildRefusedScene(frame: Frame, above: Frame, row: number, context: SceneContext): PlannedScene[] {
+function buildRejectedVoteScene(frame: Frame, above: Frame, row: number, context: SceneContext): PlannedScene[] {
   const { view, rows } = context;
-  const firsts = new Map(
-    [...above.holdings].flatMap(([sid, cell]) =>
+  const selfVotes = new Map(
+    [...above.cellStates].flatMap(([sid, cell]) =>
       cell.kind === "vote" && cell.vote.leader === sid ? [[sid, cell.vote]] : [],
     ),
   );
-  const from = Math.max(...firsts.keys());
+  const from = Math.max(...selfVotes.keys());
   const loss = frame.changes.find(({ sid }) => sid === from);
   const rule = loss && decidingRuleOf(loss);
   if (!loss || !frame.election || (rule !== "zxid" && rule !== "peerEpoch")) return [];
   const received = view.ofType("receive", frame.election).filter(({ event }) => {
-    const own = firsts.get(event.sid);
+    const own = selfVotes.get(event.sid);
     const isRejected =
       event.from === from && event.outcome === "kept" && event.by === rule && sameVote(event.vote, loss.was);
     return isRejected && own !== undefined && own[rule] > loss.was[rule];
   });
   const sids = sidsOf(received.map(({ event }) => event));
-  const own = firsts.get(sids[0] ?? -1);
+  const own = selfVotes.get(sids[0] ?? -1);
   if (!own) return [];
   return [
     {
@@ -163,9 +166,9 @@ function buildElectedScenes(
   context: SceneContext,
 ): PlannedScene[] {
   const { view, rows } = context;
-  const { holdings, moment } = frame;
+  const { cellStates, moment } = frame;
   const timeline = timelineOf(view);
-  const rivals = [...holdings].flatMap(([sid, { kind }]) =>
+  const rivals = [...cellStates].flatMap(([sid, { kind }]) =>
     sid !== leader && (kind === "leads" || kind === "elected") ? [sid] : [],
   );
   const followers = timeline.followersAt(leader, moment);
@@ -176,8 +179,8 @@ function buildElectedScenes(
   };
   const count = above?.counts.find(({ isEnough, guessed, vote }) => (isEnough || guessed) && vote.leader === leader);
   if (!above || !count) return [leading];
-  const { depth: _, ...allRounds } = above;
-  const known = findCountedVotes(allRounds, above.holdings, context);
+  const { traceRound: _, ...allRounds } = above;
+  const known = findCountedVotes(allRounds, above.cellStates, context);
   const tallies = buildTallies([count], rows.words);
   const held = { ...buildScene(above, row, context), tallies, ...(known && { known }) };
   const { sids, vote } = count;
@@ -230,7 +233,7 @@ function compareFields(
   });
 }
 
-function columnsOf({ holdings }: Frame, sids: readonly number[]): number[] {
-  const all = [...holdings.keys()];
+function columnsOf({ cellStates }: Frame, sids: readonly number[]): number[] {
+  const all = [...cellStates.keys()];
   return sids.map((sid) => all.indexOf(sid)).filter((column) => column >= 0);
 }

@@ -31,7 +31,7 @@ export interface PlannedScene extends Omit<Scene, "caption"> {
 }
 
 /** The state of every server just before the trace event at index `moment`. */
-export type Snapshot = Pick<Frame, "holdings" | "moment">;
+export type Snapshot = Pick<Frame, "cellStates" | "moment">;
 
 /** Returns an animation scene that shows one row of the election table, with the row's label as its caption. */
 export function buildLabelScene(frame: Frame, row: number, context: SceneContext): PlannedScene {
@@ -46,33 +46,33 @@ export function buildLabelScene(frame: Frame, row: number, context: SceneContext
  * @param changed the servers whose votes are highlighted
  */
 export function buildScene(
-  { holdings, moment }: Snapshot,
+  { cellStates, moment }: Snapshot,
   rowCount: number,
   { view, rows, lastWrites, ownVotes, networkAt }: SceneContext,
   changed: ReadonlySet<number> = new Set(),
 ): PlannedScene {
-  const leaders = countLeaders(holdings);
-  const sids = [...holdings.keys()];
-  const cells = [...holdings].map(([sid, holding]) =>
+  const leaders = countLeaders(cellStates);
+  const sids = [...cellStates.keys()];
+  const cells = [...cellStates].map(([sid, holding]) =>
     buildCell(sid, holding, { ...rows, leaders, isChanged: changed.has(sid), same: false }),
   );
-  const follows = [...holdings.values()].flatMap((holding, column) => {
+  const follows = [...cellStates.values()].flatMap((holding, column) => {
     const leader = "leader" in holding ? sids.indexOf(holding.leader ?? -1) : -1;
     return leader < 0 || leader === column ? [] : [[column, leader] as const];
   });
   const scene = {
     ...{ cells, rowCount, follows, network: networkAt(cells), t: findLastChangeTime(view, moment) },
-    tallies: buildTallies(countVotes(holdings, moment, view), rows.words),
+    tallies: buildTallies(countVotes(cellStates, moment, view), rows.words),
   };
   // Omit the servers' last writes for real logs. Logs show a server's zxid only when the server votes.
   if (view.trace.header.source === "log") return scene;
   return {
     ...scene,
-    writes: [...holdings].map(([sid, { kind }]) => {
+    writes: [...cellStates].map(([sid, { kind }]) => {
       const zxid = lastWrites.of(sid, moment)?.zxid ?? 0n;
       // Hide a server's last write if its vote shows a different zxid, such as 2:0 (the start of an epoch).
-      const isReplaced = kind === "vote" && ownVotes.of(sid, moment)?.zxid !== zxid;
-      return isReplaced ? "" : formatBoardZxid(zxid, rows.notation);
+      const voteHasOtherZxid = kind === "vote" && ownVotes.of(sid, moment)?.zxid !== zxid;
+      return voteHasOtherZxid ? "" : formatBoardZxid(zxid, rows.notation);
     }),
     presence: sids.map((sid) => view.servers.of(sid, moment)?.presence ?? "off"),
   };
@@ -80,7 +80,7 @@ export function buildScene(
 
 export function trackOwnVotes(view: ZooKeeperView) {
   const initial = new Map(view.trace.header.cluster.servers.map(({ sid, zxid }) => [sid, { zxid }]));
-  return view.follow(initial, (event) =>
+  return view.trackPerServer(initial, (event) =>
     event.type === "vote" && event.by === "initial" ? { zxid: event.vote.zxid } : undefined,
   );
 }

@@ -29,7 +29,7 @@ export class FlightFinder {
   constructor(frame: Frame, context: SceneContext) {
     this.#frame = frame;
     this.#context = context;
-    this.#sids = [...frame.holdings.keys()];
+    this.#sids = [...frame.cellStates.keys()];
   }
 
   /**
@@ -38,10 +38,10 @@ export class FlightFinder {
    */
   firstVotes(casts: readonly Occurrence<VoteEvent>[], network: NetworkState | undefined): Flight[] {
     const { view } = this.#context;
-    const { holdings, moment, election } = this.#frame;
-    return this.#draw(() => {
+    const { cellStates, moment, election } = this.#frame;
+    return this.#toFlights(() => {
       const voters = [...votersOf(view.clusterAt(moment))].filter((sid) => {
-        const holding = holdings.get(sid);
+        const holding = cellStates.get(sid);
         return holding && !isUnresponsive(holding);
       });
       return casts.flatMap(({ event: { sid: from, vote }, index }) => [
@@ -66,7 +66,7 @@ export class FlightFinder {
   changedVotes(changes: readonly VoteChange[]): Flight[] {
     const { view } = this.#context;
     const { moment, election } = this.#frame;
-    return this.#draw(() =>
+    return this.#toFlights(() =>
       changes.flatMap(({ sid, was, vote }) => {
         const [from, to] = [election?.from ?? moment, timelineOf(view).voteAt(sid, moment)?.index ?? 0];
         const cause = this.#receives({ from, to }).findLast((event) => event.sid === sid);
@@ -80,7 +80,7 @@ export class FlightFinder {
   }
 
   rejectedVotes(events: readonly ReceiveEvent[]): Flight[] {
-    return this.#draw(() => events.map((event) => received(event, "rejected")));
+    return this.#toFlights(() => events.map((event) => received(event, "rejected")));
   }
 
   /**
@@ -88,7 +88,7 @@ export class FlightFinder {
    */
   countedVotes(vote: Vote): Flight[] {
     const { moment, election } = this.#frame;
-    return this.#draw(() =>
+    return this.#toFlights(() =>
       this.#receives({ from: election?.from ?? moment, to: moment })
         .filter((event) => event.outcome === "kept" && event.by === "equal" && sameVote(event.vote, vote))
         .map((event) => received(event, "counted")),
@@ -98,7 +98,7 @@ export class FlightFinder {
   /** Returns the replies to animate when the servers in `joiners` learn that a leader already exists. */
   replies(joiners: readonly number[]): Flight[] {
     const { moment, election } = this.#frame;
-    return this.#draw(() =>
+    return this.#toFlights(() =>
       this.#receives({ from: election?.from ?? moment, to: moment })
         .filter(({ sid, state, vote }) => {
           const leader = timelineOf(this.#context.view).leaderOf(sid, moment);
@@ -115,7 +115,7 @@ export class FlightFinder {
     const before = view.segments.findLast(({ to }) => to < moment);
     if (cause.kind !== "step" || !before || before.settled) return [];
     const isDown = (sid: number) => view.servers.of(sid, moment)?.presence === "failed";
-    return this.#draw(() => {
+    return this.#toFlights(() => {
       const inFlight = new Map<string, SendEvent>();
       for (const event of before.events) {
         if (event.type === "send" && !event.lost) inFlight.set(`${event.sid} ${event.to}`, event);
@@ -146,7 +146,7 @@ export class FlightFinder {
   /**
    * Converts notifications to animated messages, at most one per sender and receiver. Returns none for a large cluster.
    */
-  #draw(find: () => readonly Notification[]): Flight[] {
+  #toFlights(find: () => readonly Notification[]): Flight[] {
     if (this.#sids.length > maxLinkedServers) return [];
     const { notation, words } = this.#context.rows;
     const flights = new Map<string, Flight>();

@@ -19,7 +19,7 @@ interface Arrows {
 }
 
 export function buildArrows(frame: Frame, before: Frame | undefined, { words, notation }: Wording): Arrows {
-  const columns = new Map([...frame.holdings.keys()].map((sid, column) => [sid, column]));
+  const columns = new Map([...frame.cellStates.keys()].map((sid, column) => [sid, column]));
   const taken = buildVoteChangeArrows(frame.changes, columns, notation);
   const elected = before && electedBy(frame, before, columns, words);
   return { ...(taken.length > 0 && { taken }), ...(elected && { elected }) };
@@ -41,7 +41,7 @@ function buildVoteChangeArrows(
   return compared.map(({ from, to, rule, was, vote }) => {
     const rivals = compared.filter((other) => other.rule === rule && other.from === from);
     const isBeaten = rivals.some((other) => fieldOf(other.was, rule) > fieldOf(was, rule));
-    return { from, to, why: comparison(rule, vote, was, notation), closest: !isBeaten };
+    return { from, to, why: formatComparison(rule, vote, was, notation), closest: !isBeaten };
   });
 }
 
@@ -53,7 +53,7 @@ function fieldOf(vote: Vote, rule: Rule): bigint {
 }
 
 /** Formats why one vote beats another, such as "zxid 8 > 7". The field names are not translated. */
-function comparison(rule: Rule, better: Vote, worse: Vote, notation: BoardNotation): string {
+function formatComparison(rule: Rule, better: Vote, worse: Vote, notation: BoardNotation): string {
   if (rule === "zxid")
     return `zxid ${formatBoardZxid(better.zxid, notation)} > ${formatBoardZxid(worse.zxid, notation)}`;
   const name = rule === "sid" ? "sid" : "epoch";

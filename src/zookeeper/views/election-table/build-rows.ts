@@ -9,12 +9,12 @@ import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/view/typed-
 import { type Timeline, timelineOf } from "../../timeline/timeline.ts";
 import { type CellState, isSameCellState } from "./cell-state.ts";
 import { type Election, findElectedLeader, findElections, isJoinOnly } from "./find-elections.ts";
-import { findMoves, type Move, maxGapMs } from "./group-events-into-rows.ts";
+import { type EventGroup, groupEvents, maxGapMs } from "./group-events-into-rows.ts";
 import { dropRepeatedElections, findRepetition, type Repetition } from "./repeated-elections.ts";
 import { countVotes, type VoteCount } from "./vote-counts.ts";
 
 /** The time in the label of an election table's row. */
-interface Time {
+interface RowTime {
   /** The time between the previous table row and this one, in ms. */
   readonly afterMs: number;
   /** The log timestamp of this table row's first event. Only in a trace from logs. */
@@ -22,7 +22,7 @@ interface Time {
 }
 
 /** A long election table collapses several rows into one. That row then reports who joined and who won. */
-interface Folded {
+interface CollapsedResults {
   readonly joins: readonly number[];
   readonly wins?: number;
 }
@@ -34,7 +34,7 @@ export type FrameCause =
   /** The table row that shows the servers' states before the first scenario step. */
   | { readonly kind: "first" }
   /** The table row for a scenario step. `leader` is the server that leads when the step begins. */
-  | ({ readonly kind: "step"; readonly action: StepAction; readonly leader: number | undefined } & Folded)
+  | ({ readonly kind: "step"; readonly action: StepAction; readonly leader: number | undefined } & CollapsedResults)
   /** A placeholder row for the scenario steps `from` to `to` (1-based), which a long table leaves out. */
   | { readonly kind: "left-out"; readonly from: number; readonly to: number }
   /**
@@ -42,12 +42,12 @@ export type FrameCause =
    * - `ahead`: servers that left their leader because they have a newer epoch or newer data.
    * - `givingUp`: servers that timed out before they could serve clients.
    */
-  | ({ readonly kind: "looking"; readonly ahead: readonly number[]; readonly givingUp: readonly number[] } & Time &
-      Folded)
+  | ({ readonly kind: "looking"; readonly ahead: readonly number[]; readonly givingUp: readonly number[] } & RowTime &
+      CollapsedResults)
   /** A table row for servers that start voting late, when the election is already under way. */
   | { readonly kind: "first-votes"; readonly sids: readonly number[] }
-  /** A table row for one voting round. `anewIn` is the new electionEpoch, if servers moved to a newer election. */
-  | { readonly kind: "round"; readonly round: number; readonly anewIn: number | undefined }
+  /** A table row for one voting round. `newElectionEpoch` is the new electionEpoch, if servers moved to a newer election. */
+  | { readonly kind: "round"; readonly round: number; readonly newElectionEpoch: number | undefined }
   | { readonly kind: "elected"; readonly leader: number }
   /**
    * A table row in which servers choose a leader.
@@ -61,7 +61,7 @@ export type FrameCause =
       readonly isJoin: boolean;
     }
   /** A row in which servers change their state without an election. `down` lists those that stop. */
-  | ({ readonly kind: "states"; readonly down: readonly number[] } & Time)
+  | ({ readonly kind: "states"; readonly down: readonly number[] } & RowTime)
   /**
    * The last table row, if the last election has no winner.
    * - `isOpen`: true if the logs end too early to show the result.
@@ -82,7 +82,7 @@ export interface Frame {
   readonly cause: FrameCause;
   /** The index of a trace event. This table row shows every server's state just before that event. */
   readonly moment: number;
-  readonly holdings: ReadonlyMap<number, CellState>;
+  readonly cellStates: ReadonlyMap<number, CellState>;
   /** The number of votes for each candidate. Empty if this table row shows no voting round. */
   readonly counts: readonly VoteCount[];
   /** The votes that have changed since the table row above. */
@@ -91,7 +91,7 @@ export interface Frame {
   readonly isFirstRound?: true;
   readonly election?: Election;
   /** The round number that the trace gives to this table row's votes. The row's label may show a different number. */
-  readonly depth?: number;
+  readonly traceRound?: number;
   /** Each server's last zxid, by sid. If set, the table shows them in an extra row below this one. */
   readonly lastWrites?: ReadonlyMap<number, bigint>;
 }
@@ -122,24 +122,24 @@ export function buildChapters(view: ZooKeeperView): Chapter[] {
   return new FrameBuilder(timelineOf(view)).chapters();
 }
 
-export function votesIn({ holdings }: Frame): Vote[] {
-  return [...holdings.values()].flatMap((holding) => (holding.kind === "vote" ? [holding.vote] : []));
+export function votesIn({ cellStates }: Frame): Vote[] {
+  return [...cellStates.values()].flatMap((holding) => (holding.kind === "vote" ? [holding.vote] : []));
 }
 
 /** Splits a table row that includes round 1 into two rows: first the servers' states, then their votes. */
 export function splitFirstRound(frame: Frame): Frame[] {
   const { isFirstRound, ...row } = frame;
   if (!isFirstRound) return [frame];
-  return [withoutVotes(row), { ...row, cause: { kind: "round", round: 1, anewIn: undefined } }];
+  return [withoutVotes(row), { ...row, cause: { kind: "round", round: 1, newElectionEpoch: undefined } }];
 }
 
 /** Returns a copy of a table row that shows LOOKING in place of each vote. */
 function withoutVotes(frame: Frame): Frame {
-  const holdings = new Map(frame.holdings);
-  for (const [sid, { kind, line }] of holdings) {
-    if (kind === "vote") holdings.set(sid, { kind: "looking", ...(line !== undefined && { line }) });
+  const cellStates = new Map(frame.cellStates);
+  for (const [sid, { kind, line }] of cellStates) {
+    if (kind === "vote") cellStates.set(sid, { kind: "looking", ...(line !== undefined && { line }) });
   }
-  return { ...frame, holdings, counts: [] };
+  return { ...frame, cellStates, counts: [] };
 }
 
 class FrameBuilder {
@@ -162,7 +162,7 @@ class FrameBuilder {
       const repetition = findRepetition(segment, this.#view);
       const all = findElections(segment, this.#view);
       const elections = repetition ? dropRepeatedElections(all) : all;
-      const moves = findMoves(segment, all, this.#timeline).filter(
+      const moves = groupEvents(segment, all, this.#timeline).filter(
         ({ election }) => !repetition || !election || elections.includes(election),
       );
       const frames = [...(segment.from === 0 ? this.#initialFrames() : []), ...this.#framesOf(segment, moves)];
@@ -187,19 +187,20 @@ class FrameBuilder {
   /** Returns the table row for the servers' initial states, unless no server is known to be running yet. */
   #initialFrames(): Frame[] {
     const frame = this.#snapshot({ kind: "first" }, 0);
-    return [...frame.holdings.values()].some(({ kind }) => kind !== "off" && kind !== "unknown") ? [frame] : [];
+    return [...frame.cellStates.values()].some(({ kind }) => kind !== "off" && kind !== "unknown") ? [frame] : [];
   }
 
   /** Returns a final table row that says that nobody won, if `election` has no result. */
   #noWinnerFrames(election: Election | undefined): Frame[] {
     const { outcome, end } = this.#timeline;
-    if (!election || election.decisions.length + election.found.size + election.heard.size > 0) return [];
+    if (!election || election.decisions.length + election.leftLooking.size + election.inferredLeaders.size > 0)
+      return [];
     const isOpen = outcome.kind === "open" || outcome.kind === "unknown";
     const hasLeader = outcome.kind === "leader";
     return [{ ...withoutVotes(this.#snapshot({ kind: "nobody", isOpen, hasLeader }, end)), election }];
   }
 
-  #framesOf(segment: ZooKeeperSegment, moves: readonly Move[]): Frame[] {
+  #framesOf(segment: ZooKeeperSegment, moves: readonly EventGroup[]): Frame[] {
     const { step, from, to, start } = segment;
     const frames: Frame[] = [];
     // Skip the crashes that the scenario step itself causes, because the step's own row already shows them.
@@ -222,7 +223,7 @@ class FrameBuilder {
     let sinceMs = start;
     rest.forEach((move, at) => {
       const { kind, first, election } = move;
-      const time: Time = { afterMs: first.t - sinceMs, ...(first.at !== undefined && { at: first.at }) };
+      const time: RowTime = { afterMs: first.t - sinceMs, ...(first.at !== undefined && { at: first.at }) };
       const above = frames.at(-1);
       const snapshot = (cause: FrameCause): Frame => ({ ...this.#snapshot(cause, move.to), ...electionOf(move) });
       if (kind === "begin") {
@@ -236,12 +237,12 @@ class FrameBuilder {
           round = 1;
         }
       } else if (kind === "change") {
-        const frame = snapshot({ kind: "round", round: round + 1, anewIn: move.newEpoch });
+        const frame = snapshot({ kind: "round", round: round + 1, newElectionEpoch: move.newEpoch });
         const changes = this.#changesBetween(above ?? this.#snapshot({ kind: "first" }, move.from), frame);
         // A server may change its vote and change it back. Add no table row for that.
         if (changes.length === 0) return;
         round++;
-        frames.push({ ...this.#withCounts(frame), changes, ...(first.type === "vote" && { depth: first.round }) });
+        frames.push({ ...this.#withCounts(frame), changes, ...(first.type === "vote" && { traceRound: first.round }) });
       } else if (kind === "decide") {
         frames.push(snapshot(stepCause ? { ...stepCause, joins: sidsOf(move.decisions) } : decisionCause(move, time)));
       } else if (first.type === "members") {
@@ -262,12 +263,12 @@ class FrameBuilder {
 
   #snapshot(cause: FrameCause, moment: number): Frame {
     const line = this.#view.lineBefore(moment);
-    const holdings = new Map(this.#sids.map((sid) => [sid, { ...this.#timeline.serverAt(sid, moment), line }]));
-    return { cause, moment, holdings, counts: [], changes: [] };
+    const cellStates = new Map(this.#sids.map((sid) => [sid, { ...this.#timeline.serverAt(sid, moment), line }]));
+    return { cause, moment, cellStates, counts: [], changes: [] };
   }
 
   #withCounts(frame: Frame): Frame {
-    return { ...frame, counts: countVotes(frame.holdings, frame.moment, this.#view) };
+    return { ...frame, counts: countVotes(frame.cellStates, frame.moment, this.#view) };
   }
 
   #asFirstRound(frame: Frame): Frame {
@@ -275,31 +276,31 @@ class FrameBuilder {
     return counted.counts.length > 0 ? { ...counted, isFirstRound: true } : frame;
   }
 
-  #changesBetween(above: Frame, { holdings, moment }: Frame): VoteChange[] {
-    return [...holdings].flatMap(([sid, holding]) => {
-      const was = above.holdings.get(sid);
+  #changesBetween(above: Frame, { cellStates, moment }: Frame): VoteChange[] {
+    return [...cellStates].flatMap(([sid, holding]) => {
+      const was = above.cellStates.get(sid);
       if (holding.kind !== "vote" || was?.kind !== "vote" || isSameCellState(was, holding)) return [];
       return [{ sid, was: was.vote, vote: holding.vote, line: this.#timeline.voteAt(sid, moment)?.line ?? 1 }];
     });
   }
 }
 
-function electionOf({ election }: Move): Pick<Frame, "election"> {
+function electionOf({ election }: EventGroup): Pick<Frame, "election"> {
   return election ? { election } : {};
 }
 
 /** Checks whether a table row only shows servers joining an existing leader. */
-function isJoin({ decisions }: Move): boolean {
+function isJoin({ decisions }: EventGroup): boolean {
   return decisions.length > 0 && decisions.every(({ sid, leader, via }) => via === "joined" && sid !== leader);
 }
 
-function lookingCause({ states }: Move, time: Time): FrameCause {
+function lookingCause({ states }: EventGroup, time: RowTime): FrameCause {
   const ahead = sidsOf(states.filter(({ reason }) => reason === "leader-behind"));
   const givingUp = sidsOf(states.filter(({ reason }) => giveUpReasons.includes(reason)));
   return { kind: "looking", ...time, ahead, givingUp, joins: [] };
 }
 
-function decisionCause(move: Move, time: Time): FrameCause {
+function decisionCause(move: EventGroup, time: RowTime): FrameCause {
   const { states, decisions, election } = move;
   const leading = states.find(({ to }) => to === "LEADING");
   // Check whether the leader's own log shows that it was elected. If not, its followers' logs may show that.

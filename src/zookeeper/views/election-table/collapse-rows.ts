@@ -7,14 +7,14 @@ import { findElectedLeader } from "./find-elections.ts";
 export const maxScreenRows = 20;
 
 /**
- * Shortens the election table to at most `most` rows by collapsing scenario steps. The last election is kept in full.
+ * Shortens the election table to at most `maxRows` rows by collapsing scenario steps. The last election is kept in full.
  */
-export function collapseChapters(chapters: readonly Chapter[], most: number): readonly Chapter[] {
-  return foldChapters(chapters, most, {
+export function collapseChapters(chapters: readonly Chapter[], maxRows: number): readonly Chapter[] {
+  return foldChapters(chapters, maxRows, {
     countRows,
     electsLeader: ({ elections }) => elections.some((election) => findElectedLeader(election) !== undefined),
     toOneRow: collapseToOneRow,
-    leaveOut: (folded, last) => omitStepsToFit(folded, last, most),
+    leaveOut: (folded, last) => omitStepsToFit(folded, last, maxRows),
   });
 }
 
@@ -50,48 +50,48 @@ function collapseToOneRow(chapter: Chapter): Chapter {
   const causes = frames.map((frame) => frame.cause);
   const wins = causes.findLast((one) => one.kind === "elected")?.leader;
   const joins = causes.flatMap((one) => (one.kind === "joined" && one.isJoin ? one.sids : []));
-  const { moment, holdings, counts, election } = end;
+  const { moment, cellStates, counts, election } = end;
   const row: Frame = {
-    ...{ moment, holdings, counts, changes: [], ...(election && { election }) },
+    ...{ moment, cellStates, counts, changes: [], ...(election && { election }) },
     cause: { ...cause, joins: sortUnique([...cause.joins, ...joins]), ...(wins !== undefined && { wins }) },
   };
   return { ...chapter, frames: [...before, row, ...changes].sort((a, b) => a.moment - b.moment) };
 }
 
 /**
- * Omits scenario steps until the table has at most `most` rows. The first and the last step always stay.
+ * Omits scenario steps until the table has at most `maxRows` rows. The first and the last step always stay.
  *
- * @param last the index of the step with the last election, which also stays
+ * @param lastElectionIndex the index of the step with the last election, which also stays
  */
-function omitStepsToFit(chapters: readonly Chapter[], last: number, most: number): readonly Chapter[] {
+function omitStepsToFit(chapters: readonly Chapter[], lastElectionIndex: number, maxRows: number): readonly Chapter[] {
   const end = chapters.length - 1;
-  const kept = new Set([0, Math.max(last, 0), end]);
+  const kept = new Set([0, Math.max(lastElectionIndex, 0), end]);
   // Show more scenario steps while they fit: the second, the third, and then the others from the end backwards.
   const next = [1, 2, ...Array.from({ length: end }, (_, back) => end - back)];
   for (const at of next) {
     const more = new Set([...kept, at]);
-    if (rowsIn(only(more, chapters)) > most) break;
+    if (rowsIn(keepSteps(more, chapters)) > maxRows) break;
     kept.add(at);
   }
-  return only(kept, chapters);
+  return keepSteps(kept, chapters);
 }
 
 /** Keeps the scenario steps whose indexes are in `kept`. A gap of two or more steps becomes one placeholder row. */
-function only(kept: ReadonlySet<number>, chapters: readonly Chapter[]): Chapter[] {
+function keepSteps(kept: ReadonlySet<number>, chapters: readonly Chapter[]): Chapter[] {
   const found: Chapter[] = [];
   let before = -1;
   for (const at of [...kept].sort((a, b) => a - b)) {
     const [from, to, chapter] = [chapters[before + 1], chapters[at - 1], chapters[at]];
     if (at - before === 2 && from) found.push(from);
-    else if (at - before > 2 && from && to) found.push(gap(from, to));
+    else if (at - before > 2 && from && to) found.push(buildPlaceholder(from, to));
     if (chapter) found.push(chapter);
     before = at;
   }
   return found;
 }
 
-function gap(from: Chapter, to: Chapter): Chapter {
-  const holdings = to.frames.at(-1)?.holdings ?? new Map();
+function buildPlaceholder(from: Chapter, to: Chapter): Chapter {
+  const cellStates = to.frames.at(-1)?.cellStates ?? new Map();
   const cause = { kind: "left-out", from: from.segment.number, to: to.segment.number } as const;
-  return { ...from, frames: [{ cause, moment: to.segment.to, holdings, counts: [], changes: [] }] };
+  return { ...from, frames: [{ cause, moment: to.segment.to, cellStates, counts: [], changes: [] }] };
 }

@@ -21,8 +21,8 @@ export function describeWrites(view: ZooKeeperView, context: Context): string[] 
   return [
     ...describeFailedStarts(view, context),
     ...describeWriteOutcomes(view, context),
-    ...anyWriteTexts(view, context),
-    ...inTreeTexts(view, context),
+    ...describeWinnerAfterWrite(view, context),
+    ...describeWritesLeftInTree(view, context),
     ...describeCatchUps(view, context),
   ];
 }
@@ -39,12 +39,12 @@ function describeFailedStarts(view: ZooKeeperView, { words, notation }: Context)
 
 function describeWriteOutcomes(view: ZooKeeperView, context: Context): string[] {
   const { words } = context;
-  const account = new TransactionTracker(view.trace.header);
+  const tracker = new TransactionTracker(view.trace.header);
   view.trace.events.forEach((event, index) => {
-    account.add(event, view.lineOf(index));
+    tracker.add(event, view.lineOf(index));
   });
-  const fates = account.fates();
-  return [...snapshotTexts(account, context), ...fates.flatMap(fateText)];
+  const fates = tracker.fates();
+  return [...describeSnapshotZxids(tracker, context), ...fates.flatMap(fateText)];
 
   function fateText(fate: Fate): string[] {
     const { kind, range, leader, sids, dropped, left, had = left, inTree } = fate;
@@ -77,7 +77,7 @@ function findWhyMaybeConfirmed({ mayBeConfirmed: why, had = [], sids }: Fate, { 
  * Describes writes that a TRUNC removed from a server's log but left in its data tree (ZOOKEEPER-1549). The server can
  * then pass them to other servers in a snapshot.
  */
-function inTreeTexts(view: ZooKeeperView, context: Context): string[] {
+function describeWritesLeftInTree(view: ZooKeeperView, context: Context): string[] {
   const last = new Map<number, { readonly sid: number; readonly sender: number | undefined; ranges: ZxidRange[] }>();
   for (const { event } of view.ofType("phase")) {
     const { sid, detail } = event;
@@ -95,7 +95,7 @@ function inTreeTexts(view: ZooKeeperView, context: Context): string[] {
 }
 
 /** Explains why servers vote with a zxid such as 2:0, which is not a write: it came with a leader's snapshot. */
-function snapshotTexts({ facts }: TransactionTracker, { words, notation }: Context): string[] {
+function describeSnapshotZxids({ facts }: TransactionTracker, { words, notation }: Context): string[] {
   const votes = facts.flatMap(({ fact }) => (fact.kind === "snapshot-vote" ? [fact] : []));
   const last = votes.filter(({ zxid }) => zxid === votes.at(-1)?.zxid);
   const [first] = last;
@@ -109,7 +109,7 @@ function snapshotTexts({ facts }: TransactionTracker, { words, notation }: Conte
  * Returns a hint such as "If a client had written anything in epoch 2, S5 would win". It applies only if the winner's
  * zxid is the start of an epoch, such as 2:0.
  */
-function anyWriteTexts(view: ZooKeeperView, { words }: Context): string[] {
+function describeWinnerAfterWrite(view: ZooKeeperView, { words }: Context): string[] {
   const won = findLastWonElection(timelineOf(view));
   const elected = won && { ...won.event, index: won.index };
   if (!elected || view.trace.header.source === "log" || !isEpochStart(elected.vote.zxid)) return [];

@@ -42,13 +42,13 @@ export function findPassedOverServer(timeline: Timeline): PassedOver | undefined
   const { leader, vote } = won.event;
   const ownVotes = view.ofType("vote").filter(({ event }) => event.by === "initial" && event.vote.leader === event.sid);
   const bySid = new Map(groupBy(ownVotes, ({ event }) => String(event.sid)).map((own) => [own[0].event.sid, own]));
-  const began = bySid.get(leader)?.findLast(({ index }) => index < won.index);
+  const winnerVote = bySid.get(leader)?.findLast(({ index }) => index < won.index);
   let best: { readonly own: Cast; readonly why: PassedOverReason } | undefined;
   for (const server of view.clusterAt(won.index).servers) {
     const { sid, role } = server;
     const own = role === "participant" && sid !== leader && findOwnVote(bySid.get(sid) ?? [], won, timeline);
     if (!own || (best && !isBetterVote(own.event.vote, best.own.event.vote))) continue;
-    const why = findReason(server, own, began, won, timeline);
+    const why = findReason(server, own, winnerVote, won, timeline);
     if (why) best = { own, why };
   }
   if (!best) return undefined;
@@ -76,25 +76,26 @@ function findOwnVote(votes: readonly Cast[], won: Occurrence<DecideEvent>, timel
  * Returns why a server lost despite having a better vote or being the former leader. Undefined if the loss is not
  * surprising, or if its reason is unknown.
  *
- * @param began the winner's vote for itself
+ * @param winnerVote the winner's vote for itself
  */
 function findReason(
   { sid, weight }: TraceServer,
   own: Cast,
-  began: Cast | undefined,
+  winnerVote: Cast | undefined,
   won: Occurrence<DecideEvent>,
   timeline: Timeline,
 ): PassedOverReason | undefined {
   const { view, terms } = timeline;
   const { leader, vote } = won.event;
   const { kind } = timeline.serverAt(sid, won.index);
-  const isBack = kind === "down" || kind === "stopped";
+  const wasDown = kind === "down" || kind === "stopped";
   // Users expect a former leader to take over again when it comes back. So explain its loss, even if its vote was
   // worse.
-  if (isBack && terms.some((term) => term.sid === sid && (term.began?.index ?? -1) < won.index)) return { kind: "led" };
+  if (wasDown && terms.some((term) => term.sid === sid && (term.began?.index ?? -1) < won.index))
+    return { kind: "led" };
   if (!isBetterVote(own.event.vote, vote)) return undefined;
   if (weight === 0) return { kind: "weightless" };
-  if (isBack) return { kind: "back" };
+  if (wasDown) return { kind: "back" };
   if (kind === "off") return { kind: "late" };
   const reaches = view.servers.of(sid, won.index)?.reaches;
   const side = reaches && !reaches.includes(leader) && supportOf(view.clusterAt(won.index), reaches);
@@ -103,7 +104,8 @@ function findReason(
   if (kind === "elected") return { kind: "leading" };
   const latency = linkLatency(view.trace.header.cluster, sid, leader);
   if (latency) return { kind: "slow", latency };
-  const isEarly = began && own.event.t < began.event.t && timeline.serverAt(leader, own.index).kind === "follows";
+  const isEarly =
+    winnerVote && own.event.t < winnerVote.event.t && timeline.serverAt(leader, own.index).kind === "follows";
   if (isEarly) return { kind: "early" };
   // For real logs, do not guess why the leader ignored the vote. It may have had a different server list, for example.
   return view.trace.header.source === "log" ? undefined : { kind: "uncounted" };

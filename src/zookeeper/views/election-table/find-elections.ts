@@ -16,13 +16,13 @@ export interface Election {
   readonly votes: Occurrence<VoteEvent>[];
   readonly decisions: DecideEvent[];
   /** The servers that left LOOKING during this election, including those whose decision is not in the logs. */
-  readonly found: Set<number>;
+  readonly leftLooking: Set<number>;
   /** The servers that became LEADING in this election, as inferred from other servers' logs. */
-  readonly heard: Set<number>;
+  readonly inferredLeaders: Set<number>;
   /** For each sid, the time in ms at which that server last had a quorum for its vote. */
   readonly quorumAt: Map<number, number>;
   /** The index of the trace event after the election's last decision. Equal to `from` if no server has decided. */
-  decided: number;
+  decidedIndex: number;
 }
 
 /** Splits one scenario step into elections. A new election begins when a server becomes LOOKING for a second time. */
@@ -43,9 +43,9 @@ export function findElections(segment: ZooKeeperSegment, view: ZooKeeperView): E
         votes: [],
         quorumAt: new Map(),
         decisions: [],
-        found: new Set(),
-        heard: new Set(),
-        decided: from,
+        leftLooking: new Set(),
+        inferredLeaders: new Set(),
+        decidedIndex: from,
       },
     };
     elections.push(current);
@@ -62,23 +62,23 @@ export function findElections(segment: ZooKeeperSegment, view: ZooKeeperView): E
       }
       current?.looking.set(sid, { event, index, line: view.lineOf(index) });
     } else if (event.type === "state") {
-      if (event.from === "LOOKING") current?.found.add(event.sid);
-      if (event.inferred && event.to === "LEADING") current?.heard.add(event.sid);
+      if (event.from === "LOOKING") current?.leftLooking.add(event.sid);
+      if (event.inferred && event.to === "LEADING") current?.inferredLeaders.add(event.sid);
     } else if (event.type === "vote") {
       (current ?? begin(index, event.t)).votes.push({ event, index, line: view.lineOf(index) });
     } else if (event.type === "tally" && event.quorum) current?.quorumAt.set(event.sid, event.t);
     else if (event.type === "decide") {
       const election = current ?? begin(index, event.t);
       election.decisions.push(event);
-      election.decided = index + 1;
+      election.decidedIndex = index + 1;
     }
   });
   return elections;
 }
 
-function undecided({ looking, stillLooking, decisions, found }: Election): Set<number> {
+function undecided({ looking, stillLooking, decisions, leftLooking }: Election): Set<number> {
   const left = new Set([...stillLooking, ...looking.keys()]);
-  for (const sid of [...sidsOf(decisions), ...found]) left.delete(sid);
+  for (const sid of [...sidsOf(decisions), ...leftLooking]) left.delete(sid);
   return left;
 }
 
@@ -96,7 +96,9 @@ export function isJoinOnly({ decisions, looking, stillLooking }: Election): bool
 }
 
 /** Returns the leader that a quorum of votes elected, if there is one. */
-export function findElectedLeader({ decisions, heard }: Election): number | undefined {
-  const own = decisions.findLast(({ sid, leader, via }) => via === "quorum" && (sid === leader || heard.has(leader)));
+export function findElectedLeader({ decisions, inferredLeaders }: Election): number | undefined {
+  const own = decisions.findLast(
+    ({ sid, leader, via }) => via === "quorum" && (sid === leader || inferredLeaders.has(leader)),
+  );
   return own?.leader;
 }

@@ -25,9 +25,9 @@ interface Context {
 }
 
 export function renderVoteReasons(chapters: readonly Chapter[], { words, notation }: Context): Block[] {
-  return findVoteChangeReasons(chapters).map(({ rule, sids, to, votes, held, always }): Block => {
+  return findVoteChangeReasons(chapters).map(({ rule, sids, to, votes, zxidKind, always }): Block => {
     const numbers = votes && formatVoteComparison(rule, votes, notation);
-    const text = always ? words.always(rule, held) : words.reason(rule, sids, to, numbers);
+    const text = always ? words.always(rule, zxidKind) : words.reason(rule, sids, to, numbers);
     return { kind: "entry", text: `* ${text}` };
   });
 }
@@ -115,7 +115,7 @@ function describeStatement(statement: FooterStatement, words: BoardMessages, isO
     case "passed-over":
       return words.passedOver(statement.sid, statement.leader, statement.by, statement.why);
     case "newer-election":
-      return words.newerElection(statement.sids, statement.epoch, statement.there);
+      return words.newerElection(statement.sids, statement.epoch, statement.alreadyInElection);
     case "repeats":
       return words.repeats(statement.ms, statement.choices);
     case "outages":

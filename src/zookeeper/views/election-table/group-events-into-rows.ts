@@ -9,7 +9,7 @@ import { votersOf } from "../../timeline/server-histories.ts";
 import type { Timeline } from "../../timeline/timeline.ts";
 import type { Election } from "./find-elections.ts";
 
-export interface Move {
+export interface EventGroup {
   /**
    * What the servers do in this table row:
    * - "begin": they become LOOKING and cast their first votes.
@@ -37,23 +37,27 @@ export interface Move {
 /** Events that are more than this many ms apart are shown in separate rows of the election table. */
 export const maxGapMs = 1000;
 
-export function findMoves(segment: ZooKeeperSegment, elections: readonly Election[], timeline: Timeline): Move[] {
-  const cutter = new EventGrouper(segment, elections, timeline);
+export function groupEvents(
+  segment: ZooKeeperSegment,
+  elections: readonly Election[],
+  timeline: Timeline,
+): EventGroup[] {
+  const grouper = new EventGrouper(segment, elections, timeline);
   segment.events.forEach((event, at) => {
-    cutter.add(event, segment.from + at);
+    grouper.add(event, segment.from + at);
   });
-  return cutter.moves;
+  return grouper.moves;
 }
 
 class EventGrouper {
-  readonly moves: Move[] = [];
+  readonly moves: EventGroup[] = [];
   readonly #end: number;
   readonly #elections: readonly Election[];
   readonly #timeline: Timeline;
   /** The current vote of each LOOKING server. */
   readonly #votes = new Map<number, Vote>();
   /** Maps each elected leader's sid to the servers whose votes formed its quorum. */
-  readonly #decisive = new Map<number | null, Set<number>>();
+  readonly #quorumVoters = new Map<number | null, Set<number>>();
   #voters: ReadonlySet<number>;
   #electionAt = -1;
   #newEpoch: number | undefined;
@@ -68,9 +72,9 @@ class EventGrouper {
       if (cast) this.#votes.set(sid, cast.event.vote);
     }
     for (const { sid, leader, via, supporters } of elections.flatMap(({ decisions }) => decisions)) {
-      const known = this.#decisive.get(leader);
+      const known = this.#quorumVoters.get(leader);
       if (via === "quorum" && (!known || sid === leader))
-        this.#decisive.set(leader, new Set([...(known ?? []), ...supporters]));
+        this.#quorumVoters.set(leader, new Set([...(known ?? []), ...supporters]));
     }
   }
 
@@ -78,12 +82,12 @@ class EventGrouper {
     if (event.type === "vote") this.#addVote(event, index);
     else if (event.type === "state") this.#addState(event, index);
     else if (event.type === "decide") {
-      const move = this.#extend("decide", event, index, event.sid === event.leader && this.#hasNewLeader());
+      const move = this.#groupFor("decide", event, index, event.sid === event.leader && this.#hasNewLeader());
       move.decisions.push(event);
       move.sids.add(event.sid);
     } else if (event.type === "members") {
       this.#voters = votersOf(this.#timeline.view.clusterAt(index + 1));
-      this.#extend("members", event, index, true);
+      this.#groupFor("members", event, index, true);
     }
   }
 
@@ -93,7 +97,7 @@ class EventGrouper {
     const was = this.#votes.get(sid);
     this.#votes.set(sid, vote);
     if (!was) {
-      this.#extend("begin", event, index).sids.add(sid);
+      this.#groupFor("begin", event, index).sids.add(sid);
       return;
     }
     if (event.by === "electionEpoch") this.#newEpoch = event.electionEpoch;
@@ -101,8 +105,8 @@ class EventGrouper {
     const last = this.moves.at(-1);
     const isNextRound = last?.first.type === "vote" && round > last.first.round;
     // The table must show each vote that helped to elect a leader. If this change would overwrite one, start a new row.
-    const hidesDecisive = this.#decisive.get(was.leader)?.has(sid) === true && last?.sids.has(sid) === true;
-    const move = this.#extend("change", event, index, isNextRound || hidesDecisive);
+    const hidesDecisive = this.#quorumVoters.get(was.leader)?.has(sid) === true && last?.sids.has(sid) === true;
+    const move = this.#groupFor("change", event, index, isNextRound || hidesDecisive);
     move.sids.add(sid);
     if (this.#newEpoch !== undefined) move.newEpoch = this.#newEpoch;
     this.#newEpoch = undefined;
@@ -118,7 +122,7 @@ class EventGrouper {
     // logs.
     const isSideEffect = last?.kind === "members" || (last?.kind !== "down" && from === "DOWN" && to !== "LEADING");
     if (last && kind === "decide" && isSideEffect) return;
-    const move = this.#extend(kind, event, index, to === "LEADING" && this.#hasNewLeader());
+    const move = this.#groupFor(kind, event, index, to === "LEADING" && this.#hasNewLeader());
     move.states.push(event);
     move.sids.add(sid);
   }
@@ -130,7 +134,7 @@ class EventGrouper {
   /**
    * Returns the table row that an event belongs to: the last row if it is recent and of the same kind, or a new row.
    */
-  #extend(kind: Move["kind"], event: TraceEvent, index: number, mustBeNew = false): Move {
+  #groupFor(kind: EventGroup["kind"], event: TraceEvent, index: number, mustBeNew = false): EventGroup {
     while ((this.#elections[this.#electionAt + 1]?.from ?? this.#end) <= index) this.#electionAt++;
     const election = this.#elections[this.#electionAt];
     const last = this.moves.at(-1);
@@ -140,7 +144,7 @@ class EventGrouper {
     }
     if (last) last.to = index;
     const place = { from: index, to: this.#end, first: event, lastMs: event.t };
-    const move: Move = { kind, ...place, election, sids: new Set(), states: [], decisions: [] };
+    const move: EventGroup = { kind, ...place, election, sids: new Set(), states: [], decisions: [] };
     this.moves.push(move);
     return move;
   }

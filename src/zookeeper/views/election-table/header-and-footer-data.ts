@@ -64,13 +64,13 @@ export type FooterStatement = Proof &
       }
     | ({ readonly kind: "passed-over" } & PassedOver)
     /**
-     * The servers in `sids` moved to a newer election, with electionEpoch `epoch`. Server `there` was already in it.
+     * The servers in `sids` moved to a newer election, with electionEpoch `epoch`. Server `alreadyInElection` was already in it.
      */
     | {
         readonly kind: "newer-election";
         readonly sids: readonly number[];
         readonly epoch: number;
-        readonly there: number | undefined;
+        readonly alreadyInElection: number | undefined;
       }
     | ({ readonly kind: "repeats" } & Repetition)
     | { readonly kind: "outages"; readonly outages: readonly Outage[] }
@@ -169,11 +169,11 @@ function findLateVotes(
   // Ignore joins in collapsed table rows, because the user cannot see the joining server's vote there.
   const frames = chapters.flatMap((chapter) => chapter.frames).filter(({ cause }) => cause.kind === "joined");
   const elections = [...new Set(frames.flatMap(({ election }) => election ?? []))].filter(isJoinOnly);
-  const joins = elections.flatMap(({ votes, decisions, decided }) =>
+  const joins = elections.flatMap(({ votes, decisions, decidedIndex }) =>
     decisions.flatMap(({ sid, leader }) => {
       const own = votes.find(({ event }) => event.sid === sid && event.by === "initial" && event.vote.leader === sid);
       const isLate = own && timeline.serverAt(leader, own.index).kind === "leads";
-      return isLate ? [{ sid, leader, events: [own.line, timeline.view.lineBefore(decided)] }] : [];
+      return isLate ? [{ sid, leader, events: [own.line, timeline.view.lineBefore(decidedIndex)] }] : [];
     }),
   );
   const leader = joins.at(-1)?.leader;
@@ -206,8 +206,9 @@ function findNewerElections(chapters: readonly Chapter[]): FooterStatement[] {
       ({ event, index }) => event.electionEpoch === epoch && index < first.index,
     );
     const others = [...stillLooking].filter((sid) => !all.some(({ event }) => event.sid === sid));
-    const there = opener?.event.sid ?? (others.length === 1 && stillLooking.size === 1 ? others[0] : undefined);
-    return [{ kind: "newer-election", sids, epoch, there, events: moved.map(({ line }) => line) }];
+    const alreadyInElection =
+      opener?.event.sid ?? (others.length === 1 && stillLooking.size === 1 ? others[0] : undefined);
+    return [{ kind: "newer-election", sids, epoch, alreadyInElection, events: moved.map(({ line }) => line) }];
   });
 }
 

@@ -39,8 +39,8 @@ export function describeSubject(
   const [won, ...others] = elections.filter((one) => findElectedLeader(one) !== undefined);
   const { outcome } = timelineOf(view);
   const hasLeader = outcome.kind === "leader" && outcome.quorum !== "missing";
-  const told = !hasLeader ? elections.at(-1) : others.length === 0 ? won : undefined;
-  const trigger = told && findTrigger(told, view);
+  const headlineElection = !hasLeader ? elections.at(-1) : others.length === 0 ? won : undefined;
+  const trigger = headlineElection && findTrigger(headlineElection, view);
   if (trigger) return describeTrigger(trigger, words);
   const steps = chapters.filter(({ segment }) => segment.step);
   return steps.length === 1 && steps[0] ? describeStep(view, steps[0], words) : undefined;
@@ -97,7 +97,7 @@ export function renderLegend(view: ZooKeeperView, frames: readonly Frame[], { wo
 
 /** Explains the table cells for a leader that is not serving yet and for an unknown state, if the table has any. */
 export function describeSpecialCells(view: ZooKeeperView, frames: readonly Frame[], words: BoardMessages): string {
-  const kinds = new Set(frames.flatMap(({ holdings }) => [...holdings.values()].map(({ kind }) => kind)));
+  const kinds = new Set(frames.flatMap(({ cellStates }) => [...cellStates.values()].map(({ kind }) => kind)));
   return words.sentences([
     ...(kinds.has("elected") ? [words.notServing(view.trace.header.source === "log")] : []),
     ...(kinds.has("unknown") ? [words.unknownState] : []),
@@ -105,8 +105,8 @@ export function describeSpecialCells(view: ZooKeeperView, frames: readonly Frame
 }
 
 function highestZxid(frames: readonly Frame[]): bigint {
-  const zxids = frames.flatMap(({ holdings }) =>
-    [...holdings.values()].map((holding) => (holding.kind === "vote" ? holding.vote.zxid : 0n)),
+  const zxids = frames.flatMap(({ cellStates }) =>
+    [...cellStates.values()].map((holding) => (holding.kind === "vote" ? holding.vote.zxid : 0n)),
   );
   return zxids.reduce((most, zxid) => (zxid > most ? zxid : most), 0n);
 }
@@ -119,12 +119,12 @@ function memberSentences(view: ZooKeeperView, words: BoardMessages): string[] {
   const end = view.trace.events.length;
   const [first, last] = [view.clusterAt(0), view.clusterAt(end)];
   const voters = last.servers.filter(({ role }) => role === "participant");
-  const strangers = last.servers.filter(
+  const nonMembers = last.servers.filter(
     ({ sid, member }) => member === false && view.servers.of(sid, end)?.presence === "up",
   );
   return [
     ...(first === last ? [] : [words.neededSince(sidsOf(voters), supportOf(last, []))]),
-    ...(strangers.length === 0 ? [] : [words.strangers(sidsOf(strangers))]),
+    ...(nonMembers.length === 0 ? [] : [words.strangers(sidsOf(nonMembers))]),
   ];
 }
 
@@ -136,12 +136,12 @@ export function describeExampleVote(vote: Vote | undefined, { words, notation }:
   const isSplit = notation.split && zxid !== 0n;
   const written = formatBoardZxid(zxid, notation);
   // The table shows zxid 0x10000000c as 12, which is hard to find in a log. In such a case, add the hexadecimal form.
-  const isFamiliar = isSplit || epoch === 0n || counter < 10n;
+  const isEasyToRecognize = isSplit || epoch === 0n || counter < 10n;
   return [
     words.vote(
       formatBoardVote(vote, notation),
       leader,
-      isFamiliar ? written : `${written} (${hexZxid(zxid)})`,
+      isEasyToRecognize ? written : `${written} (${hexZxid(zxid)})`,
       notation.withEpoch ? peerEpoch : undefined,
     ),
     ...(isSplit ? [words.split(epoch, counter)] : []),
@@ -153,7 +153,7 @@ function exampleIn(frames: readonly Frame[]): Vote | undefined {
   const end = frames.findLastIndex(({ cause }) => cause.kind === "elected");
   const votesIn = (some: readonly Frame[]) => {
     const counted = some.findLast(({ counts }) => counts.length > 0);
-    return [...(counted?.holdings.values() ?? [])].flatMap((holding) =>
+    return [...(counted?.cellStates.values() ?? [])].flatMap((holding) =>
       holding.kind === "vote" ? [holding.vote] : [],
     );
   };
@@ -162,8 +162,8 @@ function exampleIn(frames: readonly Frame[]): Vote | undefined {
   if (won) return won;
   const votes = votesIn(frames);
   // Prefer a vote that several servers hold. The table may print a server's vote for itself as just "itself".
-  const taken = votes.filter((vote) => votes.filter(({ leader }) => leader === vote.leader).length > 1);
-  return (taken.length > 0 ? taken : votes).reduce<Vote | undefined>(
+  const sharedVotes = votes.filter((vote) => votes.filter(({ leader }) => leader === vote.leader).length > 1);
+  return (sharedVotes.length > 0 ? sharedVotes : votes).reduce<Vote | undefined>(
     (best, vote) => (!best || isBetterVote(vote, best) ? vote : best),
     undefined,
   );

@@ -35,9 +35,10 @@ export interface BoardOptions {
 export function renderElectionBoard(whole: ZooKeeperView, options: BoardOptions): Block[] {
   const { words, signs, title, full = false, step, isSlide = false } = options;
   const { view, before } = step === undefined ? { view: whole } : excerptStep(whole, step);
-  const told = buildChapters(view);
-  const story = isSlide && step === undefined ? withoutWrites(told) : withLastWrites(told, view);
-  const all = step === undefined ? story : selectStep(step, story);
+  const builtChapters = buildChapters(view);
+  const adjustedChapters =
+    isSlide && step === undefined ? withoutWrites(builtChapters) : withLastWrites(builtChapters, view);
+  const all = step === undefined ? adjustedChapters : selectStep(step, adjustedChapters);
   const limit = isSlide ? maxSlideRows : maxScreenRows;
   const maxRows = full || step !== undefined ? Number.POSITIVE_INFINITY : limit;
   const chapters = collapseChapters(all, maxRows);
@@ -81,8 +82,8 @@ export function selectStep(step: number, chapters: readonly Chapter[]): readonly
   const before = chapters[at - 1]?.frames.at(-1);
   if (!chapter) return [];
   if (!before) return [chapter];
-  const { moment, holdings } = before;
-  const first: Frame = { cause: { kind: "first" }, moment, holdings, counts: [], changes: [] };
+  const { moment, cellStates } = before;
+  const first: Frame = { cause: { kind: "first" }, moment, cellStates, counts: [], changes: [] };
   return [{ ...chapter, frames: [first, ...chapter.frames] }];
 }
 

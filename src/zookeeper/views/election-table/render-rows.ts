@@ -21,32 +21,32 @@ export function buildBoard(frames: readonly Frame[], general: RowContext): Board
   const { words } = general;
   const days = new Set(frames.flatMap(({ cause }) => ("at" in cause ? (dayOf(cause.at) ?? []) : [])));
   const context = { ...general, days: days.size > 1 };
-  const sids = [...(frames[0]?.holdings.keys() ?? [])];
+  const sids = [...(frames[0]?.cellStates.keys() ?? [])];
   return {
     columns: sids.map(words.server),
     ...legendsOf(frames, context),
     ...(frames.some(({ counts }) => counts.length > 0) && { counts: words.votesHeading }),
     rows: frames.flatMap((frame, at) => [
-      { ...(sidesRow(frame, context) ?? rowOf(frame, frames[at - 1], context)), line: lineOf(frame) },
-      ...(frame.lastWrites ? [writesRow(frame.lastWrites, context)] : votedWrites(frame, context)),
+      { ...(buildLabelOnlyRow(frame, context) ?? rowOf(frame, frames[at - 1], context)), line: lineOf(frame) },
+      ...(frame.lastWrites ? [writesRow(frame.lastWrites, context)] : buildVoteDetailRows(frame, context)),
     ]),
   };
 }
 
 /** Returns the last trace line whose effect is visible in this table row. */
-function lineOf({ holdings }: Frame): number {
-  const [first] = holdings.values();
+function lineOf({ cellStates }: Frame): number {
+  const [first] = cellStates.values();
   return first?.line ?? 1;
 }
 
 /** Builds the legends for a narrow table's abbreviated cells, such as `"S2" means a vote for S2`. */
 function legendsOf(frames: readonly Frame[], { words, signs }: RowContext): Pick<Board, "legends"> {
-  const cells = frames.flatMap(({ holdings }) => [...holdings.values()]);
+  const cells = frames.flatMap(({ cellStates }) => [...cellStates.values()]);
   const candidate = cells.findLast((cell) => cell.kind === "vote")?.vote.leader;
   const leader = cells.flatMap((cell) => (cell.kind === "follows" ? (cell.leader ?? []) : [])).at(-1);
   const vote = candidate == null ? [] : [words.shortVote(candidate)];
   const follower = leader === undefined ? [] : [words.shortFollower(signs.arrow, leader)];
-  const isAmbiguous = frames.some(({ holdings }) => countLeaders(holdings) > 1);
+  const isAmbiguous = frames.some(({ cellStates }) => countLeaders(cellStates) > 1);
   const sentence = (parts: readonly string[]) => (parts.length === 0 ? undefined : words.shortCells(parts));
   return {
     legends: {
@@ -60,18 +60,18 @@ function legendsOf(frames: readonly Frame[], { words, signs }: RowContext): Pick
 
 function rowOf(frame: Frame, before: Frame | undefined, context: RowContext): BoardRow {
   const { words, signs } = context;
-  const { cause, holdings, counts, changes } = frame;
+  const { cause, cellStates, counts, changes } = frame;
   const changed = new Set(changes.map(({ sid }) => sid));
   const label = formatRowLabel(cause, words, context.days);
-  const leaders = countLeaders(holdings);
-  const cells = [...holdings].map(([sid, holding]): BoardCell => {
+  const leaders = countLeaders(cellStates);
+  const cells = [...cellStates].map(([sid, holding]): BoardCell => {
     const isChanged = changed.has(sid);
-    const same = !isChanged && isSameCellState(before?.holdings.get(sid), holding);
+    const same = !isChanged && isSameCellState(before?.cellStates.get(sid), holding);
     return buildCell(sid, holding, { ...context, leaders, isChanged, same });
   });
   return {
     label: frame.isFirstRound ? words.withFirstRound(label) : label,
-    ...(isWithin(cause) && { within: true }),
+    ...(isIndented(cause) && { within: true }),
     cells,
     ...(counts.length > 0 && {
       count: words.count(counts, 2, signs.check),
@@ -83,7 +83,7 @@ function rowOf(frame: Frame, before: Frame | undefined, context: RowContext): Bo
 }
 
 /** Checks whether a table row is indented below its scenario step. Rows with a log timestamp are never indented. */
-function isWithin(cause: FrameCause): boolean {
+function isIndented(cause: FrameCause): boolean {
   if (cause.kind === "looking" || cause.kind === "states") return cause.at === undefined;
   return !["first", "step", "left-out", "members"].includes(cause.kind);
 }
@@ -100,7 +100,7 @@ export function formatRowLabel(cause: FrameCause, words: BoardMessages, days = f
       const text = cause.kind === "step" ? words.step(cause.action, cause.leader) : lookingLabel(cause, words, days);
       if (cause.wins !== undefined) return words.wins(text, cause.wins);
       if (cause.joins.length === 0) return text;
-      return words.joins(text, cause.joins, cause.kind === "step" && isAbout(cause.action, cause.joins));
+      return words.joins(text, cause.joins, cause.kind === "step" && listsExactly(cause.action, cause.joins));
     }
     case "states":
       return cause.down.length === 0
@@ -109,7 +109,7 @@ export function formatRowLabel(cause: FrameCause, words: BoardMessages, days = f
     case "first-votes":
       return words.firstVotes(cause.sids);
     case "round":
-      return words.round(cause.round, cause.anewIn);
+      return words.round(cause.round, cause.newElectionEpoch);
     case "elected":
       return words.elected(cause.leader);
     case "joined":
@@ -154,7 +154,7 @@ function dayAndTime(timestamp: string | undefined): string | undefined {
 }
 
 /** Returns whether a scenario step, such as `{ restart: [1, 2] }`, lists exactly these servers. */
-function isAbout(action: StepAction, sids: readonly number[]): boolean {
+function listsExactly(action: StepAction, sids: readonly number[]): boolean {
   return Object.values(action).some(
     (value) => Array.isArray(value) && value.length === sids.length && sids.every((sid) => value.includes(sid)),
   );
@@ -168,7 +168,7 @@ export interface CellContext extends RowContext {
 
 export function buildCell(sid: number, holding: CellState, context: CellContext): BoardCell {
   const { kind, line } = holding;
-  return { ...wordedCell(sid, holding, context), shape: shapes[kind], ...(line !== undefined && { line }) };
+  return { ...buildCellText(sid, holding, context), shape: shapes[kind], ...(line !== undefined && { line }) };
 }
 
 const shapes: Record<CellState["kind"], CellShape> = {
@@ -176,7 +176,7 @@ const shapes: Record<CellState["kind"], CellShape> = {
   ...{ off: "off", unknown: "off", down: "down", stopped: "down", paused: "down", silent: "down" },
 };
 
-function wordedCell(sid: number, holding: CellState, context: CellContext): BoardCell {
+function buildCellText(sid: number, holding: CellState, context: CellContext): BoardCell {
   const { words, signs, notation, leaders, isChanged, same } = context;
   if (holding.kind === "vote") {
     const text = formatBoardVote(holding.vote, notation);
@@ -218,9 +218,9 @@ function wordedCell(sid: number, holding: CellState, context: CellContext): Boar
 }
 
 /** Counts the leaders in a table row: the servers that are LEADING, and those that a follower has chosen. */
-export function countLeaders(holdings: ReadonlyMap<number, CellState>): number {
+export function countLeaders(cellStates: ReadonlyMap<number, CellState>): number {
   const leaders = new Set<number>();
-  for (const [sid, holding] of holdings) {
+  for (const [sid, holding] of cellStates) {
     if (holding.kind === "leads" || holding.kind === "elected") leaders.add(sid);
     if (holding.kind === "follows" && holding.leader !== null) leaders.add(holding.leader);
   }
@@ -228,7 +228,7 @@ export function countLeaders(holdings: ReadonlyMap<number, CellState>): number {
 }
 
 /** Builds a table row with a label but no cells, for a network partition or omitted steps. Undefined for other rows. */
-function sidesRow({ cause, counts }: Frame, { words }: RowContext): BoardRow | undefined {
+function buildLabelOnlyRow({ cause, counts }: Frame, { words }: RowContext): BoardRow | undefined {
   if (cause.kind === "left-out") return { label: formatRowLabel(cause, words), cells: [] };
   if (cause.kind !== "step" || !Array.isArray(cause.action["partition"]) || counts.length > 0) return undefined;
   const sides = cause.action["partition"].map((side) => (Array.isArray(side) ? side.map(Number) : []));
@@ -247,10 +247,10 @@ function writesRow(lastWrites: ReadonlyMap<number, bigint>, { words, notation }:
  * Builds extra table rows with the epoch and zxid of each server's first vote. They are shown only if the table is too
  * narrow for whole votes.
  */
-function votedWrites({ cause, holdings, counts }: Frame, { words, notation }: RowContext): BoardRow[] {
+function buildVoteDetailRows({ cause, cellStates, counts }: Frame, { words, notation }: RowContext): BoardRow[] {
   if (counts.length === 0 || (cause.kind === "round" && cause.round > 1)) return [];
   const rowOf = (label: string, textOf: (vote: Vote) => string): BoardRow[] => {
-    const texts = [...holdings.values()].map((holding) => (holding.kind === "vote" ? textOf(holding.vote) : "-"));
+    const texts = [...cellStates.values()].map((holding) => (holding.kind === "vote" ? textOf(holding.vote) : "-"));
     if (new Set(texts.filter((text) => text !== "-")).size < 2) return [];
     return [{ label, within: true, cells: texts.map((text) => ({ text })), onlyShort: true }];
   };

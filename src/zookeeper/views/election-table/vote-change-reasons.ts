@@ -24,7 +24,7 @@ export interface VoteChangeReason {
    * servers.
    */
   readonly votes: readonly [Vote, Vote] | undefined;
-  readonly held: ZxidKind;
+  readonly zxidKind: ZxidKind;
   /** True if every vote change in several elections had this reason. The note then says "Votes always changed to …". */
   readonly always?: true;
   /** The trace lines of the new votes. */
@@ -32,7 +32,7 @@ export interface VoteChangeReason {
 }
 
 /** At most this many notes explain vote changes. More are merged into one note per deciding field, such as zxid. */
-const most = 4;
+const maxNotes = 4;
 
 /** Builds the notes below the election table that explain why servers changed their votes. */
 export function findVoteChangeReasons(chapters: readonly Chapter[]): VoteChangeReason[] {
@@ -43,7 +43,7 @@ export function findVoteChangeReasons(chapters: readonly Chapter[]): VoteChangeR
     return rules.map((same) => ({ ...reasonOf(same), always: true }));
   }
   const each = groupInOrder(changes).map(reasonOf);
-  return each.length <= most ? each : rules.map((same) => ({ ...reasonOf(same), to: undefined }));
+  return each.length <= maxNotes ? each : rules.map((same) => ({ ...reasonOf(same), to: undefined }));
 }
 
 /**
@@ -55,7 +55,7 @@ function groupInOrder(changes: readonly VoteChange[]): [VoteChange, ...VoteChang
   const placeByKey = new Map<string, number>();
   const placeBySid = new Map<number, number>();
   for (const change of changes) {
-    const key = `${decidingRuleOf(change)} ${change.vote.leader} ${numberOf(change)}`;
+    const key = `${decidingRuleOf(change)} ${change.vote.leader} ${comparedValuesKey(change)}`;
     const known = placeByKey.get(key);
     const place = known !== undefined && known >= (placeBySid.get(change.sid) ?? 0) ? known : groups.length;
     if (place === groups.length) groups.push([change]);
@@ -76,7 +76,7 @@ export function decidingRuleOf({ was, vote }: VoteChange): VoteChangeReason["rul
 }
 
 /** Returns a key for grouping vote changes: the two epochs or zxids that were compared, or "" if neither decided. */
-function numberOf(change: VoteChange): string {
+function comparedValuesKey(change: VoteChange): string {
   const { was, vote } = change;
   const rule = decidingRuleOf(change);
   if (rule === "peerEpoch") return `${vote.peerEpoch} ${was.peerEpoch}`;
@@ -87,13 +87,13 @@ function reasonOf(changes: readonly [VoteChange, ...VoteChange[]]): VoteChangeRe
   const [first] = changes;
   const rule = decidingRuleOf(first);
   const same = (key: (change: VoteChange) => unknown) => new Set(changes.map(key)).size === 1;
-  const isOne = rule === "sid" ? same(({ was, vote }) => `${vote.leader} ${was.leader}`) : same(numberOf);
+  const isOne = rule === "sid" ? same(({ was, vote }) => `${vote.leader} ${was.leader}`) : same(comparedValuesKey);
   return {
     rule,
     sids: sidsOf(changes),
     to: same(({ vote }) => vote.leader) ? (first.vote.leader ?? undefined) : undefined,
     votes: isOne ? [first.vote, first.was] : undefined,
-    held: classifyZxids(changes.map(({ vote }) => vote.zxid)),
+    zxidKind: classifyZxids(changes.map(({ vote }) => vote.zxid)),
     events: changes.map(({ line }) => line),
   };
 }

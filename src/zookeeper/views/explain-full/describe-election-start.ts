@@ -20,10 +20,10 @@ export function describePartStart(
   const describesAllServers = looking.length > 0 && selection.server === undefined;
   const texts = [
     ...stepTexts(part, context),
-    ...crashes(part, facts, context),
+    ...describeCrashes(part, facts, context),
     ...lookingTexts(part, looking, before, context),
     ...describeRejectedFollowers(part, looking, before, context),
-    ...stillLooking(facts, context),
+    ...describeStillLooking(facts, context),
   ];
   const isElection = factsOfKind(part.facts, "joined").length < factsOfKind(part.facts, "looking").length;
   if (describesAllServers && isElection) {
@@ -32,10 +32,10 @@ export function describePartStart(
     const running = voters.filter(({ sid }) => later.includes(sid) || !part.down.includes(sid)).length;
     const isFirst = !before.some(({ facts: others }) => others.some(({ kind }) => kind === "looking"));
     const paused = voters.filter(({ sid }) => !part.down.includes(sid) && isPaused(sid, [...before, part])).length;
-    const count = (isFirst ? words.needed : words.up)(explanation.quorum, running - paused, paused);
-    // `count`, the sentence about how many servers are up, can be "" for a hierarchical quorum. There, the number alone
+    const upCountText = (isFirst ? words.needed : words.up)(explanation.quorum, running - paused, paused);
+    // `upCountText`, the sentence about how many servers are up, can be "" for a hierarchical quorum. There, the number alone
     // does not show whether a quorum is possible.
-    texts.push(...(count === "" ? [] : [count]), ...epochTexts(part, before, context));
+    texts.push(...(upCountText === "" ? [] : [upCountText]), ...epochTexts(part, before, context));
   }
   return texts;
 }
@@ -57,18 +57,18 @@ function lookingTexts(
   { words, messages, signs, explanation }: ExplainContext,
 ): string[] {
   // Only the first election mentions the other names for "election epoch", such as logicalclock.
-  let also = before.some(({ facts }) => factsOfKind(facts, "looking").length > 0) ? "" : signs.electionEpoch;
+  let synonyms = before.some(({ facts }) => factsOfKind(facts, "looking").length > 0) ? "" : signs.electionEpoch;
   // Servers share a sentence if they became LOOKING at the same time. For real logs, ignore the time: it always varies.
   const time = (t: number) => (part.at === undefined ? t : "");
-  const same = ({ t, reason, lost, electionEpoch, detail }: LookingFact) =>
+  const groupKey = ({ t, reason, lost, electionEpoch, detail }: LookingFact) =>
     `${time(t)} ${reason} ${lost} ${electionEpoch} ${detail}`;
-  return groupBy(looking, same).map((group) => {
+  return groupBy(looking, groupKey).map((group) => {
     const [{ reason, lost, electionEpoch, detail = "" }] = group;
-    const epoch = messages.election(electionEpoch, also);
-    also = "";
+    const epoch = messages.election(electionEpoch, synonyms);
+    synonyms = "";
     // If the heading already says that these servers start, do not repeat that as their reason for LOOKING.
-    const said = part.step && explanation.parts.length > 1 && (reason === "start" || reason === "restart");
-    if (said) return words.goesLooking(sidsOf(group), epoch);
+    const isReasonInHeading = part.step && explanation.parts.length > 1 && (reason === "start" || reason === "restart");
+    if (isReasonInHeading) return words.goesLooking(sidsOf(group), epoch);
     const after = spanOf(group.map(({ t }) => t - part.start));
     return words.looking(sidsOf(group), sanitize(reason) as StateReason, lost, epoch, after, sanitize(detail));
   });
@@ -118,7 +118,7 @@ export function findCrashesAfterDecision(part: Part): CrashedFact[] {
 }
 
 /** Describes which servers crashed and which could not start. */
-function crashes(part: Part, facts: readonly Fact[], { words }: ExplainContext): string[] {
+function describeCrashes(part: Part, facts: readonly Fact[], { words }: ExplainContext): string[] {
   const later = findCrashesAfterDecision(part);
   const crashed = factsOfKind(facts, "crashed").filter((fact) => !later.includes(fact));
   if (crashed.length === 0) return [];
@@ -131,7 +131,7 @@ function crashes(part: Part, facts: readonly Fact[], { words }: ExplainContext):
   ];
 }
 
-function stillLooking(facts: readonly Fact[], context: ExplainContext): string[] {
+function describeStillLooking(facts: readonly Fact[], context: ExplainContext): string[] {
   const groups = groupBy(factsOfKind(facts, "still-looking"), ({ vote, electionEpoch }) =>
     [electionEpoch, vote?.leader, vote?.zxid, vote?.peerEpoch].join(" "),
   );

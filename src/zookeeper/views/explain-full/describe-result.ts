@@ -81,8 +81,9 @@ export function describeLoss(
   const notation = chooseVoteNotation([own, winner]);
   const isRule = criterion === "peerEpoch" || criterion === "zxid" || criterion === "sid";
   // In a large ensemble, all servers that lost by sid share one line. So print "< 9" instead of "3 < 9".
-  const many = servers.length > condenseThreshold && criterion === "sid";
-  const numbers = comparison && (many ? `< ${comparison.sid[1]}` : formatComparedNumbers(comparison, { notation }));
+  const sharesLine = servers.length > condenseThreshold && criterion === "sid";
+  const numbers =
+    comparison && (sharesLine ? `< ${comparison.sid[1]}` : formatComparedNumbers(comparison, { notation }));
   const sign = (isRule ? numbers : formatComparison(comparison, { notation, messages })) ?? "";
   // `findUncomparedField` expects the loser's vote in second place.
   const ahead = comparison && isRule ? findUncomparedField(swapVotes(comparison)) : undefined;

@@ -25,7 +25,7 @@ export function renderFullExplanation(
   signs: Symbols,
 ): Block[] {
   const { parts } = explanation;
-  const story = dropRepeatedNotes(storyBlocks(parts, { explanation, selection, messages, words, signs }));
+  const story = dropRepeatedNotes(renderSections(parts, { explanation, selection, messages, words, signs }));
   const unknown = unknownBlocks(explanation.unknown, words);
   if (selection.round !== undefined) return isCut(explanation) ? [...story, ...unknown] : story;
   return [
@@ -33,7 +33,7 @@ export function renderFullExplanation(
     ...fateBlocks(explanation, words),
     ...expectedBlocks(explanation, messages),
     ...story,
-    ...otherBlocks(explanation, selection, messages, words),
+    ...renderLosers(explanation, selection, messages, words),
     ...unknown,
     ...(selection.source ? notificationPathBlocks(words) : []),
   ];
@@ -66,18 +66,18 @@ function isCut({ unknown }: Pick<Explanation, "unknown">): boolean {
   return unknown.some(({ kind }) => kind === "cut");
 }
 
-function storyBlocks(parts: readonly Part[], context: Parameters<typeof renderPart>[2]): Block[] {
+function renderSections(parts: readonly Part[], context: Parameters<typeof renderPart>[2]): Block[] {
   const { messages, words } = context;
   const steps = parts.filter(({ step }) => step !== null).length;
   const before: Part[] = [];
   const numbers = stepNumbers(parts);
   let number = 0;
-  return groupRepeatedParts(parts).flatMap(([part, ...again]) => {
+  return groupRepeatedParts(parts).flatMap(([part, ...repeats]) => {
     const blocks = renderPart(part, before, context);
-    before.push(part, ...again);
-    const until = again.at(-1)?.at;
+    before.push(part, ...repeats);
+    const until = repeats.at(-1)?.at;
     if (until !== undefined && blocks.length > 0) {
-      blocks.push({ kind: "entry", text: words.repeated(again.length, sanitize(until)) });
+      blocks.push({ kind: "entry", text: words.repeated(repeats.length, sanitize(until)) });
     }
     if (part.step) number++;
     const { step } = context.selection;
@@ -85,7 +85,8 @@ function storyBlocks(parts: readonly Part[], context: Parameters<typeof renderPa
     const showsEverything = context.selection.round === undefined && context.selection.server === undefined;
     if (blocks.length === 0 && !(showsEverything && part.step)) return [];
     if (blocks.length === 0) blocks.push({ kind: "entry", text: messages.nothingHappens });
-    if (parts.length === 1) return context.selection.round === undefined ? [happened(part, words), ...blocks] : blocks;
+    if (parts.length === 1)
+      return context.selection.round === undefined ? [buildHappenedHeading(part, words), ...blocks] : blocks;
     return [buildHeadingBlock(part, number, steps, messages), ...blocks];
   });
 }
@@ -102,11 +103,11 @@ function expectedBlocks({ expect, answer }: Explanation, messages: TableMessages
   return [{ kind: "line", text: messages.expected(false, expect.leader, found), tone: "bad" }];
 }
 
-function happened({ at }: Part, { headings }: ExplainMessages): Block {
+function buildHappenedHeading({ at }: Part, { headings }: ExplainMessages): Block {
   return { kind: "subheading", text: headings.happened, ...(at !== undefined && { note: sanitize(at) }) };
 }
 
-function otherBlocks(
+function renderLosers(
   explanation: Explanation,
   selection: ExplanationSelection,
   messages: TableMessages,

@@ -18,13 +18,13 @@ function keyOf({ step, at, facts, down }: Part): string {
   return JSON.stringify([down, facts.map(withoutTimes).sort()]);
 }
 
-const timed: readonly string[] = ["t", "events", "ms", "waits", "waited", "electionEpoch", "round"];
+const ignoredFields: readonly string[] = ["t", "events", "ms", "waits", "waited", "electionEpoch", "round"];
 
 function withoutTimes(fact: Fact): string {
   // Leave `fact.joined` out of the key, because it depends only on the order in which replies arrive.
   if (fact.kind === "reported") return `${fact.sid} hears ${fact.from}: ${fact.state} ${fact.leader}`;
   return JSON.stringify(fact, (key, value) => {
-    if (timed.includes(key)) return undefined;
+    if (ignoredFields.includes(key)) return undefined;
     return typeof value === "bigint" ? String(value) : value;
   });
 }

@@ -13,8 +13,8 @@ export function formatJavaReferences(
   facts: readonly Fact[],
   unit: Support["unit"],
 ): string {
-  const told = kinds.flatMap((kind) => facts.filter((fact) => fact.kind === kind));
-  const methods = [...new Set(told.flatMap((fact) => javaReferencesOf(fact, unit)))].map((name) => {
+  const describedFacts = kinds.flatMap((kind) => facts.filter((fact) => fact.kind === kind));
+  const methods = [...new Set(describedFacts.flatMap((fact) => javaReferencesOf(fact, unit)))].map((name) => {
     const dot = name.lastIndexOf(".");
     return { of: name.slice(0, dot), method: name.slice(dot + 1) };
   });

@@ -33,14 +33,15 @@ function describeDiscovery(
   { words }: ExplainContext,
 ): ExplanationEntry[] {
   const { sid, epoch, heard, highest, accepted, answered } = fact;
-  const most = Math.max(...heard.map((one) => one.epoch));
+  const highestAccepted = Math.max(...heard.map((one) => one.epoch));
   const sids = sidsOf(heard);
   const entry = (text: string): ExplanationEntry[] => [{ text, kinds: ["discovered"] }];
-  if (!answered) return entry(words.zab.proposesEpoch(sid, epoch, sids, most, accepted));
+  if (!answered) return entry(words.zab.proposesEpoch(sid, epoch, sids, highestAccepted, accepted));
   const elected = factsOfKind(part.facts, "decided").find((one) => one.sid === sid && one.leader === sid);
-  if (elected && most > elected.vote.peerEpoch) return entry(words.zab.epochSkipped(epoch, highest, most));
+  if (elected && highestAccepted > elected.vote.peerEpoch)
+    return entry(words.zab.epochSkipped(epoch, highest, highestAccepted));
   const rises = before.some(({ facts }) => facts.some(({ kind }) => kind === "established"));
-  return rises ? entry(words.zab.epochRaised(epoch, sids, most)) : [];
+  return rises ? entry(words.zab.epochRaised(epoch, sids, highestAccepted)) : [];
 }
 
 function describeRefusal(
@@ -74,19 +75,19 @@ function describeLearnerSync(
   const sids = sidsOf(group);
   // Collect the writes that the learner had but the leader lacks. After a TRUNC, some may remain in its data tree
   // (`inTree`). After a SNAP, `inTree` came from the leader instead.
-  const had = [...discarded, ...(mode === "TRUNC" ? inTree : [])];
-  const brought: SyncDescription = {
+  const learnerOnlyWrites = [...discarded, ...(mode === "TRUNC" ? inTree : [])];
+  const description: SyncDescription = {
     ...{ sids, leader },
     from: from === undefined ? undefined : formatZxidInContext(from, notation),
     to: zxid === undefined ? undefined : formatZxidInContext(zxid, notation),
     discarded: describeZxidRanges(
-      had.sort(([a], [b]) => compareZxids(a, b)),
+      learnerOnlyWrites.sort(([a], [b]) => compareZxids(a, b)),
       notation,
     ),
     inTree: describeZxidRanges(inTree, notation),
     received: describeZxidRanges(received, notation),
   };
-  const texts = [modeText(brought, mode, why, words.zab)];
+  const texts = [modeText(description, mode, why, words.zab)];
   if (texts[0] === "") return "";
   const isStart = mode === "SNAP" && zxid !== undefined && zxid !== 0n && counterOf(zxid) === 0;
   if (isStart) texts.push(words.zab.snapshotZxid(sids, formatZxidInContext(zxid, notation), epochOf(zxid)));

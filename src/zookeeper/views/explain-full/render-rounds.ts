@@ -18,7 +18,7 @@ import { formatJavaReferences } from "./java-references.ts";
 import { type ExplainContext, factsOfKind, findUncomparedField, formatVote, toComparedVote } from "./render-context.ts";
 
 /** Checks whether servers only joined an existing leader in this scenario step or election. */
-export function isJoinOnlyRound({ facts }: Part): boolean {
+export function hasOnlyJoins({ facts }: Part): boolean {
   return factsOfKind(facts, "joined").length > 0 && factsOfKind(facts, "decided").length === 0;
 }
 
@@ -35,7 +35,7 @@ export function renderRounds(
   context: ExplainContext,
 ): Block[] {
   const { selection } = context;
-  const entries = [...ownVotes(facts, context), ...rows(facts, context)];
+  const entries = [...ownVotes(facts, context), ...describeServerActions(facts, context)];
   if (entries.length === 0) return [];
   const blocks = entries.map(({ text, kinds }): Block => {
     return {
@@ -53,7 +53,7 @@ export function renderRounds(
  */
 function heading(round: number, facts: readonly Fact[], part: Part, { messages, words }: ExplainContext): Block {
   const isOwn = facts.every((fact) => fact.kind === "initial-vote" && isForItself(fact));
-  if (isJoinOnlyRound(part) && !isOwn) {
+  if (hasOnlyJoins(part) && !isOwn) {
     const looking = factsOfKind(part.facts, "looking").map(({ sid }) => sid);
     const isOld = facts.some(
       (fact) => voteKinds.includes(fact.kind) && "from" in fact && !looking.includes(Number(fact.from)),
@@ -93,38 +93,38 @@ function ownVotes(facts: readonly Fact[], context: ExplainContext): Entry[] {
   const observers = cast.filter(({ vote }) => vote.leader === null);
   const texts = votes.map(({ sid, vote }) => ({ sids: [sid], vote: formatVote(vote, context) }));
   const { words } = context;
-  const said = votes.length > condenseThreshold ? words.ownVoteEach(sidsOf(votes)) : words.ownVotes(texts);
+  const sentence = votes.length > condenseThreshold ? words.ownVoteEach(sidsOf(votes)) : words.ownVotes(texts);
   return [
-    ...(texts.length > 0 ? [{ text: said, kinds: ["initial-vote"] as const }] : []),
+    ...(texts.length > 0 ? [{ text: sentence, kinds: ["initial-vote"] as const }] : []),
     ...(observers.length > 0 ? [{ text: words.noVote(sidsOf(observers)), kinds: ["initial-vote"] as const }] : []),
   ];
 }
 
 /** Describes how each server reacted to the votes of a round. Servers that did the same thing share a sentence. */
-function rows(facts: readonly Fact[], context: ExplainContext): Entry[] {
-  const told = facts.filter(({ kind }) => kind !== "initial-vote");
-  const bySid = groupBy(told, (fact) => ("sid" in fact ? String(fact.sid) : ""));
+function describeServerActions(facts: readonly Fact[], context: ExplainContext): Entry[] {
+  const reactions = facts.filter(({ kind }) => kind !== "initial-vote");
+  const bySid = groupBy(reactions, (fact) => ("sid" in fact ? String(fact.sid) : ""));
   const sentences = bySid.map((own) => {
     const sid = sidsOf(own.flatMap((fact) => ("sid" in fact ? [fact] : [])))[0] ?? 0;
     // Write the sentence with a dummy sid, -1. Servers that did the same thing then get the same key.
-    return { sid, own, key: rowText([-1], own, context) };
+    return { sid, own, key: describeActions([-1], own, context) };
   });
   return groupBy(
     sentences.filter(({ key }) => key !== ""),
-    ({ key, sid }) => (isShared(key) ? key : String(sid)),
+    ({ key, sid }) => (canBeShared(key) ? key : String(sid)),
   ).map((group) => {
     const [{ own }] = group;
-    return { text: rowText(sidsOf(group), own, context), kinds: own.map(({ kind }) => kind) };
+    return { text: describeActions(sidsOf(group), own, context), kinds: own.map(({ kind }) => kind) };
   });
 }
 
 /** Checks whether several servers can share a sentence. It must mention its server (dummy sid -1) exactly once. */
-function isShared(key: string): boolean {
+function canBeShared(key: string): boolean {
   return key.split("-1").length === 2;
 }
 
 /** Describes what these servers did in a round, in order. Returns "" if there is nothing to report. */
-function rowText(sids: readonly number[], facts: readonly Fact[], context: ExplainContext): string {
+function describeActions(sids: readonly number[], facts: readonly Fact[], context: ExplainContext): string {
   // Split the server's actions into one group per election, so that the text keeps them in order.
   const moves = facts.flatMap((fact, at) => (fact.kind === "election-joined" ? [at] : []));
   const bounds = [0, ...moves, facts.length];
@@ -136,9 +136,9 @@ function stretchTexts(sids: readonly number[], facts: readonly Fact[], context: 
   const { words, selection } = context;
   const texts = [
     ...joinedElections(sids, facts, context),
-    ...changes(sids, facts, context),
-    ...ignored(sids, facts, context),
-    ...reports(sids, facts, context),
+    ...describeVoteChanges(sids, facts, context),
+    ...describeIgnoredVotes(sids, facts, context),
+    ...describeLeaderReports(sids, facts, context),
     ...factsOfKind(facts, "wait-broken").map(({ vote, better, waited }) =>
       words.waitBroken(sids, formatVote(vote, context), formatVote(better, context), waited),
     ),
@@ -170,28 +170,28 @@ function joinedElections(sids: readonly number[], facts: readonly Fact[], contex
 }
 
 /** Describes whether servers changed or kept their votes, and which received votes they rejected. */
-function changes(sids: readonly number[], facts: readonly Fact[], context: ExplainContext): string[] {
+function describeVoteChanges(sids: readonly number[], facts: readonly Fact[], context: ExplainContext): string[] {
   const { words } = context;
   const changed = factsOfKind(facts, "vote-changed");
   const held = changed.at(-1)?.vote;
   const joined = factsOfKind(facts, "election-joined");
-  const told = ({ vote, comparison }: VoteLostFact) =>
+  const isAlreadyDescribed = ({ vote, comparison }: VoteLostFact) =>
     joined.some(({ received, comparison: by }) => sameVote(received, vote) && by?.rule === comparison?.rule);
-  const lost = distinct(factsOfKind(facts, "vote-lost").filter((fact) => !told(fact))).map((fact) =>
+  const lost = distinct(factsOfKind(facts, "vote-lost").filter((fact) => !isAlreadyDescribed(fact))).map((fact) =>
     formatLostVote(fact, held, context),
   );
   if (changed.length > 0) {
     // Skip a "change" to the same vote, which happens when a server restarts the election.
-    const others = changed.filter(
+    const realChanges = changed.filter(
       ({ vote, was }, at) => !sameVote(vote, at === 0 ? was : (changed[at - 1]?.vote ?? null)),
     );
-    const steps = others.map(({ vote, comparison }) => toComparedVote(vote, comparison, context));
+    const steps = realChanges.map(({ vote, comparison }) => toComparedVote(vote, comparison, context));
     return [
       ...(steps.length > 0 ? [words.changes(sids, steps, findIgnoredAdvantage(changed))] : []),
       ...(lost.length > 0 ? [words.alsoLost(lost)] : []),
     ];
   }
-  const first = factsOfKind(facts, "vote-lost").find((fact) => !told(fact));
+  const first = factsOfKind(facts, "vote-lost").find((fact) => !isAlreadyDescribed(fact));
   if (!first) return [];
   return first.against ? [words.keeps(sids, formatVote(first.against, context), lost)] : [words.alsoLost(lost)];
 }
@@ -223,7 +223,7 @@ function distinct(lost: readonly VoteLostFact[]): VoteLostFact[] {
   return groupBy(lost, key).map(([first]) => first);
 }
 
-function ignored(sids: readonly number[], facts: readonly Fact[], { words }: ExplainContext): string[] {
+function describeIgnoredVotes(sids: readonly number[], facts: readonly Fact[], { words }: ExplainContext): string[] {
   const older = groupBy(
     factsOfKind(facts, "older-election"),
     ({ electionEpoch, answered }) => `${electionEpoch} ${answered}`,
@@ -235,7 +235,11 @@ function ignored(sids: readonly number[], facts: readonly Fact[], { words }: Exp
   ];
 }
 
-function reports(sids: readonly number[], facts: readonly Fact[], { words, explanation }: ExplainContext): string[] {
+function describeLeaderReports(
+  sids: readonly number[],
+  facts: readonly Fact[],
+  { words, explanation }: ExplainContext,
+): string[] {
   const reported = factsOfKind(facts, "reported");
   if (reported.length === 0) return [];
   // For a large ensemble, only the last "I already have a leader" reply is stored. If the server then joined that

@@ -17,7 +17,7 @@ import { formatJavaReferences } from "./java-references.ts";
 import type { ExplanationEntry } from "./paragraph.ts";
 import { describePhases } from "./phases.ts";
 import { type ExplainContext, factsOfKind, formatVote } from "./render-context.ts";
-import { isJoinOnlyRound, renderRounds } from "./render-rounds.ts";
+import { hasOnlyJoins, renderRounds } from "./render-rounds.ts";
 import { describeSnapshotVotes, describeTransactions } from "./transactions.ts";
 
 /** Renders the explanation of one scenario step or election: its cause, its voting rounds and their result. */
@@ -45,7 +45,7 @@ export function renderPart(part: Part, before: readonly Part[], shared: Omit<Exp
   const start = [...describePartStart(part, facts, before, context), ...legend];
   const outcome = outcomeEntries(part, facts, before, context);
   return [
-    ...entries([{ text: words.paragraph(start), kinds: kindsOf(facts, started) }], part, context),
+    ...entries([{ text: words.paragraph(start), kinds: kindsOf(facts, startKinds) }], part, context),
     ...blocks,
     ...outcome,
   ];
@@ -56,7 +56,7 @@ export function renderPart(part: Part, before: readonly Part[], shared: Omit<Exp
  * rounds after the first votes share a heading.
  */
 function groupRounds(rounds: readonly number[], part: Part): number[][] {
-  if (!isJoinOnlyRound(part)) return rounds.map((round) => [round]);
+  if (!hasOnlyJoins(part)) return rounds.map((round) => [round]);
   const own = rounds.filter((round) =>
     part.facts.every((fact) => roundOf(fact) !== round || fact.kind === "initial-vote"),
   );
@@ -64,7 +64,7 @@ function groupRounds(rounds: readonly number[], part: Part): number[][] {
   return [...own.map((round) => [round]), ...(others.length > 0 ? [others] : [])];
 }
 
-const started: readonly Fact["kind"][] = ["crashed", "looking"];
+const startKinds: readonly Fact["kind"][] = ["crashed", "looking"];
 
 function kindsOf(facts: readonly Fact[], kinds: readonly Fact["kind"][]): Fact["kind"][] {
   return kinds.filter((kind) => facts.some((fact) => fact.kind === kind));
@@ -101,15 +101,15 @@ function outcomeEntries(part: Part, facts: readonly Fact[], before: readonly Par
   const decided = factsOfKind(facts, "decided");
   const joined = factsOfKind(facts, "joined");
   const items: ExplanationEntry[] = [
-    ...waits(facts, context),
+    ...describeWaits(facts, context),
     ...decisionTexts(decided, part, context),
-    ...joins(joined, context),
+    ...describeJoins(joined, context),
     ...crashesAfter(part, facts, context),
     ...describeSnapshotVotes(facts, context),
     ...describePhases(part, facts, before, context),
-    ...writes(part, context),
+    ...describeCommits(part, context),
     ...describeTransactions(facts, before, context),
-    ...shortfalls(facts, context),
+    ...describeMissingQuorum(facts, context),
     ...(part.repeats === undefined ? [] : [{ text: context.messages.repeats(part.repeats), kinds: [] }]),
   ];
   const blocks = entries(items, part, context);
@@ -119,7 +119,7 @@ function outcomeEntries(part: Part, facts: readonly Fact[], before: readonly Par
   return [{ kind: "subheading", text }, ...blocks];
 }
 
-function waits(facts: readonly Fact[], { words }: ExplainContext): ExplanationEntry[] {
+function describeWaits(facts: readonly Fact[], { words }: ExplainContext): ExplanationEntry[] {
   return groupBy(factsOfKind(facts, "waited"), (fact) => fact.waits.join(" ")).map((group) => {
     return { text: words.waited(sidsOf(group), group[0].waits), kinds: ["waited"] };
   });
@@ -145,8 +145,8 @@ function decisionSentences(decided: readonly DecidedFact[], part: Part, context:
     // Servers share a sentence if they waited equally long. For real logs, ignore the duration: it always varies.
     (fact) => (part.at === undefined ? String(fact.waited) : ""),
   );
-  const there = decided.filter(({ leaderState }) => leaderState === "LEADING");
-  const gone = groupBy(
+  const withActiveLeader = decided.filter(({ leaderState }) => leaderState === "LEADING");
+  const withoutActiveLeader = groupBy(
     decided.filter(({ leaderState }) => leaderState !== "LEADING"),
     ({ leader }) => String(leader),
   );
@@ -160,8 +160,8 @@ function decisionSentences(decided: readonly DecidedFact[], part: Part, context:
     ...waited.map((group) =>
       words.waitsOut(sidsOf(group), spanOf(group.map((fact) => fact.waited ?? 0)), waited.length > 1),
     ),
-    ...(there.length > 0 ? [messages.become(describeDecidedRoles(there, observers))] : []),
-    ...gone.map((group) => messages.decideOn(sidsOf(group), group[0].leader, group[0].leaderState)),
+    ...(withActiveLeader.length > 0 ? [messages.become(describeDecidedRoles(withActiveLeader, observers))] : []),
+    ...withoutActiveLeader.map((group) => messages.decideOn(sidsOf(group), group[0].leader, group[0].leaderState)),
     ...(epoch === undefined ? [] : [messages.established(epoch)]),
   ];
 }
@@ -189,8 +189,8 @@ function countedTexts(decided: readonly DecidedFact[], context: ExplainContext):
     const voters = sidsOf(facts).filter((sid) => !observers.includes(sid));
     const voted = supportOf({ servers: explanation.servers }, voters);
     // Servers stop counting at a quorum. Check whether the winner had more votes than any one server counted.
-    const isMore = voted.unit === "votes" && facts.every(({ support }) => support.have < voted.have);
-    if (isMore && groups.length <= maxListedSupporterSets && voters.length === facts.length) {
+    const hasUncountedVotes = voted.unit === "votes" && facts.every(({ support }) => support.have < voted.have);
+    if (hasUncountedVotes && groups.length <= maxListedSupporterSets && voters.length === facts.length) {
       const counts = groups.map((group) => ({ sids: sidsOf(group), supporters: group[0].supporters }));
       return [words.voted(voters, vote, voted), words.stopped(counts)];
     }
@@ -206,7 +206,7 @@ function countedTexts(decided: readonly DecidedFact[], context: ExplainContext):
   });
 }
 
-function joins(joined: readonly JoinedFact[], context: ExplainContext): ExplanationEntry[] {
+function describeJoins(joined: readonly JoinedFact[], context: ExplainContext): ExplanationEntry[] {
   const { words, explanation } = context;
   return groupBy(joined, ({ leader, told }) => `${leader} ${told.join(" ")}`).map((group) => {
     const [{ leader, told }] = group;
@@ -232,7 +232,7 @@ function crashesAfter(part: Part, facts: readonly Fact[], { words }: ExplainCont
   return [{ text: words.crashedLater(sidsOf(gone), after), kinds: ["crashed"] }];
 }
 
-function writes({ step, facts }: Part, { messages, notation, selection }: ExplainContext): ExplanationEntry[] {
+function describeCommits({ step, facts }: Part, { messages, notation, selection }: ExplainContext): ExplanationEntry[] {
   const all = factsOfKind(facts, "committed");
   const committed = all.filter(({ sids }) => includesSelectedServer(sids, selection));
   const isWrite = step?.action["write"] !== undefined && factsOfKind(facts, "logged").length === 0;
@@ -245,7 +245,7 @@ function writes({ step, facts }: Part, { messages, notation, selection }: Explai
   });
 }
 
-function shortfalls(facts: readonly Fact[], context: ExplainContext): ExplanationEntry[] {
+function describeMissingQuorum(facts: readonly Fact[], context: ExplainContext): ExplanationEntry[] {
   const { words } = context;
   const few = factsOfKind(facts, "too-few").map(({ support }) => words.tooFew(support));
   const short = factsOfKind(facts, "short").map(({ sids, vote, support, groups, pending }) =>

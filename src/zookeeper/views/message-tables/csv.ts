@@ -29,14 +29,14 @@ type Record = Partial<globalThis.Record<string, string | number | boolean | null
  * Converts a trace's voting rounds to CSV (RFC 4180), with one line per event. With `--phases`, the discovery,
  * synchronization and broadcast events are included.
  */
-export function roundLogToCsv(story: RoundLog, selection: RoundSelection): string {
+export function roundLogToCsv(roundLog: RoundLog, selection: RoundSelection): string {
   const { rounds, servers, phases } = selection;
   const shownColumns = phases ? [...columns, ...zabColumns] : columns;
   const lines = [formatCsvLine(shownColumns)];
-  const told = new Set<TallyEvent>();
-  story.sections.forEach((section, index) => {
+  const writtenTallies = new Set<TallyEvent>();
+  roundLog.sections.forEach((section, index) => {
     const shown = section.rounds.filter(({ round }) => !rounds || (round >= rounds.from && round <= rounds.to));
-    const records = shown.flatMap(({ round, rows }) => rows.flatMap((row) => rowRecords(round, row, told)));
+    const records = shown.flatMap(({ round, rows }) => rows.flatMap((row) => rowRecords(round, row, writtenTallies)));
     for (const { t, sid, electionEpoch, round, leader, via, vote, supporters } of section.decisions) {
       const decided = { t, server: sid, electionEpoch, round, event: "decide", by: via };
       records.push({ ...decided, ...voteFields(vote), leader, supporters: supporters.join(" ") });
@@ -53,9 +53,9 @@ export function roundLogToCsv(story: RoundLog, selection: RoundSelection): strin
 /**
  * Returns the CSV records for what one server did in one round.
  *
- * @param told the vote counts (`tally` events) that are already in the CSV, so that none is repeated
+ * @param writtenTallies the vote counts (`tally` events) that are already in the CSV, so that none is repeated
  */
-function rowRecords(round: number, { sid, cast, heard, tally }: Row, told: Set<TallyEvent>): Record[] {
+function rowRecords(round: number, { sid, cast, heard, tally }: Row, writtenTallies: Set<TallyEvent>): Record[] {
   const records: Record[] = heard.map(({ event }) => {
     const { t, electionEpoch, from, state, outcome, by } = event;
     return {
@@ -75,8 +75,8 @@ function rowRecords(round: number, { sid, cast, heard, tally }: Row, told: Set<T
     const { t, electionEpoch, by } = cast;
     records.push({ t, electionEpoch, round, server: sid, event: "vote", by, ...voteFields(cast.vote) });
   }
-  if (tally && !told.has(tally)) {
-    told.add(tally);
+  if (tally && !writtenTallies.has(tally)) {
+    writtenTallies.add(tally);
     const { t, electionEpoch, quorum } = tally;
     const supporters = tally.supporters.join(" ");
     records.push({

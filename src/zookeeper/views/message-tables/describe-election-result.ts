@@ -52,13 +52,14 @@ function electedTexts(
   { messages }: SectionContext,
 ): string[] {
   if (elected.length === 0) return [];
-  const isThere = ({ leader }: DecideEvent) =>
+  const hasActiveLeader = ({ leader }: DecideEvent) =>
     section.states.get(leader) === "LEADING" || elected.some(({ sid }) => sid === leader);
   const texts = [messages.finalized(finalizeWait(header))];
-  const there = elected.filter(isThere);
-  if (there.length > 0) texts.push(messages.become(describeDecidedRoles(there, observersOf(header))));
+  const withActiveLeader = elected.filter(hasActiveLeader);
+  if (withActiveLeader.length > 0)
+    texts.push(messages.become(describeDecidedRoles(withActiveLeader, observersOf(header))));
   for (const decisions of groupBy(
-    elected.filter((decision) => !isThere(decision)),
+    elected.filter((decision) => !hasActiveLeader(decision)),
     ({ leader }) => String(leader),
   )) {
     const [{ leader }] = decisions;
@@ -89,8 +90,8 @@ function writtenTexts({ step, batches, written, commits }: Section, context: Sec
       const zxid = formatRoundZxid(commit.zxid, batchNotation(batches));
       // List every server that logged the write during this scenario step. The `commit` event lacks those that
       // acknowledged it after the commit.
-      const on = batches.findLast(({ committed }) => committed === commit)?.servers ?? commit.servers;
-      return messages.commit(commit.count, commit.sid, zxid, votersAmong(cluster, on));
+      const loggedBy = batches.findLast(({ committed }) => committed === commit)?.servers ?? commit.servers;
+      return messages.commit(commit.count, commit.sid, zxid, votersAmong(cluster, loggedBy));
     }),
     ...groupBy(open, ({ proposed, servers }) => `${proposed?.sid} ${votersAmong(cluster, servers)}`).map((same) => {
       const [{ proposed, lost, servers }] = same;
@@ -135,11 +136,11 @@ function lookingSince(section: Section): number {
 /** Describes why servers are still LOOKING, and how many supporters each of their votes has. */
 function undecidedTexts(section: Section, header: Header, context: SectionContext): string[] {
   const { messages } = context;
-  const away = section.proposals.filter(({ sid }) => findRejectingLeader(sid, section) !== undefined);
-  const proposals = section.proposals.filter((proposal) => !away.includes(proposal));
+  const aheadOfLeader = section.proposals.filter(({ sid }) => findOutdatedLeader(sid, section) !== undefined);
+  const proposals = section.proposals.filter((proposal) => !aheadOfLeader.includes(proposal));
   const counted = proposals.filter(({ tally }) => tally !== undefined);
-  if (away.length > 0) {
-    const texts = away.flatMap(({ sid }) => rejectionText(sid, section, messages));
+  if (aheadOfLeader.length > 0) {
+    const texts = aheadOfLeader.flatMap(({ sid }) => rejectionText(sid, section, messages));
     const others = { ...section, proposals };
     return [...texts, ...undecidedTexts(others, header, context)];
   }
@@ -152,7 +153,7 @@ function undecidedTexts(section: Section, header: Header, context: SectionContex
 }
 
 /** Returns the leader that a server cannot follow, because the server has accepted a higher epoch than the leader's. */
-function findRejectingLeader(sid: number, { looking, states, standings }: Section): number | undefined {
+function findOutdatedLeader(sid: number, { looking, states, standings }: Section): number | undefined {
   if (!looking.some((event) => event.sid === sid && event.reason === "leader-behind")) return undefined;
   const accepted = standings.get(sid)?.acceptedEpoch ?? 0;
   const leads = (other: number) => states.get(other) === "LEADING";
@@ -162,7 +163,7 @@ function findRejectingLeader(sid: number, { looking, states, standings }: Sectio
 }
 
 function rejectionText(sid: number, section: Section, messages: TableMessages): string[] {
-  const leader = findRejectingLeader(sid, section);
+  const leader = findOutdatedLeader(sid, section);
   if (leader === undefined) return [];
   const { standings } = section;
   const [accepted, epoch] = [standings.get(sid)?.acceptedEpoch ?? 0, standings.get(leader)?.currentEpoch ?? 0];

@@ -44,17 +44,17 @@ export interface RoundSelection {
  * Renders the `--messages` output: the title, the vote tables of each scenario step or election, and the final result.
  */
 export function renderMessageTables(
-  story: RoundLog,
+  roundLog: RoundLog,
   selection: RoundSelection,
   messages: TableMessages,
   signs: Symbols,
 ): Block[] {
-  const { header, sections, result } = story;
+  const { header, sections, result } = roundLog;
   const blocks: Block[] = [buildTitleBlock(header, messages, signs)];
   const zab = phaseMessagesOf(messages.language);
   let notation = "";
   let isSplitLegendShown = false;
-  let isNamed = false;
+  let areSynonymsShown = false;
   let areMarksExplained = false;
   const started = new Set(
     header.source === "log" ? header.cluster.servers.map(({ sid }) => sid) : initiallyRunning(header),
@@ -67,20 +67,20 @@ export function renderMessageTables(
     blocks.push(buildHeadingBlock(section, number, steps, messages));
     if (section.looking.length + section.stillLooking.length > 0 && section.rounds.length > 0) {
       const unstarted = [...section.states.keys()].filter((sid) => !started.has(sid));
-      blocks.push({ kind: "line", text: lookingText(section, unstarted, isNamed, context) });
-      isNamed = true;
+      blocks.push({ kind: "line", text: lookingText(section, unstarted, areSynonymsShown, context) });
+      areSynonymsShown = true;
       const legend = describeNotation(context.notation, messages);
       const marks = !areMarksExplained && hasMarks(section) ? [messages.legend([messages.notation.changed])] : [];
-      const told = [...(legend === notation ? [] : [legend]), ...marks];
-      if (told.length > 0) blocks.push({ kind: "line", text: messages.sentences(told), tone: "quiet" });
+      const newLegends = [...(legend === notation ? [] : [legend]), ...marks];
+      if (newLegends.length > 0) blocks.push({ kind: "line", text: messages.sentences(newLegends), tone: "quiet" });
       notation = legend;
       areMarksExplained ||= marks.length > 0;
       isSplitLegendShown ||= context.notation.split;
     }
     const rounds = section.rounds.filter(({ round }) => isSelected(round, selection));
-    const hearing = { ...context, isOld: createStaleVoteCheck(section, sections[index - 1]?.states ?? new Map()) };
+    const roundContext = { ...context, isOld: createStaleVoteCheck(section, sections[index - 1]?.states ?? new Map()) };
     for (const round of joinsOnly(section) ? mergeReplyRounds(rounds) : rounds) {
-      blocks.push(...roundBlocks(round, section, selection, hearing));
+      blocks.push(...roundBlocks(round, section, selection, roundContext));
     }
     blocks.push(...renderSectionOutcome(section, header, context));
     if (!selection.phases) return;
@@ -99,9 +99,9 @@ export function renderMessageTables(
     blocks.push({ kind: "heading", text: messages.end(result.leader ?? leads?.at(-1) ?? null, states) });
   }
   if (selection.phases) {
-    const fates = describeWriteOutcomes(story, {
+    const fates = describeWriteOutcomes(roundLog, {
       cluster: header.cluster,
-      notation: batchNotation(story.batches),
+      notation: batchNotation(roundLog.batches),
       messages,
       zab,
       signs,
@@ -137,41 +137,41 @@ function hasMarks({ rounds }: Section): boolean {
  * lost) · down: S3 and S5 · quorum: 3 of 5".
  *
  * @param unstarted the servers that have not run yet
- * @param isNamed true if the other names for "election epoch", such as logicalclock, were already printed
+ * @param areSynonymsShown true if the other names for "election epoch", such as logicalclock, were already printed
  */
 function lookingText(
   section: Section,
   unstarted: readonly number[],
-  isNamed: boolean,
+  areSynonymsShown: boolean,
   { cluster, messages, signs }: SectionContext,
 ): string {
   const still = section.stillLooking.filter(({ sid }) => !section.looking.some((event) => event.sid === sid));
   const epochs = electionEpochsOf(section);
-  let also = isNamed ? "" : signs.electionEpoch;
+  let synonyms = areSynonymsShown ? "" : signs.electionEpoch;
   const named = (epoch: number) => {
-    const text = messages.election(epoch, also);
-    also = "";
+    const text = messages.election(epoch, synonyms);
+    synonyms = "";
     return text;
   };
   // If all servers have the same election epoch, it starts the line. Otherwise each group of servers shows its own.
-  const own = (epoch: number) => (epochs.length > 1 ? [named(epoch)] : []);
+  const epochLabel = (epoch: number) => (epochs.length > 1 ? [named(epoch)] : []);
   const parts = epochs.length > 1 ? [] : epochs.map(named);
   // Servers are listed together if they became LOOKING at the same time. For real logs, ignore the time: it always
   // varies.
   const time = (t: number) => (section.at === undefined ? t : "");
-  const said = ({ reason, detail = "" }: StateEvent) => (reason === "left" ? sanitize(detail) : "");
+  const detailOf = ({ reason, detail = "" }: StateEvent) => (reason === "left" ? sanitize(detail) : "");
   const groups = groupBy(
     section.looking,
-    (event) => `${time(event.t)} ${event.reason} ${event.electionEpoch} ${said(event)}`,
+    (event) => `${time(event.t)} ${event.reason} ${event.electionEpoch} ${detailOf(event)}`,
   );
   for (const events of groups) {
     const [{ reason, electionEpoch }] = events;
     const after = spanOf(events.map(({ t }) => t - section.start));
-    const why = messages.because(sanitize(reason) as StateReason, after, said(events[0]));
-    parts.push(messages.group(messages.looking, sidsOf(events), [...(why ? [why] : []), ...own(electionEpoch)]));
+    const why = messages.because(sanitize(reason) as StateReason, after, detailOf(events[0]));
+    parts.push(messages.group(messages.looking, sidsOf(events), [...(why ? [why] : []), ...epochLabel(electionEpoch)]));
   }
   for (const proposals of groupBy(still, ({ electionEpoch }) => String(electionEpoch))) {
-    parts.push(messages.group(messages.stillLooking, sidsOf(proposals), own(proposals[0].electionEpoch)));
+    parts.push(messages.group(messages.stillLooking, sidsOf(proposals), epochLabel(proposals[0].electionEpoch)));
   }
   const down = [...section.states].flatMap(([sid, state]) =>
     state === "DOWN" && !unstarted.includes(sid) ? [sid] : [],

@@ -9,8 +9,8 @@ import type { ZabContext } from "./render-context.ts";
  */
 export function renderDiscovery(attempt: LeaderAttempt, context: ZabContext): Block[] {
   const { zab, servers } = context;
-  const came = attempt.members.filter(({ discovery, accepted, refused }) => discovery ?? accepted ?? refused);
-  const shown = came.filter(({ sid }) => servers?.includes(sid) ?? true);
+  const participants = attempt.members.filter(({ discovery, accepted, refused }) => discovery ?? accepted ?? refused);
+  const shown = participants.filter(({ sid }) => servers?.includes(sid) ?? true);
   if (shown.length === 0) return [];
   const columns = columnsOf(attempt, context);
   return [
@@ -32,17 +32,17 @@ function captionOf({ leader, members }: LeaderAttempt, context: ZabContext): str
       highest === 0 && cluster.leader != null ? undefined : highest,
     );
   }
-  const told = members.flatMap(({ accepted, synchronization, broadcast }) => {
+  const knownEpochs = members.flatMap(({ accepted, synchronization, broadcast }) => {
     return [accepted?.epoch, synchronization?.detail.epoch, broadcast?.detail.epoch].filter(
       (each) => each !== undefined,
     );
   });
-  if (!simulated) return zab.under(leader, told[0]);
+  if (!simulated) return zab.under(leader, knownEpochs[0]);
   if (own) return zab.noEpoch(leader);
-  if (told[0] === undefined && section.states.get(leader) !== "LEADING") return zab.notReached(leader);
+  if (knownEpochs[0] === undefined && section.states.get(leader) !== "LEADING") return zab.notReached(leader);
   // The leader was elected in an earlier scenario step. Check whether it starts serving only in this one.
-  const begins = section.serving.some(({ sid }) => sid === leader);
-  return begins ? zab.under(leader, told[0]) : zab.inOffice(leader, told[0]);
+  const startsServing = section.serving.some(({ sid }) => sid === leader);
+  return startsServing ? zab.under(leader, knownEpochs[0]) : zab.inOffice(leader, knownEpochs[0]);
 }
 
 function columnsOf(attempt: LeaderAttempt, context: ZabContext): Column[] {

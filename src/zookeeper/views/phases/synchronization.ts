@@ -13,8 +13,8 @@ import { describeSyncReason } from "./sync-reason.ts";
 /** Renders how and why each learner is synchronized, which servers acknowledge NEWLEADER, and which then serve. */
 export function renderSynchronization(attempt: LeaderAttempt, context: ZabContext): Block[] {
   const { messages, zab, servers } = context;
-  const came = attempt.members.filter(({ synchronization, acknowledged }) => synchronization ?? acknowledged);
-  const shown = came.filter(({ sid }) => servers?.includes(sid) ?? true);
+  const participants = attempt.members.filter(({ synchronization, acknowledged }) => synchronization ?? acknowledged);
+  const shown = participants.filter(({ sid }) => servers?.includes(sid) ?? true);
   const blocks: Block[] = [];
   if (shown.length > 0) {
     const table = buildMemberTable(shown, attempt.leader, columnsOf(attempt, context), context);

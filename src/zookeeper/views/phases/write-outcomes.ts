@@ -19,31 +19,27 @@ export function describeSettledWrites({ batches, serving }: Section, context: Za
   const lost = batches.filter((batch) => batch.lost && isHere(batch.lost));
   return [
     ...groupBy(
-      carried.filter((batch) => isKnown(batch) && wasOpen(batch)),
+      carried.filter((batch) => isCommitStatusKnown(batch) && wasUncommitted(batch)),
       ({ committed }) => String(committed?.sid),
     ).map((same) => {
       const ranges = same.map(({ range }) => range);
       return zab.carriedOn(formatZxidRanges(ranges, context), countTransactions(ranges), same[0].committed?.sid ?? 0);
     }),
-    ...groupBy(lost.filter(isKnown), (batch) => `${batch.lost?.sid} ${batch.servers} ${batchOutcomeOf(batch)}`).map(
-      (same) => {
-        const ranges = same.map(({ range }) => range);
-        const say = batchOutcomeOf(same[0]) === "committed-lost" ? zab.undone : zab.lost;
-        return say(
-          formatZxidRanges(ranges, context),
-          countTransactions(ranges),
-          same[0].lost?.sid ?? 0,
-          same[0].servers,
-        );
-      },
-    ),
+    ...groupBy(
+      lost.filter(isCommitStatusKnown),
+      (batch) => `${batch.lost?.sid} ${batch.servers} ${batchOutcomeOf(batch)}`,
+    ).map((same) => {
+      const ranges = same.map(({ range }) => range);
+      const say = batchOutcomeOf(same[0]) === "committed-lost" ? zab.undone : zab.lost;
+      return say(formatZxidRanges(ranges, context), countTransactions(ranges), same[0].lost?.sid ?? 0, same[0].servers);
+    }),
   ];
 
   /**
    * Checks whether these writes are known to have been uncommitted. A write that is older than the logs may have been
    * committed long ago.
    */
-  function wasOpen({ proposed }: Batch): boolean {
+  function wasUncommitted({ proposed }: Batch): boolean {
     return context.simulated || proposed !== undefined;
   }
 
@@ -51,7 +47,7 @@ export function describeSettledWrites({ batches, serving }: Section, context: Za
    * Checks whether the commit status of these writes is known. For writes older than the trace, that requires a leader
    * or a committed zxid in the trace header.
    */
-  function isKnown({ proposed }: Batch): boolean {
+  function isCommitStatusKnown({ proposed }: Batch): boolean {
     const { leader, committed } = context.cluster;
     return proposed !== undefined || leader != null || committed !== undefined;
   }
@@ -60,10 +56,10 @@ export function describeSettledWrites({ batches, serving }: Section, context: Za
 /** Describes which servers discard writes or receive a snapshot during synchronization. */
 export function describeSynchronization({ phases }: Section, context: SectionContext): string[] {
   const { zab } = context;
-  const told = phases.filter(({ phase, sid, detail }) => phase === "synchronization" && sid !== detail.leader);
-  const dropping = told.filter(({ detail }) => toValidRanges(detail.discarded).length > 0);
+  const learnerSyncs = phases.filter(({ phase, sid, detail }) => phase === "synchronization" && sid !== detail.leader);
+  const dropping = learnerSyncs.filter(({ detail }) => toValidRanges(detail.discarded).length > 0);
   const keeping = phases.filter(({ detail }) => detail.mode !== "SNAP" && toValidRanges(detail.inTree).length > 0);
-  const snapshots = told.filter((event) => event.detail.mode === "SNAP" && !dropping.includes(event));
+  const snapshots = learnerSyncs.filter((event) => event.detail.mode === "SNAP" && !dropping.includes(event));
   return [
     ...groupBy(dropping, ({ detail }) => `${detail.mode} ${toValidRanges(detail.discarded)}`).map((same) => {
       const { discarded, mode } = same[0].detail;

@@ -27,10 +27,10 @@ export interface ReceivedVoteContext {
 export function describeReceivedVote(
   heard: ReceivedVote,
   tally: TallyEvent | undefined,
-  hearing: ReceivedVoteContext,
+  context: ReceivedVoteContext,
 ): ReceivedVoteText {
   const { event } = heard;
-  const { notation, messages, isOld } = hearing;
+  const { notation, messages, isOld } = context;
   if (event.by === "observer") {
     const said = event.outcome === "replied" ? messages.observer : messages.ignored.observer;
     return { text: `S${event.from} ${said}`, tone: "lost" };

@@ -44,7 +44,7 @@ export function buildVotesTable(round: Round, context: RoundContext): Table {
       line(voteOrNothing(row.held, context)),
       row.heard.map((heard) => describeReceivedVote(heard, row.tally, context)),
       holdsCell(row, context),
-      isAnswered(row) ? line(context.messages.answersInstead) : tallyCell(row.tally, context),
+      hasOnlyLeaderReplies(row) ? line(context.messages.answersInstead) : tallyCell(row.tally, context),
     ]),
     flexible: 2,
     joins: { column: 1, into: 3, head: columns.heldAndHolds, marked: true },
@@ -105,7 +105,7 @@ function holdsCell(row: Row, context: SectionContext): Cell {
 }
 
 /** Checks whether a server has counted no votes, but has received replies that name an existing leader. */
-function isAnswered({ tally, heard }: Row): boolean {
+function hasOnlyLeaderReplies({ tally, heard }: Row): boolean {
   return tally?.supporters.length === 0 && heard.some(({ event }) => event.state !== "LOOKING");
 }
 

@@ -21,10 +21,10 @@ export function renderWhatIf(whatIf: WhatIf, words: WhyNotMessages): Block[] {
   const { outcome, columns } = words.whatIf;
   const { asItIs, changed, long } = columns;
   const fits = text.length <= maxHeadingLength;
-  const here = columnOf(before, words);
-  const there = columnOf(after, words);
-  const names = [...new Set([...here.keys(), ...there.keys()])];
-  const rows = names.map((name) => rowOf(name, here.get(name) ?? none, there.get(name) ?? none));
+  const originalColumn = columnOf(before, words);
+  const changedColumn = columnOf(after, words);
+  const names = [...new Set([...originalColumn.keys(), ...changedColumn.keys()])];
+  const rows = names.map((name) => rowOf(name, originalColumn.get(name) ?? none, changedColumn.get(name) ?? none));
   return [
     {
       kind: "line",
@@ -42,9 +42,9 @@ function sameLeaderTexts(before: ExplainedRun, after: ExplainedRun, words: WhyNo
   if (finalLeaderOf(before.explanation) !== finalLeaderOf(after.explanation)) return [];
   const { differences } = words.whatIf;
   const { rows } = words.whatIf;
-  const [here, there] = [columnOf(before, words), columnOf(after, words)];
+  const [originalColumn, changedColumn] = [columnOf(before, words), columnOf(after, words)];
   const changed = (name: string, say: (is: string, was: string) => string) => {
-    const [was = none, is = none] = [here.get(name), there.get(name)];
+    const [was = none, is = none] = [originalColumn.get(name), changedColumn.get(name)];
     return was === is ? [] : [say(is, was)];
   };
   const parts = [
@@ -180,17 +180,17 @@ function placeOf(
 
 /** Describes what a server does where two runs first differ. `other` is what it does in the other run. */
 function actionText(
-  deed: ServerAction,
+  action: ServerAction,
   other: ServerAction,
   notation: RoundNotation,
   { tables }: WhyNotMessages,
 ): ActionText {
-  if (deed.kind === "nothing") {
-    if (deed.down) return { kind: "down" };
+  if (action.kind === "nothing") {
+    if (action.down) return { kind: "down" };
     if (other.kind === "settled") return { kind: "undecided" };
-    return deed.vote === null ? { kind: "silent" } : { kind: "keeps", leader: deed.vote };
+    return action.vote === null ? { kind: "silent" } : { kind: "keeps", leader: action.vote };
   }
-  const { fact } = deed;
+  const { fact } = action;
   if (fact.kind === "decided") return { kind: "decides", leader: fact.leader };
   if (fact.kind === "joined") return { kind: "joins", leader: fact.leader };
   const vote = fact.vote ? formatRoundVote(fact.vote, notation, tables.noVote) : tables.noVote;

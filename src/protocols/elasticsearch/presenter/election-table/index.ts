@@ -22,7 +22,7 @@ export function renderZenBoard(trace: ZenTrace, options: BoardOptions): Block[] 
     sid,
     { looks: words.pings },
   ]);
-  const looking = view.follow(new Map(atFirst), (event) => {
+  const looking = view.trackPerServer(new Map(atFirst), (event) => {
     if (event.type === "state") return { looks: words.pings };
     return event.type === "pinged" ? { looks: describeChoice(event, words) } : undefined;
   });
@@ -48,11 +48,11 @@ export function renderZenBoard(trace: ZenTrace, options: BoardOptions): Block[] 
  * Returns the sentences below the election table, such as why a master was chosen. Each election rule is stated only
  * once.
  */
-function renderReasons(trace: ZenTrace, shown: ReadonlySet<number>, { reasons: say }: ZenBoardMessages): Block[] {
-  const told = new Set<string>();
-  const isNew = (rule: string) => !told.has(rule) && told.add(rule).has(rule);
+function renderReasons(trace: ZenTrace, shownSteps: ReadonlySet<number>, { reasons: say }: ZenBoardMessages): Block[] {
+  const statedRules = new Set<string>();
+  const isNew = (rule: string) => !statedRules.has(rule) && statedRules.add(rule).has(rule);
   const { steps } = viewOf(trace);
-  const parts = explain(trace).parts.filter((_, at) => at >= steps.length || shown.has(at + 1));
+  const parts = explain(trace).parts.filter((_, at) => at >= steps.length || shownSteps.has(at + 1));
   const texts = parts.flatMap((part) => part.told.flatMap(({ fact }) => say[fact.kind]?.(fact as never, isNew) ?? []));
   return texts.map((text): Block => ({ kind: "line", text }));
 }

@@ -55,15 +55,15 @@ function rowOf(pings: readonly Ping[], number: number, eligible: number, words: 
       return [event.sid, { text: describeChoice(event, words) }];
     }),
   );
-  const most = Math.max(...pings.map(({ event }) => event.sees.length));
+  const maxNodesSeen = Math.max(...pings.map(({ event }) => event.sees.length));
   const decides = pings.some(({ event }) => event.sees.length >= event.need);
   return {
     index: pings[0]?.index ?? 0,
     label: words.attempts(number, number),
     cells,
-    count: words.count(most, eligible, decides ? check : undefined),
+    count: words.count(maxNodesSeen, eligible, decides ? check : undefined),
     decides,
     first: number,
-    looks: JSON.stringify([[...cells].sort(([a], [b]) => a - b), most]),
+    looks: JSON.stringify([[...cells].sort(([a], [b]) => a - b), maxNodesSeen]),
   };
 }

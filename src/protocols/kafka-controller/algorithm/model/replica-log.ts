@@ -80,6 +80,6 @@ export function appendBatch(log: ReplicaLog, batch: Batch): ReplicaLog {
  */
 export function findDivergence(leader: ReplicaLog, epoch: number, end: number): { epoch: number; end: number } | null {
   if (epoch < 0) return null;
-  const there = endOfEpoch(leader, epoch);
-  return there.epoch === epoch && end <= there.end ? null : there;
+  const leaderEpochEnd = endOfEpoch(leader, epoch);
+  return leaderEpochEnd.epoch === epoch && end <= leaderEpochEnd.end ? null : leaderEpochEnd;
 }

@@ -20,34 +20,34 @@ function createBoardExtension(
   words: RaftBoardMessages,
   { language, signs }: BoardOptions,
 ): BoardExtension<TimedRaftEvent> {
-  const story = analyzeRun(trace);
+  const run = analyzeRun(trace);
   const view = viewOf(trace);
   const before = initialMembers(trace);
-  const asking = view.follow(new Map([...before.keys()].map((sid) => [sid, { pre: false }])), (event) => {
+  const asking = view.trackPerServer(new Map([...before.keys()].map((sid) => [sid, { pre: false }])), (event) => {
     return event.type === "candidate" ? { pre: event.pre } : undefined;
   });
-  const hears = ({ reaches }: ServerStatus, index: number) =>
+  const reachesLeader = ({ reaches }: ServerStatus, index: number) =>
     view.leadersAt(index).some(({ sid }) => !reaches || reaches.includes(sid));
-  const asksFirst = story.steps.some(({ candidacies }) => candidacies.some(({ event }) => event.pre));
+  const usesPreVote = run.steps.some(({ candidacies }) => candidacies.some(({ event }) => event.pre));
   const [first] = view.leaderships;
   const firstTerm = first?.term ?? before.get(first?.sid ?? 0)?.term ?? 1;
   return {
     leaderTitle: defaultLeaderTitle(language),
     above: [
-      words.needed(story.voters.length, story.majority, firstTerm),
+      words.needed(run.voters.length, run.majority, firstTerm),
       words.rule,
-      ...(asksFirst ? [words.preVote] : []),
+      ...(usesPreVote ? [words.preVote] : []),
     ],
     counts: words.votes,
     cell(sid, status, index) {
       const { state, term = before.get(sid)?.term ?? 0 } = status;
       if (state === "LEADING") return { text: words.leads(term), tone: "leads" };
       if (state === "LOOKING") return { text: asking.of(sid, index)?.pre ? words.asks : words.stands };
-      return status.isCutOff || hears(status, index) ? undefined : { text: words.waits };
+      return status.isCutOff || reachesLeader(status, index) ? undefined : { text: words.waits };
     },
     rows({ from }) {
-      const step = story.steps.find((one) => one.from === from);
-      return step ? buildTermRows(step, { story, words, check: signs.check }) : [];
+      const step = run.steps.find((one) => one.from === from);
+      return step ? buildTermRows(step, { run, words, check: signs.check }) : [];
     },
     below: (segments) => renderReasons(trace, new Set(segments.map(({ number }) => number)), words),
   };
@@ -58,8 +58,8 @@ function createBoardExtension(
  * entries. Each Raft rule is stated only once.
  */
 function renderReasons(trace: RaftTrace, steps: ReadonlySet<number>, { reasons: say }: RaftBoardMessages): Block[] {
-  const told = new Set<string>();
-  const isNew = (rule: string) => !told.has(rule) && told.add(rule).has(rule);
+  const statedRules = new Set<string>();
+  const isNew = (rule: string) => !statedRules.has(rule) && statedRules.add(rule).has(rule);
   const parts = explain(trace).parts.filter((_, at) => steps.has(at + 1));
   const texts = parts.flatMap((part) => part.told.flatMap(({ fact }) => say[fact.kind]?.(fact as never, isNew) ?? []));
   return texts.map((text): Block => ({ kind: "line", text }));

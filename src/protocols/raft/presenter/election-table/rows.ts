@@ -6,7 +6,7 @@ import { type Round, roundsOf, votesOf } from "../../explain/voting-rounds.ts";
 import type { RaftBoardMessages } from "../en/board.ts";
 
 interface Context {
-  readonly story: RaftRun;
+  readonly run: RaftRun;
   readonly words: RaftBoardMessages;
   readonly check: string;
 }
@@ -19,19 +19,19 @@ const maxFailedRows = 3;
  * share a row.
  */
 export function buildTermRows(step: Step, context: Context): ProtocolRow[] {
-  const { shown, likewise, rest } = roundsOf(step, context.story);
-  const alike: Round[][] = [];
-  let lastLooks: string | undefined;
+  const { shown, likewise, rest } = roundsOf(step, context.run);
+  const equalRounds: Round[][] = [];
+  let previousRowKey: string | undefined;
   for (const round of [...shown, ...(likewise?.rounds ?? []), ...rest]) {
-    const looks = rowKeyOf(round, context);
-    if (looks === lastLooks) alike.at(-1)?.push(round);
-    else alike.push([round]);
-    lastLooks = looks;
+    const rowKey = rowKeyOf(round, context);
+    if (rowKey === previousRowKey) equalRounds.at(-1)?.push(round);
+    else equalRounds.push([round]);
+    previousRowKey = rowKey;
   }
-  const won = alike.findIndex((rounds) => rounds.some(isWon));
-  const inVain = won < 0 ? alike.length : won;
-  const [first = [], ...more] = alike.slice(0, inVain);
-  const groups = inVain > maxFailedRows ? [first, more.flat(), ...alike.slice(inVain)] : alike;
+  const won = equalRounds.findIndex((rounds) => rounds.some(isWon));
+  const failedCount = won < 0 ? equalRounds.length : won;
+  const [first = [], ...more] = equalRounds.slice(0, failedCount);
+  const groups = failedCount > maxFailedRows ? [first, more.flat(), ...equalRounds.slice(failedCount)] : equalRounds;
   return groups.map((rounds) => rowOf(rounds, step, context));
 }
 
@@ -49,20 +49,20 @@ function labelOf(rounds: readonly Round[], words: RaftBoardMessages): string {
  * Returns a string that describes how a voting round looks in the election table. Rounds with equal strings can share a
  * row.
  */
-function rowKeyOf(round: Round, { story, words }: Context): string {
-  const { cells, most, wins } = answersOf([round], story, words);
+function rowKeyOf(round: Round, { run, words }: Context): string {
+  const { cells, most, wins } = answersOf([round], run, words);
   const sorted = [...cells].sort(([a], [b]) => a - b).map(([sid, { text }]) => `${sid} ${text}`);
   return `${sorted.join()} ${most} ${wins}`;
 }
 
-function rowOf(rounds: readonly Round[], step: Step, { story, words, check }: Context): ProtocolRow {
-  const { cells, most, wins } = answersOf(rounds, story, words);
+function rowOf(rounds: readonly Round[], step: Step, { run, words, check }: Context): ProtocolRow {
+  const { cells, most, wins } = answersOf(rounds, run, words);
   const first = rounds[0]?.candidacies[0];
   return {
     index: (first ? timeoutLineOf(first, step) : 2) - 2,
     label: labelOf(rounds, words),
     cells,
-    count: words.count(most, story.voters.length, wins ? check : undefined),
+    count: words.count(most, run.voters.length, wins ? check : undefined),
     decides: wins,
   };
 }
@@ -78,8 +78,12 @@ function answersOf(rounds: readonly Round[], { majority }: RaftRun, words: RaftB
   const cells = new Map<number, BoardCell>();
   for (const candidacy of candidacies) addAnswerCells(candidacy, cells, words);
   for (const { event } of candidacies) cells.set(event.sid, { text: event.pre ? words.asks : words.stands });
-  const most = maxOf(candidacies.map((one) => (one.won?.event.votes ?? votesOf(one)).length));
-  return { cells, most, wins: candidacies.some(({ won, event }) => won || (event.pre && most >= majority)) };
+  const maxVotes = maxOf(candidacies.map((one) => (one.won?.event.votes ?? votesOf(one)).length));
+  return {
+    cells,
+    most: maxVotes,
+    wins: candidacies.some(({ won, event }) => won || (event.pre && maxVotes >= majority)),
+  };
 }
 
 /**

@@ -14,10 +14,10 @@ export function renderFooterSentences<F extends Fact>(
 ): Block[] {
   const told = new Set<string>();
   const isNew = (rule: string) => !told.has(rule) && told.add(rule).has(rule);
-  const say = words as Readonly<
+  const formatters = words as Readonly<
     Record<string, ((fact: F, isNew: (rule: string) => boolean) => string | undefined) | undefined>
   >;
   const facts = parts.flatMap((part, at) => (steps.includes(at + 1) ? part.told.map(({ fact }) => fact) : []));
-  const texts = facts.filter(isShown).map((fact) => say[fact.kind]?.(fact, isNew));
+  const texts = facts.filter(isShown).map((fact) => formatters[fact.kind]?.(fact, isNew));
   return [...new Set(texts)].flatMap((text): Block[] => (text === undefined ? [] : [{ kind: "line", text }]));
 }

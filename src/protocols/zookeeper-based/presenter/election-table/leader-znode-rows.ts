@@ -28,18 +28,18 @@ export function serviceEventsOfType<E extends AnyEvent, T extends ZnodeEvent["ty
  * Returns the sid that owns the znode at `path` just before trace event `index`. Returns null if the znode does not
  * exist.
  *
- * @param before the owner at the start of the trace
+ * @param initialOwner the owner at the start of the trace
  */
 export function ownerAt<E extends AnyEvent>(
   view: TraceView<E>,
   path: string,
-  before: number | null,
+  initialOwner: number | null,
   index: number,
 ): number | null {
   const last = serviceEventsOfType(view, "znode", { from: 0, to: index }).findLast(
     ({ event }) => event.path === path && event.change !== "changed",
   );
-  if (!last) return before;
+  if (!last) return initialOwner;
   return last.event.change === "created" ? last.event.owner : null;
 }
 

@@ -13,18 +13,18 @@ import { finishSubject, hasUnparsedSubject, isNamed } from "./track-sentence-sub
  */
 export function readEvent(state: ParserState, event: ServerEventKind): void {
   const order = orderOfEvent(state);
-  state.isThen = false;
+  state.isAfterThen = false;
   const isTogether = state.isNear("together");
   const { subject } = state;
   if (subject?.meant === "network") {
     state.refuse();
     return;
   }
-  if (state.isNot) {
+  if (state.isNegated) {
     if (isNamed(subject)) state.refuse();
     // A sentence such as "The others do not fail" changes nothing, so accept it.
     else if (subject?.any === undefined && subject?.meant !== "it") state.consume();
-    state.consumeNot();
+    state.consumeNegation();
     return;
   }
   let who = subject;
@@ -44,7 +44,7 @@ export function readEvent(state: ParserState, event: ServerEventKind): void {
         who = { sids: [], any: who.sids[0] ?? 0 };
     }
   }
-  if ((!who && state.asksHere) || (who === subject && hasUnparsedSubject(state))) state.refuse();
+  if ((!who && state.isInQuestion) || (who === subject && hasUnparsedSubject(state))) state.refuse();
   // The single word "down" is not an event. It is a status in a server list, as in `S3, down`.
   else if (who || state.words.length > 1) {
     const inTurn = state.isNear("inTurn") ? (who?.sids ?? []) : [];
@@ -60,13 +60,13 @@ export function readEvent(state: ParserState, event: ServerEventKind): void {
 function orderOfEvent(
   state: ParserState,
 ): Pick<Extract<Fact, { says: "event" }>, "isFurther" | "isBackReference" | "when"> {
-  const clause = clauseAround(state.words, state.trigger);
+  const clause = clauseAround(state.words, state.currentToken);
   const from = state.words.indexOf(clause[0] as Token);
   const [opener = "", closer = ""] = [state.words[from - 1]?.text, state.words[from + clause.length]?.text];
   const has = (pattern: RegExp) => clause.some(({ text }) => pattern.test(text));
   const when = has(/^(?:first|最先|首先|最早|先)$/) ? "first" : has(/^(?:last|最晚)$/) ? "last" : undefined;
   return {
-    isFurther: state.isThen || /^[又再]$/.test(opener) || has(/^(?:again|too|also|as well|也)$/),
+    isFurther: state.isAfterThen || /^[又再]$/.test(opener) || has(/^(?:again|too|also|as well|也)$/),
     isBackReference: /^(?:after|once|when|since|because|if)$/.test(opener) || /^(?:[之以]?后|时)$/.test(closer),
     ...(when && { when }),
   };
@@ -92,11 +92,11 @@ export function readStillUp(state: ParserState): void {
   const following = subject ? undefined : parseServerReference(state.words, state.at);
   const who = subject ?? following?.found;
   state.at = following?.next ?? state.at;
-  if (state.asksHere || !who) return;
-  if (state.isNot && who.meant === "all") return;
-  if (state.isNot) state.add({ says: "event", event: "fail", who });
+  if (state.isInQuestion || !who) return;
+  if (state.isNegated && who.meant === "all") return;
+  if (state.isNegated) state.add({ says: "event", event: "fail", who });
   else if (who.meant !== "others" && who.meant !== "all") state.add({ says: "up", who });
-  state.consumeNot();
+  state.consumeNegation();
   state.subject = who;
   state.hasPredicate = true;
 }

@@ -19,10 +19,10 @@ export interface WordUsage {
 export interface UnparsedWord {
   readonly word: Token;
   /** True if the word is in a mere remark, such as "S1 has 2 votes", which mentions no event, zxid or epoch. */
-  readonly isComment: boolean;
+  readonly isRemark: boolean;
 }
 
-const events: ReadonlySet<TokenKind> = new Set<TokenKind>([
+const eventKinds: ReadonlySet<TokenKind> = new Set<TokenKind>([
   ...(["down", "lose", "failure", "back", "pause", "resume", "wipe", "cut", "split", "heal"] as const),
   ...(["start", "observer", "except", "inTurn"] as const),
 ]);
@@ -125,23 +125,23 @@ export function isOpaque(text: string, words: readonly Token[]): boolean {
 }
 
 /** Returns the important words that the parser skipped in the sentence `text`, such as an unused "not" or "crash". */
-export function findUnparsedWords(text: string, ledger: WordUsage): readonly UnparsedWord[] {
-  const { words, consumed, claims, actions } = ledger;
+export function findUnparsedWords(text: string, usage: WordUsage): readonly UnparsedWord[] {
+  const { words, consumed, claims, actions } = usage;
   const isUnknown = unknownWordTest(text);
   return words.flatMap((word, index) => {
     const { kind, value } = word;
     const [from, to] = rangeAround(words, index, isBoundary);
     const isInClause = (at: number) => at >= from && at < to;
-    const isSignificant = events.has(kind) || kind === "not" || value !== undefined;
-    const isGap =
+    const isSignificant = eventKinds.has(kind) || kind === "not" || value !== undefined;
+    const isUnparsed =
       (isSignificant && !consumed.has(index)) ||
       (isUnknown(word) && claims.some(isInClause)) ||
       (alternativeWords.test(word.text) && actions.some(isInClause)) ||
-      contradictsTextOrder(ledger, index);
-    if (!isGap) return [];
-    const isOfState = (other: Token) =>
-      events.has(other.kind) || (value !== undefined && /^(?:zxid|epoch)$/.test(other.kind));
-    const isComment = kind !== "joint" && !words.slice(from, to).some(isOfState);
-    return [{ word, isComment }];
+      contradictsTextOrder(usage, index);
+    if (!isUnparsed) return [];
+    const isEventOrValue = (other: Token) =>
+      eventKinds.has(other.kind) || (value !== undefined && /^(?:zxid|epoch)$/.test(other.kind));
+    const isRemark = kind !== "joint" && !words.slice(from, to).some(isEventOrValue);
+    return [{ word, isRemark }];
   });
 }

@@ -16,15 +16,15 @@ export interface ParsedSentence {
    */
   readonly hasUnreadEvent: boolean;
   /** The important words that the parser skipped, such as an unused "not". They could change the election. */
-  readonly gaps: readonly UnparsedWord[];
+  readonly unparsedWords: readonly UnparsedWord[];
   /** True if the parser understood nothing in the sentence, as in "The power goes out". */
   readonly isOpaque: boolean;
   /** True if the sentence contains numbers whose meaning is unknown. */
-  readonly hasNumbers: boolean;
+  readonly hasUnknownNumbers: boolean;
   /** The sids of the servers that the sentence names. */
-  readonly names: readonly number[];
+  readonly namedSids: readonly number[];
   /** True if the sentence mentions voting, a leader or a follower. */
-  readonly hasTalk: boolean;
+  readonly mentionsVoting: boolean;
 }
 
 /** The token kinds that can change an election's outcome. */
@@ -39,22 +39,22 @@ const isAboutVoting = ({ kind }: Token) =>
 export function parseSentence(text: string, words: readonly Token[]): ParsedSentence {
   const state = new ParserState(words, text.includes("?"));
   // Detect a yes/no question, such as `Is S3 the leader?`
-  if (state.isQuestion && /^(?:is|are)$/.test(words[0]?.text ?? "")) state.ask();
+  if (state.isQuestion && /^(?:is|are)$/.test(words[0]?.text ?? "")) state.markQuestion();
   while (state.at < words.length) readNextWord(state);
   finishSubject(state);
-  if (state.awaits === "observers") state.refuse();
+  if (state.expectedList === "observers") state.refuse();
   if (!state.isAsked && state.facts.length > 0 && hasUnknownVerb(words)) state.refuseUnknown();
   const isRead = state.facts.length > 0 || state.isAsked;
-  const { facts, isAsked, hasNumbers, consumed, actions, claims } = state;
+  const { facts, isAsked, hasNumbers: hasUnknownNumbers, consumed, actions, claims } = state;
   return {
     facts,
     isAsked,
     hasUnreadEvent: !isRead && words.some(({ kind }) => significantKinds.has(kind)),
     isOpaque: !isRead && isOpaque(text, words),
-    gaps: findUnparsedWords(text, { words, consumed, actions, claims }),
-    hasNumbers,
-    names: words.filter(isServerNameToken).map(({ value = 0 }) => value),
-    hasTalk: words.some(isAboutVoting),
+    unparsedWords: findUnparsedWords(text, { words, consumed, actions, claims }),
+    hasUnknownNumbers,
+    namedSids: words.filter(isServerNameToken).map(({ value = 0 }) => value),
+    mentionsVoting: words.some(isAboutVoting),
   };
 }
 
@@ -62,11 +62,11 @@ export function parseSentence(text: string, words: readonly Token[]): ParsedSent
 function readNextWord(state: ParserState): void {
   const word = state.words[state.at];
   if (!word) return;
-  state.trigger = state.at;
+  state.currentToken = state.at;
   const who = findReferenceAtCursor(state);
   if (who) {
     readServerReference(state, who.found, who.next);
-    for (let at = state.trigger; at < state.at; at++) state.subjectWords.push(at);
+    for (let at = state.currentToken; at < state.at; at++) state.subjectWords.push(at);
     return;
   }
   state.at++;
@@ -77,16 +77,16 @@ function readNextWord(state: ParserState): void {
 function hasUnknownVerb(words: readonly Token[]): boolean {
   const isEnd = ({ kind, text }: Token) =>
     kind === "and" || kind === "joint" || (kind === "sign" && /[,;:]/.test(text));
-  let isStray = false;
+  let hasOnlyUnknownWords = false;
   let isFirst = true;
-  let verb = false;
+  let hasVerb = false;
   for (const word of [...words, undefined]) {
     if (!word || isEnd(word)) {
-      if (!isFirst && isStray && verb) return true;
-      [isStray, isFirst, verb] = [true, false, false];
-    } else if (word.kind === "word") verb ||= /[a-z](?:s|ed)$/.test(word.text);
-    else if (word.text === "了") verb = true;
-    else if (word.kind !== "fill" && word.kind !== "sign") isStray = false;
+      if (!isFirst && hasOnlyUnknownWords && hasVerb) return true;
+      [hasOnlyUnknownWords, isFirst, hasVerb] = [true, false, false];
+    } else if (word.kind === "word") hasVerb ||= /[a-z](?:s|ed)$/.test(word.text);
+    else if (word.text === "了") hasVerb = true;
+    else if (word.kind !== "fill" && word.kind !== "sign") hasOnlyUnknownWords = false;
   }
   return false;
 }

@@ -36,8 +36,9 @@ export function parseNumberList(
   let next = from;
   for (let at = from; ; ) {
     const { value, kind } = words[at] ?? {};
-    const isOther = kind === "number" ? isCounted(words, at) : words[from]?.kind === "number" && !isNumbered(words, at);
-    if (value === undefined || (found.length > 0 && isOther)) break;
+    const endsList =
+      kind === "number" ? isServerCount(words, at) : words[from]?.kind === "number" && !hasSidSuffix(words, at);
+    if (value === undefined || (found.length > 0 && endsList)) break;
     found.push(value);
     next = at + 1;
     const last = words[next + 1];
@@ -61,13 +62,13 @@ export function parseNumberList(
 }
 
 /** Detects a list such as `3、5 号`, where the final 号 marks all the numbers as server ids. */
-const isNumbered = (words: readonly Token[], at: number) =>
+const hasSidSuffix = (words: readonly Token[], at: number) =>
   words[at - 1]?.kind === "and" && /^\d+ ?号$/.test(words[at]?.text ?? "");
 
 const maxRangeLength = 100;
 
 /** Returns true if the number at `at` is a count rather than a sid: `2 servers`, `2台`. */
-function isCounted(words: readonly Token[], at: number): boolean {
+function isServerCount(words: readonly Token[], at: number): boolean {
   // In `3和5服务器` ("servers 3 and 5"), the number before the noun is a sid, not a count.
   const isListed = words[at - 1]?.kind === "and" && words[at - 2]?.kind === "number";
   if (isListed && /^\p{Script=Han}/u.test(words[at + 1]?.text ?? "") && words[at + 1]?.kind === "kind") return false;
@@ -84,7 +85,7 @@ function isCounted(words: readonly Token[], at: number): boolean {
 export function parseServerReference(words: readonly Token[], from: number): Found<ServerReference> | undefined {
   const first = words[from];
   if (first?.value === undefined) return undefined;
-  if (first.kind === "number" && isCounted(words, from)) {
+  if (first.kind === "number" && isServerCount(words, from)) {
     let next = from + 1;
     while (["kind", "unit", "follower"].includes(words[next]?.kind ?? "") || words[next]?.text === "-") next++;
     const isPart = words.slice(from, next).some(({ kind }) => kind === "follower");

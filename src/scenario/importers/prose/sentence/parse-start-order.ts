@@ -9,16 +9,16 @@ import { finishSubject, hasUnparsedSubject, isSpecific } from "./track-sentence-
 /** Handles a word such as "starts" or "joins". "S3 does not start" means that S3 stays down. */
 export function readStart(state: ParserState): void {
   const { subject } = state;
-  if (state.asksHere) {
+  if (state.isInQuestion) {
     // In "Who leads after startup?", the word "startup" is not an event, so skip it.
     if (!isSpecific(subject)) state.consume();
     return;
   }
-  if (state.isNot) {
+  if (state.isNegated) {
     if (subject && !hasUnparsedSubject(state)) state.add({ says: "absent", who: subject });
-    state.consumeNot();
+    state.consumeNegation();
   } else if (
-    state.awaits === "order" ||
+    state.expectedList === "order" ||
     (subject?.meant === "it" && state.isNear("inTurn")) ||
     state.facts.some((fact) => fact.says === "start" && fact.inOrder && fact.who === subject)
   ) {
@@ -29,7 +29,7 @@ export function readStart(state: ParserState): void {
       /join|加入/.test(state.words[state.at - 1]?.text ?? "") ||
       (state.words.some(({ kind, text }) => kind === "joint" && /^(?:after|once|[之以]?[后後])$/.test(text)) &&
         state.words.some(({ kind, text }) => kind === "elected" || /election|选举/.test(text)));
-    const isLast = clauseAround(state.words, state.trigger).some(
+    const isLast = clauseAround(state.words, state.currentToken).some(
       ({ kind, text }) => kind === "last" && text !== "later",
     );
     const when = isLast
@@ -47,22 +47,22 @@ export function readStart(state: ParserState): void {
     // Ignore a phrase such as "at startup" that names no server, because all servers start by default.
     if (
       !who &&
-      !clauseAround(state.words, state.trigger).some(
+      !clauseAround(state.words, state.currentToken).some(
         ({ kind, text }) => kind === "unit" || /^(?:an?|word)$/.test(text) || kind === "word",
       )
     )
       state.consume();
     // In "5 servers start with S3", a number follows the verb, so the sentence is more than a count of servers.
-    const isCountOnly =
+    const hasNumbersAfterVerb =
       who === subject &&
-      clauseAround(state.words, state.trigger).some(
-        ({ at, value }) => value !== undefined && at > (state.words[state.trigger]?.at ?? 0),
+      clauseAround(state.words, state.currentToken).some(
+        ({ at, value }) => value !== undefined && at > (state.words[state.currentToken]?.at ?? 0),
       ) &&
       !state.isNear("inTurn") &&
       !state.isNear("zxid");
-    if (who?.any !== undefined && isCountOnly) state.refuse();
+    if (who?.any !== undefined && hasNumbersAfterVerb) state.refuse();
     else if (who?.any !== undefined) state.add({ says: "count", count: who.any });
-    const opener = state.words[state.words.indexOf(clauseAround(state.words, state.trigger)[0] as Token) - 1];
+    const opener = state.words[state.words.indexOf(clauseAround(state.words, state.currentToken)[0] as Token) - 1];
     const isFurther = opener?.kind === "joint" && /then|后|再|接着/.test(opener.text);
     if (who && who.any === undefined) state.add({ says: "start", who, isFurther, ...(when && { when }) });
   }
@@ -72,12 +72,12 @@ export function readStart(state: ParserState): void {
 /** Handles a phrase such as "one after another" or "in the order". A descending order is rejected. */
 export function readStartOrder(state: ParserState): void {
   const { subject } = state;
-  const isDown = state.words.some(({ kind, value }, at) => {
+  const isDescending = state.words.some(({ kind, value }, at) => {
     const [to, last] = state.words.slice(at + 1, at + 3);
     return /^(?:name|number)$/.test(kind) && to?.kind === "from" && (value ?? 0) > (last?.value ?? Infinity);
   });
   if (
-    isDown ||
+    isDescending ||
     /descending|reverse|highest|largest|biggest|最大|大到小|高到低|[倒逆]序/.test(
       state.words.map(({ text }) => text).join(""),
     )
@@ -115,7 +115,7 @@ export function readStartOrder(state: ParserState): void {
 /** Handles "first", "later" or "last" after a start, as in `S3 starts last`. */
 export function markLastStart(state: ParserState, when: "first" | "later" | "last"): void {
   const last = state.facts.at(-1);
-  const isNext = state.words[state.at - 2]?.text === ",";
-  if (last?.says === "start" && !last.inOrder && !last.when && state.hasPredicate && !isNext)
+  const isAfterComma = state.words[state.at - 2]?.text === ",";
+  if (last?.says === "start" && !last.inOrder && !last.when && state.hasPredicate && !isAfterComma)
     state.facts.splice(-1, 1, { ...last, when });
 }

@@ -27,25 +27,26 @@ export function readFieldValue(state: ParserState, says: "zxid" | "epoch" | "sid
   }
   if (state.words[state.at]?.kind !== "number") {
     // No number follows, but the sentence may still compare servers: "S1 has the highest zxid".
-    const isCompared = clauseAround(state.words, state.trigger).some(({ kind }) => kind === "talk");
-    if (says !== "sid" && isCompared && !state.asksHere && isSpecific(state.subject)) state.add({ says: "data" });
+    const isCompared = clauseAround(state.words, state.currentToken).some(({ kind }) => kind === "talk");
+    if (says !== "sid" && isCompared && !state.isInQuestion && isSpecific(state.subject)) state.add({ says: "data" });
     return;
   }
   const { found: values, next } = parseNumberList(state.words, state.at);
   if (next === state.at) return;
   state.at = next;
   // In `Its zxid is 9`, "its" refers to the server that was named last.
-  const last = state.words.slice(0, state.at - 1).findLast(isServerNameToken)?.value;
+  const lastNamedSid = state.words.slice(0, state.at - 1).findLast(isServerNameToken)?.value;
   if (isIts && of.length === 0 && values.length === 1) {
-    if (last === undefined) {
+    if (lastNamedSid === undefined) {
       state.refuse();
       return;
     }
-    of = [last];
+    of = [lastNamedSid];
   }
   // A single value applies to every server only if the clause says "all". "S1 starts with zxid 9" does not.
   const isShared =
-    state.subject?.sids.length === 1 && clauseAround(state.words, state.trigger).some(({ kind }) => kind === "all");
+    state.subject?.sids.length === 1 &&
+    clauseAround(state.words, state.currentToken).some(({ kind }) => kind === "all");
   const isAboutSome = isSpecific(state.subject) || state.subject?.isPart;
   if (says !== "sid" && of.length === 0 && values.length === 1 && isAboutSome && !isShared) return;
   state.addPredicate(says === "sid" ? { says: "members", sids: values } : { says, of, values });

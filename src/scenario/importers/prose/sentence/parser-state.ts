@@ -19,17 +19,17 @@ export class ParserState {
    */
   hasPredicate = false;
   /** True after a negation such as "not", until a verb uses it or the clause ends. */
-  isNot = false;
+  isNegated = false;
   /** What the next list of servers in the sentence means: the observers ("the observers are …") or the start order. */
-  awaits: "observers" | "order" | undefined;
+  expectedList: "observers" | "order" | undefined;
   /** True if the current clause is a question, so it states nothing about the servers. */
-  asksHere = false;
+  isInQuestion = false;
   /** True if the subject is followed by a harmless word, as in "S1 votes" or "S1 syncs". */
-  hasTalk = false;
+  hasHarmlessVerb = false;
   /** True if the parser has read "then" and no event has followed it yet. */
-  isThen = false;
+  isAfterThen = false;
   /** True after "too" or "also". In "S5 crashes, and S3 too", it shows that S3 crashes. */
-  isAlso = false;
+  isAfterAlso = false;
   /** The field that the sentence mentioned last. A later number without a label is a value of this field. */
   lastField: "zxid" | "epoch" | undefined;
   /** The offset in the sentence at which the current subject begins. */
@@ -37,9 +37,9 @@ export class ParserState {
   /** The offset in the sentence of the first unknown word near the current subject, or undefined if there is none. */
   unknownFrom: number | undefined;
   /** The index of the token that the parser is handling. For a phrase, it is the phrase's first token. */
-  trigger = 0;
+  currentToken = 0;
   /** The token index of the most recent negation, such as "not". */
-  notAt = 0;
+  negationIndex = 0;
   /** The indexes of the tokens that name the sentence's current subject. */
   subjectWords: number[] = [];
   readonly consumed = new Set<number>();
@@ -58,7 +58,7 @@ export class ParserState {
   /** Records a statement such as "S3 crashes", and marks its words ("S3" and "crashes") as understood. */
   add(content: Content): void {
     this.consume();
-    this.addAboutSubject(content, this.trigger);
+    this.addAboutSubject(content, this.currentToken);
   }
 
   /**
@@ -66,7 +66,7 @@ export class ParserState {
    *
    * @param origin the index of the token that produced the statement
    */
-  addAboutSubject(content: Content, origin = this.subjectWords[0] ?? this.trigger - 1): void {
+  addAboutSubject(content: Content, origin = this.subjectWords[0] ?? this.currentToken - 1): void {
     const isAboutOthers = (content.says === "zxid" || content.says === "epoch") && content.of.length === 0;
     if (!isAboutOthers) this.consumeSubject();
     if (actionFacts.has(content.says)) this.actions.push(origin);
@@ -89,17 +89,17 @@ export class ParserState {
 
   /** Marks the tokens just read as understood. A sentence is rejected if an important word stays unmarked. */
   consume(): void {
-    for (let at = this.trigger; at < this.at; at++) this.consumed.add(at);
+    for (let at = this.currentToken; at < this.at; at++) this.consumed.add(at);
   }
 
   consumeSubject(): void {
     for (const at of this.subjectWords) this.consumed.add(at);
   }
 
-  /** Marks the most recent "not" as understood, and resets `isNot`. Call it after handling the negated verb. */
-  consumeNot(): void {
-    if (this.isNot) this.consumed.add(this.notAt);
-    this.isNot = false;
+  /** Marks the most recent "not" as understood, and resets `isNegated`. Call it after handling the negated verb. */
+  consumeNegation(): void {
+    if (this.isNegated) this.consumed.add(this.negationIndex);
+    this.isNegated = false;
   }
 
   /**
@@ -113,9 +113,9 @@ export class ParserState {
     this.hasPredicate = true;
   }
 
-  ask(): void {
+  markQuestion(): void {
     this.isAsked = true;
-    this.asksHere = true;
+    this.isInQuestion = true;
   }
 
   /** Returns true if a token of this kind is in the same clause and within six tokens of the current position. */

@@ -12,9 +12,9 @@ export function readDisconnection(state: ParserState): void {
   if (from) state.at = from.next;
   else if (state.words[state.at]?.kind === "others") state.at++;
   const sides = [subject?.sids ?? [], ...(from ? [from.found.sids] : [])];
-  if (!state.isNot && !from && (subject?.meant === "it" || subject?.meant === "leader"))
+  if (!state.isNegated && !from && (subject?.meant === "it" || subject?.meant === "leader"))
     state.addPredicate({ says: "split", sides: [[]], who: subject });
-  else if (state.isNot || sides.some(({ length }) => length === 0)) state.refuse();
+  else if (state.isNegated || sides.some(({ length }) => length === 0)) state.refuse();
   else state.addPredicate({ says: "split", sides, ...(isOneLink && from && { isLink: true }) });
 }
 
@@ -33,6 +33,6 @@ export function readPartition(state: ParserState): void {
   // If there is only one list, split it at its last "and": `into 1, 2 and 3, 4, 5` gives two sides.
   const { sids = [], before } = first ?? {};
   const sides = second ? groups.map((group) => group.sids) : [sids.slice(0, before), sids.slice(before)];
-  if (state.isNot || !first || more.length > 8 || (!second && before === undefined)) state.refuse();
+  if (state.isNegated || !first || more.length > 8 || (!second && before === undefined)) state.refuse();
   else state.addPredicate({ says: "split", sides });
 }

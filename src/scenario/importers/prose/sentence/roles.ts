@@ -12,44 +12,46 @@ export function readLeader(state: ParserState): void {
   // In `S3 is elected as the leader`, the word "elected" has already made S3 the leader, so skip "leader".
   if (preceding.findLast(({ kind }) => kind !== "is")?.kind === "elected" && state.hasPredicate) return;
   // Detect "is the leader" as the subject's second verb, as in `S3 wins the election and is the leader`.
-  const own = preceding.slice(preceding.findLastIndex(({ kind, text }) => kind === "sign" && /[,:;]/.test(text)) + 1);
+  const clause = preceding.slice(
+    preceding.findLastIndex(({ kind, text }) => kind === "sign" && /[,:;]/.test(text)) + 1,
+  );
   const isIt = state.subject?.meant === "it";
-  const [one, ...more] = isIt ? [preceding.findLast(isServerNameToken)?.value] : (state.subject?.sids ?? []);
+  const [subjectSid, ...more] = isIt ? [preceding.findLast(isServerNameToken)?.value] : (state.subject?.sids ?? []);
   const isPredicate =
-    own.some(({ kind }) => kind === "is") &&
-    ((state.hasPredicate && !state.isThen) || isIt) &&
-    !state.asksHere &&
-    !state.isNot;
-  if (isPredicate && one !== undefined && more.length === 0) {
-    if (!state.facts.some((fact) => fact.says === "leader" && fact.sid === one))
-      state.add({ says: "leader", sid: one });
+    clause.some(({ kind }) => kind === "is") &&
+    ((state.hasPredicate && !state.isAfterThen) || isIt) &&
+    !state.isInQuestion &&
+    !state.isNegated;
+  if (isPredicate && subjectSid !== undefined && more.length === 0) {
+    if (!state.facts.some((fact) => fact.says === "leader" && fact.sid === subjectSid))
+      state.add({ says: "leader", sid: subjectSid });
     state.hasPredicate = true;
     return;
   }
   const { subject } = state;
-  const isOther = before?.kind === "and" || (state.hasPredicate && (state.isThen || before?.kind !== "is"));
-  if (state.asksHere) {
+  const isNewSubject = before?.kind === "and" || (state.hasPredicate && (state.isAfterThen || before?.kind !== "is"));
+  if (state.isInQuestion) {
     if (state.words[0]?.kind === "is") state.consumeSubject();
     state.hasPredicate = true;
-  } else if (subject && subject.sids.length > 0 && !isOther) {
+  } else if (subject && subject.sids.length > 0 && !isNewSubject) {
     const [sid = 0] = subject.sids;
-    if (state.isNot) state.refuse();
+    if (state.isNegated) state.refuse();
     else if (subject.sids.length > 1) setSubjectByRole(state, "leader");
     else state.add({ says: "leader", sid });
     state.hasPredicate = true;
   } else setSubjectByRole(state, "leader");
-  state.isNot = false;
+  state.isNegated = false;
 }
 
 /** Handles a word such as "wins" or "elected", which names the result of an election. */
 export function readElected(state: ParserState): void {
   const [sid, ...others] = state.subject?.sids ?? [];
-  if (sid !== undefined && others.length === 0 && !state.asksHere && !state.isNot && !state.hasPredicate) {
+  if (sid !== undefined && others.length === 0 && !state.isInQuestion && !state.isNegated && !state.hasPredicate) {
     state.add({ says: "leader", sid, isOutcome: true });
     state.hasPredicate = true;
-  } else if (state.subject === undefined && !state.asksHere) state.subject = { sids: [], meant: "newLeader" };
-  state.hasTalk = true;
-  state.isNot = false;
+  } else if (state.subject === undefined && !state.isInQuestion) state.subject = { sids: [], meant: "newLeader" };
+  state.hasHarmlessVerb = true;
+  state.isNegated = false;
 }
 
 /**
@@ -58,14 +60,14 @@ export function readElected(state: ParserState): void {
  */
 export function readObserver(state: ParserState): void {
   const { subject } = state;
-  if (state.asksHere) return;
+  if (state.isInQuestion) return;
   state.consume();
   if (subject && subject.sids.length > 0 && !state.hasPredicate) {
-    if (state.isNot) state.refuse();
+    if (state.isNegated) state.refuse();
     else state.add({ says: "observers", sids: subject.sids });
     state.hasPredicate = true;
   } else if (subject?.any !== undefined || subject?.meant !== undefined) state.refuse();
-  else state.awaits = "observers";
+  else state.expectedList = "observers";
 }
 
 /** Handles the word "follower", as in `the followers crash`. `S1 is a follower` changes nothing. */
@@ -73,7 +75,7 @@ export function readFollower(state: ParserState): void {
   // In "S3 crashes, and a follower too", the follower is a second server and not S3.
   const isAnother =
     state.hasPredicate &&
-    clauseAround(state.words, state.trigger).every(({ kind }) => /^(?:follower|fill|also|sign)$/.test(kind)) &&
+    clauseAround(state.words, state.currentToken).every(({ kind }) => /^(?:follower|fill|also|sign)$/.test(kind)) &&
     state.words[state.at]?.kind === "also";
   if (state.subject && state.subject.sids.length > 0 && !isAnother) {
     state.consumeSubject();

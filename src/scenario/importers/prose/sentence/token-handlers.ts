@@ -38,7 +38,7 @@ export const tokenHandlers: { readonly [kind in TokenKind]?: (state: ParserState
   down: (state) => readEvent(state, "fail"),
   lose: readLoss,
   failure: (state) => {
-    const isEvent = state.asksHere || state.words.some(({ kind }) => kind === "joint");
+    const isEvent = state.isInQuestion || state.words.some(({ kind }) => kind === "joint");
     if (state.words[state.at]?.text === "of" || (state.subject?.meant === "leader" && isEvent))
       readEvent(state, "fail");
   },
@@ -51,7 +51,7 @@ export const tokenHandlers: { readonly [kind in TokenKind]?: (state: ParserState
   write: (state) => {
     const isCounted = [state.at - 2, state.at, state.at + 1].some((at) => state.words[at]?.kind === "number");
     if (isCounted) state.refuse();
-    state.hasTalk = true;
+    state.hasHarmlessVerb = true;
   },
   weight: (state) => {
     const isGiven = state.words.slice(state.at).some(({ kind }) => kind === "number");
@@ -81,46 +81,46 @@ export const tokenHandlers: { readonly [kind in TokenKind]?: (state: ParserState
     // "Who" after a verb does not ask a question, as in `It learns who leads`.
     if (!state.isQuestion && before?.kind === "word" && /[a-z]s$/.test(before.text)) return;
     finishSubject(state);
-    state.ask();
+    state.markQuestion();
   },
   whether: (state) => {
-    if (state.isQuestion) state.ask();
+    if (state.isQuestion) state.markQuestion();
   },
   not: readNegation,
   joint: readConjunction,
   talk: (state) => {
     // A remark about voting is harmless, unless it has an unknown verb: `S3 explodes during the election`.
-    if (!hasUnknownPredicate(state)) state.hasTalk = true;
+    if (!hasUnknownPredicate(state)) state.hasHarmlessVerb = true;
   },
   up: readStillUp,
   data: (state, { text }) => {
-    if (!state.asksHere) state.add({ says: "data", isEqual: /same|一样/.test(text) });
-    state.hasTalk = true;
+    if (!state.isInQuestion) state.add({ says: "data", isEqual: /same|一样/.test(text) });
+    state.hasHarmlessVerb = true;
     state.hasPredicate = state.subject !== undefined;
   },
   except: (state) => state.refuse(),
   work: (state) => {
-    state.hasTalk = true;
+    state.hasHarmlessVerb = true;
   },
   also: (state) => {
-    if (isSpecific(state.subject) && !state.hasPredicate) state.isAlso = true;
-    else state.isThen = true;
+    if (isSpecific(state.subject) && !state.hasPredicate) state.isAfterAlso = true;
+    else state.isAfterThen = true;
   },
   number: readBareNumber,
   word: (state, { at }) => {
     state.unknownFrom ??= at;
   },
   sign: (state, { text }) => {
-    if (text === ",") state.isNot = false;
+    if (text === ",") state.isNegated = false;
   },
 };
 
-/** Handles "not" and similar words. It sets `state.isNot`, so that the next verb is read as negated. */
+/** Handles "not" and similar words. It sets `state.isNegated`, so that the next verb is read as negated. */
 function readNegation(state: ParserState): void {
-  state.isNot = true;
-  state.notAt = state.trigger;
+  state.isNegated = true;
+  state.negationIndex = state.currentToken;
   // Some negations are safe to ignore, as in "S1 has no majority" or "there is no data yet".
-  const clause = clauseAround(state.words, state.trigger);
+  const clause = clauseAround(state.words, state.currentToken);
   const isAboutQuorum = clause.some(({ text }) => /majority|quorum|过半|半数|多数/.test(text));
   const isAboutData =
     clause.some(({ text }) => /^(?:data|history|据)$/.test(text)) &&
@@ -130,19 +130,19 @@ function readNegation(state: ParserState): void {
   const isAboutNobody =
     !state.subject &&
     clause.every(({ kind, value }) => value === undefined && !/^(?:leader|zxid|epoch|kind)$/.test(kind));
-  if (state.asksHere || isAboutQuorum || isAboutData || isAboutNobody || isIdiom) state.consume();
+  if (state.isInQuestion || isAboutQuorum || isAboutData || isAboutNobody || isIdiom) state.consume();
 }
 
 /** Handles a word that starts a new clause, such as "if", "after" or "then". */
 function readConjunction(state: ParserState): void {
   if (hasUnknownPredicate(state)) state.refuseUnknown();
   // A new clause ends any question or negation. The subject stays, because the new clause may be about it too.
-  state.asksHere = false;
-  state.isNot = false;
+  state.isInQuestion = false;
+  state.isNegated = false;
   const isNext =
     state.words[state.at - 2]?.text === "," && /^(?:then|然后|接着|随后)$/.test(state.words[state.at - 1]?.text ?? "");
   const isThen = /^(?:then|然后|接着|随后)$/.test(state.words[state.at - 1]?.text ?? "");
   if (state.subject?.any !== undefined || (isNext && !state.hasPredicate)) finishSubject(state);
   else state.hasPredicate = state.subject !== undefined;
-  state.isThen ||= isThen;
+  state.isAfterThen ||= isThen;
 }

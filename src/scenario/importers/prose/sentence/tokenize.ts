@@ -207,7 +207,7 @@ const article =
   /^A (?!(?:is|was|has|had|and|or|then|now|also|goes|went|comes|came|down|up|lost|led|cannot|can|will|to|from)\b)[A-Za-z-]*(?:[^sd\W]|ss)\b/;
 
 /** Returns all token matches in the text. It avoids `matchAll`, which would copy the very long pattern on each call. */
-function matchesIn(text: string): readonly RegExpExecArray[] {
+function findTokenMatches(text: string): readonly RegExpExecArray[] {
   const matches: RegExpExecArray[] = [];
   pattern.lastIndex = 0;
   for (let match = pattern.exec(text); match; match = pattern.exec(text)) matches.push(match);
@@ -220,7 +220,7 @@ function matchesIn(text: string): readonly RegExpExecArray[] {
  * @param text NFKC-normalized text in English or simplified Chinese
  */
 export function tokenize(text: string): readonly Token[] {
-  return matchesIn(text.toLowerCase()).map((match): Token => {
+  return findTokenMatches(text.toLowerCase()).map((match): Token => {
     const { 0: found, index } = match;
     const [kind] = tokenPatterns[match.indexOf(found, 1) - 1] ?? ["word"];
     const word = { kind, text: found, at: index };
@@ -229,12 +229,12 @@ export function tokenize(text: string): readonly Token[] {
       const isName = text[index] !== found && !(found === "a" && article.test(text.slice(index, index + 30)));
       return isName ? { ...word, value: found.charCodeAt(0) - 96 } : { ...word, kind: "fill" };
     }
-    const number = kind === "number" || kind === "name" ? numberIn(found) : undefined;
+    const number = kind === "number" || kind === "name" ? parseTokenNumber(found) : undefined;
     return number === undefined ? word : { ...word, value: number };
   });
 }
 
-function numberIn(text: string): number {
+function parseTokenNumber(text: string): number {
   const [last] = /(?:0x[\da-f]+|\d+)$/.exec(text.replace(/\D+$/, (end) => (/^0x/.test(text) ? end : ""))) ?? [];
   if (last !== undefined) return Number(last);
   const place = digits.en.indexOf(text as (typeof digits.en)[number]);

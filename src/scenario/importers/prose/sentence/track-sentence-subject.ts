@@ -6,7 +6,7 @@ import { actionFacts, type ParserState } from "./parser-state.ts";
 import type { TokenKind } from "./tokenize.ts";
 
 /** The kinds of token that can appear before a verb without changing its subject, such as "and" or "also". */
-const connecting: ReadonlySet<TokenKind> = new Set<TokenKind>([
+const connectingKinds: ReadonlySet<TokenKind> = new Set<TokenKind>([
   ...(["fill", "is", "sign", "and", "joint", "also", "all", "time", "together", "inTurn", "first", "last"] as const),
   ...(["it", "whether", "not", "word", "label"] as const),
 ]);
@@ -31,7 +31,7 @@ export function findReferenceAtCursor(state: ParserState) {
     return found;
   const next = state.words[found.next];
   const isPlural = /^(?:fail|crash|die|stop|are|were|go)\b/.test(next?.text ?? "");
-  const says = [
+  const verbKinds = [
     "is",
     "down",
     "leader",
@@ -45,8 +45,8 @@ export function findReferenceAtCursor(state: ParserState) {
     "pause",
     "joint",
   ];
-  const isBeforeVerb = next !== undefined && says.includes(next.kind);
-  const isExpected = state.awaits !== undefined || (state.subject?.meant === "leader" && !state.hasPredicate);
+  const isBeforeVerb = next !== undefined && verbKinds.includes(next.kind);
+  const isExpected = state.expectedList !== undefined || (state.subject?.meant === "leader" && !state.hasPredicate);
   if (found.found.sids.length > 1) {
     const isCounted = state.subject?.any === found.found.sids.length;
     return isBeforeVerb || isExpected || isCounted || state.subject?.sids.length ? found : undefined;
@@ -69,19 +69,19 @@ export function readServerReference(state: ParserState, who: ServerReference, ne
   state.at = next;
   // In `the rack of server 3`, the subject is the rack and not server 3. The rack may hold other servers too.
   if (state.subject?.meant === "network" && !state.hasPredicate && before?.text === "of") return;
-  if (state.subject?.meant === "newLeader" && !state.hasPredicate && !state.asksHere && who.sids.length === 1) {
+  if (state.subject?.meant === "newLeader" && !state.hasPredicate && !state.isInQuestion && who.sids.length === 1) {
     // The server is named as the election's result, as in `The winner is S3`.
     state.add({ says: "leader", sid: who.sids[0] ?? 0, isOutcome: true });
     state.subject = who;
     state.hasPredicate = true;
     return;
   }
-  if (state.awaits === "observers" && who.sids.length > 0) {
+  if (state.expectedList === "observers" && who.sids.length > 0) {
     state.add({ says: "observers", sids: who.sids });
-    state.awaits = undefined;
-  } else if (state.awaits === "order" && who.sids.length > 1) {
+    state.expectedList = undefined;
+  } else if (state.expectedList === "order" && who.sids.length > 1) {
     state.add({ says: "start", who, inOrder: true });
-    state.awaits = undefined;
+    state.expectedList = undefined;
   } else if (
     state.subject?.meant === "leader" &&
     !state.hasPredicate &&
@@ -91,7 +91,7 @@ export function readServerReference(state: ParserState, who: ServerReference, ne
     const [sid = 0] = who.sids;
     // Read only one server. In `the leader is S3 and S1 crashes`, S1 belongs to the next statement.
     state.at = from + 1;
-    if (!state.asksHere) state.add({ says: "leader", sid });
+    if (!state.isInQuestion) state.add({ says: "leader", sid });
     if (before?.kind === "is") state.hasPredicate = true;
     state.subject = { sids: [sid] };
     return;
@@ -136,25 +136,29 @@ export function finishSubject(state: ParserState): void {
   const { subject } = state;
   if (subject?.any !== undefined && !subject.isPart && !state.hasPredicate)
     state.addAboutSubject({ says: "count", count: subject.any });
-  const isOpen =
-    subject !== undefined && isSpecific(subject) && !state.hasPredicate && !state.hasTalk && !state.asksHere;
+  const lacksVerb =
+    subject !== undefined &&
+    isSpecific(subject) &&
+    !state.hasPredicate &&
+    !state.hasHarmlessVerb &&
+    !state.isInQuestion;
   const lastWord = state.subjectWords.at(-1);
   if (lastWord !== undefined && isInRemark(state.words, lastWord)) state.consumeSubject();
   const last = state.facts.findLast(({ says }) => says !== "count");
   // A subject without a verb repeats the previous event: `S5 crashes, then S3`, or `S5 crashes, and so does the
   // leader`.
-  const isSame = state.isThen || state.isAlso;
-  if (isOpen && isSame && last?.says === "event") {
+  const repeatsEvent = state.isAfterThen || state.isAfterAlso;
+  if (lacksVerb && repeatsEvent && last?.says === "event") {
     state.addAboutSubject({ says: "event", event: last.event, who: subject, isFurther: true });
-    state.isThen = false;
-  } else if (isOpen && isSame && last?.says === "start" && !last.inOrder)
+    state.isAfterThen = false;
+  } else if (lacksVerb && repeatsEvent && last?.says === "start" && !last.inOrder)
     state.addAboutSubject({ says: "start", who: subject });
-  else if (isOpen && (state.unknownFrom !== undefined || state.isAlso || last?.says === "event"))
+  else if (lacksVerb && (state.unknownFrom !== undefined || state.isAfterAlso || last?.says === "event"))
     state.addAboutSubject({ says: "unsupported", isRecognized: false });
   // Reject a group of servers that has no verb, such as "the rest" in "S1 crashes, then the rest".
   const isGroup =
-    /^(?:followers|others|all|newLeader)$/.test(subject?.meant ?? "") && !state.hasPredicate && !state.hasTalk;
-  if (isGroup && isSame && !state.asksHere && last !== undefined && actionFacts.has(last.says))
+    /^(?:followers|others|all|newLeader)$/.test(subject?.meant ?? "") && !state.hasPredicate && !state.hasHarmlessVerb;
+  if (isGroup && repeatsEvent && !state.isInQuestion && last !== undefined && actionFacts.has(last.says))
     state.addAboutSubject({ says: "unsupported", isRecognized: true });
   // "Who wins among S1 and S2?" implies that only S1 and S2 are running.
   const opener = state.words[(state.subjectWords[0] ?? 0) - 1]?.text ?? "";
@@ -172,14 +176,14 @@ export function finishSubject(state: ParserState): void {
   state.subject = undefined;
   state.subjectWords = [];
   state.hasPredicate = false;
-  state.hasTalk = false;
-  state.isAlso = false;
+  state.hasHarmlessVerb = false;
+  state.isAfterAlso = false;
 }
 
 /** Returns true if the sentence's subject is followed by words that the parser does not know, as in `S3 explodes`. */
 export function hasUnknownPredicate(state: ParserState): boolean {
   const isUnknown = state.unknownFrom !== undefined && state.unknownFrom > state.subjectFrom;
-  return isUnknown && isSpecific(state.subject) && !state.hasPredicate && !state.hasTalk && !state.asksHere;
+  return isUnknown && isSpecific(state.subject) && !state.hasPredicate && !state.hasHarmlessVerb && !state.isInQuestion;
 }
 
 /**
@@ -187,9 +191,9 @@ export function hasUnknownPredicate(state: ParserState): boolean {
  * node restarts", it is not S3 that restarts.
  */
 export function hasUnparsedSubject(state: ParserState): boolean {
-  const { subject, words, trigger } = state;
+  const { subject, words, currentToken } = state;
   if (subject?.any !== undefined) return false;
-  const before = clauseAround(words, trigger).filter((word) => words.indexOf(word) < trigger);
+  const before = clauseAround(words, currentToken).filter((word) => words.indexOf(word) < currentToken);
   const has = (...kinds: readonly TokenKind[]) => before.some(({ kind }) => kinds.includes(kind));
   // The parser reads "follower" as all followers. Detect phrases that mean only some of them, such as "a follower" or
   // "half of the followers".
@@ -204,7 +208,7 @@ export function hasUnparsedSubject(state: ParserState): boolean {
     before.some((word) => word.at === state.subjectFrom || state.subjectWords.includes(words.indexOf(word)));
   if (isNamedHere)
     return before.some(({ kind, at }) => at > state.subjectFrom && /^(?:follower|network|others)$/.test(kind));
-  return before.some((word) => !connecting.has(word.kind) && !state.actions.includes(words.indexOf(word)));
+  return before.some((word) => !connectingKinds.has(word.kind) && !state.actions.includes(words.indexOf(word)));
 }
 
 /** Makes a phrase such as "the leader" or "it" the subject. In "S1 and the leader", both become the subject. */
