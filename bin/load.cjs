@@ -1,5 +1,5 @@
 // Runs the built program. A bundle in dist/cli is an array of chunks, each a function that returns its exports (see
-// src/build/program.mjs). Bundles are compiled on demand, with a V8 code cache if one fits this version of Node.
+// src/build/bundle-cli.mjs). Bundles are compiled on demand, with a V8 code cache if one fits this version of Node.
 const fs = require("node:fs");
 const path = require("node:path");
 const vm = require("node:vm");

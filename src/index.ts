@@ -1,27 +1,28 @@
 /** The public API of the zk-elect library, which offers the main commands as functions. */
 
-import { setErrorFormatter } from "./errors/default-messages.ts";
+import { setErrorFormatter } from "./errors/default-error-formatter.ts";
 import { formatErrorCode } from "./locales/format-error.ts";
 
 // Make the library's errors show English messages instead of raw error codes.
 setErrorFormatter(formatErrorCode);
 
-export { builtin, readScenario } from "./app/protocols/scenarios.ts";
-export type { RunEvent } from "./app/protocols/trace-event-type.ts";
+export { builtin, readScenario } from "./app/protocols/parse-scenario-for-any-protocol.ts";
+export type { RunEvent } from "./app/protocols/trace-event-union-type.ts";
 export { InputError, type Problem } from "./errors/input-error.ts";
-export { TraceError } from "./errors/trace-error.ts";
-export { type CheckOptions, check } from "./library/check.ts";
-export { type CompareOptions, compare } from "./library/compare.ts";
+export { TraceError } from "./errors/invalid-trace-error.ts";
+export type { Language } from "./locales/languages.ts";
+export { type CheckOptions, check } from "./public-api/check-election-safety.ts";
+export { type CompareOptions, compare } from "./public-api/compare-protocols.ts";
 export {
   type ExplainOptions,
   explain,
   type Subject,
   type TableOptions,
   table,
-} from "./library/explain.ts";
-export type { Files } from "./library/in-memory-files.ts";
-export { type DiagnoseOptions, diagnose, type TraceLogsOptions, traceLogs } from "./library/logs.ts";
-export type { Settings, TextOptions } from "./library/options.ts";
+} from "./public-api/explain-election.ts";
+export type { Files } from "./public-api/in-memory-files.ts";
+export { readTrace, traceText } from "./public-api/read-and-write-traces.ts";
+export { type DiagnoseOptions, diagnose, type TraceLogsOptions, traceLogs } from "./public-api/read-server-logs.ts";
 export type {
   ClusterDescription,
   LinkDescription,
@@ -30,16 +31,15 @@ export type {
   ServerDescription,
   StepDescription,
   ZxidText,
-} from "./library/scenario.ts";
-export { type Run, run, simulate, simulateProtocol } from "./library/simulate.ts";
-export { readTrace, traceText } from "./library/trace.ts";
-export type { Language } from "./locales/languages.ts";
+} from "./public-api/scenario-argument-types.ts";
+export { type Run, run, simulate, simulateProtocol } from "./public-api/simulate.ts";
+export type { Settings, TextOptions } from "./public-api/validate-options.ts";
 export { builtinScenarios } from "./scenario/importers/builtin-scenarios.ts";
 export type { Action, Cluster, LocalizedText, Network, Server, Step, Timing } from "./scenario/model/cluster.ts";
 export { traceHeader } from "./simulation/trace-header.ts";
-export { encodeLine, encodeLine as encodeProtocolLine } from "./trace/format/encode.ts";
+export { encodeLine, encodeLine as encodeProtocolLine } from "./trace/format/encode-as-ndjson.ts";
 export type * from "./trace/format/events.ts";
-export type { AnyEvent, AnyResult, ProtocolEvent, ProtocolResult } from "./trace/format/protocol-events.ts";
-export type { CheckResult } from "./zookeeper/check/check-election.ts";
-export { Explainer } from "./zookeeper/explain/explainer.ts";
+export type { AnyEvent, AnyResult, ProtocolEvent, ProtocolResult } from "./trace/format/non-zookeeper-event-types.ts";
+export { Explainer } from "./zookeeper/explain/build-full-explanation.ts";
 export type * from "./zookeeper/explanation-types/explanation.ts";
+export type { CheckResult } from "./zookeeper/model-checking/check-election.ts";

@@ -124,8 +124,7 @@ test("docs/findings.md is generated from the rules, and has one row for each kin
   const [file, page] = [join(root, "docs/findings.md"), renderFindingsPage()];
   if (process.env["UPDATE_DOCS"]) writeFileSync(file, page);
   expect(readFileSync(file, "utf8")).toBe(page);
-  // A rule only gets a row if the name of its file contains its kind.
-  const rows = page.slice(0, page.indexOf("## Causes")).matchAll(/^\| `([\w-]+)` \|/gm);
+  const rows = page.slice(0, page.indexOf("## Causes")).matchAll(/^\| \[`([\w-]+)`\]/gm);
   expect(Array.from(rows, ([, kind]) => kind).sort()).toEqual(findingKinds.toSorted());
 });
 

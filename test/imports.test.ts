@@ -7,7 +7,7 @@ import { dirname, join, normalize } from "node:path";
 import { expect, test } from "vitest";
 
 /** Every other folder may import these. */
-const ground = ["errors", "text", "parsers/object-guards.ts", "zxid.ts"];
+const ground = ["errors", "text", "parsers/object-type-guards.ts", "zxid.ts"];
 
 /** `*` stands for a protocol: the same one within `protocols/`, and any one elsewhere. */
 const table: Record<string, string> = {
@@ -15,17 +15,17 @@ const table: Record<string, string> = {
   errors: "text",
   text: "",
   parsers: "yaml",
-  "parsers/object-guards.ts": "",
+  "parsers/object-type-guards.ts": "",
   archives: "",
-  deployment: "parsers",
+  "container-configs": "parsers",
   trace: "valibot @valibot/to-json-schema",
   logs: "trace",
   compare: "trace",
   scenario: "parsers trace valibot @valibot/to-json-schema",
-  "scenario/importers": "scenario deployment parsers trace valibot virtual:builtin-scenarios",
+  "scenario/importers": "scenario container-configs parsers trace valibot virtual:builtin-scenarios",
   locales: "trace logs compare scenario",
   render: "trace locales compare logs chalk cli-table3 fast-string-width",
-  diagnose: "deployment parsers logs scenario scenario/importers trace locales render",
+  diagnose: "container-configs parsers logs scenario scenario/importers trace locales render",
   "simulation/protocol-runner/protocol-interface.ts": "",
   "model-checker": "",
   simulation: "scenario trace simulation/protocol-runner/protocol-interface.ts",
@@ -34,64 +34,65 @@ const table: Record<string, string> = {
   "protocols/api": "simulation/protocol-runner/protocol-interface.ts compare locales render scenario trace",
   "protocols/election-table": "protocols/api trace locales render",
   "protocols/shared": "protocols/api simulation scenario compare render locales trace",
-  "protocols/*/algorithm": "simulation/protocol-runner/protocol-interface.ts protocols/zookeeper-based/algorithm",
-  "protocols/*/formats": "protocols/*/algorithm protocols/zookeeper-based/formats scenario trace valibot",
-  "protocols/*/explain": `protocols/*/algorithm protocols/*/formats protocols/zookeeper-based/explain protocols/api
+  "protocols/*/algorithm": "simulation/protocol-runner/protocol-interface.ts protocols/zookeeper-clients/algorithm",
+  "protocols/*/schemas": "protocols/*/algorithm protocols/zookeeper-clients/schemas scenario trace valibot",
+  "protocols/*/explain": `protocols/*/algorithm protocols/*/schemas protocols/zookeeper-clients/explain protocols/api
     compare trace valibot`,
-  "protocols/*/presenter": `protocols/*/algorithm protocols/*/explain protocols/zookeeper-based/explain
-    protocols/zookeeper-based/presenter protocols/api protocols/election-table locales render trace`,
-  "protocols/*/index.ts": `protocols/*/algorithm protocols/*/formats protocols/*/explain protocols/*/presenter
-    protocols/zookeeper-based/presenter protocols/api`,
+  "protocols/*/presenter": `protocols/*/algorithm protocols/*/explain protocols/zookeeper-clients/explain
+    protocols/zookeeper-clients/presenter protocols/api protocols/election-table locales render trace`,
+  "protocols/*/index.ts": `protocols/*/algorithm protocols/*/schemas protocols/*/explain protocols/*/presenter
+    protocols/zookeeper-clients/presenter protocols/api`,
 
   // ZooKeeper. Only simulation/, check/ and log-replay/ run the election. Everything else reads the trace.
   "zookeeper/election": "",
   "zookeeper/zab": "zookeeper/election",
   "zookeeper/simulation": "zookeeper/election zookeeper/zab simulation scenario trace",
-  "zookeeper/check": "zookeeper/election zookeeper/zab zookeeper/simulation model-checker simulation scenario trace",
+  "zookeeper/model-checking":
+    "zookeeper/election zookeeper/zab zookeeper/simulation model-checker simulation scenario trace",
   "zookeeper/log-replay": "zookeeper/election zookeeper/simulation logs trace",
   "zookeeper/rounds": "trace",
   "zookeeper/timeline": "trace",
   "zookeeper/explanation-types": "zookeeper/rounds trace",
-  "zookeeper/narration": "zookeeper/timeline zookeeper/explanation-types trace",
+  "zookeeper/short-explanation": "zookeeper/timeline zookeeper/explanation-types trace",
   "zookeeper/explain": "zookeeper/timeline zookeeper/explanation-types zookeeper/rounds trace",
   "zookeeper/what-if": "zookeeper/explain zookeeper/explanation-types scenario trace",
-  "zookeeper/teaching/content": "zookeeper/teaching/questions zookeeper/explain scenario",
-  "zookeeper/teaching/questions": "zookeeper/explain zookeeper/explanation-types trace",
-  "zookeeper/locales": `zookeeper/narration zookeeper/timeline zookeeper/explain zookeeper/explanation-types
-    zookeeper/what-if zookeeper/teaching/content zookeeper/teaching/questions zookeeper/check locales trace`,
-  "zookeeper/views": `zookeeper/narration zookeeper/timeline zookeeper/explain zookeeper/explanation-types
-    zookeeper/rounds zookeeper/what-if zookeeper/log-replay zookeeper/check zookeeper/locales locales render scenario
+  "zookeeper/teaching/content": "zookeeper/teaching/quiz-questions zookeeper/explain scenario",
+  "zookeeper/teaching/quiz-questions": "zookeeper/explain zookeeper/explanation-types trace",
+  "zookeeper/locales": `zookeeper/short-explanation zookeeper/timeline zookeeper/explain zookeeper/explanation-types
+    zookeeper/what-if zookeeper/teaching/content zookeeper/teaching/quiz-questions zookeeper/model-checking locales trace`,
+  "zookeeper/views": `zookeeper/short-explanation zookeeper/timeline zookeeper/explain zookeeper/explanation-types
+    zookeeper/rounds zookeeper/what-if zookeeper/log-replay zookeeper/model-checking zookeeper/locales locales render scenario
     trace`,
-  "zookeeper/teaching": `zookeeper/teaching/content zookeeper/teaching/questions zookeeper/explain
+  "zookeeper/teaching": `zookeeper/teaching/content zookeeper/teaching/quiz-questions zookeeper/explain
     zookeeper/explanation-types zookeeper/views zookeeper/locales locales render scenario trace`,
-  "zookeeper/facade": `zookeeper/explain zookeeper/explanation-types zookeeper/rounds zookeeper/what-if
+  "zookeeper/api": `zookeeper/explain zookeeper/explanation-types zookeeper/rounds zookeeper/what-if
     zookeeper/simulation zookeeper/views zookeeper/teaching zookeeper/locales protocols/api simulation scenario compare
     render locales trace`,
-  "zookeeper/index.ts": "zookeeper/facade zookeeper/simulation protocols/api locales",
+  "zookeeper/index.ts": "zookeeper/api zookeeper/simulation protocols/api locales",
 
-  // Real servers. Only lab/node does I/O.
-  lab: "zookeeper/simulation zookeeper/zab scenario locales trace",
-  "lab/node": "lab scenario",
-  live: "deployment parsers scenario trace zookeeper/simulation locales render",
+  // Real servers. Only real-server-lab/node does I/O.
+  "real-server-lab": "zookeeper/simulation zookeeper/zab scenario locales trace",
+  "real-server-lab/node": "real-server-lab scenario",
+  "ensemble-status": "container-configs parsers scenario trace zookeeper/simulation locales render",
 
   // The use cases, and the interfaces that call them.
-  app: `protocols/*/index.ts protocols/*/formats protocols/api protocols/shared zookeeper/index.ts zookeeper/locales
-    zookeeper/log-replay zookeeper/views zookeeper/teaching zookeeper/teaching/content zookeeper/teaching/questions
-    archives simulation diagnose lab live scenario scenario/importers compare render locales logs trace chalk
-    virtual:page zookeeper/check app/json-documents.ts virtual:document-schemas`,
+  app: `protocols/*/index.ts protocols/*/schemas protocols/api protocols/shared zookeeper/index.ts zookeeper/locales
+    zookeeper/log-replay zookeeper/views zookeeper/teaching zookeeper/teaching/content zookeeper/teaching/quiz-questions
+    archives simulation diagnose real-server-lab ensemble-status scenario scenario/importers compare render locales logs trace chalk
+    virtual:page zookeeper/model-checking app/json-output-types.ts virtual:document-schemas`,
   // Only types: the events that a program can receive from a run.
-  "app/protocols/trace-event-type.ts": "protocols/*/algorithm trace",
+  "app/protocols/trace-event-union-type.ts": "protocols/*/algorithm trace",
   // Only types: every JSON document that is printed.
-  "app/json-documents.ts": `app protocols/shared protocols/api protocols/*/explain zookeeper/facade zookeeper/views
-    zookeeper/check zookeeper/teaching diagnose live render`,
-  library: `app zookeeper/check app/protocols/trace-event-type.ts zookeeper/simulation simulation archives scenario
+  "app/json-output-types.ts": `app protocols/shared protocols/api protocols/*/explain zookeeper/api zookeeper/views
+    zookeeper/model-checking zookeeper/teaching diagnose ensemble-status render`,
+  "public-api": `app zookeeper/model-checking app/protocols/trace-event-union-type.ts zookeeper/simulation simulation archives scenario
     scenario/importers render locales logs trace`,
-  "index.ts": `app app/protocols/trace-event-type.ts library zookeeper/check zookeeper/explain
+  "index.ts": `app app/protocols/trace-event-union-type.ts public-api zookeeper/model-checking zookeeper/explain
     zookeeper/explanation-types simulation scenario scenario/importers locales trace`,
-  cli: `app cli/node lab lab/node live scenario scenario/importers render locales logs trace ../package.json chalk
+  cli: `app cli/node real-server-lab real-server-lab/node ensemble-status scenario scenario/importers render locales logs trace ../package.json chalk
     commander`,
   // The Node.js adapter, which implements the Io interface of app/.
-  "cli/node": "app archives live",
+  "cli/node": "app archives ensemble-status",
   page: `zookeeper/locales zookeeper/views zookeeper/simulation locales render simulation scenario trace
     preact preact/hooks`,
   build: "esbuild opencc-js/cn2t typescript yaml ../bin/load.cjs ../bin/zk-elect.cjs",
@@ -230,11 +231,11 @@ test("every entry of the table matches some file", () => {
 
 test("the table forbids what it does not name", () => {
   const rules = "protocols/raft/algorithm/log.ts";
-  expect(mayImport(rules, "compare/protocol-results.ts")).toBe(false);
+  expect(mayImport(rules, "compare/results-per-protocol.ts")).toBe(false);
   expect(mayImport(rules, "protocols/raft/explain/explanation-types.ts")).toBe(false);
-  expect(mayImport(rules, "protocols/elasticsearch/algorithm/state.ts")).toBe(false);
+  expect(mayImport(rules, "protocols/elasticsearch/algorithm/node-state.ts")).toBe(false);
   expect(mayImport(rules, "valibot")).toBe(false);
-  expect(mayImport(rules, "protocols/raft/algorithm/handle-input.ts")).toBe(true);
+  expect(mayImport(rules, "protocols/raft/algorithm/handle-server-event.ts")).toBe(true);
   expect(mayImport("zxid.ts", "errors/error-codes.ts")).toBe(false);
   expect(mayImport("elsewhere/new.ts", "zxid.ts")).toBe(false);
   expect(mayImport("trace/read/read-trace.ts", "elsewhere/new.ts")).toBe(false);

@@ -1,36 +1,36 @@
 /** Checks the table in docs/limits.md against the constants that the program enforces. A new limit needs a row in both. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { maxTargets } from "../src/app/ensemble-status/resolve-server-addresses.ts";
 import { maxBytesWithoutText } from "../src/app/files/reject-binary-streams.ts";
-import { maxTargets } from "../src/app/live/status-input.ts";
-import { maxFaults } from "../src/app/run/check.ts";
-import { maxRuns } from "../src/app/run/compare.ts";
-import { maxPathDepth as maxPathParts } from "../src/archives/archive.ts";
+import { maxRuns } from "../src/app/run/compare-protocols.ts";
+import { maxFaults } from "../src/app/run/run-model-checker.ts";
+import { maxPathDepth as maxPathParts } from "../src/archives/archive-as-directory.ts";
+import { alwaysAllowedBytes, maxRatio } from "../src/archives/decompressed-size-limit.ts";
 import { maxMegabytes } from "../src/archives/memory-budget.ts";
-import { alwaysAllowedBytes, maxRatio } from "../src/archives/unpack-limit.ts";
 import { maxQuestions } from "../src/cli/commands/quiz.ts";
-import { maxResponseBytes } from "../src/cli/node/network.ts";
-import { maxTasks } from "../src/deployment/compose-project.ts";
-import { maxConfig, maxHeadLines } from "../src/diagnose/input/peek-file-start.ts";
-import { maxLength as maxExportBytes } from "../src/logs/exports/json-document.ts";
+import { maxResponseBytes } from "../src/cli/node/tcp-and-http-requests.ts";
+import { maxTasks } from "../src/container-configs/compose-project.ts";
+import { maxConfig, maxHeadLines } from "../src/diagnose/input/peek-at-start-of-file.ts";
+import { maxLength as maxExportBytes } from "../src/logs/exports/read-json-export.ts";
 import { maxServersPerLog } from "../src/logs/identity/which-server-wrote-line.ts";
-import { maxRun } from "../src/logs/model/shorten-repeated-characters.ts";
+import { maxRun } from "../src/logs/model/truncate-very-long-words.ts";
 import { maxReversedBytes } from "../src/logs/repair/repair-log.ts";
 import { maxLineBytes } from "../src/logs/scan/line-scanner.ts";
-import { readAheadPerLog, totalReadAhead } from "../src/logs/timeline/timeline.ts";
+import { readAheadPerLog, totalReadAhead } from "../src/logs/timeline/merge-logs-into-timeline.ts";
 import { maxAliases } from "../src/parsers/yaml.ts";
-import { maxNameLength, maxPartitions } from "../src/protocols/kafka-controller/formats/scenario-options.ts";
-import { maxTimeout } from "../src/protocols/raft/formats/scenario-options.ts";
-import { maxLength as maxServerList } from "../src/scenario/importers/list/server-list.ts";
-import { maxLength as maxVoteList } from "../src/scenario/importers/list/vote-list.ts";
+import { maxNameLength, maxPartitions } from "../src/protocols/kafka-controller/schemas/scenario-options.ts";
+import { maxTimeout } from "../src/protocols/raft/schemas/scenario-options.ts";
+import { maxFacts } from "../src/scenario/importers/prose/parsed-sentences-to-cli-flags.ts";
 import { maxProseLength } from "../src/scenario/importers/prose/split-sentences.ts";
-import { maxFacts } from "../src/scenario/importers/prose/statements-to-flags.ts";
+import { maxLength as maxServerList } from "../src/scenario/importers/server-list/parse-server-list.ts";
+import { maxLength as maxVoteList } from "../src/scenario/importers/server-list/parse-vote-list.ts";
 import * as scenario from "../src/scenario/model/limits.ts";
 import { maxLength } from "../src/scenario/model/limits.ts";
 import { maxReportedErrors } from "../src/scenario/normalize/normalize.ts";
 import { maxInputs, maxKeptWaitLines } from "../src/simulation/protocol-runner/simulation-loop.ts";
-import { maxDepth } from "../src/text/json-depth.ts";
-import { maxSearchBytes, maxVoters } from "../src/zookeeper/check/check-election.ts";
+import { maxDepth } from "../src/text/limit-json-nesting.ts";
+import { maxSearchBytes, maxVoters } from "../src/zookeeper/model-checking/check-election.ts";
 import { inputsPerPair, inputsPerStep } from "../src/zookeeper/simulation/election-runner.ts";
 import { maxRuns as maxTrials } from "../src/zookeeper/what-if/rerun-with-changes.ts";
 import { maxEpoch, maxZxid } from "../src/zxid.ts";
@@ -86,7 +86,7 @@ const enforced: Record<string, readonly (number | bigint)[]> = {
   "unpacked size": [alwaysAllowedBytes, maxRatio],
   "packed data held in memory, of a `.tar.gz` or a pipe": [maxMegabytes * 1e6],
   "parts of a path": [maxPathParts],
-  // This limit has no constant: test/app/files/mount-archives.test.ts checks the behaviour.
+  // This limit has no constant: test/app/files/read-archives-as-folders.test.ts checks the behaviour.
   "archives inside each other": [2],
 };
 

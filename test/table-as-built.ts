@@ -17,7 +17,10 @@ export const tableAsBuiltPlugin: Plugin = {
       bundle: true,
       format: "esm",
       write: false,
-      alias: { "string-width": "./src/build/string-width.cjs", "@colors/colors/safe": "./src/build/no-colors.cjs" },
+      alias: {
+        "string-width": "./src/build/string-width-replacement.cjs",
+        "@colors/colors/safe": "./src/build/stub-colors-package.cjs",
+      },
     });
     return outputFiles[0]?.text;
   },

@@ -2,10 +2,10 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setFlagsFromString } from "node:v8";
 import { defineConfig } from "vitest/config";
-import { vitePlugin as builtinsPlugin } from "../src/build/builtins.mjs";
-import { vitePlugin as pagePlugin } from "../src/build/page.mjs";
-import { vitePlugin as schemasPlugin } from "../src/build/schemas.mjs";
-import { vitePlugin as traditionalPlugin } from "../src/build/traditional.mjs";
+import { vitePlugin as pagePlugin } from "../src/build/bundle-html-page.mjs";
+import { vitePlugin as builtinsPlugin } from "../src/build/embed-builtin-scenarios.mjs";
+import { vitePlugin as schemasPlugin } from "../src/build/embed-json-schemas.mjs";
+import { vitePlugin as traditionalPlugin } from "../src/build/generate-traditional-chinese.mjs";
 import { bindImportsPlugin } from "./bind-imports.ts";
 import { tableAsBuiltPlugin } from "./table-as-built.ts";
 

@@ -1,6 +1,6 @@
 /** The JSON Schemas that `zk-elect schema` prints. */
 
-import type { Documents } from "./json-documents.ts";
+import type { Documents } from "./json-output-types.ts";
 import { protocolExtensions, protocols } from "./protocols/registry.ts";
 
 /**

@@ -1,7 +1,7 @@
 import type { createGunzip } from "node:zlib";
-import { withMinFirstChunk } from "../text/encoding.ts";
-import { BrokenArchiveError } from "./byte-source.ts";
-import { looksLikeGzip } from "./detect-format.ts";
+import { withMinFirstChunk } from "../text/detect-encoding.ts";
+import { BrokenArchiveError } from "./byte-stream-interface.ts";
+import { looksLikeGzip } from "./detect-binary-format.ts";
 
 /** Decompresses a stream if it starts with gzip's magic bytes, and otherwise passes it through. */
 export async function* decompress(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {

@@ -1,6 +1,6 @@
 /** Limits how much archive data is kept in memory. */
 import { InputError } from "../errors/input-error.ts";
-import type { ByteSource } from "./byte-source.ts";
+import type { ByteSource } from "./byte-stream-interface.ts";
 
 /** The maximum amount of compressed archive data kept in memory, in MB. For logs, this is several GB uncompressed. */
 export const maxMegabytes = 256;

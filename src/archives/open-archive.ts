@@ -1,8 +1,8 @@
 /** The shell command that unpacks each kind of archive. */
 import { InputError } from "../errors/input-error.ts";
-import { Archive } from "./archive.ts";
-import type { ByteSource } from "./byte-source.ts";
-import { type ArchiveKind, formatUnpackCommand } from "./detect-format.ts";
+import { Archive } from "./archive-as-directory.ts";
+import type { ByteSource } from "./byte-stream-interface.ts";
+import { type ArchiveKind, formatUnpackCommand } from "./detect-binary-format.ts";
 import { bufferInMemory, type MemoryBudget } from "./memory-budget.ts";
 import { readTarEntries } from "./tar-entries.ts";
 import { readZipEntries } from "./zip-entries.ts";

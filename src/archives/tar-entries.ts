@@ -1,14 +1,14 @@
 import { deflateRawSync, inflateRawSync } from "node:zlib";
 import { InputError } from "../errors/input-error.ts";
-import { looksLikeText } from "../text/encoding.ts";
-import { type ArchiveEntry, type ArchiveListing, headLengthFor } from "./archive.ts";
+import { looksLikeText } from "../text/detect-encoding.ts";
+import { type ArchiveEntry, type ArchiveListing, headLengthFor } from "./archive-as-directory.ts";
+import { decompressWithLimit } from "./archive-size-limit.ts";
 import { RestartableReader, SequentialReader } from "./byte-reader.ts";
-import type { ByteSource } from "./byte-source.ts";
-import { looksLikeGzip } from "./detect-format.ts";
+import type { ByteSource } from "./byte-stream-interface.ts";
+import { exceedsSizeLimit } from "./decompressed-size-limit.ts";
+import { looksLikeGzip } from "./detect-binary-format.ts";
 import { type MemoryBudget, maxMegabytes } from "./memory-budget.ts";
-import { decompressWithLimit } from "./size-limit.ts";
 import { readTarMembers } from "./tar-headers.ts";
-import { exceedsSizeLimit } from "./unpack-limit.ts";
 
 /**
  * Lists the files of a tar archive, with functions that read each file's contents.

@@ -2,14 +2,14 @@
 import { constants, inflateRawSync } from "node:zlib";
 import type { ErrorCode } from "../errors/error-codes.ts";
 import { InputError } from "../errors/input-error.ts";
-import { type ArchiveEntry, type ArchiveListing, headBytes, headLengthFor } from "./archive.ts";
+import { type ArchiveEntry, type ArchiveListing, headBytes, headLengthFor } from "./archive-as-directory.ts";
+import { decompressWithLimit } from "./archive-size-limit.ts";
 import { BufferedReader } from "./byte-reader.ts";
-import { BrokenArchiveError, type ByteSource } from "./byte-source.ts";
+import { BrokenArchiveError, type ByteSource } from "./byte-stream-interface.ts";
 import { inflateRawStream } from "./decompress.ts";
+import { exceedsSizeLimit } from "./decompressed-size-limit.ts";
 import type { MemoryBudget } from "./memory-budget.ts";
-import { decompressWithLimit } from "./size-limit.ts";
-import { exceedsSizeLimit } from "./unpack-limit.ts";
-import { findDataOffset, readZipDirectory, type ZipMember } from "./zip-directory.ts";
+import { findDataOffset, readZipDirectory, type ZipMember } from "./zip-central-directory.ts";
 
 /** The names of unsupported zip compression methods, by number. Windows uses Deflate64 for files over 2 GB. */
 const methods: Readonly<Record<number, string>> = { 9: "Deflate64", 12: "bzip2", 14: "LZMA", 93: "zstd", 95: "xz" };

@@ -9,7 +9,9 @@ import {
   markByLaterStatus,
   markRestarted,
   markServingAtEnd,
-} from "./engine/mark-recovered-faults.ts";
+} from "./engine/downgrade-resolved-problems.ts";
+import { addQuorumImpact } from "./engine/impact-of-faults-on-quorum.ts";
+import type { AnyRule } from "./engine/look-up-rules.ts";
 import {
   mergeByRule,
   mergeLogsWithFiles,
@@ -17,8 +19,6 @@ import {
   mergeServerTraits,
   quoteStartupComplaint,
 } from "./engine/merge-findings.ts";
-import { addQuorumImpact } from "./engine/quorum-impact.ts";
-import type { AnyRule } from "./engine/rule-set.ts";
 import { type LinkedFindings, separateCausesFromEffects } from "./engine/separate-causes-from-effects.ts";
 import { putObservedCausesFirst, registryOrder, reportOrder } from "./engine/sort-findings.ts";
 import type { Facts } from "./ensemble-state/ensemble-state.ts";

@@ -1,6 +1,6 @@
 /** Suggests corrections for mistyped names. */
 import type { ErrorCode, UnknownNameKind } from "./error-codes.ts";
-import { quote } from "./quote-value.ts";
+import { quote } from "./quote-value-in-error.ts";
 
 /**
  * Corrects a typo: returns the closest known word, ignoring case. It allows one mistake per three letters. On a tie,

@@ -1,4 +1,4 @@
-import type { MessagePart } from "./error-message-fragments.ts";
+import type { MessagePart } from "./expected-and-found-value-types.ts";
 
 /** The kinds of name that an "unknown …" error can be about. */
 export type UnknownNameKind =

@@ -1,7 +1,7 @@
-import { defaultErrorMessage } from "./default-messages.ts";
+import { defaultErrorMessage } from "./default-error-formatter.ts";
 import type { ErrorCode } from "./error-codes.ts";
 import { maskFault } from "./mask-secrets-in-errors.ts";
-import { escapeControlCharacters } from "./quote-value.ts";
+import { escapeControlCharacters } from "./quote-value-in-error.ts";
 
 /** A position in the user's input. */
 export interface InputLocation {

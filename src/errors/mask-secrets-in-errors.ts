@@ -1,6 +1,6 @@
 /** Hides passwords and other secrets when an error message quotes the user's input. */
 import { createExcerptMasker, maskSecrets, maskSecretsIn } from "../text/mask-secrets.ts";
-import { escapeControlCharacters } from "./quote-value.ts";
+import { escapeControlCharacters } from "./quote-value-in-error.ts";
 
 /** Returns a copy of an error, with passwords and other secrets hidden. */
 export function maskFault<T>(fault: T): T {

@@ -1,5 +1,5 @@
 /** Functions that return one group of messages, such as the help or the errors, in a given language. */
-import type { TableCatalog } from "./en/tables.ts";
+import type { TableCatalog } from "./en/vote-tables.ts";
 import { type Language, sharedMessagesOf } from "./languages.ts";
 
 export const boardMessagesOf = (language: Language) => sharedMessagesOf(language).board;

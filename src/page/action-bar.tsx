@@ -2,8 +2,8 @@
  * The buttons that let the user change the cluster in the current scene, for example by crashing a server. Only
  * possible actions are offered.
  */
-import type { Scene } from "../render/animation/animation.ts";
-import type { PageMessages } from "../render/animation/page-data.ts";
+import type { Scene } from "../render/animation/animation-types.ts";
+import type { PageMessages } from "../render/animation/html-page-data.ts";
 import { isLinked } from "../render/election-table/network-faults.ts";
 import { actionsFor, type InsertedStep } from "./scenario-edits/edit-types.ts";
 

@@ -1,5 +1,5 @@
-import type { Animation, Scene } from "../render/animation/animation.ts";
-import type { PageMessages } from "../render/animation/page-data.ts";
+import type { Animation, Scene } from "../render/animation/animation-types.ts";
+import type { PageMessages } from "../render/animation/html-page-data.ts";
 
 /** A quiz question that asks the user to predict the next scene of the animation. */
 export interface Question {

@@ -3,11 +3,11 @@
  * of the picture.
  */
 import { useLayoutEffect, useMemo } from "preact/hooks";
-import type { Animation } from "../render/animation/animation.ts";
+import type { Animation } from "../render/animation/animation-types.ts";
 import { drawBoard } from "../render/animation/draw-election-table.ts";
-import type { PageMessages } from "../render/animation/page-data.ts";
+import type { PageMessages } from "../render/animation/html-page-data.ts";
 import { labelWithCount } from "../render/election-table/table-types.ts";
-import { useSize } from "./cluster/use-size.ts";
+import { useSize } from "./cluster/use-element-size.ts";
 
 /** The maximum number of table cells to draw. Older rows are omitted, to keep long animations fast. */
 const maxCells = 200;

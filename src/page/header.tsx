@@ -1,5 +1,5 @@
 /** The page header: the title, the selectors for the scenario, the step and the language, and the share button. */
-import type { PageData, PageMessages } from "../render/animation/page-data.ts";
+import type { PageData, PageMessages } from "../render/animation/html-page-data.ts";
 import type { StepEntry } from "./table-of-contents.tsx";
 
 interface Props {

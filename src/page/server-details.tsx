@@ -3,8 +3,8 @@
  * nothing to show, it explains the election rule.
  */
 import { useState } from "preact/hooks";
-import type { Animation, Scene } from "../render/animation/animation.ts";
-import type { PageMessages } from "../render/animation/page-data.ts";
+import type { Animation, Scene } from "../render/animation/animation-types.ts";
+import type { PageMessages } from "../render/animation/html-page-data.ts";
 
 interface Props {
   readonly animation: Animation;

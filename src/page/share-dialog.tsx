@@ -1,8 +1,8 @@
 /** The Share dialog. It offers a link, a command and files with which someone else can repeat the simulation. */
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
-import type { PageMessages } from "../render/animation/page-data.ts";
+import type { PageMessages } from "../render/animation/html-page-data.ts";
 import { saveText, toSafeFileName } from "./download-file.ts";
-import type { Run } from "./engine.ts";
+import type { Run } from "./in-browser-simulator.ts";
 import { savePng } from "./save-png.ts";
 
 interface Props {

@@ -4,10 +4,10 @@
  */
 
 import type { ErrorCode } from "../errors/error-codes.ts";
-import type { MessagePart } from "../errors/error-message-fragments.ts";
-import type { Path } from "../errors/field-path.ts";
-import { quote } from "../errors/quote-value.ts";
-import { maxDepth } from "../text/json-depth.ts";
+import type { MessagePart } from "../errors/expected-and-found-value-types.ts";
+import type { Path } from "../errors/path-to-invalid-field.ts";
+import { quote } from "../errors/quote-value-in-error.ts";
+import { maxDepth } from "../text/limit-json-nesting.ts";
 
 /**
  * Records where each value starts in a JSON text, so that errors can point to it. Parallel arrays take much less memory

@@ -1,6 +1,6 @@
-import type { BoardMessages } from "../locales/en/board.ts";
+import type { BoardMessages } from "../locales/en/election-table.ts";
 import type { Header } from "../trace/format/events.ts";
-import type { Block } from "./output-block-types.ts";
+import type { Block } from "./document-element-types.ts";
 
 interface Heading {
   /** The first part of the headline above an election table: the scenario's title, or what happened. */

@@ -1,4 +1,4 @@
-import { maxOf } from "../trace/cluster/min-max.ts";
+import { maxOf } from "../trace/cluster/stack-safe-min-max.ts";
 import {
   dropShortOnlyRows,
   type HeaderJoiner,
@@ -7,7 +7,7 @@ import {
   sliceColumns,
 } from "./election-table/merge-equal-columns.ts";
 import type { Board, BoardCell, BoardRow } from "./election-table/table-types.ts";
-import type { Style } from "./style.ts";
+import type { Style } from "./output-style.ts";
 import { widestWord, widthOf, wrap, wrapCell, wrapLabel } from "./text-width.ts";
 
 type TextStyle = Pick<Style, "chalk" | "width">;

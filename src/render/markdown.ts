@@ -1,5 +1,5 @@
+import type { Block, Cell, Table } from "./document-element-types.ts";
 import { boardToMarkdown } from "./election-table-markdown.ts";
-import type { Block, Cell, Table } from "./output-block-types.ts";
 
 /** Renders blocks as GitHub-flavoured Markdown. */
 export function blocksToMarkdown(blocks: readonly Block[]): string {

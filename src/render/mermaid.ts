@@ -3,12 +3,12 @@
  * message from the trace. The rows of the election table become notes between the arrows.
  */
 
-import type { BoardMessages } from "../locales/en/board.ts";
-import type { Party } from "../trace/format/protocol-events.ts";
-import { groupBy } from "../trace/view/group-by.ts";
+import type { BoardMessages } from "../locales/en/election-table.ts";
+import type { Party } from "../trace/format/non-zookeeper-event-types.ts";
+import { groupBy } from "../trace/query/group-array-by-key.ts";
+import type { Block } from "./document-element-types.ts";
 import { dropShortOnlyRows, findEqualColumns, mergeEqualColumns } from "./election-table/merge-equal-columns.ts";
 import { type Board, type BoardCell, type BoardRow, labelWithCount } from "./election-table/table-types.ts";
-import type { Block } from "./output-block-types.ts";
 import { widthOf, wrap } from "./text-width.ts";
 
 /** The text and the style of an arrow. A `reply` is dashed, and a `lost` message ends in a cross. */

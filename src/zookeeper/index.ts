@@ -1,7 +1,7 @@
 import { compareMessagesOf } from "../locales/index.ts";
-import type { ProtocolService } from "../protocols/api/protocol-facade.ts";
-import { createMeasuredRuns } from "./facade/measure-runs-for-compare.ts";
-import { createTracePrinter } from "./facade/trace-printer.ts";
+import type { ProtocolService } from "../protocols/api/protocol-interface.ts";
+import { createMeasuredRuns } from "./api/simulate-for-protocol-comparison.ts";
+import { createTracePrinter } from "./api/trace-printer.ts";
 import { simulate } from "./simulation/simulate.ts";
 
 /**
@@ -13,7 +13,7 @@ export const zookeeper: ProtocolService = {
   questions: ["rounds", "phases", "server", "round", "why-not", "what-if"],
   simulate,
   tables: createTracePrinter,
-  explain: async (...asked) => (await import("./facade/explain.ts")).explain(...asked),
+  explain: async (...asked) => (await import("./api/run-explain-command.ts")).explain(...asked),
   decides: (language) => compareMessagesOf(language).zookeeper,
   measured: createMeasuredRuns,
 };

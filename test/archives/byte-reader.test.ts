@@ -2,7 +2,7 @@
 import { gzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import { RestartableReader, SequentialReader } from "../../src/archives/byte-reader.ts";
-import type { ByteSource } from "../../src/archives/byte-source.ts";
+import type { ByteSource } from "../../src/archives/byte-stream-interface.ts";
 import { decompress } from "../../src/archives/decompress.ts";
 import { readTarMembers } from "../../src/archives/tar-headers.ts";
 import { tarOf } from "./build-archive.ts";

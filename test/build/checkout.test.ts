@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { setUp } from "../../src/build/checkout.mjs";
+import { setUp } from "../../src/build/install-and-build-if-needed.mjs";
 
 describe("setting up a checkout", () => {
   let root = "";
@@ -72,7 +72,7 @@ describe("npm start", () => {
   const root = join(import.meta.dirname, "../..");
   const golden = (name: string) => readFileSync(join(root, `fixtures/golden/${name}.txt`), "utf8");
   const start = (typedIn: string, ...args: string[]) =>
-    execFileSync(process.execPath, ["src/build/start.cjs", ...args], {
+    execFileSync(process.execPath, ["src/build/npm-start.cjs", ...args], {
       cwd: root,
       env: { INIT_CWD: typedIn },
       encoding: "utf8",

@@ -1,4 +1,4 @@
-import type { Row } from "../../src/compare/protocol-results.ts";
+import type { Row } from "../../src/compare/results-per-protocol.ts";
 
 /** A row of a comparison: what is not said is as in a protocol that elects 2 in 200 ms, without anything else to tell. */
 export function row(protocol: string, changes: Partial<Row> = {}): Row {

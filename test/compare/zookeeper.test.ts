@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
-import { builtin, normalize } from "../../src/app/protocols/scenarios.ts";
-import { RunMeter } from "../../src/compare/measure-run.ts";
+import { builtin, normalize } from "../../src/app/protocols/parse-scenario-for-any-protocol.ts";
+import { RunMeter } from "../../src/compare/measure-simulation-run.ts";
 import { readDescription } from "../../src/scenario/importers/read-scenario-text.ts";
 import type { Cluster } from "../../src/scenario/model/cluster.ts";
 import { switchProtocol } from "../../src/scenario/normalize/protocol-options.ts";
 import { traceHeader } from "../../src/simulation/trace-header.ts";
-import { ZooKeeperSummary } from "../../src/zookeeper/facade/measurements-for-compare.ts";
+import { ZooKeeperSummary } from "../../src/zookeeper/api/metrics-for-protocol-comparison.ts";
 import { simulate } from "../../src/zookeeper/simulation/simulate.ts";
 
 function measured(cluster: Cluster) {

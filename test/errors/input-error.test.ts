@@ -1,7 +1,7 @@
 import { afterAll, expect, test } from "vitest";
-import { setErrorFormatter } from "../../src/errors/default-messages.ts";
+import { setErrorFormatter } from "../../src/errors/default-error-formatter.ts";
 import { InputError } from "../../src/errors/input-error.ts";
-import { TraceError } from "../../src/errors/trace-error.ts";
+import { TraceError } from "../../src/errors/invalid-trace-error.ts";
 import { formatErrorCode } from "../../src/locales/format-error.ts";
 
 afterAll(() => setErrorFormatter(formatErrorCode));

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { isSimplified, traditionalModule } from "../../src/build/traditional.mjs";
+import { isSimplified, traditionalModule } from "../../src/build/generate-traditional-chinese.mjs";
 
 const folder = join(import.meta.dirname, "../../src");
 

@@ -2,15 +2,17 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import type { ErrorCode, UnknownNameKind } from "../../src/errors/error-codes.ts";
-import type { MessagePart } from "../../src/errors/error-message-fragments.ts";
+import type { MessagePart } from "../../src/errors/expected-and-found-value-types.ts";
+import { phrases } from "../../src/locales/en/error-message-fragments.ts";
 import { en } from "../../src/locales/en/errors.ts";
-import { phrases } from "../../src/locales/en/message-parts.ts";
 import { formatErrorCode } from "../../src/locales/format-error.ts";
 import { errorMessagesOf } from "../../src/locales/index.ts";
 import type { Language } from "../../src/locales/languages.ts";
-import { formatByCode, type MessagePartCatalog } from "../../src/locales/shared/error-catalog.ts";
-import { phrasesZhCN as phrasesZhTW } from "../../src/locales/zh-CN/message-parts.ts" with { script: "traditional" };
-import { phrasesZhCN } from "../../src/locales/zh-CN/message-parts.ts";
+import { formatByCode, type MessagePartCatalog } from "../../src/locales/message-helpers/error-message-types.ts";
+import { phrasesZhCN as phrasesZhTW } from "../../src/locales/zh-CN/error-message-fragments.ts" with {
+  script: "traditional",
+};
+import { phrasesZhCN } from "../../src/locales/zh-CN/error-message-fragments.ts";
 
 /** One of each kind, with something to tell of. */
 type Samples<Union extends readonly [string, ...unknown[]]> = { readonly [Each in Union as Each[0]]: Each };

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { tableMessagesOf } from "../../src/locales/index.ts";
 import { createMessageLookup, languageOfLocale, languages } from "../../src/locales/languages.ts";
-import { formatServerRanges } from "../../src/locales/shared/lists.ts";
+import { formatServerRanges } from "../../src/locales/message-helpers/format-server-lists.ts";
 
 test.each([
   ["", "en"],

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { traditional, traditionalModule } from "../../src/build/traditional.mjs";
+import { traditional, traditionalModule } from "../../src/build/generate-traditional-chinese.mjs";
 import { builtinScenarios } from "../../src/scenario/importers/builtin-scenarios.ts";
 import { chineseTexts } from "./chinese-messages.ts";
 
@@ -65,7 +65,7 @@ test("a module imports others in the same script", () => {
     'import { zhCN as board } from "../../../../locales/zh-CN/board.ts";',
     'export const zhCN: Tables = { board, text: "服务器" };',
   ];
-  expect(traditionalModule(source.join("\n"), "src/locales/zh-CN/tables.ts").split("\n")).toEqual([
+  expect(traditionalModule(source.join("\n"), "src/locales/zh-CN/vote-tables.ts").split("\n")).toEqual([
     ...source.slice(0, 2),
     'import { servers } from "./grammar.ts" with { script: "traditional" };',
     'import { zhCN as board } from "../../../../locales/zh-CN/board.ts" with { script: "traditional" };',

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { searchBreadthFirst } from "../../src/model-checker/breadth-first.ts";
+import { searchBreadthFirst } from "../../src/model-checker/breadth-first-search.ts";
 import { IdOverflowError, IdTable, type Model } from "../../src/model-checker/model-interface.ts";
 import { walkRandomly } from "../../src/model-checker/random-walks.ts";
-import { createSeededRandom } from "../../src/simulation/random.ts";
+import { createSeededRandom } from "../../src/simulation/seeded-random.ts";
 
 /** A square grid. Action 0 moves right and action 1 moves up. Label 1 is at (2, 1), and label 2 is in the far corner. */
 function grid(size: number): Model {

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { readScenario } from "../../src/app/protocols/scenarios.ts";
+import { readScenario } from "../../src/app/protocols/parse-scenario-for-any-protocol.ts";
 import { tableMessagesOf } from "../../src/locales/index.ts";
 import { blocksToMarkdown } from "../../src/render/markdown.ts";
-import { symbolsFor } from "../../src/render/style.ts";
+import { symbolsFor } from "../../src/render/output-style.ts";
 import type { TraceEvent } from "../../src/trace/format/events.ts";
 import { simulate } from "../../src/zookeeper/simulation/simulate.ts";
 import { roundLogToCsv } from "../../src/zookeeper/views/message-tables/csv.ts";

@@ -4,26 +4,30 @@
 
 import { Chalk } from "chalk";
 import { describe, expect, test } from "vitest";
+import {
+  builtin,
+  readScenario,
+  resolveProtocolOptions,
+} from "../../src/app/protocols/parse-scenario-for-any-protocol.ts";
 import { protocols } from "../../src/app/protocols/registry.ts";
-import { builtin, readScenario, resolveProtocolOptions } from "../../src/app/protocols/scenarios.ts";
 import { InputError } from "../../src/errors/input-error.ts";
 import type { TableMessages } from "../../src/locales/index.ts";
 import { compareMessagesOf, protocolMessagesOf, tableMessagesOf } from "../../src/locales/index.ts";
 import type { Language } from "../../src/locales/languages.ts";
-import type { ProtocolModule } from "../../src/protocols/api/define-protocol-module.ts";
-import { blocksToText } from "../../src/render/blocks-to-text.ts";
+import type { ProtocolModule } from "../../src/protocols/api/define-protocol.ts";
 import { buildComparisonBlocks } from "../../src/render/compare/comparison-report.ts";
-import type { Block } from "../../src/render/output-block-types.ts";
-import { buildProtocolTableBlocks } from "../../src/render/protocol/tables.ts";
-import { symbolsFor } from "../../src/render/style.ts";
+import type { Block } from "../../src/render/document-element-types.ts";
+import { buildProtocolTableBlocks } from "../../src/render/non-zookeeper-protocols/network-message-tables.ts";
+import { symbolsFor } from "../../src/render/output-style.ts";
+import { blocksToText } from "../../src/render/terminal-text.ts";
 import { widthOf } from "../../src/render/text-width.ts";
 import { builtinScenarios } from "../../src/scenario/importers/builtin-scenarios.ts";
 import type { Cluster } from "../../src/scenario/model/cluster.ts";
 import { switchProtocol } from "../../src/scenario/normalize/protocol-options.ts";
 import { runProtocol } from "../../src/simulation/protocol-runner/run-protocol.ts";
 import { traceHeader } from "../../src/simulation/trace-header.ts";
-import type { ProtocolEvent, ProtocolTrace } from "../../src/trace/format/protocol-events.ts";
-import type { Segment } from "../../src/trace/view/indexed-trace.ts";
+import type { ProtocolEvent, ProtocolTrace } from "../../src/trace/format/non-zookeeper-event-types.ts";
+import type { Segment } from "../../src/trace/query/trace-indexed-by-step-and-type.ts";
 import { row } from "../compare/rows.ts";
 import { property } from "../property-runs.ts";
 

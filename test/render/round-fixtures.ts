@@ -1,13 +1,13 @@
 import { Chalk } from "chalk";
-import { builtin, readScenario } from "../../src/app/protocols/scenarios.ts";
+import { builtin, readScenario } from "../../src/app/protocols/parse-scenario-for-any-protocol.ts";
 import { tableMessagesOf } from "../../src/locales/index.ts";
 import type { Language } from "../../src/locales/languages.ts";
-import { blocksToText } from "../../src/render/blocks-to-text.ts";
-import { type Style, symbolsFor } from "../../src/render/style.ts";
+import { type Style, symbolsFor } from "../../src/render/output-style.ts";
+import { blocksToText } from "../../src/render/terminal-text.ts";
 import type { Cluster } from "../../src/scenario/model/cluster.ts";
 import { traceHeader } from "../../src/simulation/trace-header.ts";
-import { RoundLogBuilder } from "../../src/zookeeper/rounds/round-log-builder.ts";
-import type { RoundLog } from "../../src/zookeeper/rounds/round-log-types.ts";
+import { RoundLogBuilder } from "../../src/zookeeper/rounds/build-voting-round-history.ts";
+import type { RoundLog } from "../../src/zookeeper/rounds/voting-round-types.ts";
 import { simulate } from "../../src/zookeeper/simulation/simulate.ts";
 import {
   type RoundSelection,

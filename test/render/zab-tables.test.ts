@@ -2,11 +2,11 @@
 import { describe, expect, test } from "vitest";
 import { tableMessagesOf } from "../../src/locales/index.ts";
 import { blocksToMarkdown } from "../../src/render/markdown.ts";
-import { symbolsFor } from "../../src/render/style.ts";
+import { symbolsFor } from "../../src/render/output-style.ts";
 import { widthOf } from "../../src/render/text-width.ts";
 import type { Header, ServerState, TraceEvent } from "../../src/trace/format/events.ts";
-import { RoundLogBuilder } from "../../src/zookeeper/rounds/round-log-builder.ts";
-import type { RoundLog } from "../../src/zookeeper/rounds/round-log-types.ts";
+import { RoundLogBuilder } from "../../src/zookeeper/rounds/build-voting-round-history.ts";
+import type { RoundLog } from "../../src/zookeeper/rounds/voting-round-types.ts";
 import { roundLogToCsv } from "../../src/zookeeper/views/message-tables/csv.ts";
 import { renderMessageTables } from "../../src/zookeeper/views/message-tables/render-message-tables.ts";
 import {

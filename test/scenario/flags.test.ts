@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { builtin, normalize } from "../../src/app/protocols/scenarios.ts";
+import { builtin, normalize } from "../../src/app/protocols/parse-scenario-for-any-protocol.ts";
 import { applyFlags, type ScenarioFlags, type StepFlag } from "../../src/scenario/flags/apply-flags.ts";
 import { flagsFromCluster } from "../../src/scenario/flags/cluster-to-flags.ts";
 import { builtinDescription } from "../../src/scenario/importers/builtin-scenarios.ts";

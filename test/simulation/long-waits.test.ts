@@ -4,9 +4,9 @@
  */
 import { describe, expect, test } from "vitest";
 import { loadProtocol } from "../../src/app/protocols/load-protocol.ts";
-import { normalize } from "../../src/app/protocols/scenarios.ts";
+import { normalize } from "../../src/app/protocols/parse-scenario-for-any-protocol.ts";
 import { readDescription } from "../../src/scenario/importers/read-scenario-text.ts";
-import { WaitForecast } from "../../src/simulation/forecast-event-rate.ts";
+import { WaitForecast } from "../../src/simulation/estimate-number-of-events.ts";
 import { problems, run } from "../cli/fake-io.ts";
 
 const day = 86_400_000;

@@ -1,6 +1,6 @@
 /** Tests that an error in a trace is reported with its line number and the path of the field. */
 import { describe, expect, test } from "vitest";
-import { toJson } from "../../src/trace/format/encode.ts";
+import { toJson } from "../../src/trace/format/encode-as-ndjson.ts";
 import { complaint, linesOf, ndjson, restart } from "./helpers.ts";
 
 const lines = await linesOf(restart);

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { protocols } from "../../src/app/protocols/registry.ts";
 import { builtinScenarios } from "../../src/scenario/importers/builtin-scenarios.ts";
 import type { TraceLine } from "../../src/trace/format/events.ts";
-import { GapFinder } from "../../src/trace/read/missing-lines.ts";
+import { GapFinder } from "../../src/trace/read/detect-missing-lines.ts";
 import { run } from "../cli/fake-io.ts";
 import { linesOf, ndjson, restart } from "./helpers.ts";
 

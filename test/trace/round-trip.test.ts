@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { traceHeader } from "../../src/simulation/trace-header.ts";
-import { toJson } from "../../src/trace/format/encode.ts";
+import { toJson } from "../../src/trace/format/encode-as-ndjson.ts";
 import type { TraceLine } from "../../src/trace/format/events.ts";
 import { simulate } from "../../src/zookeeper/simulation/simulate.ts";
 import { property, runs } from "../property-runs.ts";

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { firstDifference, isBetterVote, sameVote } from "../../src/trace/cluster/vote-order.ts";
+import { firstDifference, isBetterVote, sameVote } from "../../src/trace/cluster/compare-votes.ts";
 import { compareVotes } from "../../src/zookeeper/election/vote.ts";
 
 // Generates votes from few distinct values, so that ties in each field are common.

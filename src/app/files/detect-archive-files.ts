@@ -1,13 +1,13 @@
 /** Finds the input files that may be archives, and detects their type. */
 
-import { archiveKindOf } from "../../archives/archive-kind.ts";
-import type { ByteSource } from "../../archives/byte-source.ts";
-import { type ArchiveKind, isCompressed } from "../../archives/detect-format.ts";
-import { isArchiveName, parseSplitArchiveName } from "../../archives/file-names.ts";
-import { detectTtyChanges, undoTtyChanges } from "../../archives/repair-tty-damage.ts";
-import { gunzipBounded } from "../../archives/size-limit.ts";
-import { decodeStream, withMinFirstChunk } from "../../text/encoding.ts";
-import { findFilesRecursively, findMatchingFiles, toForwardSlashes } from "./find-logs.ts";
+import { isArchiveName, parseSplitArchiveName } from "../../archives/archive-file-extensions.ts";
+import { gunzipBounded } from "../../archives/archive-size-limit.ts";
+import type { ByteSource } from "../../archives/byte-stream-interface.ts";
+import { archiveKindOf } from "../../archives/detect-archive-type.ts";
+import { type ArchiveKind, isCompressed } from "../../archives/detect-binary-format.ts";
+import { detectTtyChanges, undoTtyChanges } from "../../archives/undo-terminal-newline-conversion.ts";
+import { decodeStream, withMinFirstChunk } from "../../text/detect-encoding.ts";
+import { findFilesRecursively, findMatchingFiles, toForwardSlashes } from "./find-log-files.ts";
 import type { Io } from "./io-interface.ts";
 import { guardAgainstBinary } from "./reject-binary-streams.ts";
 

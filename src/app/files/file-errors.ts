@@ -1,7 +1,7 @@
-import { BrokenArchiveError } from "../../archives/byte-source.ts";
-import type { MessagePart } from "../../errors/error-message-fragments.ts";
+import { BrokenArchiveError } from "../../archives/byte-stream-interface.ts";
+import type { MessagePart } from "../../errors/expected-and-found-value-types.ts";
 import { InputError } from "../../errors/input-error.ts";
-import { phrases } from "../../locales/en/message-parts.ts";
+import { phrases } from "../../locales/en/error-message-fragments.ts";
 
 /** Converts a node:fs error or a BrokenArchiveError to an InputError that names the file. Rethrows any other error. */
 export function fileError(file: string, error: unknown): InputError {

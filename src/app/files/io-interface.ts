@@ -1,5 +1,5 @@
-import type { ByteSource } from "../../archives/byte-source.ts";
-import type { Network } from "../../live/network.ts";
+import type { ByteSource } from "../../archives/byte-stream-interface.ts";
+import type { Network } from "../../ensemble-status/network-client-interface.ts";
 
 /** An output stream. A failed write throws. */
 export interface Sink {

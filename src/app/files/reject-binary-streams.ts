@@ -1,4 +1,4 @@
-import { looksLikeText } from "../../text/encoding.ts";
+import { looksLikeText } from "../../text/detect-encoding.ts";
 import { NotTextError } from "./io-interface.ts";
 
 /**

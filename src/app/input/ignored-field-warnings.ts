@@ -1,6 +1,6 @@
 import type { Description } from "../../scenario/model/unvalidated-scenario.ts";
-import { findIgnoredFields, findProtocolSettings } from "../protocols/scenarios.ts";
-import type { Notice } from "./io-and-notice-context.ts";
+import { findIgnoredFields, findProtocolSettings } from "../protocols/parse-scenario-for-any-protocol.ts";
+import type { Notice } from "./io-and-warning-callback.ts";
 /**
  * Returns warnings for the user about the scenario fields and `--set` options that the chosen protocols ignore.
  * Protocols that ignore the same fields share one warning.

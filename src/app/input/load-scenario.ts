@@ -1,8 +1,8 @@
-import { rejectUnreadableFormats } from "../../archives/detect-format.ts";
+import { rejectUnreadableFormats } from "../../archives/detect-binary-format.ts";
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError, type InputLocation } from "../../errors/input-error.ts";
-import { quote } from "../../errors/quote-value.ts";
-import { isMapping } from "../../parsers/object-guards.ts";
+import { quote } from "../../errors/quote-value-in-error.ts";
+import { isMapping } from "../../parsers/object-type-guards.ts";
 import { applyFlags, type ScenarioFlags } from "../../scenario/flags/apply-flags.ts";
 import { builtinDescription } from "../../scenario/importers/builtin-scenarios.ts";
 import { isSentence } from "../../scenario/importers/prose/is-sentence.ts";
@@ -11,15 +11,20 @@ import type { Cluster } from "../../scenario/model/cluster.ts";
 import { maxLength } from "../../scenario/model/limits.ts";
 import type { Description } from "../../scenario/model/unvalidated-scenario.ts";
 import { findScenarioNotices } from "../../scenario/warnings/index.ts";
-import { decodeStream } from "../../text/encoding.ts";
+import { decodeStream } from "../../text/detect-encoding.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
 import { fileError } from "../files/file-errors.ts";
 import type { Io } from "../files/io-interface.ts";
-import { urlErrorCode } from "../files/reject-url.ts";
-import type { ProtocolOptions } from "../protocols/scenarios.ts";
-import { applyProtocolOptions, findScenarioName, normalize, unknownScenarioErrorCode } from "../protocols/scenarios.ts";
+import { urlErrorCode } from "../files/reject-url-as-file-name.ts";
+import type { ProtocolOptions } from "../protocols/parse-scenario-for-any-protocol.ts";
+import {
+  applyProtocolOptions,
+  findScenarioName,
+  normalize,
+  unknownScenarioErrorCode,
+} from "../protocols/parse-scenario-for-any-protocol.ts";
 import { findIgnoredFieldNotices } from "./ignored-field-warnings.ts";
-import type { Context, Notify } from "./io-and-notice-context.ts";
+import type { Context, Notify } from "./io-and-warning-callback.ts";
 
 export const defaultScenario = "five-server-restart";
 

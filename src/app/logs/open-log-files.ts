@@ -2,17 +2,17 @@
 
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import { summarizeErrors } from "../../errors/summarize-errors.ts";
-import type { LogWarning } from "../../logs/model/record.ts";
+import type { LogWarning } from "../../logs/model/log-record-types.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
-import type { Zone } from "../../logs/time/zone.ts";
-import { sidsOf } from "../../trace/cluster/sids.ts";
-import { findLogsCollectingErrors, openLog } from "../files/find-logs.ts";
+import type { Zone } from "../../logs/time/time-zone.ts";
+import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
+import { findLogsCollectingErrors, openLog } from "../files/find-log-files.ts";
 import type { Io } from "../files/io-interface.ts";
-import { mountArchives } from "../files/mount-archives.ts";
-import type { Context } from "../input/io-and-notice-context.ts";
-import { findEnsembleConfig } from "./find-config.ts";
-import type { LogContext, LogListener } from "./log-reading-notices.ts";
-import { type OpenLogs, openLogs } from "./open-logs.ts";
+import { mountArchives } from "../files/read-archives-as-folders.ts";
+import type { Context } from "../input/io-and-warning-callback.ts";
+import { findEnsembleConfig } from "./find-zoo-cfg.ts";
+import { type OpenLogs, openLogs } from "./open-and-identify-logs.ts";
+import type { LogContext, LogListener } from "./warnings-about-log-files.ts";
 
 /** Returns an `Io` that can read inside the archives that the user passed as logs or as `--config`. */
 export async function mountLogArchives(

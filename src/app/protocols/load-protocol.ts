@@ -1,4 +1,4 @@
-import type { ProtocolService } from "../../protocols/api/protocol-facade.ts";
+import type { ProtocolService } from "../../protocols/api/protocol-interface.ts";
 import { zookeeper } from "../../zookeeper/index.ts";
 import { protocols } from "./registry.ts";
 
@@ -12,6 +12,6 @@ export async function loadProtocol(name: string = zookeeper.name): Promise<Proto
   const registered = Object.hasOwn(protocols, name) ? protocols[name] : undefined;
   if (!registered)
     throw new RangeError(`no protocol ${name}; known: ${[zookeeper.name, ...Object.keys(protocols)].join(", ")}`);
-  const { createActorService } = await import("../../protocols/shared/create-protocol-facade.ts");
+  const { createActorService } = await import("../../protocols/shared/wire-up-simulation-and-output.ts");
   return createActorService(registered.extension, await registered.load());
 }

@@ -2,17 +2,21 @@ import type { ScenarioFlags } from "../../scenario/flags/parse-flags.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { findScenarioNotices } from "../../scenario/warnings/index.ts";
 import { findIgnoredFieldNotices } from "../input/ignored-field-warnings.ts";
-import type { Context } from "../input/io-and-notice-context.ts";
+import type { Context } from "../input/io-and-warning-callback.ts";
 import {
   defaultScenario,
   describesCluster,
   loadDescriptionWithFlags,
   resolveInputName,
 } from "../input/load-scenario.ts";
+import {
+  applySettings,
+  findProtocolSettings,
+  normalizeForAnyProtocol,
+} from "../protocols/parse-scenario-for-any-protocol.ts";
 import { comparableProtocolNames } from "../protocols/protocol-names.ts";
-import { applySettings, findProtocolSettings, normalizeForAnyProtocol } from "../protocols/scenarios.ts";
-import type { ComparedProtocol } from "./compare.ts";
-import { loadComparedProtocols } from "./compare.ts";
+import type { ComparedProtocol } from "./compare-protocols.ts";
+import { loadComparedProtocols } from "./compare-protocols.ts";
 
 interface ComparisonOptions {
   /** The names of the protocols to compare. Default: every protocol that can run the scenario. */

@@ -1,17 +1,17 @@
 import { InputError } from "../../errors/input-error.ts";
 import { applyFlags, type ScenarioFlags } from "../../scenario/flags/apply-flags.ts";
-import { flagsToArgv } from "../../scenario/flags/to-argv.ts";
+import { flagsToArgv } from "../../scenario/flags/flags-to-argv.ts";
 import { builtinDescription } from "../../scenario/importers/builtin-scenarios.ts";
 import { readDescription } from "../../scenario/importers/read-scenario-text.ts";
 import { maxLength } from "../../scenario/model/limits.ts";
 import type { Description } from "../../scenario/model/unvalidated-scenario.ts";
-import { looksLikeLog } from "../files/recognize-logs.ts";
-import { buildRerunArguments, isPipe, toInputArgument } from "../input/build-rerun-command.ts";
+import { looksLikeLog } from "../files/recognize-log-files.ts";
 import { buildCluster, readInputChunks, resolveBuiltin } from "../input/load-scenario.ts";
-import { detectTrace, openTrace } from "../input/open-trace.ts";
-import type { LogContext } from "../logs/log-reading-notices.ts";
-import type { ProtocolOptions } from "../protocols/scenarios.ts";
-import type { Source } from "./explain.ts";
+import { detectTrace, openTrace } from "../input/open-trace-input.ts";
+import { buildRerunArguments, isPipe, toInputArgument } from "../input/scenario-to-command-line.ts";
+import type { LogContext } from "../logs/warnings-about-log-files.ts";
+import type { ProtocolOptions } from "../protocols/parse-scenario-for-any-protocol.ts";
+import type { Source } from "./explain-trace.ts";
 import type { NoElection } from "./logs-to-trace.ts";
 
 /** The opened input of `explain` or `quiz`. */

@@ -1,19 +1,19 @@
 import { InputError } from "../../errors/input-error.ts";
-import { quote } from "../../errors/quote-value.ts";
-import { addFileToError } from "../../errors/trace-error.ts";
-import { isMapping } from "../../parsers/object-guards.ts";
+import { addFileToError } from "../../errors/invalid-trace-error.ts";
+import { quote } from "../../errors/quote-value-in-error.ts";
+import { isMapping } from "../../parsers/object-type-guards.ts";
 import { builtinDescription } from "../../scenario/importers/builtin-scenarios.ts";
 import { readDescription } from "../../scenario/importers/read-scenario-text.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
-import type { AnyLine, AnyResult } from "../../trace/format/protocol-events.ts";
-import { isHeader, isResult } from "../../trace/format/protocol-events.ts";
+import type { AnyLine, AnyResult } from "../../trace/format/non-zookeeper-event-types.ts";
+import { isHeader, isResult } from "../../trace/format/non-zookeeper-event-types.ts";
 import type { Io } from "../files/io-interface.ts";
-import { looksLikeLog } from "../files/recognize-logs.ts";
-import type { Context } from "../input/io-and-notice-context.ts";
+import { looksLikeLog } from "../files/recognize-log-files.ts";
+import type { Context } from "../input/io-and-warning-callback.ts";
 import { readInputChunks, readInputText } from "../input/load-scenario.ts";
-import { eventSchemas } from "../protocols/event-schemas.ts";
 import { loadProtocol } from "../protocols/load-protocol.ts";
-import type { ProtocolService } from "./explain.ts";
+import { eventSchemas } from "../protocols/load-trace-event-schemas.ts";
+import type { ProtocolService } from "./explain-trace.ts";
 
 interface TraceConsumer {
   line(line: AnyLine): void;
@@ -41,7 +41,7 @@ export async function readTraceFile(
   // Load the trace reader on demand, because creating its validation schemas is slow.
   const [{ readTraceInBatches }, { watchForGaps }] = await Promise.all([
     import("../../trace/read/read-trace.ts"),
-    import("../../trace/read/missing-lines.ts"),
+    import("../../trace/read/detect-missing-lines.ts"),
   ]);
   const batches = readTraceInBatches(readInputChunks(file, io), undefined, eventSchemas);
   let consumer: TraceConsumer | undefined;

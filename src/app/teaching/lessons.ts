@@ -1,18 +1,18 @@
 /** Builds the lessons of `zk-elect learn`. Each lesson's election table and questions come from a simulation. */
 
 import type { Language } from "../../locales/languages.ts";
-import type { Block } from "../../render/output-block-types.ts";
-import type { Style } from "../../render/style.ts";
+import type { Block } from "../../render/document-element-types.ts";
+import type { Style } from "../../render/output-style.ts";
 import { applyFlags } from "../../scenario/flags/apply-flags.ts";
-import { flagsToArgv } from "../../scenario/flags/to-argv.ts";
+import { flagsToArgv } from "../../scenario/flags/flags-to-argv.ts";
 import { traceHeader } from "../../simulation/trace-header.ts";
-import { lessonMessagesOf } from "../../zookeeper/locales/messages.ts";
+import { lessonMessagesOf } from "../../zookeeper/locales/translations.ts";
 import { getLesson, type LessonId, type LessonQuiz, lessonIds } from "../../zookeeper/teaching/content/lessons.ts";
 import { buildMythQuestion } from "../../zookeeper/teaching/quiz/misconception-question.ts";
 import { loadProtocol } from "../protocols/load-protocol.ts";
-import { builtin, normalize } from "../protocols/scenarios.ts";
-import { createQuiz, type QuizQuestion } from "./quiz.ts";
-import type { QuestionDocument } from "./quiz-format.ts";
+import { builtin, normalize } from "../protocols/parse-scenario-for-any-protocol.ts";
+import type { QuestionDocument } from "./format-quiz.ts";
+import { createQuiz, type QuizQuestion } from "./generate-quiz.ts";
 
 export { lessonIds };
 

@@ -1,24 +1,24 @@
 import { Command, Option } from "commander";
+import type { ProtocolOptions } from "../../app/protocols/parse-scenario-for-any-protocol.ts";
 import {
   comparableProtocolNames,
   parseProtocolNames,
   resolveProtocolName,
 } from "../../app/protocols/protocol-names.ts";
-import type { ProtocolOptions } from "../../app/protocols/scenarios.ts";
-import { compareProtocols, formatComparison, maxRuns } from "../../app/run/compare.ts";
+import { compareProtocols, formatComparison, maxRuns } from "../../app/run/compare-protocols.ts";
 import { loadComparison } from "../../app/run/load-protocols-to-compare.ts";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { InputError } from "../../errors/input-error.ts";
-import { quote } from "../../errors/quote-value.ts";
+import { quote } from "../../errors/quote-value-in-error.ts";
 import { compareMessagesOf } from "../../locales/index.ts";
 import { addTextOptions, optionValueError, resolveStyle, type TextOptions } from "../options/output-options.ts";
 import { setOption } from "../options/protocol-options.ts";
 import { addScenarioOptions, type ScenarioOptions, toScenarioFlags } from "../options/scenario-options.ts";
-import type { CommandContext } from "../terminal/command-context.ts";
-import { ProgressLine } from "../terminal/progress.ts";
+import type { CommandContext } from "../terminal/command-io-and-language.ts";
+import { ProgressLine } from "../terminal/progress-indicator.ts";
 import { exitCode } from "../terminal/report-error.ts";
 import { writeOutput } from "../terminal/write-output.ts";
-import type { CommandDefinition } from "./command.ts";
+import type { CommandDefinition } from "./command-interface.ts";
 
 const formats = ["table", "markdown", "csv", "json"] as const;
 

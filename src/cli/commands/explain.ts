@@ -1,8 +1,8 @@
 import { Command, Option } from "commander";
-import { clusterToArguments } from "../../app/input/build-rerun-command.ts";
 import { resolveInputName } from "../../app/input/load-scenario.ts";
-import type { ProtocolOptions } from "../../app/protocols/scenarios.ts";
-import { explain } from "../../app/run/explain.ts";
+import { clusterToArguments } from "../../app/input/scenario-to-command-line.ts";
+import type { ProtocolOptions } from "../../app/protocols/parse-scenario-for-any-protocol.ts";
+import { explain } from "../../app/run/explain-trace.ts";
 import { resolveSource } from "../../app/run/open-scenario-or-trace.ts";
 import { normalizeSidList } from "../../scenario/flags/parse-flags.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
@@ -17,12 +17,12 @@ import {
 } from "../options/output-options.ts";
 import { addProtocolOptions } from "../options/protocol-options.ts";
 import { addScenarioOptions, type ScenarioOptions, toScenarioFlags } from "../options/scenario-options.ts";
-import type { CommandContext } from "../terminal/command-context.ts";
-import { formatStandaloneNotice, withLogNotices } from "../terminal/log-notices.ts";
+import type { CommandContext } from "../terminal/command-io-and-language.ts";
+import { formatStandaloneNotice, withLogNotices } from "../terminal/print-log-warnings.ts";
 import { exitCode } from "../terminal/report-error.ts";
 import { printExplainHints, summarizeEnding } from "../terminal/suggest-next-commands.ts";
 import { writeOutput } from "../terminal/write-output.ts";
-import type { CommandDefinition } from "./command.ts";
+import type { CommandDefinition } from "./command-interface.ts";
 
 const explainFormats = ["text", "markdown", "json", "document", "html"] as const;
 
@@ -86,7 +86,7 @@ async function run(inputs: readonly string[], options: ExplainOptions, context: 
   };
   const { text, met, outcome } =
     format === "html"
-      ? await (await import("./explain-page.ts")).renderExplanationPage(source, options, tools, context)
+      ? await (await import("./explain-as-html.ts")).renderExplanationPage(source, options, tools, context)
       : await explain(source, { ...options, format }, tools);
   await writeOutput(io, options.output, (to) => to.write(text));
   if (format === "text" && !brief && whyNot === undefined && whatIf === undefined) {

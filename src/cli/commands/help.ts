@@ -4,7 +4,7 @@ import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { helpTopicsOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
-import { langOption, resolveLanguage } from "../options/language.ts";
+import { langOption, resolveLanguage } from "../options/language-option.ts";
 
 /**
  * `zk-elect help [command]`: prints the help of a command or a topic. Commander's built-in help command is not used,

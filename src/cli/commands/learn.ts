@@ -1,4 +1,5 @@
 import { Command } from "commander";
+import { QuizFormatter, toQuestionDocuments } from "../../app/teaching/format-quiz.ts";
 import type { LessonDocument, LessonsDocument } from "../../app/teaching/lessons.ts";
 import {
   buildLesson,
@@ -7,20 +8,19 @@ import {
   lessonIds,
   loadLessonMessages,
 } from "../../app/teaching/lessons.ts";
-import { QuizFormatter, toQuestionDocuments } from "../../app/teaching/quiz-format.ts";
 import { InputError } from "../../errors/input-error.ts";
-import { quote } from "../../errors/quote-value.ts";
+import { quote } from "../../errors/quote-value-in-error.ts";
 import type { Language } from "../../locales/languages.ts";
-import type { Block } from "../../render/output-block-types.ts";
-import { renderBlocks } from "../../render/render-blocks.ts";
+import { renderBlocks } from "../../render/choose-text-or-markdown.ts";
+import type { Block } from "../../render/document-element-types.ts";
 import { addTextOptions, resolveStyle, type TextOptions } from "../options/output-options.ts";
-import type { CommandContext } from "../terminal/command-context.ts";
+import type { CommandContext } from "../terminal/command-io-and-language.ts";
 import { type LessonProgress, loadProgress, saveProgress } from "../terminal/lesson-progress.ts";
-import { Screen } from "../terminal/paged-screen.ts";
+import { Screen } from "../terminal/pager.ts";
 import { askQuestions, type PromptSession, printBlocks } from "../terminal/quiz-prompt.ts";
 import { exitCode } from "../terminal/report-error.ts";
 import { writeOutput } from "../terminal/write-output.ts";
-import type { CommandDefinition } from "./command.ts";
+import type { CommandDefinition } from "./command-interface.ts";
 
 const formats = ["text", "markdown", "json", "html"] as const;
 
@@ -61,7 +61,7 @@ async function run(n: string | undefined, options: Options, context: CommandCont
 
 async function formatLessons(number: number | undefined, options: Options, context: CommandContext): Promise<string> {
   if (options.format === "html") {
-    const { renderPlayground } = await import("../../app/teaching/playground.ts");
+    const { renderPlayground } = await import("../../app/teaching/build-playground-page.ts");
     return renderPlayground(context.language, number ?? 1);
   }
   return number === undefined ? formatOverview(options, context) : formatSheet(number, options, context);

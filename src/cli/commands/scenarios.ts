@@ -1,20 +1,20 @@
 import { Command, Option } from "commander";
-import type { ScenariosDocument } from "../../app/protocols/scenario-list-json.ts";
-import { builtin, findMatchingScenarios } from "../../app/protocols/scenarios.ts";
+import type { ScenariosDocument } from "../../app/protocols/builtin-scenario-list-as-json.ts";
+import { builtin, findMatchingScenarios } from "../../app/protocols/parse-scenario-for-any-protocol.ts";
 import { findClosestWord } from "../../errors/did-you-mean.ts";
 import { InputError } from "../../errors/input-error.ts";
-import { quote } from "../../errors/quote-value.ts";
+import { quote } from "../../errors/quote-value-in-error.ts";
 import { noticeMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
 import { localizeText } from "../../render/headings.ts";
 import { builtinScenarios, starterScenarios } from "../../scenario/importers/builtin-scenarios.ts";
-import { serializeCluster } from "../../scenario/normalize/serialize.ts";
-import { langOption } from "../options/language.ts";
+import { serializeCluster } from "../../scenario/normalize/cluster-to-scenario-json.ts";
+import { langOption } from "../options/language-option.ts";
 import { formatParser, outputOption } from "../options/output-options.ts";
-import type { CommandContext } from "../terminal/command-context.ts";
+import type { CommandContext } from "../terminal/command-io-and-language.ts";
 import { exitCode } from "../terminal/report-error.ts";
 import { writeOutput } from "../terminal/write-output.ts";
-import type { CommandDefinition } from "./command.ts";
+import type { CommandDefinition } from "./command-interface.ts";
 
 const formats = ["text", "json", "document", "html"] as const;
 
@@ -48,7 +48,7 @@ async function print(name: string | undefined, options: Options, language: Langu
   if (options.format !== "html")
     return name === undefined ? list(options, language) : formatScenario(name, options, language);
   if (name !== undefined) throw new InputError([{ path: "--format html", fault: ["goesNotWith", quote(name)] }]);
-  return (await import("../../app/teaching/playground.ts")).renderPlayground(language);
+  return (await import("../../app/teaching/build-playground-page.ts")).renderPlayground(language);
 }
 
 type Entry = ScenariosDocument["scenarios"][number];

@@ -1,19 +1,19 @@
 import { Command } from "commander";
-import { buildRerunArguments } from "../../app/input/build-rerun-command.ts";
 import { defaultScenario, loadCluster, resolveInputName } from "../../app/input/load-scenario.ts";
+import { buildRerunArguments } from "../../app/input/scenario-to-command-line.ts";
 import { loadProtocol } from "../../app/protocols/load-protocol.ts";
-import type { ProtocolOptions } from "../../app/protocols/scenarios.ts";
+import type { ProtocolOptions } from "../../app/protocols/parse-scenario-for-any-protocol.ts";
 import { simulateTrace } from "../../app/run/simulate.ts";
-import { flagsToArgv } from "../../scenario/flags/to-argv.ts";
+import { flagsToArgv } from "../../scenario/flags/flags-to-argv.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
 import { addTraceOutputOptions, type TraceOutputOptions } from "../options/output-options.ts";
 import { addProtocolOptions } from "../options/protocol-options.ts";
 import { addScenarioOptions, type ScenarioOptions, toScenarioFlags } from "../options/scenario-options.ts";
-import type { CommandContext } from "../terminal/command-context.ts";
+import type { CommandContext } from "../terminal/command-io-and-language.ts";
 import { printSimulateHints, summarizeEnding } from "../terminal/suggest-next-commands.ts";
 import { createTracePrinter, expectationExitCode } from "../terminal/trace-printer.ts";
 import { writeOutput } from "../terminal/write-output.ts";
-import type { CommandDefinition } from "./command.ts";
+import type { CommandDefinition } from "./command-interface.ts";
 
 /** `zk-elect simulate [scenario]`: simulates a scenario, and prints the election as tables or as a trace. */
 export const simulateCommand: CommandDefinition<string | undefined, SimulateOptions> = {
@@ -47,7 +47,7 @@ async function run(scenario: string | undefined, options: SimulateOptions, conte
     const keepsEvents = options.format !== "ndjson" && options.format !== "json";
     const last = simulateTrace(system, cluster, (line) => printer.line(line), keepsEvents);
     if (isPlayed)
-      await (await import("../terminal/step-through-table.ts")).stepThroughTable(board.join(""), language, io);
+      await (await import("../terminal/print-table-row-by-row.ts")).stepThroughTable(board.join(""), language, io);
     return last;
   });
   const isBare = scenario === undefined && flagsToArgv(flags, options).length === 0;

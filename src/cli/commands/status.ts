@@ -1,9 +1,18 @@
 import { Command, Option } from "commander";
-import { formatStatusScenario, queryStatus, type StatusResult, watchStatus } from "../../app/live/status.ts";
-import { type ConnectionOptions, openStatusInput, type StatusInput } from "../../app/live/status-input.ts";
+import {
+  formatStatusScenario,
+  queryStatus,
+  type StatusResult,
+  watchStatus,
+} from "../../app/ensemble-status/query-ensemble-status.ts";
+import {
+  type ConnectionOptions,
+  openStatusInput,
+  type StatusInput,
+} from "../../app/ensemble-status/resolve-server-addresses.ts";
+import { renderChanges, renderStatus } from "../../ensemble-status/report/status-as-text.ts";
+import { statusMessagesOf } from "../../ensemble-status/report/translations.ts";
 import { InputError } from "../../errors/input-error.ts";
-import { statusMessagesOf } from "../../live/report/messages.ts";
-import { renderChanges, renderStatus } from "../../live/report/text.ts";
 import {
   addTextOptions,
   isStdout,
@@ -11,10 +20,10 @@ import {
   resolveStyle,
   type TextOptions,
 } from "../options/output-options.ts";
-import type { CommandContext } from "../terminal/command-context.ts";
+import type { CommandContext } from "../terminal/command-io-and-language.ts";
 import { exitCode } from "../terminal/report-error.ts";
 import { writeOutput } from "../terminal/write-output.ts";
-import type { CommandDefinition } from "./command.ts";
+import type { CommandDefinition } from "./command-interface.ts";
 
 const formats = ["text", "json", "yaml"] as const;
 

@@ -1,7 +1,5 @@
 import { Command, Option } from "commander";
-import { mountLogArchives, openLogFiles } from "../../app/logs/open-log-files.ts";
-import type { OpenLogs } from "../../app/logs/open-logs.ts";
-import type { ElectionFilter, ElectionSelection } from "../../app/logs/read-elections.ts";
+import type { ElectionFilter, ElectionSelection } from "../../app/logs/extract-elections-from-logs.ts";
 import {
   checkElectionsFound,
   createElectionFilter,
@@ -11,20 +9,22 @@ import {
   type ReplayCounters,
   tallyElections,
   traceElections,
-} from "../../app/logs/read-elections.ts";
+} from "../../app/logs/extract-elections-from-logs.ts";
+import type { OpenLogs } from "../../app/logs/open-and-identify-logs.ts";
+import { mountLogArchives, openLogFiles } from "../../app/logs/open-log-files.ts";
 import { loadProtocol } from "../../app/protocols/load-protocol.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import { noticeMessagesOf } from "../../locales/index.ts";
-import type { Zone } from "../../logs/time/zone.ts";
+import type { Zone } from "../../logs/time/time-zone.ts";
 import type { Format, TraceOutputOptions } from "../options/output-options.ts";
 import { addTraceOutputOptions, isStdout, optionValueError, traceOutputFormats } from "../options/output-options.ts";
 import { parseTimeOption, zoneOption } from "../options/time-options.ts";
-import type { CommandContext } from "../terminal/command-context.ts";
-import { formatStandaloneNotice, LogNotices, withLogNotices } from "../terminal/log-notices.ts";
+import type { CommandContext } from "../terminal/command-io-and-language.ts";
+import { formatStandaloneNotice, LogNotices, withLogNotices } from "../terminal/print-log-warnings.ts";
 import { exitCode } from "../terminal/report-error.ts";
 import { createTracePrinter } from "../terminal/trace-printer.ts";
 import { type Output, writeOutput } from "../terminal/write-output.ts";
-import type { CommandDefinition } from "./command.ts";
+import type { CommandDefinition } from "./command-interface.ts";
 
 interface TraceOptions extends Omit<TraceOutputOptions, "format"> {
   /**

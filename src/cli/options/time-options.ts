@@ -1,7 +1,7 @@
 import { Option } from "commander";
-import { parseTimeArgument, type TimeArgument } from "../../logs/time/time-argument.ts";
-import type { Zone } from "../../logs/time/zone.ts";
-import { offsetOf } from "../../logs/time/zone.ts";
+import { parseTimeArgument, type TimeArgument } from "../../logs/time/parse-since-and-until.ts";
+import type { Zone } from "../../logs/time/time-zone.ts";
+import { offsetOf } from "../../logs/time/time-zone.ts";
 import { optionValueError } from "./output-options.ts";
 
 /** Parses the value of `--since` or `--until`. Returns undefined if the option was not given. */

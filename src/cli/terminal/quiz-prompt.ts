@@ -1,9 +1,9 @@
-import type { QuizQuestion } from "../../app/teaching/quiz.ts";
-import type { QuizFormatter } from "../../app/teaching/quiz-format.ts";
-import { blocksToText } from "../../render/blocks-to-text.ts";
-import type { Block } from "../../render/output-block-types.ts";
-import type { Style } from "../../render/style.ts";
-import type { Screen } from "./paged-screen.ts";
+import type { QuizFormatter } from "../../app/teaching/format-quiz.ts";
+import type { QuizQuestion } from "../../app/teaching/generate-quiz.ts";
+import type { Block } from "../../render/document-element-types.ts";
+import type { Style } from "../../render/output-style.ts";
+import { blocksToText } from "../../render/terminal-text.ts";
+import type { Screen } from "./pager.ts";
 
 /** The terminal on which a quiz or lesson is running. */
 export interface PromptSession {

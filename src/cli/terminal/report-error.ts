@@ -6,7 +6,7 @@ import { maskFault } from "../../errors/mask-secrets-in-errors.ts";
 import { summarizeErrors } from "../../errors/summarize-errors.ts";
 import type { Language } from "../../locales/languages.ts";
 import { translateCommanderError } from "../usage/commander-errors.ts";
-import { formatLocatedError } from "./notices.ts";
+import { formatLocatedError } from "./print-warnings.ts";
 
 /** The documented exit codes. Scripts depend on them, so they must not change. */
 export const exitCode = { done: 0, negative: 1, badInput: 2, bug: 3, undecided: 4 } as const;

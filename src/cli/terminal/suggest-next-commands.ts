@@ -4,17 +4,17 @@
  */
 
 import type { Example } from "../../locales/en/help.ts";
-import type { NoticeMessages } from "../../locales/en/notices.ts";
+import type { NoticeMessages } from "../../locales/en/warnings-and-notes.ts";
 import { noticeMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
 import { flagsFromCluster } from "../../scenario/flags/cluster-to-flags.ts";
-import { flagsToArgv } from "../../scenario/flags/to-argv.ts";
+import { flagsToArgv } from "../../scenario/flags/flags-to-argv.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
-import type { AnyResult } from "../../trace/format/protocol-events.ts";
+import type { AnyResult } from "../../trace/format/non-zookeeper-event-types.ts";
 import { isStdout } from "../options/output-options.ts";
 import { formatExamples } from "../usage/help-format.ts";
-import type { CommandContext } from "./command-context.ts";
+import type { CommandContext } from "./command-io-and-language.ts";
 
 /** The facts about an election's result that are needed to suggest a command such as `explain --why-not 4`. */
 export interface ElectionEnding {

@@ -1,14 +1,14 @@
-import { plainStyle } from "../../app/run/colourless-style.ts";
-import { createTables, type ProtocolService } from "../../app/run/explain.ts";
-import { loadPageRenderer } from "../../app/run/html-page.ts";
+import { createTables, type ProtocolService } from "../../app/run/explain-trace.ts";
+import { plainStyle } from "../../app/run/plain-text-style.ts";
+import { loadPageRenderer } from "../../app/run/render-html-page.ts";
 import { InputError } from "../../errors/input-error.ts";
-import type { PageData } from "../../render/animation/page-data.ts";
+import type { PageData } from "../../render/animation/html-page-data.ts";
 import { isPicture } from "../../render/picture/picture-formats.ts";
-import { encodeLine, toJson } from "../../trace/format/encode.ts";
+import { encodeLine, toJson } from "../../trace/format/encode-as-ndjson.ts";
 import type { Header } from "../../trace/format/events.ts";
-import { type AnyLine, type AnyResult, isHeader } from "../../trace/format/protocol-events.ts";
+import { type AnyLine, type AnyResult, isHeader } from "../../trace/format/non-zookeeper-event-types.ts";
 import { resolveStyle, type TraceOutputOptions } from "../options/output-options.ts";
-import type { CommandContext } from "./command-context.ts";
+import type { CommandContext } from "./command-io-and-language.ts";
 import { exitCode } from "./report-error.ts";
 
 interface Target {

@@ -4,7 +4,7 @@
 import { CommanderError } from "commander";
 import type { Io } from "../../app/files/io-interface.ts";
 import { InputError } from "../../errors/input-error.ts";
-import { quote } from "../../errors/quote-value.ts";
+import { quote } from "../../errors/quote-value-in-error.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
 import { resolveStyle } from "../options/output-options.ts";
 import { addSuggestion } from "./suggest-option.ts";
@@ -32,7 +32,7 @@ async function findCommandFor(words: readonly string[], io: Io): Promise<string[
   if (words.length > 1 && parseProtocolNames(words)) return ["compare", ...words];
   const { loadDescription } = await import("../../app/input/load-scenario.ts");
   if (await succeeds(() => loadDescription(text, io))) return ["simulate", text];
-  const { formatRules } = await import("../../app/teaching/rules-command.ts");
+  const { formatRules } = await import("../../app/teaching/render-election-rules.ts");
   const isAnswered = await succeeds(() =>
     formatRules({ term: text }, "json", "en", () => resolveStyle({ color: false }, { io, language: "en" })),
   );

@@ -1,11 +1,11 @@
 /** Finds clients that cannot reach running servers, by comparing client logs with server logs. */
 
-import { findTimestamps } from "../../logs/time/timestamp.ts";
-import { sortUnique } from "../../trace/cluster/sids.ts";
+import { findTimestamps } from "../../logs/time/parse-timestamp.ts";
+import { sortUnique } from "../../trace/cluster/sort-server-ids.ts";
 import type { Facts } from "../ensemble-state/ensemble-state.ts";
 import { determineLeadership } from "../ensemble-state/final-leader-and-followers.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
-import { areAllNotes, type FindingOf } from "../model/finding-helpers.ts";
+import { areAllNotes, type FindingOf } from "../model/finding-accessors.ts";
 import { portOf } from "../parse/socket-address.ts";
 
 export function isCutOffFromHealthyServers(

@@ -9,11 +9,11 @@ import {
   peerPorts,
   serversOnHost,
   unidentifiedHosts,
-} from "../ensemble-state/servers-and-ports-by-host.ts";
+} from "../ensemble-state/map-hosts-to-servers.ts";
 import type { PortListing } from "../evidence/hosts/listening-ports.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
 import { mayBeRefused } from "../parse/java-errors.ts";
-import { loopbackListener } from "../parse/local-addresses.ts";
+import { loopbackListener } from "../parse/localhost-addresses.ts";
 import { ipv4Of } from "../parse/socket-address.ts";
 
 export function checkListeningPorts(facts: Facts): Finding[] {

@@ -1,10 +1,10 @@
 /** Configuration checks that are used by several rules. */
 
-import { cached } from "../ensemble-state/analysis-cache.ts";
+import { cached } from "../ensemble-state/cache-results-shared-by-rules.ts";
 import { type Facts, findingFromFiles, findingFromLogs } from "../ensemble-state/ensemble-state.ts";
 import { type ConfigFile, type ConfigLine, findConfigOwner, isWildcard } from "../evidence/config/zoo-cfg.ts";
 import type { Finding } from "../model/finding.ts";
-import { isLoopbackHost } from "../parse/local-addresses.ts";
+import { isLoopbackHost } from "../parse/localhost-addresses.ts";
 
 /**
  * Calls `check` for each configuration file. Its `sids` argument holds the id of the file's server, or is empty if that

@@ -1,23 +1,23 @@
 /** Finds election connections that could not be opened, and groups them by cause. */
 
 import { defaultTiming } from "../../scenario/model/defaults.ts";
-import { sidsOf, sortUnique } from "../../trace/cluster/sids.ts";
-import { groupBy } from "../../trace/view/group-by.ts";
-import { findingsOf } from "../ensemble-state/analysis-cache.ts";
-import { findChangedAddress, lastListenLine } from "../ensemble-state/changed-addresses.ts";
+import { sidsOf, sortUnique } from "../../trace/cluster/sort-server-ids.ts";
+import { groupBy } from "../../trace/query/group-array-by-key.ts";
+import { findingsOf } from "../ensemble-state/cache-results-shared-by-rules.ts";
+import { findChangedAddress, lastListenLine } from "../ensemble-state/changed-server-addresses.ts";
 import { type Facts, findingFromLogs, graceMs } from "../ensemble-state/ensemble-state.ts";
 import { currentResponses, determineLeadership, lastLogs } from "../ensemble-state/final-leader-and-followers.ts";
-import { peerPorts, serversListedOnHost, serversOnHost } from "../ensemble-state/servers-and-ports-by-host.ts";
-import { isFragment } from "../evidence/server-log/detect-log-excerpt.ts";
-import type { FailureCount } from "../evidence/server-log/failure-counts.ts";
-import type { ServerLog, Unreachable } from "../evidence/server-log/server-log.ts";
+import { peerPorts, serversListedOnHost, serversOnHost } from "../ensemble-state/map-hosts-to-servers.ts";
+import type { FailureCount } from "../evidence/server-log/count-error-messages.ts";
+import { isFragment } from "../evidence/server-log/detect-partial-log.ts";
+import type { ServerLog, Unreachable } from "../evidence/server-log/server-log-summary.ts";
 import type { Finding } from "../model/finding.ts";
-import { type FindingOf, includesAll } from "../model/finding-helpers.ts";
+import { type FindingOf, includesAll } from "../model/finding-accessors.ts";
 import { mayBeRefused } from "../parse/java-errors.ts";
 import { hostNameOf, resolvedAddress } from "../parse/socket-address.ts";
 import { classifyTlsError, isKeyStoreError } from "../parse/tls-errors.ts";
-import { describeKeyStoreError, findCertificateRefusals } from "./certificates.ts";
-import { isServing } from "./silent-peers.ts";
+import { isServing } from "./peers-whose-votes-never-arrive.ts";
+import { describeKeyStoreError, findCertificateRefusals } from "./rejected-tls-certificates.ts";
 import { findStalledElections } from "./stalled-election.ts";
 
 /** Reports failed election connections, as findings of kind `unreachable`, `unresolved`, `tls` or `key-store`. */

@@ -3,12 +3,12 @@
  * (QuorumPeerConfig.parseProperties).
  */
 
-import { parseServerAddress } from "../../deployment/server-address.ts";
-import { groupBy } from "../../trace/view/group-by.ts";
+import { parseServerAddress } from "../../container-configs/parse-zoo-cfg-server-line.ts";
+import { groupBy } from "../../trace/query/group-array-by-key.ts";
 import { type Facts, findingFromFiles } from "../ensemble-state/ensemble-state.ts";
 import type { ConfigFile, ConfigLine } from "../evidence/config/zoo-cfg.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
-import type { FindingOf } from "../model/finding-helpers.ts";
+import type { FindingOf } from "../model/finding-accessors.ts";
 import { decodeAsLatin1, hasTrailingComment, invisibleCharacters } from "../parse/java-properties-quirks.ts";
 import { checkEachConfig, isReleaseBefore } from "./config-checks.ts";
 

@@ -1,10 +1,14 @@
 /** Turns each exit of a server process into one finding. An exit with an unknown cause is reported too. */
 
 import { type Facts, findingFromLogs, singleOccurrence } from "../ensemble-state/ensemble-state.ts";
-import type { ProcessEnd, ProcessStart, ProcessTracker } from "../evidence/server-log/process-tracker.ts";
+import type {
+  ProcessEnd,
+  ProcessStart,
+  ProcessTracker,
+} from "../evidence/server-log/process-start-and-exit-tracker.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
-import type { ExitCause } from "../model/findings/processes.ts";
-import { unknownSid } from "../model/server-id.ts";
+import type { ExitCause } from "../model/finding-types/process-problems.ts";
+import { unknownSid } from "../model/unknown-server-id.ts";
 import { classifyBindError } from "../parse/bind-errors.ts";
 import {
   classifyDiskError,

@@ -1,7 +1,7 @@
 /** Finds servers that are still LOOKING when the logs end, and why. */
 
 import { defaultTiming } from "../../scenario/model/defaults.ts";
-import { sidsOf, sortUnique } from "../../trace/cluster/sids.ts";
+import { sidsOf, sortUnique } from "../../trace/cluster/sort-server-ids.ts";
 import { type Facts, findingFromLogs, graceMs, singleOccurrence } from "../ensemble-state/ensemble-state.ts";
 import {
   determineLeadership,
@@ -11,18 +11,18 @@ import {
   serversPossiblyServingElsewhere,
 } from "../ensemble-state/final-leader-and-followers.ts";
 import { versionOf } from "../evidence/config/zoo-cfg.ts";
-import { maxFragmentLines } from "../evidence/server-log/detect-log-excerpt.ts";
-import { lookingDurationMs } from "../evidence/server-log/looking-period.ts";
-import type { ServerLog } from "../evidence/server-log/server-log.ts";
-import type { StatusResponse } from "../evidence/status/status-response.ts";
+import { maxFragmentLines } from "../evidence/server-log/detect-partial-log.ts";
+import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
+import { lookingDurationMs } from "../evidence/server-log/time-in-looking-state.ts";
+import type { StatusResponse } from "../evidence/status/status-response-type.ts";
 import type { Finding } from "../model/finding.ts";
-import type { FindingOf } from "../model/finding-helpers.ts";
-import type { ConnectCause } from "../model/findings/connections.ts";
-import type { LeftOutCause, MissingCause } from "../model/findings/replication.ts";
+import type { FindingOf } from "../model/finding-accessors.ts";
+import type { ConnectCause } from "../model/finding-types/connection-problems.ts";
+import type { LeftOutCause, MissingCause } from "../model/finding-types/replication-problems.ts";
 import { evidenceOf, type Occurrence } from "../model/repeated-log-message.ts";
-import { isKnownSid } from "../model/server-id.ts";
+import { isKnownSid } from "../model/unknown-server-id.ts";
 import { mayBeRefused } from "../parse/java-errors.ts";
-import { loopbackPattern } from "../parse/local-addresses.ts";
+import { loopbackPattern } from "../parse/localhost-addresses.ts";
 
 /** Returns why the LOOKING servers cannot connect to a peer, or undefined if none of them logs a failure. */
 function findUnreachableCause(

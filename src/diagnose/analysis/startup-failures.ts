@@ -1,11 +1,11 @@
 /** Finds servers that do not start, or that start with the wrong id. */
 
-import type { Setup } from "../../deployment/look-up-image.ts";
+import type { Setup } from "../../container-configs/look-up-docker-image.ts";
 import { type Facts, findingFromFiles, findingFromLogs, graceMs } from "../ensemble-state/ensemble-state.ts";
-import { findCommonSetup } from "../evidence/config/container-setup.ts";
+import { findCommonSetup } from "../evidence/config/container-definitions.ts";
 import { showsMissingMyid } from "../evidence/pasted-text/myid-file-contents.ts";
-import type { FailureCount } from "../evidence/server-log/failure-counts.ts";
-import type { ProcessTracker } from "../evidence/server-log/process-tracker.ts";
+import type { FailureCount } from "../evidence/server-log/count-error-messages.ts";
+import type { ProcessTracker } from "../evidence/server-log/process-start-and-exit-tracker.ts";
 import type { Finding } from "../model/finding.ts";
 import { evidenceAt } from "../model/repeated-log-message.ts";
 import { classifyBindError } from "../parse/bind-errors.ts";

@@ -2,8 +2,8 @@
 
 import { type Facts, findingFromLogs } from "../ensemble-state/ensemble-state.ts";
 import type { Finding } from "../model/finding.ts";
-import type { FindingOf } from "../model/finding-helpers.ts";
-import type { DiskProblem } from "../model/findings/replication.ts";
+import type { FindingOf } from "../model/finding-accessors.ts";
+import type { DiskProblem } from "../model/finding-types/replication-problems.ts";
 import type { Occurrence } from "../model/repeated-log-message.ts";
 import { classifyDatabaseError, exceptionMessageOf } from "../parse/java-errors.ts";
 

@@ -1,11 +1,11 @@
 /** Combines findings that describe one fault. */
 
-import { sortUnique } from "../../trace/cluster/sids.ts";
-import { groupBy } from "../../trace/view/group-by.ts";
+import { sortUnique } from "../../trace/cluster/sort-server-ids.ts";
+import { groupBy } from "../../trace/query/group-array-by-key.ts";
 import type { Facts } from "../ensemble-state/ensemble-state.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
-import { ofKind } from "../model/finding-helpers.ts";
-import type { RuleSet } from "./rule-set.ts";
+import { ofKind } from "../model/finding-accessors.ts";
+import type { RuleSet } from "./look-up-rules.ts";
 
 /**
  * Merges findings if a log and a file, such as zoo.cfg, show the same fault. Faults that are over are not merged,

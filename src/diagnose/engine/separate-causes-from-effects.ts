@@ -4,10 +4,10 @@
  */
 
 import type { Finding } from "../model/finding.ts";
-import { includesAll, includesAny } from "../model/finding-helpers.ts";
+import { includesAll, includesAny } from "../model/finding-accessors.ts";
+import type { AnyRule, RuleSet } from "./look-up-rules.ts";
 import { findRootCauses } from "./root-causes.ts";
-import type { Cause, CauseCondition, CauseContext } from "./rule.ts";
-import type { AnyRule, RuleSet } from "./rule-set.ts";
+import type { Cause, CauseCondition, CauseContext } from "./rule-interface.ts";
 import { reportOrder } from "./sort-findings.ts";
 
 export interface LinkedFindings {

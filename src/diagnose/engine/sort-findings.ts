@@ -2,9 +2,9 @@
 
 import type { Facts } from "../ensemble-state/ensemble-state.ts";
 import type { Finding, Severity } from "../model/finding.ts";
-import { includesAny } from "../model/finding-helpers.ts";
-import type { Rank } from "./rule.ts";
-import type { RuleSet } from "./rule-set.ts";
+import { includesAny } from "../model/finding-accessors.ts";
+import type { RuleSet } from "./look-up-rules.ts";
+import type { Rank } from "./rule-interface.ts";
 
 const severityOrder: readonly Severity[] = ["error", "warning", "note"];
 

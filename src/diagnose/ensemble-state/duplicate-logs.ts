@@ -1,7 +1,7 @@
 /** Finds logs that are copies of each other, and different logs that claim the same server id. */
 
-import { sortUnique } from "../../trace/cluster/sids.ts";
-import type { ServerLog } from "../evidence/server-log/server-log.ts";
+import { sortUnique } from "../../trace/cluster/sort-server-ids.ts";
+import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
 import { hasSubsecondPrecision } from "../parse/timestamp-precision.ts";
 
 /** Two consecutive logs of one server may overlap by this many ms without being reported as duplicates. */

@@ -1,24 +1,24 @@
-import type { MemberTracker } from "../../logs/membership/member-tracker.ts";
+import type { MemberTracker } from "../../logs/membership/membership-change-tracker.ts";
 import type { ElectionSummary } from "../../logs/model/election-summary.ts";
 import type { ClientLog } from "../evidence/clients/client-log.ts";
 import type { ExpiredSession } from "../evidence/clients/expired-sessions.ts";
-import type { Container } from "../evidence/config/container-setup.ts";
-import type { MyidFile } from "../evidence/config/myid.ts";
+import type { Container } from "../evidence/config/container-definitions.ts";
+import type { MyidFile } from "../evidence/config/myid-file.ts";
 import type { ConfigFile } from "../evidence/config/zoo-cfg.ts";
-import type { DataFile } from "../evidence/data-dir/data-files.ts";
 import type { EpochFile } from "../evidence/data-dir/epoch-files.ts";
-import type { HostObservations, Observations } from "../evidence/evidence-reader-list.ts";
+import type { DataFile } from "../evidence/data-dir/snapshot-and-txn-log-files.ts";
 import type { ManifestFile } from "../evidence/kubernetes/manifests.ts";
-import type { FailureCounts } from "../evidence/server-log/failure-counts.ts";
-import type { TailBuffer } from "../evidence/server-log/last-lines-summary.ts";
-import type { ProcessTracker } from "../evidence/server-log/process-tracker.ts";
-import type { ServerLog } from "../evidence/server-log/server-log.ts";
+import type { HostObservations, Observations } from "../evidence/list-of-evidence-parsers.ts";
+import type { FailureCounts } from "../evidence/server-log/count-error-messages.ts";
+import type { ProcessTracker } from "../evidence/server-log/process-start-and-exit-tracker.ts";
+import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
+import type { TailBuffer } from "../evidence/server-log/summarize-end-of-log.ts";
 import type { ZxidTracker } from "../evidence/server-log/zxid-tracker.ts";
-import type { StatusResponse } from "../evidence/status/status-response.ts";
+import type { StatusResponse } from "../evidence/status/status-response-type.ts";
 import type { Assumed } from "../model/diagnosis.ts";
 import type { Common, Detail, Evidence, Severity } from "../model/finding.ts";
 import type { Occurrence } from "../model/repeated-log-message.ts";
-import { isKnownSid } from "../model/server-id.ts";
+import { isKnownSid } from "../model/unknown-server-id.ts";
 import type { Members } from "./membership.ts";
 
 /** The last lines of a log, and its server if that is known. */

@@ -1,15 +1,15 @@
 /** Determines which server is the leader and which servers are followers when the logs end. */
 
-import { sidsOf, sortUnique } from "../../trace/cluster/sids.ts";
-import { groupBy } from "../../trace/view/group-by.ts";
-import { lookingDurationMs } from "../evidence/server-log/looking-period.ts";
-import type { ServerLog } from "../evidence/server-log/server-log.ts";
-import type { StatusResponse } from "../evidence/status/status-response.ts";
+import { sidsOf, sortUnique } from "../../trace/cluster/sort-server-ids.ts";
+import { groupBy } from "../../trace/query/group-array-by-key.ts";
+import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
+import { lookingDurationMs } from "../evidence/server-log/time-in-looking-state.ts";
+import type { StatusResponse } from "../evidence/status/status-response-type.ts";
 import type { Leadership } from "../model/diagnosis.ts";
 import type { Evidence } from "../model/finding.ts";
-import { isKnownSid } from "../model/server-id.ts";
+import { isKnownSid } from "../model/unknown-server-id.ts";
 import { mayBeRefused, parseSyncedSids } from "../parse/java-errors.ts";
-import { findChangedAddress } from "./changed-addresses.ts";
+import { findChangedAddress } from "./changed-server-addresses.ts";
 import { type Facts, graceMs } from "./ensemble-state.ts";
 import { findServerAbsence, wasLookingWhileUnreachable } from "./find-down-servers.ts";
 

@@ -1,6 +1,6 @@
 /** Finds servers that are down, from the logs of their peers. */
-import { minSurvivalMs } from "../../logs/membership/removed-servers.ts";
-import type { ServerLog } from "../evidence/server-log/server-log.ts";
+import { minSurvivalMs } from "../../logs/membership/servers-removed-by-reconfiguration.ts";
+import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
 import type { Evidence } from "../model/finding.ts";
 import type { Occurrence } from "../model/repeated-log-message.ts";
 import type { Facts } from "./ensemble-state.ts";

@@ -1,11 +1,11 @@
 /** Separates the logs by ensemble if the input covers several ensembles, so that each can be diagnosed on its own. */
-import type { LogRecord } from "../../logs/model/record.ts";
-import { sortUnique } from "../../trace/cluster/sids.ts";
-import { groupBy } from "../../trace/view/group-by.ts";
-import { ServerLog } from "../evidence/server-log/server-log.ts";
-import { splitFileName } from "../parse/group-files-by-name.ts";
+import type { LogRecord } from "../../logs/model/log-record-types.ts";
+import { sortUnique } from "../../trace/cluster/sort-server-ids.ts";
+import { groupBy } from "../../trace/query/group-array-by-key.ts";
+import { ServerLog } from "../evidence/server-log/server-log-summary.ts";
+import { splitFileName } from "../parse/assign-files-to-ensembles-by-name.ts";
 import { findDuplicateLogs, findDuplicateServerLogs } from "./duplicate-logs.ts";
-import { rolledLogStem } from "./rolled-logs.ts";
+import { rolledLogStem } from "./join-rotated-logs.ts";
 
 /** Returns a key that is equal for the logs of one ensemble. */
 type GroupKey = (file: string) => string;

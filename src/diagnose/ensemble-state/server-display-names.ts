@@ -3,8 +3,8 @@
  * wrong.
  */
 
-import { serverLabelFromName, sidFromName } from "../../logs/identity/id-from-name.ts";
-import { groupBy } from "../../trace/view/group-by.ts";
+import { serverLabelFromName, sidFromName } from "../../logs/identity/server-id-from-file-or-host-name.ts";
+import { groupBy } from "../../trace/query/group-array-by-key.ts";
 import { stripDeploymentSuffix } from "../evidence/pasted-text/container-and-pod-names.ts";
 import type { ServerName } from "../model/diagnosis.ts";
 import type { Facts } from "./ensemble-state.ts";

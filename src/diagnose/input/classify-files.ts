@@ -3,12 +3,12 @@
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
-import { detectKeeperConfig } from "../../scenario/importers/config/detect-kraft.ts";
+import { detectKeeperConfig } from "../../scenario/importers/config/detect-kafka-kraft-config.ts";
 import { hasServerLines } from "../evidence/clients/client-log.ts";
-import { detectDataDump, parseDataFileName } from "../evidence/data-dir/data-files.ts";
+import { detectDataDump, parseDataFileName } from "../evidence/data-dir/snapshot-and-txn-log-files.ts";
 import { readPodNames } from "../evidence/pasted-text/container-and-pod-names.ts";
-import { TailBuffer } from "../evidence/server-log/last-lines-summary.ts";
-import { decodeAllText, readFileHead } from "./peek-file-start.ts";
+import { TailBuffer } from "../evidence/server-log/summarize-end-of-log.ts";
+import { decodeAllText, readFileHead } from "./peek-at-start-of-file.ts";
 import { findEmbeddedInputs, type Input, readInputs, type SiblingFileReader } from "./read-input.ts";
 
 interface ClassifiedFiles {

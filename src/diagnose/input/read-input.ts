@@ -1,21 +1,26 @@
 /** Reads the inputs of a diagnosis other than server logs: whole files, and parts of a pasted text. */
-import { type ComposeServer, looksLikeCompose, readCompose } from "../../deployment/compose.ts";
-import { parseDockerRunCommands } from "../../deployment/docker-run.ts";
-import { parseEnvDumps } from "../../deployment/env-dump.ts";
-import { findEnvFileNames } from "../../deployment/env-files.ts";
-import { readManifest } from "../../deployment/kubernetes-servers.ts";
-import { type KubernetesWorkloads, readWorkloads } from "../../deployment/kubernetes-workloads.ts";
+
+import { parseDockerRunCommands } from "../../container-configs/docker-run-commands.ts";
+import { findEnvFileNames } from "../../container-configs/env-files.ts";
+import { readManifest } from "../../container-configs/kubernetes-servers.ts";
+import { type KubernetesWorkloads, readWorkloads } from "../../container-configs/kubernetes-workloads.ts";
+import {
+  type ComposeServer,
+  looksLikeCompose,
+  readCompose,
+} from "../../container-configs/servers-from-compose-file.ts";
+import { parseEnvDumps } from "../../container-configs/servers-from-env-output.ts";
 import { stripMarkupFromText } from "../../logs/repair/strip-markup.ts";
 import { isServerLog } from "../evidence/clients/client-log.ts";
-import type { NamedText } from "../evidence/config/config-source-lines.ts";
-import { isMyidFile } from "../evidence/config/myid.ts";
+import type { NamedText } from "../evidence/config/config-line-numbers.ts";
+import { isMyidFile } from "../evidence/config/myid-file.ts";
 import { findUnrenderedPlaceholder, type UnrenderedPlaceholder } from "../evidence/config/unrendered-templates.ts";
 import { isConfigName, looksLikeConfig } from "../evidence/config/zoo-cfg.ts";
-import { type DataFile, parseDataFileName } from "../evidence/data-dir/data-files.ts";
 import { findEmptyTransactionLogs } from "../evidence/data-dir/empty-transaction-logs.ts";
 import { isEpochFile } from "../evidence/data-dir/epoch-files.ts";
-import { type Observations, readObservations } from "../evidence/evidence-reader-list.ts";
+import { type DataFile, parseDataFileName } from "../evidence/data-dir/snapshot-and-txn-log-files.ts";
 import { isPlainManifest } from "../evidence/kubernetes/manifests.ts";
+import { type Observations, readObservations } from "../evidence/list-of-evidence-parsers.ts";
 import {
   type EmbeddedFile,
   findEmbeddedFiles,
@@ -24,8 +29,8 @@ import {
   looksPasted,
 } from "../evidence/pasted-text/embedded-config-files.ts";
 import { Document } from "../evidence/pasted-text/split-into-lines.ts";
-import { hasStatusResponses, looksLikeStatusOutput } from "../evidence/status/four-letter-words.ts";
-import { decodeAllText, type FileHead } from "./peek-file-start.ts";
+import { hasStatusResponses, looksLikeStatusOutput } from "../evidence/status/parse-srvr-stat-mntr-output.ts";
+import { decodeAllText, type FileHead } from "./peek-at-start-of-file.ts";
 
 /** An input other than a log. It is either a whole file or a part of a pasted text. */
 export type Input =

@@ -1,8 +1,8 @@
 /** The result of a diagnosis: its findings, the input that was checked, and the leader. */
 
-import type { Unevaluated } from "../../deployment/image-entrypoints.ts";
+import type { Unevaluated } from "../../container-configs/docker-entrypoint-config.ts";
 import type { Finding } from "./finding.ts";
-import type { Supervisor } from "./findings/processes.ts";
+import type { Supervisor } from "./finding-types/process-problems.ts";
 
 /** The findings, and a summary of the input that was checked. */
 export interface Diagnosis {

@@ -1,16 +1,22 @@
 /** The fields that all findings share. Findings are plain data; their messages are next to the rules. */
 
-import type { AheadFinding, ClientFinding, CutOffFinding, HarmlessFinding, ProbeFinding } from "./findings/clients.ts";
-import type { ConfigFinding } from "./findings/configs.ts";
-import type { ConnectionFinding } from "./findings/connections.ts";
-import type { DataFinding } from "./findings/data.ts";
-import type { MachineFinding } from "./findings/hosts.ts";
-import type { LeaderFinding } from "./findings/leaders.ts";
-import type { ListenerOrAuthFinding } from "./findings/listeners-and-auth.ts";
-import type { ProcessFinding, SupervisedFinding } from "./findings/processes.ts";
-import type { ReplicationFinding } from "./findings/replication.ts";
-import type { StartupFinding } from "./findings/startup.ts";
-import type { StatusFinding } from "./findings/status.ts";
+import type {
+  AheadFinding,
+  ClientFinding,
+  CutOffFinding,
+  HarmlessFinding,
+  ProbeFinding,
+} from "./finding-types/client-problems.ts";
+import type { ConfigFinding } from "./finding-types/config-problems.ts";
+import type { ConnectionFinding } from "./finding-types/connection-problems.ts";
+import type { DataFinding } from "./finding-types/data-loss-and-log-files.ts";
+import type { MachineFinding } from "./finding-types/host-problems.ts";
+import type { LeaderFinding } from "./finding-types/leader-problems.ts";
+import type { ListenerOrAuthFinding } from "./finding-types/listen-addresses-and-authentication.ts";
+import type { ProcessFinding, SupervisedFinding } from "./finding-types/process-problems.ts";
+import type { ReplicationFinding } from "./finding-types/replication-problems.ts";
+import type { StartupFinding } from "./finding-types/startup-problems.ts";
+import type { StatusFinding } from "./finding-types/status-responses.ts";
 
 /** An input line that supports a finding. */
 export interface Evidence {

@@ -1,8 +1,8 @@
+import type { Entry, LogRecord } from "../../logs/model/log-record-types.ts";
 import { memoize } from "../../logs/model/memoize.ts";
-import type { Entry, LogRecord } from "../../logs/model/record.ts";
 import { hexZxid } from "../../zxid.ts";
 import type { Evidence } from "./finding.ts";
-import { isKnownSid } from "./server-id.ts";
+import { isKnownSid } from "./unknown-server-id.ts";
 
 /** The first and last line of a repeated message, and its count. The lines in between are not kept. */
 export interface Occurrence {

@@ -1,5 +1,5 @@
 /** Detects other protocols on a ZooKeeper port. The server reads the first bytes as a number, and logs that number. */
-import type { ForeignProtocol } from "../model/findings/connections.ts";
+import type { ForeignProtocol } from "../model/finding-types/connection-problems.ts";
 
 const methods = /^(?:GET |POST|HEAD|PUT |OPTI|CONN|DELE|PATC|TRAC|PRI |HTTP)/;
 

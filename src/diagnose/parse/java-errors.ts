@@ -1,10 +1,10 @@
 /** Classifies the exceptions in logs. */
 
 import { memoize } from "../../logs/model/memoize.ts";
-import { sortUnique } from "../../trace/cluster/sids.ts";
-import type { ConnectCause } from "../model/findings/connections.ts";
-import type { DiskProblem, FollowCause } from "../model/findings/replication.ts";
-import type { DatabaseProblem } from "../model/findings/startup.ts";
+import { sortUnique } from "../../trace/cluster/sort-server-ids.ts";
+import type { ConnectCause } from "../model/finding-types/connection-problems.ts";
+import type { DiskProblem, FollowCause } from "../model/finding-types/replication-problems.ts";
+import type { DatabaseProblem } from "../model/finding-types/startup-problems.ts";
 
 /**
  * Returns why a connection could not be opened. The reason comes from the Java exception text in `cause`, or from

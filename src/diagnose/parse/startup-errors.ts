@@ -1,5 +1,5 @@
 /** Classifies the startup errors that have a specific fix. */
-import type { AbortProblem, SettingProblem } from "../model/findings/startup.ts";
+import type { AbortProblem, SettingProblem } from "../model/finding-types/startup-problems.ts";
 
 const aborts: readonly (readonly [AbortProblem, RegExp])[] = [
   ["agent-port", /Port already in use|agent.*BindException/],

@@ -1,5 +1,5 @@
 /** Classifies the exceptions of failed TLS connections with peers and clients. */
-import type { TlsProblem } from "../model/findings/connections.ts";
+import type { TlsProblem } from "../model/finding-types/connection-problems.ts";
 
 const problems: readonly (readonly [TlsProblem, RegExp])[] = [
   ["plain", /[Uu]nrecognized SSL message|plaintext connection/],

@@ -2,8 +2,8 @@ import { replaceIdsWithNames } from "../ensemble-state/server-display-names.ts";
 import type { Diagnosis } from "../model/diagnosis.ts";
 import type { Finding } from "../model/finding.ts";
 import type { DiagnoseMessages } from "./en/index.ts";
-import { replaceSettingsWithVariables } from "./env-variable-names.ts";
-import { describeFinding, sanitizeDeep } from "./render.ts";
+import { describeFinding, sanitizeDeep } from "./render-report.ts";
+import { replaceSettingsWithVariables } from "./zoo-cfg-keys-to-env-variables.ts";
 
 const levels: Record<Finding["severity"], string> = { error: "error", warning: "warning", note: "notice" };
 

@@ -1,6 +1,6 @@
 /** The type of the files that hold the texts of each `diagnose` rule. */
 
-import type { FindingOf, Kind } from "../model/finding-helpers.ts";
+import type { FindingOf, Kind } from "../model/finding-accessors.ts";
 
 /** The texts that `diagnose` prints for each problem in `Kinds`: a heading, an effect and a fix. */
 export type Messages<Kinds extends Kind = Kind> = {

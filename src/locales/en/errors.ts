@@ -1,9 +1,9 @@
 import type { SidSummary } from "../../errors/error-codes.ts";
-import type { MessagePart } from "../../errors/error-message-fragments.ts";
-import { type ErrorMessages, formatByCode } from "../shared/error-catalog.ts";
-import { flagExample } from "../shared/example-command.ts";
+import type { MessagePart } from "../../errors/expected-and-found-value-types.ts";
+import { type ErrorMessages, formatByCode } from "../message-helpers/error-message-types.ts";
+import { flagExample } from "../message-helpers/example-simulate-command.ts";
+import { phrases } from "./error-message-fragments.ts";
 import { list, plural, pluralForm, servers } from "./grammar.ts";
-import { phrases } from "./message-parts.ts";
 
 const formatPart = (phrase: MessagePart) => formatByCode(phrases, phrase);
 const sidsText = (sids: SidSummary) =>

@@ -1,7 +1,7 @@
 /** English grammar helpers for lists, plurals, server names and numbers. */
-import type { Support } from "../../trace/cluster/quorum.ts";
-import { formatServerRanges, joinList } from "../shared/lists.ts";
-import { formatSpan, type Span } from "../shared/numbers.ts";
+import type { Support } from "../../trace/cluster/count-votes-toward-quorum.ts";
+import { formatSpan, type Span } from "../message-helpers/format-numbers.ts";
+import { formatServerRanges, joinList } from "../message-helpers/format-server-lists.ts";
 
 /** Joins items with commas and "and": "1, 2 and 4". */
 export function list(items: readonly (string | number)[]): string {

@@ -1,9 +1,9 @@
 import type { SidSummary, UnknownNameKind } from "../../errors/error-codes.ts";
-import type { MessagePart } from "../../errors/error-message-fragments.ts";
-import { type ErrorMessages, formatByCode } from "../shared/error-catalog.ts";
-import { flagExample } from "../shared/example-command.ts";
+import type { MessagePart } from "../../errors/expected-and-found-value-types.ts";
+import { type ErrorMessages, formatByCode } from "../message-helpers/error-message-types.ts";
+import { flagExample } from "../message-helpers/example-simulate-command.ts";
+import { phrasesZhCN } from "./error-message-fragments.ts";
 import { list, padAfterChinese, padBeforeChinese, padWithinChinese, servers } from "./grammar.ts";
-import { phrasesZhCN } from "./message-parts.ts";
 
 const formatPart = (phrase: MessagePart) => formatByCode(phrasesZhCN, phrase);
 const mustBe = (what: MessagePart) => `应为${padAfterChinese(formatPart(what))}`;

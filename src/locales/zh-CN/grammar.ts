@@ -1,6 +1,6 @@
 /** Chinese grammar helpers for lists, server names, and spacing between Chinese and Latin text. */
-import type { Support } from "../../trace/cluster/quorum.ts";
-import { formatServerRanges } from "../shared/lists.ts";
+import type { Support } from "../../trace/cluster/count-votes-toward-quorum.ts";
+import { formatServerRanges } from "../message-helpers/format-server-lists.ts";
 
 /** Joins items with the Chinese enumeration comma: 「1、2、4」. */
 export function list(items: readonly (string | number)[]): string {

@@ -1,10 +1,10 @@
 /** Determines which server wrote each line of a log. */
 
-import { parseSid } from "../layout/layouts.ts";
+import { parseSid } from "../layout/known-log-layouts.ts";
 import type { Line } from "../model/parsed-line.ts";
-import { YearAndZoneResolver } from "../time/year-and-zone.ts";
-import type { Zone } from "../time/zone.ts";
-import { serverLabelFromName, sidFromName } from "./id-from-name.ts";
+import { YearAndZoneResolver } from "../time/infer-year-and-time-zone.ts";
+import type { Zone } from "../time/time-zone.ts";
+import { serverLabelFromName, sidFromName } from "./server-id-from-file-or-host-name.ts";
 
 /**
  * The maximum number of servers tracked in one log file. It is reached only if other text is mistaken for server names.

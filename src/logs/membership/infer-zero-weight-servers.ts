@@ -1,6 +1,6 @@
 /** Infers from the logged votes which servers have weight 0, for use when there is no configuration. */
-import { isBetterVote } from "../../trace/cluster/vote-order.ts";
-import type { LoggedVote, LogRecord } from "../model/record.ts";
+import { isBetterVote } from "../../trace/cluster/compare-votes.ts";
+import type { LoggedVote, LogRecord } from "../model/log-record-types.ts";
 
 /** A server may not have counted a vote that arrived in the last `lateMs` before it chose a leader. */
 const lateMs = 100;

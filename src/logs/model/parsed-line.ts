@@ -1,4 +1,4 @@
-import type { Timestamp } from "../time/timestamp.ts";
+import type { Timestamp } from "../time/parse-timestamp.ts";
 
 /** A log line split into its fields. */
 export interface Line {

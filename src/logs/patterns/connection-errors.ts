@@ -1,4 +1,4 @@
-import type { Pattern } from "../model/record.ts";
+import type { Pattern } from "../model/log-record-types.ts";
 import { defineFailure } from "./define-log-pattern.ts";
 
 /**

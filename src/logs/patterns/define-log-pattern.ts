@@ -1,5 +1,5 @@
 import { maskSecrets } from "../../text/mask-secrets.ts";
-import type { Entry, Pattern } from "../model/record.ts";
+import type { Entry, Pattern } from "../model/log-record-types.ts";
 
 /** Failure messages are cut to this many characters, which is enough for the user to recognize the log line. */
 const maxTextLength = 300;

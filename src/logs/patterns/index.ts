@@ -1,7 +1,7 @@
-import type { Pattern } from "../model/record.ts";
+import type { Pattern } from "../model/log-record-types.ts";
 import { connectionErrorPatterns } from "./connection-errors.ts";
-import { persistentErrorPattern } from "./errors-lasting-until-restart.ts";
-import { exitErrorPatterns } from "./exit-errors.ts";
+import { persistentErrorPattern } from "./errors-that-need-a-restart.ts";
+import { exitErrorPatterns } from "./process-exit-errors.ts";
 import { recoverableErrorPatterns } from "./recoverable-errors.ts";
 import { replicationErrorPatterns } from "./replication-errors.ts";
 import { startupErrorPatterns } from "./startup-errors.ts";

@@ -1,4 +1,4 @@
-import type { Entry, Pattern } from "../model/record.ts";
+import type { Entry, Pattern } from "../model/log-record-types.ts";
 import { defineFailure } from "./define-log-pattern.ts";
 
 /** Errors that a server survives but that indicate a fixable problem. */

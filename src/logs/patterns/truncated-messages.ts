@@ -1,6 +1,6 @@
 /** Patterns for messages that a log viewer or a table has truncated. */
 
-import type { Entry, Pattern } from "../model/record.ts";
+import type { Entry, Pattern } from "../model/log-record-types.ts";
 import { defineFailure } from "./define-log-pattern.ts";
 
 /** Matches a truncated notification, and captures the sender's sid if it was not cut off. */

@@ -1,11 +1,11 @@
-import { type JsonLine, parseJsonLine } from "../layout/json-line.ts";
-import { composePrefixOf, parseLine, parseSid, sanitizeLine, sidOfThread } from "../layout/layouts.ts";
-import { findException, MessageFinder } from "../layout/unknown-layout.ts";
+import { type JsonLine, parseJsonLine } from "../layout/json-log-lines.ts";
+import { composePrefixOf, parseLine, parseSid, sanitizeLine, sidOfThread } from "../layout/known-log-layouts.ts";
+import { findException, MessageFinder } from "../layout/unknown-log-layout.ts";
+import type { Entry, Pattern } from "../model/log-record-types.ts";
 import type { Line } from "../model/parsed-line.ts";
-import type { Entry, Pattern } from "../model/record.ts";
-import { translateGlibcMessages } from "../os-messages/glibc.ts";
+import { translateGlibcMessages } from "../os-messages/translate-glibc-errors.ts";
 import { maxLookaheadLines } from "../scan/line-scanner.ts";
-import { completeTimestamp } from "../time/timestamp.ts";
+import { completeTimestamp } from "../time/parse-timestamp.ts";
 
 export interface ParsedLine {
   readonly line: Line;

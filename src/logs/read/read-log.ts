@@ -1,27 +1,27 @@
-import { isShellErrorReply } from "../../text/shell-prompt.ts";
+import { isShellErrorReply } from "../../text/detect-shell-prompt.ts";
 import {
   type LineTime,
   type LoggingServer,
   maxClockJitterMs,
   ServerAttribution,
 } from "../identity/which-server-wrote-line.ts";
-import { sanitizeLine } from "../layout/layouts.ts";
+import { sanitizeLine } from "../layout/known-log-layouts.ts";
+import type { Entry, LogRecord, LogWarning, Pattern } from "../model/log-record-types.ts";
 import type { Line } from "../model/parsed-line.ts";
-import type { Entry, LogRecord, LogWarning, Pattern } from "../model/record.ts";
 import { isMessagePrefix, isTruncatedEntry } from "../patterns/truncated-messages.ts";
 import { toSearchableUtf8 } from "../repair/convert-to-utf8.ts";
 import { repairLog } from "../repair/repair-log.ts";
-import { isGeneratedHeadingName } from "../repair/server-name-headings.ts";
+import { isGeneratedHeadingName } from "../repair/server-headings-in-pasted-logs.ts";
 import { stripMarkup } from "../repair/strip-markup.ts";
-import type { KeywordIndex } from "../scan/keyword-index.ts";
 import { chunkBytes, type FoundLine, LineScanner, maxLookaheadLines } from "../scan/line-scanner.ts";
-import type { Timestamp } from "../time/timestamp.ts";
-import { daysFromCivil, type Zone } from "../time/zone.ts";
-import { addJoinProgress } from "./learner-connection-progress.ts";
-import type { LineCache } from "./line-cache.ts";
+import type { KeywordIndex } from "../scan/map-keywords-to-log-patterns.ts";
+import type { Timestamp } from "../time/parse-timestamp.ts";
+import { daysFromCivil, type Zone } from "../time/time-zone.ts";
+import { WarningCollector } from "./collect-parse-warnings.ts";
+import { addJoinProgress } from "./how-far-follower-got-in-connecting.ts";
 import { isStackTraceLine, type LineReader, type ParsedLine } from "./line-parser.ts";
-import { type LineParser, lineParserFor } from "./line-parser-lookup-tables.ts";
-import { WarningCollector } from "./warnings.ts";
+import { type LineParser, lineParserFor } from "./message-pattern-tables.ts";
+import type { LineCache } from "./parsed-line-cache.ts";
 
 /**
  * One log file as chunks of bytes. Each chunk is fully processed before the next is read, so a buffer may be reused.

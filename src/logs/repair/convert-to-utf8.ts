@@ -1,4 +1,4 @@
-import { detectUtf16, withMinFirstChunk } from "../../text/encoding.ts";
+import { detectUtf16, withMinFirstChunk } from "../../text/detect-encoding.ts";
 
 /** Matches the UTF-8 bytes of Unicode spaces from web pages, word processors and Chinese input methods. */
 const unicodeSpaceBytes = /\xc2\xa0|\xe2\x80[\x80-\x8a\xaf]|\xe3\x80\x80/g;

@@ -2,7 +2,7 @@
  * Removes colour codes, HTML, email quote markers and other markup from a copied log. Such markup would keep log
  * messages from being recognized.
  */
-import { withMinFirstChunk } from "../../text/encoding.ts";
+import { withMinFirstChunk } from "../../text/detect-encoding.ts";
 import { mapLines } from "./transform-each-line.ts";
 
 /** Matches the ESC character of a colour code, also in printable forms such as `^[` (`cat -v`) or `#033` (rsyslog). */

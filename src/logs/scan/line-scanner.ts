@@ -1,5 +1,5 @@
-import { detectChineseEncoding } from "../../text/encoding.ts";
-import { shortenLongRuns } from "../model/shorten-repeated-characters.ts";
+import { detectChineseEncoding } from "../../text/detect-encoding.ts";
+import { shortenLongRuns } from "../model/truncate-very-long-words.ts";
 import { createKeywordSearch, type KeywordSearch, sharedKeywordSearch } from "./keyword-search.ts";
 
 const maxBufferBytes = 2 << 20;

@@ -1,4 +1,4 @@
-import { daysFromCivil } from "../time/zone.ts";
+import { daysFromCivil } from "../time/time-zone.ts";
 
 /** The length of the most common timestamp format, `2026-11-22 09:54:13,058`, which may also use "T" and ".". */
 export const timestampLength = 23;

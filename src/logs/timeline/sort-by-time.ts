@@ -1,5 +1,5 @@
-import type { LogRecord } from "../model/record.ts";
-import { MonotonicClock } from "../time/monotonic-clock.ts";
+import type { LogRecord } from "../model/log-record-types.ts";
+import { MonotonicClock } from "../time/keep-timestamps-increasing.ts";
 
 /** A record with its time in ms since 1970, corrected for clock skew. */
 export interface OrderedRecord {

@@ -3,16 +3,16 @@
  * page.css only animates it. It therefore also works without animation, and as a PNG.
  */
 import { useMemo } from "preact/hooks";
-import { type Animation, maxLinkedServers, type Scene } from "../../render/animation/animation.ts";
-import type { PageMessages } from "../../render/animation/page-data.ts";
+import { type Animation, maxLinkedServers, type Scene } from "../../render/animation/animation-types.ts";
+import type { PageMessages } from "../../render/animation/html-page-data.ts";
 import { isLinked } from "../../render/election-table/network-faults.ts";
 import type { CutLink } from "../../render/election-table/table-types.ts";
 import { paintAttributes } from "../../render/picture/colours.ts";
 import { crossPath, zigzagPath } from "../../render/picture/draw-network-faults.ts";
-import { along, type ClusterLayout, layOutCluster, lineBetween } from "./layout.ts";
-import { arrowheadPath, FlightLegend, Flights, linePath } from "./moving-messages.tsx";
+import { arrowheadPath, FlightLegend, Flights, linePath } from "./animated-messages.tsx";
 import { ServerNode } from "./server-node.tsx";
-import { useSize } from "./use-size.ts";
+import { along, type ClusterLayout, layOutCluster, lineBetween } from "./server-positions.ts";
+import { useSize } from "./use-element-size.ts";
 
 interface Props {
   readonly animation: Animation;

@@ -2,8 +2,8 @@ import { chooseCellText } from "../../render/animation/draw-election-table.ts";
 import type { BoardCell } from "../../render/election-table/table-types.ts";
 import { type Colour, paintAttributes } from "../../render/picture/colours.ts";
 import { shapeOf } from "../../render/picture/draw-table-cells.ts";
-import { drawCentredText, fitText } from "../../render/picture/text.ts";
-import { type ClusterLayout, zxidLabelBox } from "./layout.ts";
+import { drawCentredText, fitText } from "../../render/picture/draw-text.ts";
+import { type ClusterLayout, zxidLabelBox } from "./server-positions.ts";
 
 interface Props {
   readonly name: string;

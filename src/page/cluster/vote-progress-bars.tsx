@@ -1,5 +1,5 @@
-import type { Scene, Tally } from "../../render/animation/animation.ts";
-import type { PageMessages } from "../../render/animation/page-data.ts";
+import type { Scene, Tally } from "../../render/animation/animation-types.ts";
+import type { PageMessages } from "../../render/animation/html-page-data.ts";
 
 interface Props {
   readonly tallies: readonly Tally[];

@@ -1,14 +1,14 @@
-import { defineProtocolModule } from "../api/define-protocol-module.ts";
-import { defaultLeaderTitle } from "../api/presenter-interface.ts";
-import { labelZnodeMessage } from "../zookeeper-based/presenter/message-labels.ts";
-import { curator as protocol } from "./algorithm/curator.ts";
+import { defineProtocolModule } from "../api/define-protocol.ts";
+import { defaultLeaderTitle } from "../api/protocol-output-interface.ts";
+import { labelZnodeMessage } from "../zookeeper-clients/presenter/sequence-diagram-labels.ts";
+import { curator as protocol } from "./algorithm/protocol-definition.ts";
 import { explain, summarize } from "./explain/explain.ts";
-import { curatorSchemas } from "./formats/trace-event-schemas.ts";
 import { csvColumns } from "./presenter/csv-columns.ts";
 import { renderCuratorBoard } from "./presenter/election-table.ts";
-import { messagesOf } from "./presenter/messages.ts";
-import { shortExplanation } from "./presenter/short-explanation.ts";
+import { shortExplanation } from "./presenter/render-short-explanation.ts";
 import { renderSection } from "./presenter/tables-per-scenario-step.ts";
+import { messagesOf } from "./presenter/translations.ts";
+import { curatorSchemas } from "./schemas/trace-event-schemas.ts";
 
 export const curator = defineProtocolModule(protocol, {
   schemas: curatorSchemas,

@@ -1,14 +1,14 @@
-import { defineProtocolModule } from "../api/define-protocol-module.ts";
+import { defineProtocolModule } from "../api/define-protocol.ts";
 import { zen } from "./algorithm/protocol-definition.ts";
 import { explain } from "./explain/explain.ts";
-import { summarize } from "./explain/summary.ts";
-import { schemas } from "./formats/trace-event-schemas.ts";
+import { summarize } from "./explain/summary-for-comparison.ts";
 import { csvColumns } from "./presenter/csv-columns.ts";
 import { renderZenBoard } from "./presenter/election-table/index.ts";
-import { labelMessage } from "./presenter/message-labels.ts";
-import { fullMessagesOf } from "./presenter/messages.ts";
-import { shortExplanation } from "./presenter/short-explanation.ts";
+import { shortExplanation } from "./presenter/render-short-explanation.ts";
+import { labelMessage } from "./presenter/sequence-diagram-labels.ts";
 import { renderSection } from "./presenter/tables-per-scenario-step.ts";
+import { fullMessagesOf } from "./presenter/translations.ts";
+import { schemas } from "./schemas/trace-event-schemas.ts";
 
 /** Zen discovery, Elasticsearch's master election: its algorithm, tables and explanation. */
 export const elasticsearch = defineProtocolModule(zen, {

@@ -7,18 +7,18 @@
  */
 
 import { boardMessagesOf, protocolBoardMessagesOf } from "../../locales/index.ts";
+import type { Block } from "../../render/document-element-types.ts";
 import { maxSlideRows } from "../../render/election-table/collapse-rows.ts";
 import { addNetwork, trackNetwork } from "../../render/election-table/network-faults.ts";
 import type { BoardRow } from "../../render/election-table/table-types.ts";
 import { buildBoardHeading } from "../../render/election-table-heading.ts";
 import { titleOf } from "../../render/headings.ts";
-import type { Block } from "../../render/output-block-types.ts";
-import { buildFailedExpectationBlocks } from "../../render/unexpected-leader-message.ts";
-import { sanitize } from "../../text/sanitize.ts";
-import { sidsOf } from "../../trace/cluster/sids.ts";
-import type { OwnEvent, ProtocolEvent, ProtocolTrace } from "../../trace/format/protocol-events.ts";
-import { viewOf } from "../../trace/view/indexed-trace.ts";
-import type { BoardOptions } from "../api/presenter-interface.ts";
+import { buildFailedExpectationBlocks } from "../../render/report-failed-leader-expectation.ts";
+import { sanitize } from "../../text/strip-control-characters.ts";
+import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
+import type { OwnEvent, ProtocolEvent, ProtocolTrace } from "../../trace/format/non-zookeeper-event-types.ts";
+import { viewOf } from "../../trace/query/trace-indexed-by-step-and-type.ts";
+import type { BoardOptions } from "../api/protocol-output-interface.ts";
 import { collapseChapters, maxScreenRows } from "./collapse-rows.ts";
 import {
   describeLeaderlessTime,
@@ -26,7 +26,7 @@ import {
   describeOutcome,
   describeSubject,
 } from "./describe-outcome.ts";
-import type { BoardExtension } from "./protocol-specific-content.ts";
+import type { BoardExtension } from "./protocol-specific-rows-interface.ts";
 import { type BoardContext, buildChapter, type Chapter, cellsAt } from "./scenario-step-rows.ts";
 
 /**

@@ -1,8 +1,8 @@
-import type { BoardMessages } from "../../locales/en/board.ts";
+import type { BoardMessages } from "../../locales/en/election-table.ts";
 import { foldChapters } from "../../render/election-table/collapse-rows.ts";
 import type { BoardRow } from "../../render/election-table/table-types.ts";
-import type { OwnEvent } from "../../trace/format/protocol-events.ts";
-import { lineOf } from "../../trace/view/indexed-trace.ts";
+import type { OwnEvent } from "../../trace/format/non-zookeeper-event-types.ts";
+import { lineOf } from "../../trace/query/trace-indexed-by-step-and-type.ts";
 import type { Chapter } from "./scenario-step-rows.ts";
 
 /** Maximum number of election table rows that fit on one screen, leaving room for the text around the table. */

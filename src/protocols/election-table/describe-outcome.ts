@@ -1,8 +1,8 @@
 /** Builds the sentences above and below the election table that describe how the run ends. */
 
-import type { OwnEvent } from "../../trace/format/protocol-events.ts";
+import type { OwnEvent } from "../../trace/format/non-zookeeper-event-types.ts";
+import type { Span } from "../../trace/query/leadership-periods.ts";
 import { parseSidList } from "../../trace/trackers/leadership-tracker.ts";
-import type { Span } from "../../trace/view/leadership-periods.ts";
 import type { BoardContext, Chapter } from "./scenario-step-rows.ts";
 
 /** Describes who leads at the end, as a clause without a capital letter or full stop. */

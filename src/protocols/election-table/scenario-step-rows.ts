@@ -1,13 +1,13 @@
-import type { BoardMessages } from "../../locales/en/board.ts";
-import type { ProtocolBoardMessages } from "../../locales/en/other-protocols.ts";
+import type { BoardMessages } from "../../locales/en/election-table.ts";
+import type { ProtocolBoardMessages } from "../../locales/en/non-zookeeper-protocols.ts";
 import type { BoardCell, BoardRow, CellShape } from "../../render/election-table/table-types.ts";
-import { sidsOf } from "../../trace/cluster/sids.ts";
-import type { OwnEvent, ProtocolEvent } from "../../trace/format/protocol-events.ts";
+import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
+import type { OwnEvent, ProtocolEvent } from "../../trace/format/non-zookeeper-event-types.ts";
+import type { Segment, TraceView } from "../../trace/query/trace-indexed-by-step-and-type.ts";
 import { parseSidList } from "../../trace/trackers/leadership-tracker.ts";
 import type { ServerStatus } from "../../trace/trackers/server-status.ts";
-import type { Segment, TraceView } from "../../trace/view/indexed-trace.ts";
 import { findLeaderChanges } from "./leader-changes.ts";
-import type { BoardExtension, ProtocolRow } from "./protocol-specific-content.ts";
+import type { BoardExtension, ProtocolRow } from "./protocol-specific-rows-interface.ts";
 
 /** A scenario step with its rows in the election table. The first row names the step itself. */
 export interface Chapter<E extends OwnEvent> {

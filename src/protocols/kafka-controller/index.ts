@@ -1,15 +1,15 @@
-import { defineProtocolModule } from "../api/define-protocol-module.ts";
-import { labelZnodeMessage } from "../zookeeper-based/presenter/message-labels.ts";
+import { defineProtocolModule } from "../api/define-protocol.ts";
+import { labelZnodeMessage } from "../zookeeper-clients/presenter/sequence-diagram-labels.ts";
 import { controllerPath } from "./algorithm/model/znodes.ts";
 import { kafkaController as protocol } from "./algorithm/protocol-definition.ts";
 import { explain } from "./explain/explain.ts";
-import { summarize } from "./explain/summary.ts";
-import { kafkaSchemas } from "./formats/trace-event-schemas.ts";
+import { summarize } from "./explain/summary-for-comparison.ts";
 import { csvColumns } from "./presenter/csv-columns.ts";
 import { renderKafkaBoard } from "./presenter/election-table.ts";
-import { messagesOf } from "./presenter/messages.ts";
-import { shortExplanation } from "./presenter/short-explanation.ts";
+import { shortExplanation } from "./presenter/render-short-explanation.ts";
 import { renderSection } from "./presenter/tables-per-scenario-step.ts";
+import { messagesOf } from "./presenter/translations.ts";
+import { kafkaSchemas } from "./schemas/trace-event-schemas.ts";
 
 export const kafkaController = defineProtocolModule(protocol, {
   schemas: kafkaSchemas,

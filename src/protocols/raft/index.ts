@@ -1,17 +1,17 @@
-import { defineProtocolModule } from "../api/define-protocol-module.ts";
-import { defaultLeaderTitle, type Presenter } from "../api/presenter-interface.ts";
+import { defineProtocolModule } from "../api/define-protocol.ts";
+import { defaultLeaderTitle, type Presenter } from "../api/protocol-output-interface.ts";
 import { protocol } from "./algorithm/protocol-definition.ts";
-import type { TimedRaftEvent } from "./explain/analyze-run.ts";
 import { explain } from "./explain/explain.ts";
 import type { RaftFact } from "./explain/explanation-types.ts";
-import { summarize } from "./explain/summary.ts";
-import { schemas } from "./formats/trace-event-schemas.ts";
+import type { TimedRaftEvent } from "./explain/reconstruct-run-from-trace.ts";
+import { summarize } from "./explain/summary-for-comparison.ts";
 import { csvColumns } from "./presenter/csv-columns.ts";
 import { renderRaftBoard } from "./presenter/election-table/index.ts";
-import { labelMessage } from "./presenter/message-labels.ts";
-import { messagesOf } from "./presenter/messages.ts";
-import { shortExplanation } from "./presenter/short-explanation.ts";
+import { shortExplanation } from "./presenter/render-short-explanation.ts";
+import { labelMessage } from "./presenter/sequence-diagram-labels.ts";
 import { renderSection } from "./presenter/tables-per-scenario-step.ts";
+import { messagesOf } from "./presenter/translations.ts";
+import { schemas } from "./schemas/trace-event-schemas.ts";
 
 export const presenter: Presenter<TimedRaftEvent, RaftFact> = {
   schemas,

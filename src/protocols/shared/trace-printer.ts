@@ -1,15 +1,15 @@
 import { boardMessagesOf, protocolMessagesOf } from "../../locales/index.ts";
 import { languages } from "../../locales/languages.ts";
-import type { Animation } from "../../render/animation/animation.ts";
+import type { Animation } from "../../render/animation/animation-types.ts";
 import { animateBoard } from "../../render/animation/election-table-to-animation.ts";
+import { renderBlocks } from "../../render/choose-text-or-markdown.ts";
 import { titleOf } from "../../render/headings.ts";
 import { blocksToMermaid, type DiagramMessage } from "../../render/mermaid.ts";
+import { eventsToCsv } from "../../render/non-zookeeper-protocols/csv.ts";
+import { buildProtocolTableBlocks } from "../../render/non-zookeeper-protocols/network-message-tables.ts";
+import { type Style, symbolsFor } from "../../render/output-style.ts";
 import { isPicture, printBoard } from "../../render/picture/picture-formats.ts";
-import { eventsToCsv } from "../../render/protocol/csv.ts";
-import { buildProtocolTableBlocks } from "../../render/protocol/tables.ts";
-import { renderBlocks } from "../../render/render-blocks.ts";
-import { type Style, symbolsFor } from "../../render/style.ts";
-import { toJson } from "../../trace/format/encode.ts";
+import { toJson } from "../../trace/format/encode-as-ndjson.ts";
 import type { Header } from "../../trace/format/events.ts";
 import {
   isHeader,
@@ -18,11 +18,11 @@ import {
   type ProtocolEvent,
   type ProtocolResult,
   type ProtocolTrace,
-} from "../../trace/format/protocol-events.ts";
-import { lineOf, type Segment, viewOf } from "../../trace/view/indexed-trace.ts";
-import type { ProtocolModule } from "../api/define-protocol-module.ts";
-import type { TableOptions, TracePrinter } from "../api/protocol-facade.ts";
-import { checkStep } from "../api/validate-step-option.ts";
+} from "../../trace/format/non-zookeeper-event-types.ts";
+import { lineOf, type Segment, viewOf } from "../../trace/query/trace-indexed-by-step-and-type.ts";
+import type { ProtocolModule } from "../api/define-protocol.ts";
+import type { TableOptions, TracePrinter } from "../api/protocol-interface.ts";
+import { checkStep } from "../api/validate-step-number.ts";
 
 /**
  * Creates a printer that collects the lines of a trace. After the last line, it renders the trace in the requested

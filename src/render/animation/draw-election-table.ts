@@ -1,13 +1,13 @@
 /** Draws the election table of the HTML page as SVG, at any width. */
 
 import { type BoardCell, type BoardRow, labelWithCount } from "../election-table/table-types.ts";
-import { drawElectionArrows, drawVoteArrows } from "../picture/arrows.ts";
 import { drawCuts, drawSplit, findNewCuts, heightOfCuts } from "../picture/draw-network-faults.ts";
 import { drawCell, drawLifelines, drawRowLabel } from "../picture/draw-table-cells.ts";
+import { drawCentredText, drawText, fitText } from "../picture/draw-text.ts";
+import { drawElectionArrows, drawVoteArrows } from "../picture/draw-vote-arrows.ts";
 import type { Layout, RowPosition } from "../picture/layout.ts";
 import { emWidth, svgElement, wrapToEmWidth } from "../picture/svg.ts";
-import { drawCentredText, drawText, fitText } from "../picture/text.ts";
-import type { Animation } from "./animation.ts";
+import type { Animation } from "./animation-types.ts";
 
 /**
  * The SVG markup of an election table. The headings are separate from the rows, so that they stay visible while the

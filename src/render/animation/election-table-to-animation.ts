@@ -1,12 +1,12 @@
 /** Turns an election table into an animation. All protocols except ZooKeeper's own election are animated this way. */
-import type { Party } from "../../trace/format/protocol-events.ts";
-import { groupBy } from "../../trace/view/group-by.ts";
+import type { Party } from "../../trace/format/non-zookeeper-event-types.ts";
+import { groupBy } from "../../trace/query/group-array-by-key.ts";
+import type { Block } from "../document-element-types.ts";
 import { isLinked } from "../election-table/network-faults.ts";
 import { type BoardRow, labelWithCount } from "../election-table/table-types.ts";
 import type { DiagramMessage } from "../mermaid.ts";
-import type { Block } from "../output-block-types.ts";
-import { buildSlide } from "../picture/slide.ts";
-import type { Animation, Flight, Scene } from "./animation.ts";
+import { buildSlide } from "../picture/draw-election-slide.ts";
+import type { Animation, Flight, Scene } from "./animation-types.ts";
 import { splitIntoCaptions } from "./captions.ts";
 
 /**

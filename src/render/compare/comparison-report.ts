@@ -1,16 +1,16 @@
-import type { Comparison } from "../../compare/comparison.ts";
-import { type Difference, needsSentence } from "../../compare/difference-types.ts";
-import type { Row } from "../../compare/protocol-results.ts";
-import type { CompareMessages } from "../../locales/en/compare.ts";
+import type { Comparison } from "../../compare/comparison-types.ts";
+import { type Difference, needsSentence } from "../../compare/protocol-difference-types.ts";
+import type { Row } from "../../compare/results-per-protocol.ts";
+import type { CompareMessages } from "../../locales/en/compare-command.ts";
 import type { TableMessages } from "../../locales/index.ts";
-import { serverCell } from "../../locales/shared/lists.ts";
-import { sanitize } from "../../text/sanitize.ts";
-import { sortUnique } from "../../trace/cluster/sids.ts";
+import { serverCell } from "../../locales/message-helpers/format-server-lists.ts";
+import { sanitize } from "../../text/strip-control-characters.ts";
+import { sortUnique } from "../../trace/cluster/sort-server-ids.ts";
 import type { Header, StepAction } from "../../trace/format/events.ts";
+import type { Block } from "../document-element-types.ts";
 import { buildTitleBlock } from "../headings.ts";
-import type { Block } from "../output-block-types.ts";
-import { type ComparisonContext, formatTimeWithoutService, formatTwoLeadersTime, textCell } from "./cells.ts";
 import { buildStatisticsBlocks } from "./statistics.ts";
+import { type ComparisonContext, formatTimeWithoutService, formatTwoLeadersTime, textCell } from "./table-cells.ts";
 
 /** Builds the output of `compare`: the scenario, each protocol's results, and the notable differences. */
 export function buildComparisonBlocks(comparison: Comparison, words: ComparisonContext): Block[] {

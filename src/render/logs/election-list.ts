@@ -1,12 +1,12 @@
-import { escapeJsonForTerminal } from "../../errors/quote-value.ts";
-import type { LogMessages } from "../../locales/en/logs.ts";
+import { escapeJsonForTerminal } from "../../errors/quote-value-in-error.ts";
+import type { LogMessages } from "../../locales/en/log-reading.ts";
 import type { TableMessages } from "../../locales/index.ts";
 import type { ElectionSummary } from "../../logs/model/election-summary.ts";
-import { sanitize } from "../../text/sanitize.ts";
-import { groupBy } from "../../trace/view/group-by.ts";
+import { sanitize } from "../../text/strip-control-characters.ts";
+import { groupBy } from "../../trace/query/group-array-by-key.ts";
 import { formatCsvLine } from "../csv.ts";
+import type { Cell } from "../document-element-types.ts";
 import { blocksToMarkdown } from "../markdown.ts";
-import type { Cell } from "../output-block-types.ts";
 import { widthOf, wrapCell } from "../text-width.ts";
 
 /**

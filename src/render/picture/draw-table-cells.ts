@@ -1,9 +1,9 @@
 /** Draws the cells and row labels of a picture. */
 import type { BoardCell, BoardRow, CellShape } from "../election-table/table-types.ts";
 import { type Colour, paintAttributes } from "./colours.ts";
+import { drawCentredText, drawText, fitText } from "./draw-text.ts";
 import type { Layout, RowPosition } from "./layout.ts";
 import { svgElement, wrapToEmWidth } from "./svg.ts";
-import { drawCentredText, drawText, fitText } from "./text.ts";
 
 /** Draws a vertical line from `above` to `row` for each server that is running in both rows. */
 export function drawLifelines(above: BoardRow, row: BoardRow, place: RowPosition, { lane }: Layout): string[] {

@@ -1,10 +1,10 @@
 /** The output formats that render an election table as a picture. */
 
-import { blocksToText } from "../blocks-to-text.ts";
+import type { Block } from "../document-element-types.ts";
 import { blocksToMarkdown } from "../markdown.ts";
-import type { Block } from "../output-block-types.ts";
-import type { Style } from "../style.ts";
-import { buildSlide, slideToSvg } from "./slide.ts";
+import type { Style } from "../output-style.ts";
+import { blocksToText } from "../terminal-text.ts";
+import { buildSlide, slideToSvg } from "./draw-election-slide.ts";
 
 export const pictureFormats = ["svg", "mermaid"] as const;
 export type PictureFormat = (typeof pictureFormats)[number];

@@ -1,13 +1,13 @@
 /** Reads a scenario that is written in JSON. */
 
-import { type Path, pathToLocation } from "../../errors/field-path.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
-import { quote } from "../../errors/quote-value.ts";
+import { type Path, pathToLocation } from "../../errors/path-to-invalid-field.ts";
+import { quote } from "../../errors/quote-value-in-error.ts";
 import { JsonSyntaxError, type ParsedJson, readJson } from "../../parsers/json.ts";
-import { positionAt } from "../../text/lines.ts";
+import { positionAt } from "../../text/line-and-column.ts";
 import { maxZxid } from "../../zxid.ts";
 import type { Description } from "../model/unvalidated-scenario.ts";
-import { inexactZxidErrorCode } from "../schema/zxid-errors.ts";
+import { inexactZxidErrorCode } from "../schema/invalid-zxid-errors.ts";
 
 /** The fields that hold zxids, or lists of them. */
 const zxidFields: readonly unknown[] = ["zxid", "log", "snapshot", "committed"];

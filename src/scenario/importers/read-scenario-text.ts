@@ -12,7 +12,7 @@ import type { Description } from "../model/unvalidated-scenario.ts";
  */
 export async function readDescription(text: string, file: string): Promise<Description> {
   // Load the importers lazily, because built-in scenarios and flags do not need them.
-  const { importDescription } = await import("./importers.ts");
+  const { importDescription } = await import("./choose-importer.ts");
   try {
     const description = await importDescription(text, file);
     return { ...description, faults: maskFaultsBySource(description.faults, text) };

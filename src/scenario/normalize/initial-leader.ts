@@ -1,9 +1,9 @@
 /** Determines which servers are running before the first step, and validates the initial and the expected leader. */
 
 import type { ErrorCode } from "../../errors/error-codes.ts";
-import type { MessagePart } from "../../errors/error-message-fragments.ts";
-import type { Path } from "../../errors/field-path.ts";
-import { summarizeSids } from "../../errors/quote-value.ts";
+import type { MessagePart } from "../../errors/expected-and-found-value-types.ts";
+import type { Path } from "../../errors/path-to-invalid-field.ts";
+import { summarizeSids } from "../../errors/quote-value-in-error.ts";
 import type { Server, Step } from "../model/cluster.ts";
 import type { ValidationIssue } from "../model/unvalidated-scenario.ts";
 import { checkSidList, type ServerCondition } from "./step-preconditions.ts";

@@ -1,16 +1,15 @@
 /** Validates a scenario and converts it to a `Cluster`. */
 
-import type { Path } from "../../errors/field-path.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
-import { isMapping } from "../../parsers/object-guards.ts";
-import { stripColours } from "../../text/sanitize.ts";
+import type { Path } from "../../errors/path-to-invalid-field.ts";
+import { isMapping } from "../../parsers/object-type-guards.ts";
+import { stripColours } from "../../text/strip-control-characters.ts";
 import { readZxid } from "../../zxid.ts";
 import type { Cluster, LocalizedText } from "../model/cluster.ts";
 import { defaultCommitLogCount, defaultRelease } from "../model/defaults.ts";
 import type { ProtocolExtensions } from "../model/protocol-specific-fields.ts";
 import { type Description, describeLocation, type ValidationIssue } from "../model/unvalidated-scenario.ts";
 import { checkShape } from "../schema/validate-against-schema.ts";
-import { rewriteFlagErrors } from "./flag-errors.ts";
 import {
   checkDownServers,
   checkExpectedLeader,
@@ -18,12 +17,13 @@ import {
   implicitFirstSteps,
   initialConditions,
 } from "./initial-leader.ts";
-import { normalizeNetwork, normalizeTiming } from "./network.ts";
 import { checkProtocolOptions, extractProtocolFields } from "./protocol-options.ts";
+import { rewriteFlagErrors } from "./reword-errors-for-cli-flags.ts";
 import { normalizeServers } from "./servers.ts";
 import { checkStepPreconditions } from "./step-preconditions.ts";
 import { checkCrashPoints, checkCuts, checkWriteTargets, completePartitions, normalizeStep } from "./steps.ts";
 import { checkCommitted } from "./validate-epochs-and-logs.ts";
+import { normalizeNetwork, normalizeTiming } from "./validate-network-settings.ts";
 
 /**
  * Validates a scenario and returns its cluster with all defaults applied.

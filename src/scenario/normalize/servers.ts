@@ -1,7 +1,7 @@
 /** Validates a scenario's servers and applies their defaults. */
 
-import type { MessagePart } from "../../errors/error-message-fragments.ts";
-import type { Path } from "../../errors/field-path.ts";
+import type { MessagePart } from "../../errors/expected-and-found-value-types.ts";
+import type { Path } from "../../errors/path-to-invalid-field.ts";
 import { epochOf, readZxid } from "../../zxid.ts";
 import type { Server } from "../model/cluster.ts";
 import type { ValidationIssue } from "../model/unvalidated-scenario.ts";

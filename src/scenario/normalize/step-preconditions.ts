@@ -1,8 +1,8 @@
 /** Tracks which servers are up, paused or down from step to step, without simulating, and reports impossible steps. */
 
 import type { ErrorCode } from "../../errors/error-codes.ts";
-import type { Path } from "../../errors/field-path.ts";
-import { summarizeSids } from "../../errors/quote-value.ts";
+import type { Path } from "../../errors/path-to-invalid-field.ts";
+import { summarizeSids } from "../../errors/quote-value-in-error.ts";
 import type { Action, Step } from "../model/cluster.ts";
 import { collectStepCommands, type ProtocolExtensions } from "../model/protocol-specific-fields.ts";
 import type { ValidationIssue } from "../model/unvalidated-scenario.ts";

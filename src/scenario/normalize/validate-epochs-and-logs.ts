@@ -1,7 +1,7 @@
 /** Checks that the servers' epochs, logs and snapshots, and the committed zxid, are consistent. */
 
-import type { Path } from "../../errors/field-path.ts";
-import { majorityOf } from "../../trace/cluster/quorum.ts";
+import type { Path } from "../../errors/path-to-invalid-field.ts";
+import { majorityOf } from "../../trace/cluster/count-votes-toward-quorum.ts";
 import { counterOf, epochOf, firstOfEpoch, readZxid, shortZxid } from "../../zxid.ts";
 import type { Server } from "../model/cluster.ts";
 import type { ValidationIssue } from "../model/unvalidated-scenario.ts";

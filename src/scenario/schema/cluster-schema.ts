@@ -4,7 +4,7 @@
  */
 import * as v from "valibot";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
-import { describeValue } from "../../errors/quote-value.ts";
+import { describeValue } from "../../errors/quote-value-in-error.ts";
 import { hexZxidPattern, maxEpoch, pairZxidPattern, parseZxid } from "../../zxid.ts";
 import { releases } from "../model/cluster.ts";
 import { unknownZxid } from "../model/defaults.ts";
@@ -21,7 +21,8 @@ import {
 } from "../model/limits.ts";
 import { type ProtocolExtensions, protocolNames } from "../model/protocol-specific-fields.ts";
 import { parseStatusWords, statusWords } from "../model/server-states.ts";
-import { cutLinksSchema, linkSchema } from "./link-schema.ts";
+import { invalidZxidErrorCode } from "./invalid-zxid-errors.ts";
+import { cutLinksSchema, linkSchema } from "./network-link-schema.ts";
 import { stepSchema } from "./step-schema.ts";
 import {
   either,
@@ -36,7 +37,6 @@ import {
   required,
   sid,
 } from "./valibot-helpers.ts";
-import { invalidZxidErrorCode } from "./zxid-errors.ts";
 
 const epoch = integer(0, maxEpoch);
 const positiveMs = integer(1, maxMs, "milliseconds");

@@ -1,13 +1,13 @@
 /** The schema of a scenario step: an object with one action and an optional `for`. */
 import * as v from "valibot";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
-import type { MessagePart } from "../../errors/error-message-fragments.ts";
-import { describeValue, escapeControlCharacters } from "../../errors/quote-value.ts";
-import { isMapping } from "../../parsers/object-guards.ts";
+import type { MessagePart } from "../../errors/expected-and-found-value-types.ts";
+import { describeValue, escapeControlCharacters } from "../../errors/quote-value-in-error.ts";
+import { isMapping } from "../../parsers/object-type-guards.ts";
 import { crashPoints } from "../model/cluster.ts";
 import { maxCount, maxServers } from "../model/limits.ts";
 import { collectStepCommands, type ProtocolExtensions, type StepCommand } from "../model/protocol-specific-fields.ts";
-import { cutLinkSchema, cutLinksSchema } from "./link-schema.ts";
+import { cutLinkSchema, cutLinksSchema } from "./network-link-schema.ts";
 import {
   either,
   expectedMessage,

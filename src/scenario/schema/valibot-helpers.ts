@@ -4,9 +4,9 @@
  */
 import * as v from "valibot";
 import type { ErrorCode } from "../../errors/error-codes.ts";
-import type { MessagePart } from "../../errors/error-message-fragments.ts";
-import { describeValue } from "../../errors/quote-value.ts";
-import { isMapping } from "../../parsers/object-guards.ts";
+import type { MessagePart } from "../../errors/expected-and-found-value-types.ts";
+import { describeValue } from "../../errors/quote-value-in-error.ts";
+import { isMapping } from "../../parsers/object-type-guards.ts";
 import { maxMs, maxSid } from "../model/limits.ts";
 
 type Schema = v.GenericSchema;

@@ -1,14 +1,14 @@
 /** Collects the warnings about a valid scenario: what was assumed, and what is probably a mistake. */
 import type { Cluster } from "../model/cluster.ts";
-import { findNotice, type ImportNotice } from "../model/import-notice.ts";
+import { findNotice, type ImportNotice } from "../model/import-warning-types.ts";
 import type { Description, PodOrder } from "../model/unvalidated-scenario.ts";
 import { findAssumedZxids } from "../normalize/default-zxids.ts";
-import { findFailWithoutLeader } from "./fail-flag-without-leader.ts";
-import { findFollowersAhead } from "./follower-ahead.ts";
+import { findFailWithoutLeader } from "./fail-option-used-without-leader-option.ts";
+import { findFollowersAhead } from "./follower-ahead-of-leader.ts";
 import { findMissingHexPrefix } from "./missing-hex-prefix.ts";
 import { findMissingServers } from "./missing-servers.ts";
-import { findRedundantStart } from "./redundant-start.ts";
-import { detectSidsAsEpochs } from "./sid-mistaken-for-epoch.ts";
+import { findRedundantStart } from "./redundant-start-step.ts";
+import { detectSidsAsEpochs } from "./server-id-mistaken-for-epoch.ts";
 
 /** The return type of a warning check, without the undefined that means "nothing found". */
 type Found<Check extends (...args: never[]) => unknown> = NonNullable<ReturnType<Check>>;

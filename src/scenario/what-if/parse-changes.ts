@@ -1,14 +1,14 @@
 /** Parses the value of `--what-if`. */
 
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
-import type { MessagePart } from "../../errors/error-message-fragments.ts";
+import type { MessagePart } from "../../errors/expected-and-found-value-types.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
-import { quote } from "../../errors/quote-value.ts";
+import { quote } from "../../errors/quote-value-in-error.ts";
 import { parseZxid } from "../../zxid.ts";
 import { toAsciiPunctuation } from "../flags/parse-flags.ts";
 import { replaceNamesWithSids } from "../model/server-names.ts";
 import { type Change, numberFields, targetOf } from "../model/what-if-change.ts";
-import { invalidZxidErrorCode } from "../schema/zxid-errors.ts";
+import { invalidZxidErrorCode } from "../schema/invalid-zxid-errors.ts";
 
 export const whatIfFlag = "--what-if";
 

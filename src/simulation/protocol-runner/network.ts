@@ -1,9 +1,9 @@
 import type { Network as Conditions } from "../../scenario/model/cluster.ts";
 import { Timeline } from "../event-queue.ts";
 import type { Links } from "../network-links.ts";
-import { createSeededRandom } from "../random.ts";
+import { createSeededRandom } from "../seeded-random.ts";
 import { Channels } from "../tcp-channel.ts";
-import { interleave } from "./interleave-queues.ts";
+import { interleave } from "./interleave-message-queues.ts";
 import type { Address } from "./protocol-interface.ts";
 
 /** A message in flight. */

@@ -1,12 +1,12 @@
 import { InputError } from "../../errors/input-error.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
-import type { ProtocolResult } from "../../trace/format/protocol-events.ts";
-import { countFirstElectionVoters } from "./count-first-election-voters.ts";
+import type { ProtocolResult } from "../../trace/format/non-zookeeper-event-types.ts";
+import { countFirstElectionVoters } from "./count-voters-in-first-election.ts";
+import type { Emit } from "./emit-trace-events.ts";
 import { createInitialState, type InitialState } from "./initial-state.ts";
 import type { Message, Protocol, UntimedEvent } from "./protocol-interface.ts";
-import type { RunListener } from "./run-listener.ts";
+import type { RunListener } from "./simulation-callbacks.ts";
 import { ActorSimulation, maxInputs } from "./simulation-loop.ts";
-import type { Emit } from "./trace-reporter.ts";
 
 /**
  * Simulates a scenario with a protocol such as Raft. The same cluster and options always give the same trace.

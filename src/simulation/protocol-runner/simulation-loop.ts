@@ -1,14 +1,14 @@
 import { InputError } from "../../errors/input-error.ts";
 import type { Action, Cluster, Step } from "../../scenario/model/cluster.ts";
-import { zxidsToHex } from "../../trace/format/encode.ts";
-import type { ProtocolResult } from "../../trace/format/protocol-events.ts";
+import { zxidsToHex } from "../../trace/format/encode-as-ndjson.ts";
+import type { ProtocolResult } from "../../trace/format/non-zookeeper-event-types.ts";
+import { WaitForecast } from "../estimate-number-of-events.ts";
 import { Timeline } from "../event-queue.ts";
-import { WaitForecast } from "../forecast-event-rate.ts";
 import { Links } from "../network-links.ts";
-import { createSeededRandom } from "../random.ts";
+import { createSeededRandom } from "../seeded-random.ts";
+import { type Emit, Reporter } from "./emit-trace-events.ts";
 import type { InitialState, TimerEffect } from "./initial-state.ts";
 import { type Envelope, isAwaited, Network } from "./network.ts";
-import { ProcessAvailability } from "./process-availability.ts";
 import type {
   Address,
   ClusterView,
@@ -19,10 +19,10 @@ import type {
   Protocol,
   UntimedEvent,
 } from "./protocol-interface.ts";
-import type { RunListener } from "./run-listener.ts";
+import type { RunListener } from "./simulation-callbacks.ts";
 import { Timers } from "./timers.ts";
-import { type Emit, Reporter } from "./trace-reporter.ts";
 import { Backlog } from "./undelivered-messages.ts";
+import { ProcessAvailability } from "./which-processes-are-up.ts";
 
 /** XORed into the scenario's seed, so that timers get a random sequence that is independent of the network's. */
 const seedOfTimers = 0x7135;

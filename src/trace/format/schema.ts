@@ -4,7 +4,7 @@
  * Unknown fields are allowed, because format version 1 may gain fields. The field order matches the trace output.
  */
 import * as v from "valibot";
-import { logOnlyFields, nonNegativeInteger, notMember, serverState, sid, time, zxid } from "./schema-fields.ts";
+import { logOnlyFields, nonNegativeInteger, notMember, serverState, sid, time, zxid } from "./common-field-schemas.ts";
 
 /** The valibot schema for one type of trace line: an object that has a literal `type` and allows unknown fields. */
 export type LineSchema = v.GenericSchema & { readonly entries: { readonly type: { readonly literal: string } } };

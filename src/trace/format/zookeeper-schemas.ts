@@ -1,6 +1,5 @@
 /** The schemas of ZooKeeper's trace events. The header and the shared lines are in schema.ts. */
 import * as v from "valibot";
-import type { LineSchema } from "./schema.ts";
 import {
   integerFrom,
   logOnlyFields,
@@ -11,7 +10,8 @@ import {
   sids,
   time,
   zxid,
-} from "./schema-fields.ts";
+} from "./common-field-schemas.ts";
+import type { LineSchema } from "./schema.ts";
 
 const electionEpoch = nonNegativeInteger("the logical clock that identifies the election");
 const senderElectionEpoch = integerFrom(

@@ -4,8 +4,8 @@
  * Each validator is a plain function built from a JSON Schema. Unusual or invalid lines still go to valibot.
  */
 import { type JsonSchema, toJsonSchema } from "@valibot/to-json-schema";
+import { zxidTransform } from "../format/common-field-schemas.ts";
 import type { LineSchema } from "../format/schema.ts";
-import { zxidTransform } from "../format/schema-fields.ts";
 
 /**
  * Validates a parsed JSON value and converts its zxids. Returns undefined if the valibot library must check the value.

@@ -1,9 +1,9 @@
 import type { ErrorCode } from "../../errors/error-codes.ts";
-import { describeValue, quote } from "../../errors/quote-value.ts";
-import { TraceError } from "../../errors/trace-error.ts";
-import { mayHavePasteArtifacts } from "../../text/pasted-text.ts";
+import { TraceError } from "../../errors/invalid-trace-error.ts";
+import { describeValue, quote } from "../../errors/quote-value-in-error.ts";
+import { mayHavePasteArtifacts } from "../../text/clean-copied-text.ts";
 import type { TraceLine } from "../format/events.ts";
-import type { AnyLine } from "../format/protocol-events.ts";
+import type { AnyLine } from "../format/non-zookeeper-event-types.ts";
 import { type LineSchema, lineSchemas } from "../format/schema.ts";
 import { zookeeperSchemas } from "../format/zookeeper-schemas.ts";
 import { LineParser } from "./line-parser.ts";
@@ -14,7 +14,7 @@ import {
   objectSplitter,
   pastedTextSplitter,
   type Splitter,
-} from "./split-json.ts";
+} from "./split-json-values.ts";
 
 /** Below this many lines, building the fast validators costs more than it saves. */
 const fastValidationThreshold = 5000;

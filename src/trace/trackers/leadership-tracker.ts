@@ -1,5 +1,5 @@
 import type { StepEvent } from "../format/events.ts";
-import type { AnyEvent, RoleEvent } from "../format/protocol-events.ts";
+import type { AnyEvent, RoleEvent } from "../format/non-zookeeper-event-types.ts";
 
 /**
  * Tracks which servers lead, in a trace of any protocol. A server counts as a leader while it is LEADING and not

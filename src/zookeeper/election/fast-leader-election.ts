@@ -1,11 +1,3 @@
-import type {
-  ElectionEffect,
-  ElectionInput,
-  NotificationOutcome,
-  OutcomeReason,
-  StepResult,
-} from "./inputs-and-effects.ts";
-import type { Notification } from "./notification.ts";
 import {
   decidedState,
   decisionNotification,
@@ -13,8 +5,16 @@ import {
   proposalNotification,
   type ServerState,
 } from "./server-state.ts";
+import type {
+  ElectionEffect,
+  ElectionInput,
+  NotificationOutcome,
+  OutcomeReason,
+  StepResult,
+} from "./state-machine-input-and-output-types.ts";
 import { reportRules } from "./version-differences.ts";
 import { type Comparison, compareVotes, noVote, type Rule, unknownZxid, type Vote } from "./vote.ts";
+import type { Notification } from "./vote-notification.ts";
 import { type VoteEquality, VoteSet } from "./vote-set.ts";
 
 type Result = StepResult<ServerState>;

@@ -1,7 +1,7 @@
-import type { Notification, PeerState } from "./notification.ts";
 import type { QuorumVerifier } from "./quorum.ts";
 import type { ReportRules } from "./version-differences.ts";
 import { noVote, type Vote } from "./vote.ts";
+import type { Notification, PeerState } from "./vote-notification.ts";
 import { VoteSet } from "./vote-set.ts";
 
 /** The settings of one server that stay fixed while it runs. */

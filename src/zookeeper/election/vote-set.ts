@@ -1,6 +1,6 @@
-import type { Notification } from "./notification.ts";
 import { type QuorumVerifier, type Support, sumSupport } from "./quorum.ts";
 import { sameVote, type Vote } from "./vote.ts";
+import type { Notification } from "./vote-notification.ts";
 
 /**
  * The fields that must match for the votes of two decided servers to count as the same (Vote.equals).

@@ -1,8 +1,8 @@
-import { supportOf } from "../../trace/cluster/quorum.ts";
+import { supportOf } from "../../trace/cluster/count-votes-toward-quorum.ts";
 import type { TallyEvent, TraceCluster, VoteEvent } from "../../trace/format/events.ts";
 import type { Fact } from "../explanation-types/explanation.ts";
-import type { ReceivedVote, Row } from "../rounds/round-log-types.ts";
-import type { EventIndex } from "./trackers/event-index.ts";
+import type { ReceivedVote, Row } from "../rounds/voting-round-types.ts";
+import type { EventIndex } from "./trackers/events-by-server.ts";
 import { comparisonOf } from "./trackers/vote-comparison.ts";
 
 /** Builds the explanation entries for what one server did in one election round, in the order of the events. */

@@ -1,16 +1,16 @@
-import { minOf } from "../../trace/cluster/min-max.ts";
-import { groupSupportOf, supportOf } from "../../trace/cluster/quorum.ts";
-import { sidsOf, sortUnique } from "../../trace/cluster/sids.ts";
-import { isBetterVote } from "../../trace/cluster/vote-order.ts";
+import { isBetterVote } from "../../trace/cluster/compare-votes.ts";
+import { groupSupportOf, supportOf } from "../../trace/cluster/count-votes-toward-quorum.ts";
+import { sidsOf, sortUnique } from "../../trace/cluster/sort-server-ids.ts";
+import { minOf } from "../../trace/cluster/stack-safe-min-max.ts";
 import type { DecideEvent, Header, ServerState } from "../../trace/format/events.ts";
-import { groupBy } from "../../trace/view/group-by.ts";
+import { groupBy } from "../../trace/query/group-array-by-key.ts";
 import type { Fact, JoinedFact, Part, ShortFact } from "../explanation-types/explanation.ts";
-import type { Proposal, Section } from "../rounds/round-log-types.ts";
+import type { Proposal, Section } from "../rounds/voting-round-types.ts";
 import type { ElectionTracker } from "../timeline/election-tracker.ts";
 import { buildRoundFacts } from "./explain-election-round.ts";
 import { buildLoggedFacts, buildPhaseFacts } from "./explain-zab-phases.ts";
-import type { EventIndex } from "./trackers/event-index.ts";
-import { countBeforeLine, lastBeforeLine } from "./trackers/search-by-trace-line.ts";
+import { countBeforeLine, lastBeforeLine } from "./trackers/binary-search-by-line-number.ts";
+import type { EventIndex } from "./trackers/events-by-server.ts";
 import type { TransactionTracker } from "./trackers/transaction-tracker.ts";
 import { canWin } from "./why-leader-won.ts";
 

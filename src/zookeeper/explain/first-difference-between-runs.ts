@@ -1,4 +1,4 @@
-import { sortUnique } from "../../trace/cluster/sids.ts";
+import { sortUnique } from "../../trace/cluster/sort-server-ids.ts";
 import type {
   DecidedFact,
   ElectionJoinedFact,

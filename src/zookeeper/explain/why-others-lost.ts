@@ -1,5 +1,5 @@
+import { firstDifference, isBetterVote } from "../../trace/cluster/compare-votes.ts";
 import { linkLatency } from "../../trace/cluster/network-link-settings.ts";
-import { firstDifference, isBetterVote } from "../../trace/cluster/vote-order.ts";
 import type { Header, TraceServer, Vote } from "../../trace/format/events.ts";
 import type { Answer, Criterion, Loss } from "../explanation-types/explanation.ts";
 import type { ElectionTracker, NetworkReach, WonElection } from "../timeline/election-tracker.ts";

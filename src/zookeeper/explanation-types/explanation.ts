@@ -4,15 +4,15 @@
  * `--json` prints them unchanged.
  */
 
-import type { GroupSupport, Support } from "../../trace/cluster/quorum.ts";
+import type { GroupSupport, Support } from "../../trace/cluster/count-votes-toward-quorum.ts";
 import type { LocalizedText, StepAction, TraceServer, Vote } from "../../trace/format/events.ts";
-import type { Comparison, Fact } from "./election-entries.ts";
-import type { OfServer, Proven } from "./trace-line-evidence.ts";
-import type { Fate } from "./zab-entries.ts";
+import type { Comparison, Fact } from "./election-event-types.ts";
+import type { OfServer, Proven } from "./references-to-trace-lines.ts";
+import type { Fate } from "./zab-phase-types.ts";
 
-export type * from "./election-entries.ts";
-export type * from "./trace-line-evidence.ts";
-export type * from "./zab-entries.ts";
+export type * from "./election-event-types.ts";
+export type * from "./references-to-trace-lines.ts";
+export type * from "./zab-phase-types.ts";
 
 /** One section of an explanation. It covers one scenario step with its election, or an election outside any step. */
 export interface Part {

@@ -1,6 +1,6 @@
 import type { ElectionSummary, LogPoint } from "../../logs/model/election-summary.ts";
-import type { LogRecord } from "../../logs/model/record.ts";
-import { sortUnique } from "../../trace/cluster/sids.ts";
+import type { LogRecord } from "../../logs/model/log-record-types.ts";
+import { sortUnique } from "../../trace/cluster/sort-server-ids.ts";
 import type { DecideEvent, StateEvent, TraceEvent } from "../../trace/format/events.ts";
 import type { Outage } from "../../trace/trackers/outages.ts";
 

@@ -1,6 +1,6 @@
-import type { Ensemble } from "../../logs/membership/ensemble.ts";
-import type { Member } from "../../logs/membership/members.ts";
-import { supportOf } from "../../trace/cluster/quorum.ts";
+import type { Ensemble } from "../../logs/membership/ensemble-from-configs-and-logs.ts";
+import type { Member } from "../../logs/membership/member-types.ts";
+import { supportOf } from "../../trace/cluster/count-votes-toward-quorum.ts";
 import type {
   Header,
   ResultEvent,

@@ -1,19 +1,19 @@
-import type { Ensemble } from "../../logs/membership/ensemble.ts";
-import type { Membership } from "../../logs/membership/history.ts";
-import type { Member } from "../../logs/membership/members.ts";
-import type { Entry, LogRecord } from "../../logs/model/record.ts";
-import type { TimedRecord } from "../../logs/timeline/timed-record.ts";
-import { applyMembership } from "../../trace/cluster/members.ts";
+import type { Ensemble } from "../../logs/membership/ensemble-from-configs-and-logs.ts";
+import type { Member } from "../../logs/membership/member-types.ts";
+import type { Membership } from "../../logs/membership/reconfiguration-history.ts";
+import type { Entry, LogRecord } from "../../logs/model/log-record-types.ts";
+import type { TimedRecord } from "../../logs/timeline/timestamped-log-record.ts";
+import { applyMembership } from "../../trace/cluster/apply-membership-change.ts";
 import type { ServerResult, ServerState, TraceEvent } from "../../trace/format/events.ts";
 import { QuorumVerifier } from "../election/quorum.ts";
 import type { ServerConfig } from "../election/server-state.ts";
 import type { Snapshot } from "./ensemble-snapshot.ts";
-import { InferredServers } from "./infer-servers-without-logs.ts";
+import { InferredServers } from "./infer-state-of-servers-without-logs.ts";
 import type { AnnotatedRecord } from "./segments/split-log-by-election.ts";
-import { ballotOf, Lookahead } from "./server/log-record-cursor.ts";
-import type { Divergence } from "./server/log-vs-algorithm-mismatch.ts";
-import { CastVoteRegistry, type ElectionTimeouts, type ReplayContext } from "./server/replay-context.ts";
-import { Replica } from "./server/replayed-server.ts";
+import { ballotOf, Lookahead } from "./server/log-record-iterator.ts";
+import type { Divergence } from "./server/mismatch-between-log-and-algorithm.ts";
+import { Replica } from "./server/replay-one-server-log.ts";
+import { CastVoteRegistry, type ElectionTimeouts, type ReplayContext } from "./server/state-shared-by-all-servers.ts";
 
 /**
  * The largest clock difference between servers that the replay corrects, in ms. Such a difference can make a vote seem

@@ -1,7 +1,7 @@
-import { isQuorum, supportOf } from "../../trace/cluster/quorum.ts";
+import { isQuorum, supportOf } from "../../trace/cluster/count-votes-toward-quorum.ts";
 import type { TraceCluster, TraceServer, ZxidRange } from "../../trace/format/events.ts";
 import { compareZxids, firstOfEpoch } from "../../zxid.ts";
-import { ZxidSet } from "./zxid-set.ts";
+import { ZxidSet } from "./set-of-transaction-ids.ts";
 
 /**
  * Returns the zxids on each server's disk when the trace begins. By default, that is everything up to its last zxid. If

@@ -1,4 +1,4 @@
-import { sortUnique } from "../../trace/cluster/sids.ts";
+import { sortUnique } from "../../trace/cluster/sort-server-ids.ts";
 import type {
   CommitEvent,
   EpochEvent,
@@ -14,9 +14,9 @@ import type {
 import { parseSidList } from "../../trace/trackers/leadership-tracker.ts";
 import { epochOf, firstOfEpoch } from "../../zxid.ts";
 import { buildInitialDisks, findInitialCommitPoint, findInitialUncommitted } from "./initial-zxids-and-epochs.ts";
-import type { Batch } from "./transaction-batch.ts";
-import { Batches } from "./transaction-batch-tracker.ts";
-import { rangeOf, toValidRanges, ZxidSet } from "./zxid-set.ts";
+import { rangeOf, toValidRanges, ZxidSet } from "./set-of-transaction-ids.ts";
+import { Batches } from "./track-transaction-outcomes.ts";
+import type { Batch } from "./transactions-proposed-together.ts";
 
 /** A server's last zxid, acceptedEpoch and currentEpoch at some point in a trace. */
 export interface LogPosition {

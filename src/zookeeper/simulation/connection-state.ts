@@ -1,5 +1,5 @@
 import type { StateReason } from "../../trace/format/events.ts";
-import type { Link } from "./quorum-network.ts";
+import type { Link } from "./leader-follower-network.ts";
 import type { Node } from "./simulated-server.ts";
 
 /** One side of a connection between a leader and a learner. */

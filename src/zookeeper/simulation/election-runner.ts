@@ -1,13 +1,13 @@
 import { InputError } from "../../errors/input-error.ts";
 import type { StateReason } from "../../trace/format/events.ts";
 import { stepElection } from "../election/fast-leader-election.ts";
-import type { ElectionEffect, ElectionInput } from "../election/inputs-and-effects.ts";
-import type { Notification } from "../election/notification.ts";
 import { pollMs, proposalNotification, type ServerState } from "../election/server-state.ts";
-import { isSettled } from "./is-settled.ts";
-import type { Network } from "./network.ts";
+import type { ElectionEffect, ElectionInput } from "../election/state-machine-input-and-output-types.ts";
+import type { Notification } from "../election/vote-notification.ts";
+import type { TraceReporter } from "./emit-trace-events.ts";
+import { isSettled } from "./is-election-finished.ts";
+import type { Network } from "./network-for-election-messages.ts";
 import { killProcess, type Node } from "./simulated-server.ts";
-import type { TraceReporter } from "./trace-reporter.ts";
 
 /**
  * One scenario step may handle this many notifications and timeouts, plus `inputsPerPair` per pair of servers. The

@@ -1,6 +1,6 @@
 import type { Cluster, Server } from "../../scenario/model/cluster.ts";
 import { counterOf, epochOf, makeZxid } from "../../zxid.ts";
-import { type History, loadDatabase } from "../zab/history.ts";
+import { type History, loadDatabase } from "../zab/transaction-history.ts";
 import { appendToLog, emptyLog, logAfter, logUpTo, type TransactionLog, type ZxidRun } from "../zab/transaction-log.ts";
 
 /**

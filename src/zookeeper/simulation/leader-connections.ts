@@ -11,9 +11,9 @@ import {
 } from "./connection-state.ts";
 import { ConnectionTimeouts } from "./connection-timeouts.ts";
 import type { Clock } from "./election-runner.ts";
-import { type Link, QuorumNetwork } from "./quorum-network.ts";
+import type { TraceReporter } from "./emit-trace-events.ts";
+import { type Link, QuorumNetwork } from "./leader-follower-network.ts";
 import type { Node } from "./simulated-server.ts";
-import type { TraceReporter } from "./trace-reporter.ts";
 import { ZabRunner } from "./zab-runner.ts";
 
 /** Callbacks that `LeaderConnections` uses to tell the simulation that a server lost its leader, stopped, or started serving. */

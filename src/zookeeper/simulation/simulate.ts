@@ -1,6 +1,6 @@
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import type { ResultEvent, TraceEvent } from "../../trace/format/events.ts";
-import { Simulation } from "./simulation.ts";
+import { Simulation } from "./simulation-loop.ts";
 
 /**
  * Simulates a cluster's scenario steps with ZooKeeper's election and Zab.

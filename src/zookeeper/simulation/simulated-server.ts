@@ -1,12 +1,12 @@
 import type { Server, Timing } from "../../scenario/model/cluster.ts";
-import type { Notification } from "../election/notification.ts";
 import type { QuorumVerifier } from "../election/quorum.ts";
 import { newServer, type ServerConfig, type ServerState } from "../election/server-state.ts";
 import { noVote, type Vote } from "../election/vote.ts";
-import type { History } from "../zab/history.ts";
+import type { Notification } from "../election/vote-notification.ts";
+import type { LearnerState } from "../zab/follower-and-observer.ts";
 import type { LeaderState } from "../zab/leader-state.ts";
-import type { LearnerState } from "../zab/learner.ts";
 import type { SyncMilestone } from "../zab/packets.ts";
+import type { History } from "../zab/transaction-history.ts";
 
 /** One simulated server: its process, its data on disk and its pending notifications. */
 export interface Node {

@@ -1,12 +1,9 @@
 import type { Cluster, Release } from "../../scenario/model/cluster.ts";
 import { defaultRelease } from "../../scenario/model/defaults.ts";
-import { sortUnique } from "../../trace/cluster/sids.ts";
+import { sortUnique } from "../../trace/cluster/sort-server-ids.ts";
 import type { StateReason } from "../../trace/format/events.ts";
 import type { QuorumVerifier } from "../election/quorum.ts";
 import { ackersOf } from "../zab/broadcast.ts";
-import { fastForward, type History, loadDatabase } from "../zab/history.ts";
-import { initialLeader, startLeading, stepLeader } from "../zab/leader.ts";
-import type { LeaderInput, LeaderState } from "../zab/leader-state.ts";
 import {
   historyAfterShutdown,
   initialLearner,
@@ -14,13 +11,16 @@ import {
   type SyncOrder,
   startFollowing,
   stepLearner,
-} from "../zab/learner.ts";
+} from "../zab/follower-and-observer.ts";
+import { initialLeader, startLeading, stepLeader } from "../zab/leader.ts";
+import type { LeaderInput, LeaderState } from "../zab/leader-state.ts";
 import type { Packet, ZabEffect } from "../zab/packets.ts";
+import { fastForward, type History, loadDatabase } from "../zab/transaction-history.ts";
 import type { Clock } from "./election-runner.ts";
-import type { Link, QuorumNetwork } from "./quorum-network.ts";
+import type { TraceReporter } from "./emit-trace-events.ts";
+import type { Link, QuorumNetwork } from "./leader-follower-network.ts";
+import { toZabEvent } from "./replication-trace-events.ts";
 import type { Node } from "./simulated-server.ts";
-import type { TraceReporter } from "./trace-reporter.ts";
-import { toZabEvent } from "./zab-event.ts";
 
 /** How a learner handles NEWLEADER in each release. */
 const orders: Readonly<Record<Release, SyncOrder>> = {

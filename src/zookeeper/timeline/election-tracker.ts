@@ -1,5 +1,5 @@
+import { applyMembershipToCluster } from "../../trace/cluster/apply-membership-change.ts";
 import { initialServerStates } from "../../trace/cluster/initial-states.ts";
-import { applyMembershipToCluster } from "../../trace/cluster/members.ts";
 import type {
   DecideEvent,
   Header,
@@ -9,8 +9,8 @@ import type {
   TraceEvent,
   VoteEvent,
 } from "../../trace/format/events.ts";
-import { NetworkSplit } from "../../trace/trackers/network-split.ts";
-import { hasGuessedState, wasAlreadyRunning } from "./unknown-state-ranges.ts";
+import { NetworkSplit } from "../../trace/trackers/side-of-network-partition.ts";
+import { hasGuessedState, wasAlreadyRunning } from "./periods-with-unknown-server-state.ts";
 import { type EventAtLine, VoteTracker } from "./vote-tracker.ts";
 
 /** An election that has a winner, with each server's state and votes at the time of the decision. */

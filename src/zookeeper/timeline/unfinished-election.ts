@@ -1,8 +1,8 @@
 /** Detects logs that end in the middle of an election, so that no server has won or lost yet. */
 
-import { supportOf } from "../../trace/cluster/quorum.ts";
+import { supportOf } from "../../trace/cluster/count-votes-toward-quorum.ts";
 import type { Header, ServerState, TraceServer } from "../../trace/format/events.ts";
-import type { ZooKeeperView } from "../../trace/view/typed-zookeeper-trace.ts";
+import type { ZooKeeperView } from "../../trace/query/zookeeper-trace-type.ts";
 
 /**
  * An election counts as stuck after this many ms without a vote. A normal election ends about 200 ms after the last

@@ -1,7 +1,7 @@
 import type { ElectionJoinedFact, Explanation, Loss, VoteChangedFact } from "../explanation-types/explanation.ts";
+import { findSmallestChange } from "./find-smallest-change-to-elect-server.ts";
 import type { RerunnableScenario } from "./rerun-with-changes.ts";
 import type { WhyNot } from "./result-types.ts";
-import { findSmallestChange } from "./smallest-change.ts";
 
 /**
  * Explains why a server is not the leader, and finds the smallest change that would make it win.

@@ -1,7 +1,7 @@
 import { counterOf } from "../../zxid.ts";
-import { commit, logTransactions } from "./history.ts";
 import { type LeaderState, learnerViewOf, type LeaderResult as Result, withLearnerView } from "./leader-state.ts";
 import type { ZabEffect } from "./packets.ts";
+import { commit, logTransactions } from "./transaction-history.ts";
 import { logAfter, logUpTo, transactionCountOf } from "./transaction-log.ts";
 
 /** The highest zxid counter that a transaction can have within an epoch (Leader.propose). */

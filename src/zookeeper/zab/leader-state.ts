@@ -1,6 +1,6 @@
 import type { QuorumVerifier } from "../election/quorum.ts";
-import type { History } from "./history.ts";
 import type { Packet, StepResult } from "./packets.ts";
+import type { History } from "./transaction-history.ts";
 
 /** What the leader knows about one connected learner (LearnerHandler). */
 export interface LearnerView {

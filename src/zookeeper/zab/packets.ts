@@ -1,4 +1,4 @@
-import type { History, Snapshot } from "./history.ts";
+import type { History, Snapshot } from "./transaction-history.ts";
 import type { TransactionLog } from "./transaction-log.ts";
 
 /**

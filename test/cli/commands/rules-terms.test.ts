@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { languages } from "../../../src/locales/languages.ts";
 import { widthOf } from "../../../src/render/text-width.ts";
-import { allMyths } from "../../../src/zookeeper/teaching/content/myths.ts";
-import { terms } from "../../../src/zookeeper/teaching/content/terms.ts";
+import { terms } from "../../../src/zookeeper/teaching/content/glossary-terms.ts";
+import { allMyths } from "../../../src/zookeeper/teaching/content/misconceptions.ts";
 import { argumentsOf, problems, run } from "../fake-io.ts";
 
 interface Found {

@@ -1,6 +1,6 @@
 /** A data directory: what a server would find wrong in it is told from names and epochs alone. */
 import { expect, test } from "vitest";
-import { main } from "../../../src/cli/main.ts";
+import { main } from "../../../src/cli/parse-and-run-command.ts";
 import { fakeIo, run } from "../../cli/fake-io.ts";
 
 async function problemIn(files: Readonly<Record<string, string>>) {

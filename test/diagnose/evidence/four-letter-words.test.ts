@@ -1,9 +1,9 @@
 /** What people copy from a terminal, or save, when they ask servers how they are. */
 
 import { describe, expect, test } from "vitest";
-import { commandTarget } from "../../../src/diagnose/evidence/pasted-text/host-from-shell-command.ts";
+import { commandTarget } from "../../../src/diagnose/evidence/pasted-text/host-name-in-shell-command.ts";
 import { Document } from "../../../src/diagnose/evidence/pasted-text/split-into-lines.ts";
-import { readStatusResponses } from "../../../src/diagnose/evidence/status/four-letter-words.ts";
+import { readStatusResponses } from "../../../src/diagnose/evidence/status/parse-srvr-stat-mntr-output.ts";
 import { run } from "../../cli/fake-io.ts";
 import { cfg, logOf, refused, type Said } from "../support/log-builder.ts";
 import { diagnosed } from "../support/rule-tester.ts";

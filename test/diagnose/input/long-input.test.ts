@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { TailBuffer } from "../../../src/diagnose/evidence/server-log/last-lines-summary.ts";
-import { decodeAllText, readFileHead } from "../../../src/diagnose/input/peek-file-start.ts";
+import { TailBuffer } from "../../../src/diagnose/evidence/server-log/summarize-end-of-log.ts";
+import { decodeAllText, readFileHead } from "../../../src/diagnose/input/peek-at-start-of-file.ts";
 import { stripTrailingComment } from "../../../src/diagnose/parse/java-properties-quirks.ts";
-import { maxRun, shortenLongRuns } from "../../../src/logs/model/shorten-repeated-characters.ts";
+import { maxRun, shortenLongRuns } from "../../../src/logs/model/truncate-very-long-words.ts";
 import { toSearchableUtf8 } from "../../../src/logs/repair/convert-to-utf8.ts";
 import { LineScanner } from "../../../src/logs/scan/line-scanner.ts";
 

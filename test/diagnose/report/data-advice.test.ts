@@ -1,4 +1,4 @@
-/** Advice that moves or deletes data may appear only in shared-messages/<language>/procedures.ts. */
+/** Advice that moves or deletes data may appear only in shared-messages/<language>/data-recovery-procedures.ts. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -31,8 +31,10 @@ function findDataAdvice(source: string): string[] {
 test("no message outside the procedures tells the user to move or delete data", () => {
   const files = readdirSync(root, { recursive: true, encoding: "utf8" })
     .map((file) => file.replaceAll("\\", "/"))
-    .filter((file) => /\b(?:en|zh-CN)(?:\/[\w-]+)?\.ts$/.test(file) && !file.endsWith("/procedures.ts"));
-  expect(files).toEqual(expect.arrayContaining(["rules/storage/messages.zh-CN.ts", "shared-messages/en/common.ts"]));
+    .filter((file) => /\b(?:en|zh-CN)(?:\/[\w-]+)?\.ts$/.test(file) && !file.endsWith("/data-recovery-procedures.ts"));
+  expect(files).toEqual(
+    expect.arrayContaining(["rules/storage/messages.zh-CN.ts", "shared-messages/en/common-phrases.ts"]),
+  );
   const advice = files.flatMap((file) =>
     findDataAdvice(readFileSync(join(root, file), "utf8")).map((clause) => `${file}: ${clause}`),
   );

@@ -1,9 +1,9 @@
 /** Generates docs/findings.md from the rules. */
 
-import { readdirSync } from "node:fs";
-import { basename, join } from "node:path";
-import type { Cause, Tag } from "../../../src/diagnose/engine/rule.ts";
-import type { AnyRule } from "../../../src/diagnose/engine/rule-set.ts";
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import type { AnyRule } from "../../../src/diagnose/engine/look-up-rules.ts";
+import type { Cause, Tag } from "../../../src/diagnose/engine/rule-interface.ts";
 import type { Finding } from "../../../src/diagnose/model/finding.ts";
 import { rules } from "../../../src/diagnose/rules/index.ts";
 
@@ -13,7 +13,7 @@ const introduction = `# Findings of \`diagnose\`
 
 This page lists everything that [\`diagnose\`](diagnose.md) can report. \`npm run golden\` generates it from the rules in \`src/diagnose/rules/\`.
 
-- **Kind** is the \`kind\` in \`--json\`, and the value for \`--ignore\`.
+- **Kind** is the \`kind\` in \`--json\`, and the value for \`--ignore\`. It links to the rule's source.
 - **Severity** applies while the fault lasts. Notes do not count as problems.
 - **Input** is where the fault can show. "Containers" are Compose files, \`docker run\` commands, Kubernetes manifests and pod lists.
 - **Basis** is the \`basis\` in \`--json\`. It is "observed" if the quoted lines show the fault, and "inferred" if the fault is concluded from
@@ -47,19 +47,24 @@ function topics(): string[] {
     .sort();
 }
 
-/** Returns the longest kind that a file's name contains. For example, `no-database` wins over `database`. */
-function kindInFileName(file: string, all: readonly AnyRule[]): string | undefined {
-  const words = `-${basename(file, ".ts")}-`;
-  const contained = all.map(({ kind }) => kind).filter((kind) => words.includes(`-${kind}-`));
-  return contained.sort((a, b) => b.length - a.length)[0];
+/** Returns the file of each rule in a topic's folder, keyed by the rule's kind. */
+function ruleFilesOf(topic: string): Map<string, string> {
+  return new Map(
+    readdirSync(join(rulesFolder, topic)).flatMap((file) => {
+      const source = readFileSync(join(rulesFolder, topic, file), "utf8");
+      return [...source.matchAll(/^export const \w+: Rule<"([\w-]+)">/gm)].map(
+        ([, kind = ""]) => [kind, file] as const,
+      );
+    }),
+  );
 }
 
 function topicSection(topic: string, all: readonly AnyRule[]): string {
-  const kinds = readdirSync(join(rulesFolder, topic)).map((file) => kindInFileName(file, all));
+  const files = ruleFilesOf(topic);
   const rows = all
-    .filter(({ kind }) => kinds.includes(kind))
+    .filter(({ kind }) => files.has(kind))
     .map(({ kind, summary, severities, needs, basis }) => [
-      codeList([kind]),
+      `[${codeList([kind])}](../src/diagnose/rules/${topic}/${files.get(kind)})`,
       summary,
       severities.join(", "),
       needs.join(", "),

@@ -1,15 +1,15 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { isMyidFile } from "../../../src/diagnose/evidence/config/myid.ts";
+import { isMyidFile } from "../../../src/diagnose/evidence/config/myid-file.ts";
 import { isConfigName, looksLikeConfig } from "../../../src/diagnose/evidence/config/zoo-cfg.ts";
 import { isEpochFile } from "../../../src/diagnose/evidence/data-dir/epoch-files.ts";
 import { Document } from "../../../src/diagnose/evidence/pasted-text/split-into-lines.ts";
-import { looksLikeStatusOutput } from "../../../src/diagnose/evidence/status/four-letter-words.ts";
+import { looksLikeStatusOutput } from "../../../src/diagnose/evidence/status/parse-srvr-stat-mntr-output.ts";
 import { Collector } from "../../../src/diagnose/input/evidence-collector.ts";
 import type { Diagnosis } from "../../../src/diagnose/model/diagnosis.ts";
-import { unknownSid } from "../../../src/diagnose/model/server-id.ts";
+import { unknownSid } from "../../../src/diagnose/model/unknown-server-id.ts";
 import { withClientPortCheck } from "../../../src/logs/patterns/define-log-pattern.ts";
-import { electionPatterns } from "../../../src/logs/patterns/election.ts";
+import { electionPatterns } from "../../../src/logs/patterns/election-messages.ts";
 import { failurePatterns } from "../../../src/logs/patterns/index.ts";
 import { readLog } from "../../../src/logs/read/read-log.ts";
 

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { failurePatterns } from "../../../src/logs/patterns/index.ts";
-import { dateOf, daysFromCivil } from "../../../src/logs/time/zone.ts";
+import { dateOf, daysFromCivil } from "../../../src/logs/time/time-zone.ts";
 import { run } from "../../cli/fake-io.ts";
 import { coarse, exact, type Layout, names, timeless } from "../support/collectors.ts";
 import { interleaved, type Logged, logged } from "../support/layouts.ts";

@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { parseLine, sanitizeLine } from "../../../src/logs/layout/layouts.ts";
-import type { Entry } from "../../../src/logs/model/record.ts";
-import { electionPatterns } from "../../../src/logs/patterns/election.ts";
+import { parseLine, sanitizeLine } from "../../../src/logs/layout/known-log-layouts.ts";
+import type { Entry } from "../../../src/logs/model/log-record-types.ts";
+import { electionPatterns } from "../../../src/logs/patterns/election-messages.ts";
 import { failurePatterns } from "../../../src/logs/patterns/index.ts";
 import { LineReader } from "../../../src/logs/read/line-parser.ts";
 import { logsFolder, read, said } from "../support/recordings.ts";

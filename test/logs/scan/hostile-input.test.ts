@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { electionPatterns } from "../../../src/logs/patterns/election.ts";
+import { electionPatterns } from "../../../src/logs/patterns/election-messages.ts";
 import { failurePatterns } from "../../../src/logs/patterns/index.ts";
 import { createKeywordSearch } from "../../../src/logs/scan/keyword-search.ts";
 import { read, recordings } from "../support/recordings.ts";

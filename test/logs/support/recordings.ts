@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { LogRecord, LogWarning } from "../../../src/logs/model/record.ts";
-import { electionPatterns } from "../../../src/logs/patterns/election.ts";
+import type { LogRecord, LogWarning } from "../../../src/logs/model/log-record-types.ts";
+import { electionPatterns } from "../../../src/logs/patterns/election-messages.ts";
 import { type ReadOptions, readLog } from "../../../src/logs/read/read-log.ts";
 
 export const logsFolder = join(import.meta.dirname, "../../../fixtures/logs");

@@ -1,12 +1,12 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { curator } from "../../../src/protocols/curator/algorithm/curator.ts";
-import type { CuratorOptions } from "../../../src/protocols/curator/algorithm/types.ts";
+import { curator } from "../../../src/protocols/curator/algorithm/protocol-definition.ts";
+import type { CuratorOptions } from "../../../src/protocols/curator/algorithm/state-and-option-types.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import { runProtocol } from "../../../src/simulation/protocol-runner/run-protocol.ts";
 import { property, runs } from "../../property-runs.ts";
 import { read } from "../../scenario/helpers.ts";
-import { believers, faultsIn, faulty, type Traced } from "../zookeeper-based/faults.ts";
+import { believers, faultsIn, faulty, type Traced } from "../zookeeper-clients/faults.ts";
 
 const latch: CuratorOptions = { recipe: "LeaderLatch", sessionTimeout: 6000, turnMs: 1000, autoRequeue: true };
 const selector: CuratorOptions = { ...latch, recipe: "LeaderSelector" };

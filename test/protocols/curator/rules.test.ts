@@ -3,17 +3,17 @@
  * used with InterProcessMutex (LockInternals) and LeaderSelectorListenerAdapter.
  */
 import { describe, expect, test } from "vitest";
-import { curator } from "../../../src/protocols/curator/algorithm/curator.ts";
+import { curator } from "../../../src/protocols/curator/algorithm/protocol-definition.ts";
 import type {
   CuratorEvent,
   CuratorMessage,
   CuratorOptions,
   CuratorState,
-} from "../../../src/protocols/curator/algorithm/types.ts";
-import type { Reply, Request } from "../../../src/protocols/zookeeper-based/algorithm/messages.ts";
+} from "../../../src/protocols/curator/algorithm/state-and-option-types.ts";
+import type { Reply, Request } from "../../../src/protocols/zookeeper-clients/algorithm/messages.ts";
 import type { Address, ClusterView } from "../../../src/simulation/protocol-runner/protocol-interface.ts";
 
-import { One as AnyOne, ofThree } from "../zookeeper-based/actor-harness.ts";
+import { One as AnyOne, ofThree } from "../zookeeper-clients/actor-harness.ts";
 
 const latch: CuratorOptions = { recipe: "LeaderLatch", sessionTimeout: 6000, turnMs: 1000, autoRequeue: true };
 const selector: CuratorOptions = { ...latch, recipe: "LeaderSelector" };

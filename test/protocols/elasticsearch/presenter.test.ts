@@ -1,14 +1,14 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { eventSchemas } from "../../../src/app/protocols/event-schemas.ts";
+import { eventSchemas } from "../../../src/app/protocols/load-trace-event-schemas.ts";
 import { languages } from "../../../src/locales/languages.ts";
 import { explain } from "../../../src/protocols/elasticsearch/explain/explain.ts";
 import type { ZenFact } from "../../../src/protocols/elasticsearch/explain/explanation-types.ts";
-import { summarize } from "../../../src/protocols/elasticsearch/explain/summary.ts";
-import { fullMessagesOf } from "../../../src/protocols/elasticsearch/presenter/messages.ts";
+import { summarize } from "../../../src/protocols/elasticsearch/explain/summary-for-comparison.ts";
 import { renderSection } from "../../../src/protocols/elasticsearch/presenter/tables-per-scenario-step.ts";
-import { encodeLine } from "../../../src/trace/format/encode.ts";
+import { fullMessagesOf } from "../../../src/protocols/elasticsearch/presenter/translations.ts";
+import { encodeLine } from "../../../src/trace/format/encode-as-ndjson.ts";
 import { readTraceInBatches } from "../../../src/trace/read/read-trace.ts";
 import { run as program } from "../../cli/fake-io.ts";
 import { read } from "../../scenario/helpers.ts";

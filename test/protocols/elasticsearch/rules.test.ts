@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { chooseMaster, rankCandidates } from "../../../src/protocols/elasticsearch/algorithm/choose-master.ts";
+import { chooseMaster, rankCandidates } from "../../../src/protocols/elasticsearch/algorithm/rank-master-candidates.ts";
 import { problemsOf, read } from "../../scenario/helpers.ts";
 import { of, told, vacancies } from "./run.ts";
 

@@ -3,10 +3,10 @@ import { describe, expect, test } from "vitest";
 import { tableMessagesOf } from "../../../src/locales/index.ts";
 import type { Language } from "../../../src/locales/languages.ts";
 import { renderProtocolBoard } from "../../../src/protocols/election-table/build-table.ts";
-import type { BoardExtension } from "../../../src/protocols/election-table/protocol-specific-content.ts";
-import { blocksToText } from "../../../src/render/blocks-to-text.ts";
+import type { BoardExtension } from "../../../src/protocols/election-table/protocol-specific-rows-interface.ts";
+import { blocksToText } from "../../../src/render/terminal-text.ts";
 import type { ServerState } from "../../../src/trace/format/events.ts";
-import type { OwnEvent, ProtocolTrace } from "../../../src/trace/format/protocol-events.ts";
+import type { OwnEvent, ProtocolTrace } from "../../../src/trace/format/non-zookeeper-event-types.ts";
 
 type Event = OwnEvent & Record<string, unknown>;
 

@@ -1,8 +1,8 @@
 /** Registers the fake protocol. A test of the whole program mocks the protocol registry with `withFakeProtocol`. */
 import * as v from "valibot";
 import { InputError } from "../../../src/errors/input-error.ts";
-import type { Fact, Presenter } from "../../../src/protocols/api/presenter-interface.ts";
-import { buildCsvColumns } from "../../../src/render/protocol/csv.ts";
+import type { Fact, Presenter } from "../../../src/protocols/api/protocol-output-interface.ts";
+import { buildCsvColumns } from "../../../src/render/non-zookeeper-protocols/csv.ts";
 import type { ProtocolExtension, ProtocolExtensions } from "../../../src/scenario/model/protocol-specific-fields.ts";
 import {
   either,
@@ -13,7 +13,7 @@ import {
   required,
   sid,
 } from "../../../src/scenario/schema/valibot-helpers.ts";
-import { sid as sidField, time, zxid } from "../../../src/trace/format/schema-fields.ts";
+import { sid as sidField, time, zxid } from "../../../src/trace/format/common-field-schemas.ts";
 import { type FakeEvent, type FakeOptions, protocol } from "./protocol.ts";
 
 const text = v.string();

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { LeadershipTimes } from "../../../src/compare/leadership-times.ts";
+import { LeadershipTimes } from "../../../src/compare/time-with-and-without-leader.ts";
 import { at, clusterOf, presenter, traceOf, vacancies } from "./run.ts";
 
 const cold = (...sids: number[]) => clusterOf([9, 9, 9], [at({ kind: "start", sids })], null);

@@ -2,8 +2,8 @@
 
 import { kafkaController as protocol } from "../../../src/protocols/kafka-controller/algorithm/protocol-definition.ts";
 import type { KafkaTrace } from "../../../src/protocols/kafka-controller/explain/trace-types.ts";
-import { kafkaControllerExtension } from "../../../src/protocols/kafka-controller/formats/scenario-options.ts";
 import { kafkaController } from "../../../src/protocols/kafka-controller/index.ts";
+import { kafkaControllerExtension } from "../../../src/protocols/kafka-controller/schemas/scenario-options.ts";
 import type { Cluster, Server, Step } from "../../../src/scenario/model/cluster.ts";
 import { defaultTiming } from "../../../src/scenario/model/defaults.ts";
 import { runProtocol } from "../../../src/simulation/protocol-runner/run-protocol.ts";

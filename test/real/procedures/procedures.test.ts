@@ -4,19 +4,19 @@ import * as fs from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, test, vi } from "vitest";
 import type { Finding } from "../../../src/diagnose/model/finding.ts";
-import { diagnoseMessagesOf } from "../../../src/diagnose/report/messages.ts";
-import { describeFinding } from "../../../src/diagnose/report/render.ts";
-import * as procedures from "../../../src/diagnose/shared-messages/en/procedures.ts";
+import { describeFinding } from "../../../src/diagnose/report/render-report.ts";
+import { diagnoseMessagesOf } from "../../../src/diagnose/report/translations.ts";
+import * as procedures from "../../../src/diagnose/shared-messages/en/data-recovery-procedures.ts";
 import { runProgram } from "../../cli/run-program.ts";
 import { Deployment } from "./deployment.ts";
 import { type Fault, joinThree, type Rehearsal, rehearsals } from "./rehearsals.ts";
 import { performSteps } from "./steps.ts";
 
 // The spies show which procedure a fix comes from.
-vi.mock("../../../src/diagnose/shared-messages/en/procedures.ts", { spy: true });
+vi.mock("../../../src/diagnose/shared-messages/en/data-recovery-procedures.ts", { spy: true });
 
 const exported = { ...procedures };
-/** The exports of procedures.ts that are parts of sentences, and not procedures. */
+/** The exports of data-recovery-procedures.ts that are parts of sentences, and not procedures. */
 const phrases = ["nameServers", "oneAtATime", "restart"];
 
 test("every procedure has a rehearsal", () => {

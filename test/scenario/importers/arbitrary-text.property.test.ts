@@ -5,7 +5,7 @@ import { formatErrorCode } from "../../../src/locales/format-error.ts";
 import { errorMessagesOf } from "../../../src/locales/index.ts";
 import { languages } from "../../../src/locales/languages.ts";
 import { builtinScenarios } from "../../../src/scenario/importers/builtin-scenarios.ts";
-import { serializeCluster } from "../../../src/scenario/normalize/serialize.ts";
+import { serializeCluster } from "../../../src/scenario/normalize/cluster-to-scenario-json.ts";
 import { cluster } from "../arbitrary.ts";
 import { read, refusal } from "../helpers.ts";
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { flagExample } from "../../../src/locales/shared/example-command.ts";
+import { flagExample } from "../../../src/locales/message-helpers/example-simulate-command.ts";
 import { readDescription } from "../../../src/scenario/importers/read-scenario-text.ts";
-import { findNotice } from "../../../src/scenario/model/import-notice.ts";
+import { findNotice } from "../../../src/scenario/model/import-warning-types.ts";
 import { run } from "../../cli/fake-io.ts";
 import { problemsOf } from "../helpers.ts";
 

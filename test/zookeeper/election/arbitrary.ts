@@ -2,10 +2,10 @@
  * Generates random ensembles, votes and notifications. The values come from small ranges, so that they often coincide.
  */
 import fc from "fast-check";
-import type { Notification, PeerState } from "../../../src/zookeeper/election/notification.ts";
 import { QuorumVerifier, type Voter } from "../../../src/zookeeper/election/quorum.ts";
 import type { ServerConfig } from "../../../src/zookeeper/election/server-state.ts";
 import type { Vote } from "../../../src/zookeeper/election/vote.ts";
+import type { Notification, PeerState } from "../../../src/zookeeper/election/vote-notification.ts";
 
 /**
  * Generates the voters of an ensemble: either a simple majority quorum, or a hierarchical one in which servers and

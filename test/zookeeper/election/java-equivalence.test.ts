@@ -5,10 +5,10 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { stepElection } from "../../../src/zookeeper/election/fast-leader-election.ts";
-import type { ElectionInput } from "../../../src/zookeeper/election/inputs-and-effects.ts";
-import type { Notification, PeerState } from "../../../src/zookeeper/election/notification.ts";
 import type { Voter } from "../../../src/zookeeper/election/quorum.ts";
 import { newServer, proposalNotification, type ServerState } from "../../../src/zookeeper/election/server-state.ts";
+import type { ElectionInput } from "../../../src/zookeeper/election/state-machine-input-and-output-types.ts";
+import type { Notification, PeerState } from "../../../src/zookeeper/election/vote-notification.ts";
 import { property, runs } from "../../property-runs.ts";
 import { notificationOf, selfOf, votersOf, zxid } from "./arbitrary.ts";
 import { type Done, JavaServer } from "./java-reference.ts";

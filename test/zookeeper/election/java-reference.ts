@@ -2,8 +2,9 @@
  * A line-by-line translation of FastLeaderElection.java into a plain, mutable class, with one method per Java method.
  * It is slow and simple on purpose, and serves as the reference for the election's `step` function.
  */
-import type { Notification, PeerState } from "../../../src/zookeeper/election/notification.ts";
+
 import type { Voter } from "../../../src/zookeeper/election/quorum.ts";
+import type { Notification, PeerState } from "../../../src/zookeeper/election/vote-notification.ts";
 
 export interface JavaVote {
   /** The version of the notification format. It is 0 where Java uses a Vote constructor that takes no version. */

@@ -1,6 +1,7 @@
 /** Converts the results of the election's `step` function to values that tests can compare. */
-import type { ElectionEffect } from "../../../src/zookeeper/election/inputs-and-effects.ts";
+
 import { pollMs, proposalNotification, type ServerState } from "../../../src/zookeeper/election/server-state.ts";
+import type { ElectionEffect } from "../../../src/zookeeper/election/state-machine-input-and-output-types.ts";
 import type { Done } from "./java-reference.ts";
 
 /**

@@ -1,8 +1,8 @@
 /** Tests the cached counts of `VoteSet` against a plain map that is searched with Java's Vote.equals. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import type { Notification } from "../../../src/zookeeper/election/notification.ts";
 import { QuorumVerifier, type Support, type Voter } from "../../../src/zookeeper/election/quorum.ts";
+import type { Notification } from "../../../src/zookeeper/election/vote-notification.ts";
 import { type VoteEquality, VoteSet } from "../../../src/zookeeper/election/vote-set.ts";
 import { property, runs } from "../../property-runs.ts";
 import { notificationOf, votersOf } from "./arbitrary.ts";

@@ -2,7 +2,7 @@
 
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { applyChanges } from "../../../src/app/protocols/scenarios.ts";
+import { applyChanges } from "../../../src/app/protocols/parse-scenario-for-any-protocol.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import { parseChanges } from "../../../src/scenario/what-if/parse-changes.ts";
 import {

@@ -59,7 +59,7 @@ function rewritten(logs: Logs, rewrite: (text: string, sid: string) => string): 
 const prefixed = ["Apache's", "Debian's", "Confluent's", "Strimzi's"];
 const inOrder = (names: readonly string[]) => names.map((name, at) => [name, at] as const);
 
-// test/logs/layout/layouts.test.ts shows that every combination of layout, version and prefix gives the same records.
+// test/logs/layout/known-log-layouts.test.ts shows that every combination of layout, version and prefix gives the same records.
 // So here each recording is tested once per layout and once per prefix, with a different version or layout each time.
 describe.each(recordings.map((recording, turn) => ({ ...recording, turn })))("$name", async ({ name, turn }) => {
   const logs = logsOf(name);

@@ -3,8 +3,8 @@
  * events each time.
  */
 import { expect, test } from "vitest";
-import { openLogs } from "../../../src/app/logs/open-logs.ts";
-import { tallyElections } from "../../../src/app/logs/read-elections.ts";
+import { tallyElections } from "../../../src/app/logs/extract-elections-from-logs.ts";
+import { openLogs } from "../../../src/app/logs/open-and-identify-logs.ts";
 import type { ElectionSummary } from "../../../src/logs/model/election-summary.ts";
 import { interleaved, layouts, logged } from "../../logs/support/layouts.ts";
 import { logsOf, traced } from "./support/trace-logs.ts";

@@ -1,8 +1,8 @@
 /** Renders the board of a trace, and hands its statements to the independent checker. */
-import { en } from "../../../src/locales/en/board.ts";
-import { symbolsFor } from "../../../src/render/style.ts";
+import { en } from "../../../src/locales/en/election-table.ts";
+import { symbolsFor } from "../../../src/render/output-style.ts";
 import type { Header, ResultEvent, TraceEvent, TraceLine } from "../../../src/trace/format/events.ts";
-import { TraceView } from "../../../src/trace/view/indexed-trace.ts";
+import { TraceView } from "../../../src/trace/query/trace-indexed-by-step-and-type.ts";
 import { buildChapters } from "../../../src/zookeeper/views/election-table/build-rows.ts";
 import {
   findElectionStatements,

@@ -2,15 +2,15 @@
  * Builds the short explanation and the web page's captions for a trace, and passes them to the checks in this folder.
  */
 import { boardMessagesOf } from "../../../src/locales/index.ts";
-import { symbolsFor } from "../../../src/render/style.ts";
+import { symbolsFor } from "../../../src/render/output-style.ts";
 import type { TraceEvent, TraceLine } from "../../../src/trace/format/events.ts";
 import { ConclusionTracker } from "../../../src/zookeeper/explain/election-result-tracker.ts";
-import { animationMessagesOf, shortExplanationMessagesOf } from "../../../src/zookeeper/locales/messages.ts";
-import type { CaptionStatement } from "../../../src/zookeeper/narration/animation-caption-types.ts";
-import { describeWhatHappened } from "../../../src/zookeeper/narration/what-happened-list.ts";
-import { describeAnswer } from "../../../src/zookeeper/narration/who-leads-and-why.ts";
-import { describeLosses } from "../../../src/zookeeper/narration/why-others-lost.ts";
-import { timelineOf } from "../../../src/zookeeper/timeline/timeline.ts";
+import { animationMessagesOf, shortExplanationMessagesOf } from "../../../src/zookeeper/locales/translations.ts";
+import type { CaptionStatement } from "../../../src/zookeeper/short-explanation/animation-caption-types.ts";
+import { describeWhatHappened } from "../../../src/zookeeper/short-explanation/list-main-events.ts";
+import { describeAnswer } from "../../../src/zookeeper/short-explanation/who-leads-and-why.ts";
+import { describeLosses } from "../../../src/zookeeper/short-explanation/why-others-lost.ts";
+import { timelineOf } from "../../../src/zookeeper/timeline/build-election-timeline.ts";
 import { planScenes } from "../../../src/zookeeper/views/animation/election-animation.ts";
 import { buildChapters } from "../../../src/zookeeper/views/election-table/build-rows.ts";
 import { renderShortExplanation } from "../../../src/zookeeper/views/explain-short/index.ts";

@@ -1,7 +1,7 @@
 /** The answer to each question once more, from a trace read with a pencil. */
 
 import type { PhaseEvent, TraceEvent } from "../../../src/trace/format/events.ts";
-import type { Question } from "../../../src/zookeeper/teaching/questions/question.ts";
+import type { Question } from "../../../src/zookeeper/teaching/quiz-questions/question-types.ts";
 import { isQuorum, supportOf } from "../explain/checker/quorums.ts";
 import type { Reading } from "../explain/checker/reference-model.ts";
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import { en as rules } from "../../../src/zookeeper/locales/en/election-rules.ts";
 import { en } from "../../../src/zookeeper/locales/en/faq.ts";
-import { en as rules } from "../../../src/zookeeper/locales/en/rules.ts";
-import { terms } from "../../../src/zookeeper/teaching/content/terms.ts";
+import { terms } from "../../../src/zookeeper/teaching/content/glossary-terms.ts";
 import { faqAnswers } from "../../../src/zookeeper/teaching/faq/question-patterns.ts";
 
 test("the FAQ patterns use only meanings that the vocabulary defines", () => {

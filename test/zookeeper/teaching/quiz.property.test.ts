@@ -1,23 +1,23 @@
 import { readdirSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { builtin, normalize } from "../../../src/app/protocols/scenarios.ts";
-import { generateRandomElection } from "../../../src/app/teaching/random-election.ts";
-import { readTrace } from "../../../src/library/trace.ts";
+import { builtin, normalize } from "../../../src/app/protocols/parse-scenario-for-any-protocol.ts";
+import { generateRandomElection } from "../../../src/app/teaching/random-quiz-scenario.ts";
+import { readTrace } from "../../../src/public-api/read-and-write-traces.ts";
 import { applyFlags } from "../../../src/scenario/flags/apply-flags.ts";
 import { builtinScenarios } from "../../../src/scenario/importers/builtin-scenarios.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import { traceHeader } from "../../../src/simulation/trace-header.ts";
 import type { Header, ResultEvent, TraceEvent } from "../../../src/trace/format/events.ts";
-import { TraceView } from "../../../src/trace/view/indexed-trace.ts";
+import { TraceView } from "../../../src/trace/query/trace-indexed-by-step-and-type.ts";
 import { simulate } from "../../../src/zookeeper/simulation/simulate.ts";
-import { buildQuestions, selectQuestions } from "../../../src/zookeeper/teaching/questions/index.ts";
+import { buildQuestions, selectQuestions } from "../../../src/zookeeper/teaching/quiz-questions/index.ts";
 import {
   type LeaderQuestion,
   type Mistake,
   type Question,
   refutingScenarios,
-} from "../../../src/zookeeper/teaching/questions/question.ts";
+} from "../../../src/zookeeper/teaching/quiz-questions/question-types.ts";
 import { runIn } from "../../cli/fake-io.ts";
 import { property, runs } from "../../property-runs.ts";
 import { held, participants } from "../explain/checker/quorums.ts";

@@ -1,13 +1,13 @@
 /** Each scenario that the page of rules names shows what the page says. */
 
 import { describe, expect, test } from "vitest";
-import { builtin } from "../../../src/app/protocols/scenarios.ts";
+import { builtin } from "../../../src/app/protocols/parse-scenario-for-any-protocol.ts";
 import { languages } from "../../../src/locales/languages.ts";
 import { defaultTiming } from "../../../src/scenario/model/defaults.ts";
 import type { TraceEvent } from "../../../src/trace/format/events.ts";
-import { rulesMessagesOf } from "../../../src/zookeeper/locales/messages.ts";
+import { rulesMessagesOf } from "../../../src/zookeeper/locales/translations.ts";
 import { simulate } from "../../../src/zookeeper/simulation/simulate.ts";
-import { buildRulesData } from "../../../src/zookeeper/teaching/glossary/rules-page.ts";
+import { buildRulesData } from "../../../src/zookeeper/teaching/reference-pages/election-rules-overview.ts";
 import { simulated, Told } from "../simulation/run-scenario.ts";
 
 /** Runs the scenario of a misunderstanding. */

@@ -4,11 +4,11 @@
  */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { en } from "../../../src/locales/en/board.ts";
-import { symbolsFor } from "../../../src/render/style.ts";
+import { en } from "../../../src/locales/en/election-table.ts";
+import { symbolsFor } from "../../../src/render/output-style.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import type { Header, ResultEvent, TraceEvent, TraceLine } from "../../../src/trace/format/events.ts";
-import { TraceView } from "../../../src/trace/view/indexed-trace.ts";
+import { TraceView } from "../../../src/trace/query/trace-indexed-by-step-and-type.ts";
 import { renderElectionBoard } from "../../../src/zookeeper/views/election-table/index.ts";
 import { run } from "../../cli/fake-io.ts";
 import { property, runs } from "../../property-runs.ts";

@@ -1,8 +1,8 @@
 /** Tests that the short explanation is short and true of its trace. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { readScenario } from "../../../src/app/protocols/scenarios.ts";
-import { encodeLine } from "../../../src/trace/format/encode.ts";
+import { readScenario } from "../../../src/app/protocols/parse-scenario-for-any-protocol.ts";
+import { encodeLine } from "../../../src/trace/format/encode-as-ndjson.ts";
 import type { ResultEvent, TraceLine, VoteEvent } from "../../../src/trace/format/events.ts";
 import { run } from "../../cli/fake-io.ts";
 import { property, runs } from "../../property-runs.ts";

@@ -1,7 +1,7 @@
-import { applyChanges, builtin } from "../../../src/app/protocols/scenarios.ts";
+import { applyChanges, builtin } from "../../../src/app/protocols/parse-scenario-for-any-protocol.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import { traceHeader } from "../../../src/simulation/trace-header.ts";
-import { Explainer } from "../../../src/zookeeper/explain/explainer.ts";
+import { Explainer } from "../../../src/zookeeper/explain/build-full-explanation.ts";
 import { simulate } from "../../../src/zookeeper/simulation/simulate.ts";
 import type { RerunnableScenario } from "../../../src/zookeeper/what-if/rerun-with-changes.ts";
 import type { ExplainedRun } from "../../../src/zookeeper/what-if/result-types.ts";

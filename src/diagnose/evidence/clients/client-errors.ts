@@ -2,7 +2,7 @@
  * The error messages of clients: ZooKeeper's Java and C clients, Curator, ZkClient, and the Python, Go and JavaScript
  * clients.
  */
-import type { ClientTrouble } from "../../model/findings/clients.ts";
+import type { ClientTrouble } from "../../model/finding-types/client-problems.ts";
 
 /**
  * Matches a client's error about an oversized response (ClientCnxnSocket.readLength), and captures the length. If the

@@ -3,12 +3,12 @@
  * shows which server does not respond, but not why.
  */
 
-import { translateOsMessages } from "../../../logs/os-messages/chinese.ts";
-import { findTimestamps } from "../../../logs/time/timestamp.ts";
-import { splitLines } from "../../../text/lines.ts";
+import { translateOsMessages } from "../../../logs/os-messages/translate-chinese-os-errors.ts";
+import { findTimestamps } from "../../../logs/time/parse-timestamp.ts";
+import { splitLines } from "../../../text/line-and-column.ts";
 import type { Evidence } from "../../model/finding.ts";
-import type { ClientTrouble } from "../../model/findings/clients.ts";
-import type { ForeignProtocol } from "../../model/findings/connections.ts";
+import type { ClientTrouble } from "../../model/finding-types/client-problems.ts";
+import type { ForeignProtocol } from "../../model/finding-types/connection-problems.ts";
 import { detectProtocol } from "../../parse/detect-non-zookeeper-traffic.ts";
 import {
   clientErrorPatterns,
@@ -17,7 +17,7 @@ import {
   packetTooLongPattern,
   unresolvedHostPattern,
 } from "./client-errors.ts";
-import { findLongestPause } from "./client-pauses.ts";
+import { findLongestPause } from "./client-process-pauses.ts";
 import { findLostSessionIds } from "./expired-sessions.ts";
 
 export interface ClientLog {

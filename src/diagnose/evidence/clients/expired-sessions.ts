@@ -1,7 +1,7 @@
 /** Reads expired sessions from a short server log, and matches them with the sessions in client logs. */
 import type { Evidence } from "../../model/finding.ts";
 import { evidenceAt } from "../../model/repeated-log-message.ts";
-import type { TailBuffer } from "../server-log/last-lines-summary.ts";
+import type { TailBuffer } from "../server-log/summarize-end-of-log.ts";
 
 export interface ExpiredSession {
   readonly session: string;

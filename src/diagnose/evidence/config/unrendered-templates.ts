@@ -1,7 +1,7 @@
 /**
  * Detects a zoo.cfg that is still an Ansible, Puppet, Helm or envsubst template, with placeholders instead of values.
  */
-import { splitLines } from "../../../text/lines.ts";
+import { splitLines } from "../../../text/line-and-column.ts";
 import { looksLikeConfig } from "./zoo-cfg.ts";
 
 export interface UnrenderedPlaceholder {

@@ -1,18 +1,18 @@
 /** Parses a zoo.cfg or a dynamic configuration file. Invalid lines are kept, so that the diagnosis can report them. */
 
-import type { Neighbours } from "../../../deployment/compose.ts";
-import type { IgnoredVariable } from "../../../deployment/image-entrypoints.ts";
-import { parseServerAddress, type ServerAddress } from "../../../deployment/server-address.ts";
-import { areNamesZeroBased, sidFromName } from "../../../logs/identity/id-from-name.ts";
-import { type Property, readProperties } from "../../../parsers/properties.ts";
-import { splitLines } from "../../../text/lines.ts";
+import type { IgnoredVariable } from "../../../container-configs/docker-entrypoint-config.ts";
+import { parseServerAddress, type ServerAddress } from "../../../container-configs/parse-zoo-cfg-server-line.ts";
+import type { Neighbours } from "../../../container-configs/servers-from-compose-file.ts";
+import { areNamesZeroBased, sidFromName } from "../../../logs/identity/server-id-from-file-or-host-name.ts";
+import { type Property, readProperties } from "../../../parsers/java-properties.ts";
+import { splitLines } from "../../../text/line-and-column.ts";
+import type { Member } from "../../model/ensemble-member.ts";
 import type { Evidence } from "../../model/finding.ts";
-import type { Member } from "../../model/member.ts";
 import { invisibleCharacters, stripTrailingComment } from "../../parse/java-properties-quirks.ts";
 import type { LineContext } from "../pasted-text/split-into-lines.ts";
-import { SourceText } from "./config-source-lines.ts";
-import { findCrlfLine, restoreLineEndings } from "./crlf.ts";
-import type { MyidFile } from "./myid.ts";
+import { SourceText } from "./config-line-numbers.ts";
+import type { MyidFile } from "./myid-file.ts";
+import { findCrlfLine, restoreLineEndings } from "./windows-line-endings.ts";
 
 /** A parsed `server.N` line of zoo.cfg. */
 export interface ConfigServer extends ServerAddress {

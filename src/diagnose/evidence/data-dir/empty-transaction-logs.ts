@@ -4,8 +4,8 @@
  */
 
 import type { Document } from "../pasted-text/split-into-lines.ts";
-import type { DataFile } from "./data-files.ts";
-import { parseDataFileName } from "./data-files.ts";
+import type { DataFile } from "./snapshot-and-txn-log-files.ts";
+import { parseDataFileName } from "./snapshot-and-txn-log-files.ts";
 
 /** Rows of `ls -l` and `dir`. The groups are the size and the name. */
 const rows: readonly RegExp[] = [

@@ -1,5 +1,5 @@
 /** Reads the files currentEpoch and acceptedEpoch of a data directory. */
-import { splitLines } from "../../../text/lines.ts";
+import { splitLines } from "../../../text/line-and-column.ts";
 import type { Evidence } from "../../model/finding.ts";
 
 export interface EpochFile {

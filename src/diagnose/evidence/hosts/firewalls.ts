@@ -1,7 +1,7 @@
 /** Reads the state and the rules of firewalld, ufw and iptables. */
 
 import type { Evidence } from "../../model/finding.ts";
-import type { FirewallTool } from "../../model/findings/hosts.ts";
+import type { FirewallTool } from "../../model/finding-types/host-problems.ts";
 import type { Document } from "../pasted-text/split-into-lines.ts";
 import { allowsPort, type Chain, parseIptablesRule } from "./iptables.ts";
 

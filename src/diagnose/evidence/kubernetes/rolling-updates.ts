@@ -6,7 +6,7 @@
 import type { Evidence } from "../../model/finding.ts";
 import { areDeploymentsZeroBased } from "../pasted-text/container-and-pod-names.ts";
 import type { Document } from "../pasted-text/split-into-lines.ts";
-import { parsePodRow } from "./pod-rows.ts";
+import { parsePodRow } from "./parse-kubectl-pod-row.ts";
 
 export interface UnsafeRollingUpdate {
   /** The pod that had only just restarted when Kubernetes stopped the pod `ended`. */

@@ -1,6 +1,6 @@
 /** Finds the container or pod that a line of docker or kubectl output is about. */
-import { sidFromName } from "../../../logs/identity/id-from-name.ts";
-import { commandTarget } from "./host-from-shell-command.ts";
+import { sidFromName } from "../../../logs/identity/server-id-from-file-or-host-name.ts";
+import { commandTarget } from "./host-name-in-shell-command.ts";
 
 export interface WorkloadName {
   readonly name: string;

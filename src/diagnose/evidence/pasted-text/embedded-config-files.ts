@@ -1,7 +1,7 @@
 /** Finds files inside a longer text. Users paste configurations into issues and emails, next to their logs. */
 
-import { splitLines } from "../../../text/lines.ts";
-import { containsFullPrompt } from "../../../text/shell-prompt.ts";
+import { containsFullPrompt } from "../../../text/detect-shell-prompt.ts";
+import { splitLines } from "../../../text/line-and-column.ts";
 import { readPrintedMyids } from "./myid-file-contents.ts";
 import { buildLineContexts, codeFencePattern, type Document, type LineContext, showsFile } from "./split-into-lines.ts";
 

@@ -1,8 +1,8 @@
 /** Finds the contents of myid files in terminal output, such as that of `cat myid` on one or several hosts. */
-import { translateOsMessages } from "../../../logs/os-messages/chinese.ts";
-import { parsePromptCommand } from "../../../text/shell-prompt.ts";
-import { commandTarget } from "./host-from-shell-command.ts";
-import { parseShellLoop, type ShellLoop } from "./shell-loops.ts";
+import { translateOsMessages } from "../../../logs/os-messages/translate-chinese-os-errors.ts";
+import { parsePromptCommand } from "../../../text/detect-shell-prompt.ts";
+import { commandTarget } from "./host-name-in-shell-command.ts";
+import { parseShellLoop, type ShellLoop } from "./parse-shell-for-loop-output.ts";
 import type { Document } from "./split-into-lines.ts";
 
 export interface PrintedMyid {

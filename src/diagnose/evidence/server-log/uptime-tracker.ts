@@ -1,5 +1,5 @@
 /** Tracks when a server may have been down: between its last log line before a restart and the restart itself. */
-import type { LogRecord } from "../../../logs/model/record.ts";
+import type { LogRecord } from "../../../logs/model/log-record-types.ts";
 
 /** A span of time, in ms since 1970. */
 export interface TimeSpan {

@@ -1,6 +1,6 @@
 /** Reads the JSON status lists of Solr (`/admin/zookeeper/status`) and Exhibitor (`/exhibitor/v1/cluster/status`). */
 import { stripPort } from "../../parse/socket-address.ts";
-import type { StatusMode } from "./status-response.ts";
+import type { StatusMode } from "./status-response-type.ts";
 
 export interface Status {
   readonly host: string;

@@ -18,10 +18,10 @@ import { messages as statusMessages } from "../../rules/status/messages.zh-CN.ts
 import { messages as storageMessages } from "../../rules/storage/messages.zh-CN.ts";
 import { messages as topologyMessages } from "../../rules/topology/messages.zh-CN.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
-import { duration, inPast, servedAfterRestart, timeOf } from "../../shared-messages/zh-CN/common.ts";
+import { duration, inPast, servedAfterRestart, timeOf } from "../../shared-messages/zh-CN/common-phrases.ts";
 import type { DiagnoseMessages } from "../en/index.ts";
-import { doubtText } from "./inconclusive-verdict.ts";
-import { describeUnchecked } from "./unchecked-settings.ts";
+import { doubtText } from "./inconclusive-diagnosis.ts";
+import { describeUnchecked } from "./settings-not-checked.ts";
 
 const findings: Messages = {
   ...clientsMessages,

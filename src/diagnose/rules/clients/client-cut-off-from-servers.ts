@@ -3,9 +3,9 @@ import {
   isCutOffFromHealthyServers,
   loggedClientPorts,
 } from "../../analysis/clients-unable-to-connect.ts";
-import type { Rule } from "../../engine/rule.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
 import { findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
-import { ofKind } from "../../model/finding-helpers.ts";
+import { ofKind } from "../../model/finding-accessors.ts";
 
 export const clientCutOffRule: Rule<"client-cut-off"> = {
   kind: "client-cut-off",

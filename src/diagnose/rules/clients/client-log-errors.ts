@@ -1,13 +1,13 @@
-import { groupBy } from "../../../trace/view/group-by.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import { isCutOffFromHealthyServers } from "../../analysis/clients-unable-to-connect.ts";
-import type { CauseContext, Rule } from "../../engine/rule.ts";
+import type { CauseContext, Rule } from "../../engine/rule-interface.ts";
 import { type Facts, findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
 import type { ClientLog } from "../../evidence/clients/client-log.ts";
 import { matchExpiredSession } from "../../evidence/clients/expired-sessions.ts";
 import type { Finding } from "../../model/finding.ts";
-import type { FindingOf } from "../../model/finding-helpers.ts";
-import { isClientFault } from "../../model/findings/clients.ts";
-import { isOwnHost } from "../../parse/local-addresses.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
+import { isClientFault } from "../../model/finding-types/client-problems.ts";
+import { isOwnHost } from "../../parse/localhost-addresses.ts";
 
 export const clientLogRule: Rule<"client-log"> = {
   kind: "client-log",

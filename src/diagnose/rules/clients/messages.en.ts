@@ -1,11 +1,16 @@
 /** English messages for the findings about clients. */
 
 import { list, plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
-import type { ClientTls } from "../../model/findings/connections.ts";
-import { duration, protocolNames, Servers, subject, verb } from "../../shared-messages/en/common.ts";
-import { joinServers, nameServers, restart, restoreLostData } from "../../shared-messages/en/procedures.ts";
+import type { ClientTls } from "../../model/finding-types/connection-problems.ts";
+import { duration, protocolNames, Servers, subject, verb } from "../../shared-messages/en/common-phrases.ts";
+import {
+  joinServers,
+  nameServers,
+  restart,
+  restoreLostData,
+} from "../../shared-messages/en/data-recovery-procedures.ts";
+import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
-import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
 
 const longerSessionHint =
   " A session usually survives an election if the session timeout is 15 s or more. On the servers, maxSessionTimeout must allow that value.";

@@ -1,11 +1,16 @@
 /** Simplified Chinese messages for the findings about clients. */
 
 import { list, padWithinChinese, servers } from "../../../locales/zh-CN/grammar.ts";
-import type { ClientTls } from "../../model/findings/connections.ts";
+import type { ClientTls } from "../../model/finding-types/connection-problems.ts";
+import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
-import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
-import { all, duration, protocolNames } from "../../shared-messages/zh-CN/common.ts";
-import { joinServers, nameServers, restart, restoreLostData } from "../../shared-messages/zh-CN/procedures.ts";
+import { all, duration, protocolNames } from "../../shared-messages/zh-CN/common-phrases.ts";
+import {
+  joinServers,
+  nameServers,
+  restart,
+  restoreLostData,
+} from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
 import type { clientTlsText as englishClientTls } from "./messages.en.ts";
 
 const networkPathFix =

@@ -1,7 +1,7 @@
-import { groupBy } from "../../../trace/view/group-by.ts";
-import type { Rule } from "../../engine/rule.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
 import { type Facts, findingFromLogs } from "../../ensemble-state/ensemble-state.ts";
-import type { FindingOf } from "../../model/finding-helpers.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
 
 export const tooManyConnectionsRule: Rule<"too-many-connections"> = {
   kind: "too-many-connections",

@@ -1,15 +1,15 @@
 /** English messages for the findings about containers and pods. */
 
 import { list, plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
-import { Servers, serversAndHosts, verb, withQuorumState } from "../../shared-messages/en/common.ts";
-import { joinIfUsed, oneAtATime } from "../../shared-messages/en/procedures.ts";
-import { copiesOf, oneByOne } from "../../shared-messages/en/replicas.ts";
-import type { Messages } from "../../shared-messages/message-catalog-type.ts";
-import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
+import { Servers, serversAndHosts, verb, withQuorumState } from "../../shared-messages/en/common-phrases.ts";
+import { copiesOf, oneByOne } from "../../shared-messages/en/container-replica-phrases.ts";
+import { joinIfUsed, oneAtATime } from "../../shared-messages/en/data-recovery-procedures.ts";
+import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
 import {
   formatCorrectedServerList,
   formatImageServerList,
-} from "../../shared-messages/shared/format-container-settings.ts";
+} from "../../shared-messages/language-independent/format-container-settings.ts";
+import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 
 export const messages: Messages<
   | "bad-variable"

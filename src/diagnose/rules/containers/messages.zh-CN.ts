@@ -1,15 +1,15 @@
 /** Simplified Chinese messages for the findings about containers and pods. */
 
 import { list, servers } from "../../../locales/zh-CN/grammar.ts";
-import type { Messages } from "../../shared-messages/message-catalog-type.ts";
-import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
+import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
 import {
   formatCorrectedServerList,
   formatImageServerList,
-} from "../../shared-messages/shared/format-container-settings.ts";
-import { serversAndHosts, withQuorumState } from "../../shared-messages/zh-CN/common.ts";
-import { joinIfUsed, oneAtATime } from "../../shared-messages/zh-CN/procedures.ts";
-import { copiesOf, oneByOne } from "../../shared-messages/zh-CN/replicas.ts";
+} from "../../shared-messages/language-independent/format-container-settings.ts";
+import type { Messages } from "../../shared-messages/message-catalog-type.ts";
+import { serversAndHosts, withQuorumState } from "../../shared-messages/zh-CN/common-phrases.ts";
+import { copiesOf, oneByOne } from "../../shared-messages/zh-CN/container-replica-phrases.ts";
+import { joinIfUsed, oneAtATime } from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
 
 export const messages: Messages<
   | "bad-variable"

@@ -1,12 +1,12 @@
-import { sortUnique } from "../../../trace/cluster/sids.ts";
-import { groupBy } from "../../../trace/view/group-by.ts";
-import { findHostAddressBindings } from "../../analysis/container-addresses.ts";
-import type { Rule } from "../../engine/rule.ts";
+import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import { findHostAddressBindings } from "../../analysis/host-ip-used-in-container.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
 import { type Facts, findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
-import { peerPorts, serversOnHost, unidentifiedHosts } from "../../ensemble-state/servers-and-ports-by-host.ts";
+import { peerPorts, serversOnHost, unidentifiedHosts } from "../../ensemble-state/map-hosts-to-servers.ts";
 import { findConfigOwner } from "../../evidence/config/zoo-cfg.ts";
-import { type FindingOf, peersOf } from "../../model/finding-helpers.ts";
-import { isRemoteHost } from "../../parse/local-addresses.ts";
+import { type FindingOf, peersOf } from "../../model/finding-accessors.ts";
+import { isRemoteHost } from "../../parse/localhost-addresses.ts";
 import { ipOf } from "../../parse/socket-address.ts";
 
 export const unpublishedRule: Rule<"unpublished"> = {

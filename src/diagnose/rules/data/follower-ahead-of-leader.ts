@@ -1,9 +1,9 @@
-import { sidsOf } from "../../../trace/cluster/sids.ts";
-import { groupBy } from "../../../trace/view/group-by.ts";
-import type { Rule } from "../../engine/rule.ts";
+import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
 import { type Facts, findingFromLogs } from "../../ensemble-state/ensemble-state.ts";
 import { isServerGone } from "../../ensemble-state/final-leader-and-followers.ts";
-import type { FindingOf } from "../../model/finding-helpers.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
 import { exceptionMessageOf } from "../../parse/java-errors.ts";
 
 export const aheadOfLeaderRule: Rule<"ahead-of-leader"> = {

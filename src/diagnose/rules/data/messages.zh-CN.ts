@@ -2,7 +2,7 @@
 
 import { list, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
-import { of } from "../../shared-messages/zh-CN/common.ts";
+import { of } from "../../shared-messages/zh-CN/common-phrases.ts";
 import {
   electNewestData,
   nameServers,
@@ -11,7 +11,7 @@ import {
   restart,
   restoreLostData,
   resyncFromLeader,
-} from "../../shared-messages/zh-CN/procedures.ts";
+} from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
 
 function zxidText(lost: readonly { readonly sid: number; readonly had: string; readonly now: string }[]): string {
   const pairs = lost.map(({ had, now }) => `zxid 原为 ${had}，现为 ${now}`);

@@ -1,9 +1,9 @@
-import { sidsOf } from "../../../trace/cluster/sids.ts";
-import { groupBy } from "../../../trace/view/group-by.ts";
-import type { Rule } from "../../engine/rule.ts";
+import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
 import { type Facts, findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
-import type { StatusMode, StatusResponse } from "../../evidence/status/status-response.ts";
-import type { FindingOf } from "../../model/finding-helpers.ts";
+import type { StatusMode, StatusResponse } from "../../evidence/status/status-response-type.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
 
 export const znodesDifferRule: Rule<"znodes-differ"> = {
   kind: "znodes-differ",

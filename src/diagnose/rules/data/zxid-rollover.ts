@@ -1,5 +1,5 @@
-import { groupBy } from "../../../trace/view/group-by.ts";
-import type { Rule } from "../../engine/rule.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
 import { findingFromLogs } from "../../ensemble-state/ensemble-state.ts";
 
 export const zxidRolloverRule: Rule<"zxid-rollover"> = {

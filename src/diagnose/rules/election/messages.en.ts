@@ -2,7 +2,7 @@
 
 import { list, plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import type { StateReason } from "../../../trace/format/events.ts";
-import type { MissingCause } from "../../model/findings/replication.ts";
+import type { MissingCause } from "../../model/finding-types/replication-problems.ts";
 import {
   countSupport,
   duration,
@@ -13,10 +13,10 @@ import {
   pingHint,
   reconnectFix,
   Servers,
-} from "../../shared-messages/en/common.ts";
-import { joinServers, oneAtATime, resyncFromLeader } from "../../shared-messages/en/procedures.ts";
+} from "../../shared-messages/en/common-phrases.ts";
+import { joinServers, oneAtATime, resyncFromLeader } from "../../shared-messages/en/data-recovery-procedures.ts";
+import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
-import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
 
 const missingCauses: Record<MissingCause, string> = {
   refused: "connection refused",

@@ -1,11 +1,11 @@
 /** Simplified Chinese messages for the findings about elections. */
 
 import { list, padBeforeChinese, servers } from "../../../locales/zh-CN/grammar.ts";
-import type { Support } from "../../../trace/cluster/quorum.ts";
+import type { Support } from "../../../trace/cluster/count-votes-toward-quorum.ts";
 import type { StateReason } from "../../../trace/format/events.ts";
-import type { MissingCause } from "../../model/findings/replication.ts";
+import type { MissingCause } from "../../model/finding-types/replication-problems.ts";
+import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
-import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
 import {
   duration,
   leaderName,
@@ -15,8 +15,8 @@ import {
   pingHint,
   reasonSuffix,
   reconnectFix,
-} from "../../shared-messages/zh-CN/common.ts";
-import { joinServers, oneAtATime, resyncFromLeader } from "../../shared-messages/zh-CN/procedures.ts";
+} from "../../shared-messages/zh-CN/common-phrases.ts";
+import { joinServers, oneAtATime, resyncFromLeader } from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
 
 const missingCauses: Record<MissingCause, string> = {
   refused: "连接被拒绝",

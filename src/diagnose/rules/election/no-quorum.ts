@@ -2,15 +2,15 @@ import {
   disagreeOnOwnAddress,
   isBlockedByRefusedReconfig,
   isReportedWithElection,
-} from "../../analysis/cause-effect-predicates.ts";
-import { hasLostVoteThread } from "../../analysis/common-causes-of-findings.ts";
+} from "../../analysis/does-one-finding-cause-another.ts";
 import { firewallHints } from "../../analysis/failed-connections.ts";
+import { hasLostVoteThread } from "../../analysis/root-causes-shared-by-rules.ts";
 import { findStalledElections } from "../../analysis/stalled-election.ts";
-import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../ensemble-state/analysis-cache.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { findingsOf } from "../../ensemble-state/cache-results-shared-by-rules.ts";
 import type { Finding } from "../../model/finding.ts";
-import { type FindingOf, includesAll, includesAny } from "../../model/finding-helpers.ts";
-import type { MissingCause } from "../../model/findings/replication.ts";
+import { type FindingOf, includesAll, includesAny } from "../../model/finding-accessors.ts";
+import type { MissingCause } from "../../model/finding-types/replication-problems.ts";
 import { mayBeRefused } from "../../parse/java-errors.ts";
 
 export const noQuorumRule: Rule<"no-quorum"> = {

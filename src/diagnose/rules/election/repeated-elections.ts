@@ -1,11 +1,11 @@
 import type { ElectionSummary } from "../../../logs/model/election-summary.ts";
-import { sortUnique } from "../../../trace/cluster/sids.ts";
-import { groupBy } from "../../../trace/view/group-by.ts";
-import { sharesServer } from "../../analysis/common-causes-of-findings.ts";
-import type { Rule } from "../../engine/rule.ts";
+import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import { sharesServer } from "../../analysis/root-causes-shared-by-rules.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { isLoss, isReelection } from "../../ensemble-state/elections-after-leader-loss.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../ensemble-state/ensemble-state.ts";
-import { isLoss, isReelection } from "../../ensemble-state/reelections.ts";
-import type { FindingOf } from "../../model/finding-helpers.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
 
 export const repeatedElectionsRule: Rule<"repeated-elections"> = {
   kind: "repeated-elections",

@@ -1,19 +1,19 @@
-import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
-import { hasSecondMemberList } from "../../analysis/cause-effect-predicates.ts";
+import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
+import { hasSecondMemberList } from "../../analysis/does-one-finding-cause-another.ts";
 import {
   findingFromResponses,
   respondingSids,
   responsesInMode,
   unidentifiedResponders,
-} from "../../analysis/status-responses.ts";
-import type { Rule } from "../../engine/rule.ts";
+} from "../../analysis/interpret-status-responses.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../ensemble-state/ensemble-state.ts";
 import { isDeposed } from "../../ensemble-state/final-leader-and-followers.ts";
-import type { LeaderTerm } from "../../evidence/server-log/role-tracker.ts";
-import type { ServerLog } from "../../evidence/server-log/server-log.ts";
+import type { LeaderTerm } from "../../evidence/server-log/leader-follower-role-tracker.ts";
+import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
 import type { Finding } from "../../model/finding.ts";
-import { type FindingOf, ofKind } from "../../model/finding-helpers.ts";
-import { isKnownSid } from "../../model/server-id.ts";
+import { type FindingOf, ofKind } from "../../model/finding-accessors.ts";
+import { isKnownSid } from "../../model/unknown-server-id.ts";
 import { hasSubsecondPrecision } from "../../parse/timestamp-precision.ts";
 
 export const twoLeadersRule: Rule<"two-leaders"> = {

@@ -1,10 +1,15 @@
 /** Simplified Chinese messages for general findings, such as unknown errors and harmless log lines. */
 
 import { list, servers } from "../../../locales/zh-CN/grammar.ts";
-import type { RecoverableError } from "../../model/findings/processes.ts";
+import type { RecoverableError } from "../../model/finding-types/process-problems.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
-import { all, of } from "../../shared-messages/zh-CN/common.ts";
-import { nameServers, oneAtATime, restart, resyncFromLeader } from "../../shared-messages/zh-CN/procedures.ts";
+import { all, of } from "../../shared-messages/zh-CN/common-phrases.ts";
+import {
+  nameServers,
+  oneAtATime,
+  restart,
+  resyncFromLeader,
+} from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
 
 interface MishapMessage {
   readonly what: (who: string, about: string) => string;

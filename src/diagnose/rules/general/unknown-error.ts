@@ -1,12 +1,12 @@
-import { persistentErrorPattern } from "../../../logs/patterns/errors-lasting-until-restart.ts";
+import { persistentErrorPattern } from "../../../logs/patterns/errors-that-need-a-restart.ts";
 import { failurePatterns } from "../../../logs/patterns/index.ts";
-import { sidsOf } from "../../../trace/cluster/sids.ts";
-import { groupBy } from "../../../trace/view/group-by.ts";
-import type { EarlierFindings, Rule } from "../../engine/rule.ts";
+import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import type { EarlierFindings, Rule } from "../../engine/rule-interface.ts";
 import { type Facts, findingFromLogs, type LogTail, singleOccurrence } from "../../ensemble-state/ensemble-state.ts";
 import { determineLeadership } from "../../ensemble-state/final-leader-and-followers.ts";
-import { isZooKeeperLine, type LastError } from "../../evidence/server-log/last-lines-summary.ts";
-import { areAllNotes, type FindingOf } from "../../model/finding-helpers.ts";
+import { isZooKeeperLine, type LastError } from "../../evidence/server-log/summarize-end-of-log.ts";
+import { areAllNotes, type FindingOf } from "../../model/finding-accessors.ts";
 import { evidenceAt } from "../../model/repeated-log-message.ts";
 import { classifyDiskError, exceptionMessageOf } from "../../parse/java-errors.ts";
 

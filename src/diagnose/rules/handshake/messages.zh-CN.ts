@@ -1,9 +1,9 @@
 /** Simplified Chinese messages for the findings about authentication, TLS and other handshake failures. */
 
 import { list, padWithinChinese, servers } from "../../../locales/zh-CN/grammar.ts";
-import type { Certificate, TlsProblem } from "../../model/findings/connections.ts";
+import type { Certificate, TlsProblem } from "../../model/finding-types/connection-problems.ts";
+import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
-import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
 import {
   all,
   hearsOnlyItself,
@@ -12,8 +12,8 @@ import {
   protocolNames,
   subject,
   withQuorumState,
-} from "../../shared-messages/zh-CN/common.ts";
-import { nameServers, restart } from "../../shared-messages/zh-CN/procedures.ts";
+} from "../../shared-messages/zh-CN/common-phrases.ts";
+import { nameServers, restart } from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
 import type { certificateText as englishCertificate } from "./messages.en.ts";
 
 /** Returns the fix for a server whose authentication fails. */

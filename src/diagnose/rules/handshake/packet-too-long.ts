@@ -1,6 +1,6 @@
-import { classifyPacketLengths } from "../../analysis/handshakes.ts";
-import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../ensemble-state/analysis-cache.ts";
+import { classifyPacketLengths } from "../../analysis/handshake-failures.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { findingsOf } from "../../ensemble-state/cache-results-shared-by-rules.ts";
 
 export const tooLongRule: Rule<"too-long"> = {
   kind: "too-long",

@@ -1,16 +1,20 @@
-import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
-import { groupBy } from "../../../trace/view/group-by.ts";
-import { findCertificateRefusals, isCertificateProblem, type Refusal } from "../../analysis/certificates.ts";
-import { sharesServer } from "../../analysis/common-causes-of-findings.ts";
+import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import { connectionFindings } from "../../analysis/failed-connections.ts";
-import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../ensemble-state/analysis-cache.ts";
+import {
+  findCertificateRefusals,
+  isCertificateProblem,
+  type Refusal,
+} from "../../analysis/rejected-tls-certificates.ts";
+import { sharesServer } from "../../analysis/root-causes-shared-by-rules.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { findingsOf } from "../../ensemble-state/cache-results-shared-by-rules.ts";
 import { type Facts, findingFromLogs } from "../../ensemble-state/ensemble-state.ts";
-import type { ServerLog } from "../../evidence/server-log/server-log.ts";
+import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
 import type { Finding } from "../../model/finding.ts";
-import { type FindingOf, sidsAndPeers } from "../../model/finding-helpers.ts";
-import type { Certificate } from "../../model/findings/connections.ts";
-import { isKnownSid } from "../../model/server-id.ts";
+import { type FindingOf, sidsAndPeers } from "../../model/finding-accessors.ts";
+import type { Certificate } from "../../model/finding-types/connection-problems.ts";
+import { isKnownSid } from "../../model/unknown-server-id.ts";
 import { classifyTlsError, parseValidityDate } from "../../parse/tls-errors.ts";
 
 export const tlsRule: Rule<"tls"> = {

@@ -1,7 +1,7 @@
-import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
-import { groupBy } from "../../../trace/view/group-by.ts";
+import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import { containerSetup, findTwinsInOneLog } from "../../analysis/startup-failures.ts";
-import type { Rule } from "../../engine/rule.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
 import { findDuplicateServerLogs } from "../../ensemble-state/duplicate-logs.ts";
 import {
   type Facts,
@@ -9,10 +9,10 @@ import {
   findingFromLogs,
   singleOccurrence,
 } from "../../ensemble-state/ensemble-state.ts";
-import type { MyidFile } from "../../evidence/config/myid.ts";
-import type { ServerLog } from "../../evidence/server-log/server-log.ts";
+import type { MyidFile } from "../../evidence/config/myid-file.ts";
+import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
 import type { Finding } from "../../model/finding.ts";
-import type { FindingOf } from "../../model/finding-helpers.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
 
 export const duplicateSidRule: Rule<"duplicate-sid"> = {
   kind: "duplicate-sid",

@@ -1,12 +1,12 @@
 /** English messages for the findings about server ids. */
 
 import { capitalize, list, pluralForm, servers, spellOutCount } from "../../../locales/en/grammar.ts";
-import { first, subject } from "../../shared-messages/en/common.ts";
-import { moveDataDir, nameServers, oneAtATime, restart } from "../../shared-messages/en/procedures.ts";
-import { copiesOf, oneByOne } from "../../shared-messages/en/replicas.ts";
+import { first, subject } from "../../shared-messages/en/common-phrases.ts";
+import { copiesOf, oneByOne } from "../../shared-messages/en/container-replica-phrases.ts";
+import { moveDataDir, nameServers, oneAtATime, restart } from "../../shared-messages/en/data-recovery-procedures.ts";
+import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
+import { shortenFileLabels } from "../../shared-messages/language-independent/format-addresses.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
-import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
-import { shortenFileLabels } from "../../shared-messages/shared/format-addresses.ts";
 
 /**
  * Returns the steps to fix a container's id: first `correction`, which changes the id variable, and then the removal of

@@ -1,12 +1,12 @@
 /** Simplified Chinese messages for the findings about server ids. */
 
 import { list, servers } from "../../../locales/zh-CN/grammar.ts";
+import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
+import { shortenFileLabels } from "../../shared-messages/language-independent/format-addresses.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
-import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
-import { shortenFileLabels } from "../../shared-messages/shared/format-addresses.ts";
-import { of, subject } from "../../shared-messages/zh-CN/common.ts";
-import { moveDataDir, nameServers, oneAtATime, restart } from "../../shared-messages/zh-CN/procedures.ts";
-import { copiesOf, oneByOne } from "../../shared-messages/zh-CN/replicas.ts";
+import { of, subject } from "../../shared-messages/zh-CN/common-phrases.ts";
+import { copiesOf, oneByOne } from "../../shared-messages/zh-CN/container-replica-phrases.ts";
+import { moveDataDir, nameServers, oneAtATime, restart } from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
 
 /**
  * Returns the steps to fix a container's id: first `correction`, which changes the id variable, and then the removal of

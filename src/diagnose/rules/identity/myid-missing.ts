@@ -1,9 +1,9 @@
-import { isSameServer } from "../../analysis/cause-effect-predicates.ts";
+import { isSameServer } from "../../analysis/does-one-finding-cause-another.ts";
 import { checkMyids } from "../../analysis/startup-failures.ts";
-import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../ensemble-state/analysis-cache.ts";
-import type { FindingOf } from "../../model/finding-helpers.ts";
-import { isKnownSid } from "../../model/server-id.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { findingsOf } from "../../ensemble-state/cache-results-shared-by-rules.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
+import { isKnownSid } from "../../model/unknown-server-id.ts";
 
 export const myidMissingRule: Rule<"myid-missing"> = {
   kind: "myid-missing",

@@ -1,8 +1,8 @@
 /** English messages for the findings about the member list. */
 
 import { list, pluralForm, servers } from "../../../locales/en/grammar.ts";
-import { first, Servers, verb, withQuorumState } from "../../shared-messages/en/common.ts";
-import { oneAtATime, restart } from "../../shared-messages/en/procedures.ts";
+import { first, Servers, verb, withQuorumState } from "../../shared-messages/en/common-phrases.ts";
+import { oneAtATime, restart } from "../../shared-messages/en/data-recovery-procedures.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 
 const refusals = {

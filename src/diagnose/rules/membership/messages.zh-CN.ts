@@ -2,8 +2,8 @@
 
 import { list, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
-import { of, withQuorumState } from "../../shared-messages/zh-CN/common.ts";
-import { oneAtATime, restart } from "../../shared-messages/zh-CN/procedures.ts";
+import { of, withQuorumState } from "../../shared-messages/zh-CN/common-phrases.ts";
+import { oneAtATime, restart } from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
 
 const refusals = {
   off: "没有启用动态重配置",

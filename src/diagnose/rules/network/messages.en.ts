@@ -1,7 +1,7 @@
 /** English messages for the findings about network problems. */
 
 import { list, plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
-import type { ConnectCause } from "../../model/findings/connections.ts";
+import type { ConnectCause } from "../../model/finding-types/connection-problems.ts";
 import { mayBeRefused } from "../../parse/java-errors.ts";
 import {
   duration,
@@ -17,11 +17,11 @@ import {
   serversAndHosts,
   verb,
   withQuorumState,
-} from "../../shared-messages/en/common.ts";
-import { oneAtATime, restart } from "../../shared-messages/en/procedures.ts";
+} from "../../shared-messages/en/common-phrases.ts";
+import { oneAtATime, restart } from "../../shared-messages/en/data-recovery-procedures.ts";
+import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
+import { isPodHost, loopbackOf } from "../../shared-messages/language-independent/format-addresses.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
-import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
-import { isPodHost, loopbackOf } from "../../shared-messages/shared/format-addresses.ts";
 
 const connectionErrors: Record<ConnectCause, string> = {
   refused: "the connection is refused",

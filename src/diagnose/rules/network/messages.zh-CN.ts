@@ -1,11 +1,11 @@
 /** Simplified Chinese messages for the findings about network problems. */
 
 import { list, padBeforeChinese, servers } from "../../../locales/zh-CN/grammar.ts";
-import type { ConnectCause } from "../../model/findings/connections.ts";
+import type { ConnectCause } from "../../model/finding-types/connection-problems.ts";
 import { mayBeRefused } from "../../parse/java-errors.ts";
+import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
+import { isPodHost, loopbackOf } from "../../shared-messages/language-independent/format-addresses.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
-import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
-import { isPodHost, loopbackOf } from "../../shared-messages/shared/format-addresses.ts";
 import {
   all,
   duration,
@@ -19,8 +19,8 @@ import {
   reconnectFix,
   serversAndHosts,
   withQuorumState,
-} from "../../shared-messages/zh-CN/common.ts";
-import { oneAtATime, restart } from "../../shared-messages/zh-CN/procedures.ts";
+} from "../../shared-messages/zh-CN/common-phrases.ts";
+import { oneAtATime, restart } from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
 
 const connectionErrors: Record<ConnectCause, string> = {
   refused: "连接被拒绝",

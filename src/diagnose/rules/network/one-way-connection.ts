@@ -3,14 +3,14 @@ import {
   isLeftOut,
   isReportedWithElection,
   isSilentAcrossPartition,
-} from "../../analysis/cause-effect-predicates.ts";
-import { hasLostVoteThread, sharesServer } from "../../analysis/common-causes-of-findings.ts";
-import { findSilentPeers } from "../../analysis/silent-peers.ts";
-import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../ensemble-state/analysis-cache.ts";
+} from "../../analysis/does-one-finding-cause-another.ts";
+import { findSilentPeers } from "../../analysis/peers-whose-votes-never-arrive.ts";
+import { hasLostVoteThread, sharesServer } from "../../analysis/root-causes-shared-by-rules.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { findingsOf } from "../../ensemble-state/cache-results-shared-by-rules.ts";
 import type { Facts } from "../../ensemble-state/ensemble-state.ts";
 import type { Finding } from "../../model/finding.ts";
-import { durationMs, type FindingOf, includesAll, peersOf, sidsAndPeers } from "../../model/finding-helpers.ts";
+import { durationMs, type FindingOf, includesAll, peersOf, sidsAndPeers } from "../../model/finding-accessors.ts";
 
 export const oneWayRule: Rule<"one-way"> = {
   kind: "one-way",

@@ -1,15 +1,15 @@
-import { sortUnique } from "../../../trace/cluster/sids.ts";
+import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import {
   disagreeOnOwnAddress,
   hasWrongAddressFor,
   isSuspectedWildcard,
-} from "../../analysis/cause-effect-predicates.ts";
+} from "../../analysis/does-one-finding-cause-another.ts";
 import { connectionFindings, firewallHints } from "../../analysis/failed-connections.ts";
-import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../ensemble-state/analysis-cache.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { findingsOf } from "../../ensemble-state/cache-results-shared-by-rules.ts";
 import { graceMs } from "../../ensemble-state/ensemble-state.ts";
 import type { Finding } from "../../model/finding.ts";
-import { durationMs, type FindingOf, ofKind, peersOf, sidsAndPeers } from "../../model/finding-helpers.ts";
+import { durationMs, type FindingOf, ofKind, peersOf, sidsAndPeers } from "../../model/finding-accessors.ts";
 import { mayBeRefused } from "../../parse/java-errors.ts";
 
 export const unreachableRule: Rule<"unreachable"> = {

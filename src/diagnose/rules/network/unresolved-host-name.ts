@@ -1,10 +1,10 @@
-import { isSameServer } from "../../analysis/cause-effect-predicates.ts";
-import { sharesServer } from "../../analysis/common-causes-of-findings.ts";
+import { isSameServer } from "../../analysis/does-one-finding-cause-another.ts";
 import { connectionFindings, findLastingFailures, findUnresolvedHosts } from "../../analysis/failed-connections.ts";
-import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../ensemble-state/analysis-cache.ts";
+import { sharesServer } from "../../analysis/root-causes-shared-by-rules.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { findingsOf } from "../../ensemble-state/cache-results-shared-by-rules.ts";
 import type { Finding } from "../../model/finding.ts";
-import { includesAll, peersOf, sidsAndPeers } from "../../model/finding-helpers.ts";
+import { includesAll, peersOf, sidsAndPeers } from "../../model/finding-accessors.ts";
 
 export const unresolvedRule: Rule<"unresolved"> = {
   kind: "unresolved",

@@ -1,7 +1,13 @@
 /** English messages for the findings about stopped or paused processes. */
 
 import { plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
-import type { ExitCause, ExitCode, Killer, NotStartedCause, PodEnsemble } from "../../model/findings/processes.ts";
+import type {
+  ExitCause,
+  ExitCode,
+  Killer,
+  NotStartedCause,
+  PodEnsemble,
+} from "../../model/finding-types/process-problems.ts";
 import {
   abortFixes,
   countSupport,
@@ -14,8 +20,8 @@ import {
   timeOf,
   verb,
   withQuorumState,
-} from "../../shared-messages/en/common.ts";
-import { joinIfUsed, nameServers, resyncFromLeader } from "../../shared-messages/en/procedures.ts";
+} from "../../shared-messages/en/common-phrases.ts";
+import { joinIfUsed, nameServers, resyncFromLeader } from "../../shared-messages/en/data-recovery-procedures.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 
 const isUnstarted = (by: Killer): by is NotStartedCause => Object.hasOwn(notStartedReasons, by);

@@ -1,7 +1,13 @@
 /** Simplified Chinese messages for the findings about stopped or paused processes. */
 
 import { padBeforeChinese, servers } from "../../../locales/zh-CN/grammar.ts";
-import type { ExitCause, ExitCode, Killer, NotStartedCause, PodEnsemble } from "../../model/findings/processes.ts";
+import type {
+  ExitCause,
+  ExitCode,
+  Killer,
+  NotStartedCause,
+  PodEnsemble,
+} from "../../model/finding-types/process-problems.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 import {
   abortFixes,
@@ -13,8 +19,8 @@ import {
   serversAndHosts,
   timeOf,
   withQuorumState,
-} from "../../shared-messages/zh-CN/common.ts";
-import { joinIfUsed, nameServers, resyncFromLeader } from "../../shared-messages/zh-CN/procedures.ts";
+} from "../../shared-messages/zh-CN/common-phrases.ts";
+import { joinIfUsed, nameServers, resyncFromLeader } from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
 
 /** Returns a message that says how many pods of the ensemble are ready, and whether the ensemble still serves clients. */
 function readyText({ namespace, ready, of: count }: PodEnsemble): string {

@@ -1,9 +1,9 @@
-import { findServersReportedAbsent } from "../../analysis/servers-already-reported-down.ts";
-import type { Rule } from "../../engine/rule.ts";
+import { findServersReportedAbsent } from "../../analysis/servers-reported-as-down.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
 import { type Facts, findingFromLogs, graceMs } from "../../ensemble-state/ensemble-state.ts";
 import { determineLeadership } from "../../ensemble-state/final-leader-and-followers.ts";
 import { findServerAbsence, type ServerAbsence } from "../../ensemble-state/find-down-servers.ts";
-import type { FindingOf } from "../../model/finding-helpers.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
 
 export const serverDownRule: Rule<"server-down"> = {
   kind: "server-down",

@@ -1,12 +1,12 @@
-import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
-import { groupBy } from "../../../trace/view/group-by.ts";
+import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import {
   hasWrongAddressFor,
   isSilentAcrossPartition,
   leaderLossErrors,
-} from "../../analysis/cause-effect-predicates.ts";
-import { commonLeaderOf } from "../../analysis/leader-losses.ts";
-import type { Rule } from "../../engine/rule.ts";
+} from "../../analysis/does-one-finding-cause-another.ts";
+import { commonLeaderOf } from "../../analysis/lost-contact-with-leader.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
 import {
   type Facts,
   findingFromLogs,
@@ -14,17 +14,17 @@ import {
   singleOccurrence,
 } from "../../ensemble-state/ensemble-state.ts";
 import { determineLeadership } from "../../ensemble-state/final-leader-and-followers.ts";
-import { serversListedOnHost, serversOnHost } from "../../ensemble-state/servers-and-ports-by-host.ts";
+import { serversListedOnHost, serversOnHost } from "../../ensemble-state/map-hosts-to-servers.ts";
 import { findOwnServerLine, isOwnWildcard } from "../../evidence/config/zoo-cfg.ts";
-import { isFragment } from "../../evidence/server-log/detect-log-excerpt.ts";
-import type { FailureCount } from "../../evidence/server-log/failure-counts.ts";
-import type { ServerLog } from "../../evidence/server-log/server-log.ts";
+import type { FailureCount } from "../../evidence/server-log/count-error-messages.ts";
+import { isFragment } from "../../evidence/server-log/detect-partial-log.ts";
+import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
 import type { ZxidTracker } from "../../evidence/server-log/zxid-tracker.ts";
 import type { Evidence } from "../../model/finding.ts";
-import { type FindingOf, includesAll, sidsAndLeader } from "../../model/finding-helpers.ts";
-import type { FollowCause } from "../../model/findings/replication.ts";
+import { type FindingOf, includesAll, sidsAndLeader } from "../../model/finding-accessors.ts";
+import type { FollowCause } from "../../model/finding-types/replication-problems.ts";
 import type { Occurrence } from "../../model/repeated-log-message.ts";
-import { isKnownSid } from "../../model/server-id.ts";
+import { isKnownSid } from "../../model/unknown-server-id.ts";
 import { classifyDiskError, classifyFollowError, exceptionMessageOf, leaderHostOf } from "../../parse/java-errors.ts";
 import { portOf, resolvedIpv4Address } from "../../parse/socket-address.ts";
 

@@ -1,5 +1,5 @@
-import { sidsOf } from "../../../trace/cluster/sids.ts";
-import type { Rule } from "../../engine/rule.ts";
+import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
 import { findingFromLogs } from "../../ensemble-state/ensemble-state.ts";
 
 export const cannotCommitRule: Rule<"cannot-commit"> = {

@@ -1,12 +1,12 @@
-import { sidsOf } from "../../../trace/cluster/sids.ts";
-import { groupBy } from "../../../trace/view/group-by.ts";
-import { leaderLossCauses } from "../../analysis/common-causes-of-findings.ts";
-import type { Rule } from "../../engine/rule.ts";
+import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import { leaderLossCauses } from "../../analysis/root-causes-shared-by-rules.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
 import { findingFromLogs } from "../../ensemble-state/ensemble-state.ts";
-import { isFragment } from "../../evidence/server-log/detect-log-excerpt.ts";
-import type { ServerLog } from "../../evidence/server-log/server-log.ts";
+import { isFragment } from "../../evidence/server-log/detect-partial-log.ts";
+import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
 import type { Evidence } from "../../model/finding.ts";
-import { type FindingOf, sidsAndLeader } from "../../model/finding-helpers.ts";
+import { type FindingOf, sidsAndLeader } from "../../model/finding-accessors.ts";
 import type { Occurrence } from "../../model/repeated-log-message.ts";
 
 export const leaderLostRule: Rule<"leader-lost"> = {

@@ -1,17 +1,17 @@
 /** English messages for the findings about leaders and their followers. */
 
 import { list, pluralForm, servers } from "../../../locales/en/grammar.ts";
-import type { FollowCause } from "../../model/findings/replication.ts";
-import { first, leaderName, Servers, verb } from "../../shared-messages/en/common.ts";
+import type { FollowCause } from "../../model/finding-types/replication-problems.ts";
+import { first, leaderName, Servers, verb } from "../../shared-messages/en/common-phrases.ts";
 import {
   nameServers,
   oneAtATime,
   rebuildFrom,
   restart,
   resyncFromLeader,
-} from "../../shared-messages/en/procedures.ts";
+} from "../../shared-messages/en/data-recovery-procedures.ts";
+import { wildcardAddress } from "../../shared-messages/language-independent/format-addresses.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
-import { wildcardAddress } from "../../shared-messages/shared/format-addresses.ts";
 
 const followProblem = (cause: FollowCause, address: string) => {
   if (address === "") return followProblems[cause];

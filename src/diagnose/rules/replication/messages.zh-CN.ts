@@ -1,17 +1,17 @@
 /** Simplified Chinese messages for the findings about leaders and their followers. */
 
 import { list, servers } from "../../../locales/zh-CN/grammar.ts";
-import type { FollowCause } from "../../model/findings/replication.ts";
+import type { FollowCause } from "../../model/finding-types/replication-problems.ts";
+import { wildcardAddress } from "../../shared-messages/language-independent/format-addresses.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
-import { wildcardAddress } from "../../shared-messages/shared/format-addresses.ts";
-import { all, leaderName, of, reasonSuffix } from "../../shared-messages/zh-CN/common.ts";
+import { all, leaderName, of, reasonSuffix } from "../../shared-messages/zh-CN/common-phrases.ts";
 import {
   nameServers,
   oneAtATime,
   rebuildFrom,
   restart,
   resyncFromLeader,
-} from "../../shared-messages/zh-CN/procedures.ts";
+} from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
 
 const followProblem = (cause: FollowCause, address: string) => {
   if (address === "") return followProblems[cause];

@@ -1,9 +1,9 @@
-import { isSoonAfter, occurredOnce } from "../../analysis/cause-effect-predicates.ts";
-import { isPartOfRepeatedElections } from "../../analysis/common-causes-of-findings.ts";
-import { findLeaderLosses } from "../../analysis/leader-losses.ts";
-import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../ensemble-state/analysis-cache.ts";
-import { includesAll } from "../../model/finding-helpers.ts";
+import { isSoonAfter, occurredOnce } from "../../analysis/does-one-finding-cause-another.ts";
+import { findLeaderLosses } from "../../analysis/lost-contact-with-leader.ts";
+import { isPartOfRepeatedElections } from "../../analysis/root-causes-shared-by-rules.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { findingsOf } from "../../ensemble-state/cache-results-shared-by-rules.ts";
+import { includesAll } from "../../model/finding-accessors.ts";
 
 export const quorumLostRule: Rule<"quorum-lost"> = {
   kind: "quorum-lost",

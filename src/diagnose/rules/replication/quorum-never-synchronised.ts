@@ -1,13 +1,13 @@
-import { sortUnique } from "../../../trace/cluster/sids.ts";
-import { leaderLossErrors } from "../../analysis/cause-effect-predicates.ts";
-import { quorumSize } from "../../analysis/leader-losses.ts";
-import { findSilentPeers } from "../../analysis/silent-peers.ts";
-import type { Rule } from "../../engine/rule.ts";
-import { cached } from "../../ensemble-state/analysis-cache.ts";
+import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
+import { leaderLossErrors } from "../../analysis/does-one-finding-cause-another.ts";
+import { quorumSize } from "../../analysis/lost-contact-with-leader.ts";
+import { findSilentPeers } from "../../analysis/peers-whose-votes-never-arrive.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { cached } from "../../ensemble-state/cache-results-shared-by-rules.ts";
 import { findingFromLogs } from "../../ensemble-state/ensemble-state.ts";
-import type { ServerLog } from "../../evidence/server-log/server-log.ts";
+import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
 import type { Finding } from "../../model/finding.ts";
-import type { FindingOf } from "../../model/finding-helpers.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
 import { parseSyncedSids } from "../../parse/java-errors.ts";
 
 export const neverSynchronisedRule: Rule<"never-synchronised"> = {

@@ -1,10 +1,10 @@
 /** English messages for the findings about zoo.cfg settings. */
 
 import { list, pluralForm, servers, spellOutCount } from "../../../locales/en/grammar.ts";
-import { expandExponent } from "../../../locales/shared/numbers.ts";
-import type { FindingOf } from "../../model/finding-helpers.ts";
-import { duration } from "../../shared-messages/en/common.ts";
-import { joinIfUsed } from "../../shared-messages/en/procedures.ts";
+import { expandExponent } from "../../../locales/message-helpers/format-numbers.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
+import { duration } from "../../shared-messages/en/common-phrases.ts";
+import { joinIfUsed } from "../../shared-messages/en/data-recovery-procedures.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 
 const usualValues: Readonly<Record<string, number>> = { tickTime: 2000, initLimit: 10, syncLimit: 5 };

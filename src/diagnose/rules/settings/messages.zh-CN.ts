@@ -1,11 +1,11 @@
 /** Simplified Chinese messages for the findings about zoo.cfg settings. */
 
-import { expandExponent } from "../../../locales/shared/numbers.ts";
+import { expandExponent } from "../../../locales/message-helpers/format-numbers.ts";
 import { list, servers } from "../../../locales/zh-CN/grammar.ts";
-import type { FindingOf } from "../../model/finding-helpers.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
-import { duration } from "../../shared-messages/zh-CN/common.ts";
-import { joinIfUsed } from "../../shared-messages/zh-CN/procedures.ts";
+import { duration } from "../../shared-messages/zh-CN/common-phrases.ts";
+import { joinIfUsed } from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
 
 const usualValues: Readonly<Record<string, number>> = { tickTime: 2000, initLimit: 10, syncLimit: 5 };
 

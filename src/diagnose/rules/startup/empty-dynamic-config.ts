@@ -1,7 +1,7 @@
-import type { Rule } from "../../engine/rule.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../ensemble-state/ensemble-state.ts";
 import { findConfigOwner, isDynamic } from "../../evidence/config/zoo-cfg.ts";
-import type { FindingOf } from "../../model/finding-helpers.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
 
 export const emptyDynamicRule: Rule<"empty-dynamic"> = {
   kind: "empty-dynamic",

@@ -1,10 +1,18 @@
 /** English messages for the findings about server startup. */
 
 import { list, pluralForm, servers } from "../../../locales/en/grammar.ts";
-import { extractInvalidNumber } from "../../../locales/shared/numbers.ts";
-import type { FindingOf } from "../../model/finding-helpers.ts";
-import type { SettingProblem } from "../../model/findings/startup.ts";
-import { abortFixes, first, portPurposes, Servers, subject, timeOf, verb } from "../../shared-messages/en/common.ts";
+import { extractInvalidNumber } from "../../../locales/message-helpers/format-numbers.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
+import type { SettingProblem } from "../../model/finding-types/startup-problems.ts";
+import {
+  abortFixes,
+  first,
+  portPurposes,
+  Servers,
+  subject,
+  timeOf,
+  verb,
+} from "../../shared-messages/en/common-phrases.ts";
 import {
   joinServers,
   nameServers,
@@ -12,11 +20,18 @@ import {
   replaceStandalone,
   restart,
   resyncFromLeader,
-} from "../../shared-messages/en/procedures.ts";
+} from "../../shared-messages/en/data-recovery-procedures.ts";
+import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
+import {
+  isPodHost,
+  portSettings,
+  privilegedPortOf,
+} from "../../shared-messages/language-independent/format-addresses.ts";
+import {
+  formatImageServerList,
+  hostsIn,
+} from "../../shared-messages/language-independent/format-container-settings.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
-import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
-import { isPodHost, portSettings, privilegedPortOf } from "../../shared-messages/shared/format-addresses.ts";
-import { formatImageServerList, hostsIn } from "../../shared-messages/shared/format-container-settings.ts";
 
 const doesNotStart = "The server does not start.";
 

@@ -1,14 +1,21 @@
 /** Simplified Chinese messages for the findings about server startup. */
 
-import { extractInvalidNumber } from "../../../locales/shared/numbers.ts";
+import { extractInvalidNumber } from "../../../locales/message-helpers/format-numbers.ts";
 import { list, padAfterChinese, servers } from "../../../locales/zh-CN/grammar.ts";
-import type { FindingOf } from "../../model/finding-helpers.ts";
-import type { SettingProblem } from "../../model/findings/startup.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
+import type { SettingProblem } from "../../model/finding-types/startup-problems.ts";
+import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
+import {
+  isPodHost,
+  portSettings,
+  privilegedPortOf,
+} from "../../shared-messages/language-independent/format-addresses.ts";
+import {
+  formatImageServerList,
+  hostsIn,
+} from "../../shared-messages/language-independent/format-container-settings.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
-import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
-import { isPodHost, portSettings, privilegedPortOf } from "../../shared-messages/shared/format-addresses.ts";
-import { formatImageServerList, hostsIn } from "../../shared-messages/shared/format-container-settings.ts";
-import { abortFixes, all, of, portPurposes, subject, timeOf } from "../../shared-messages/zh-CN/common.ts";
+import { abortFixes, all, of, portPurposes, subject, timeOf } from "../../shared-messages/zh-CN/common-phrases.ts";
 import {
   joinServers,
   nameServers,
@@ -16,7 +23,7 @@ import {
   replaceStandalone,
   restart,
   resyncFromLeader,
-} from "../../shared-messages/zh-CN/procedures.ts";
+} from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
 
 type StandAlone = FindingOf<"stand-alone">;
 

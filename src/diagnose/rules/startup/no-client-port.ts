@@ -1,5 +1,5 @@
-import { sidsOf } from "../../../trace/cluster/sids.ts";
-import type { Rule } from "../../engine/rule.ts";
+import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
 import {
   type Facts,
   findingFromFiles,
@@ -7,8 +7,8 @@ import {
   singleOccurrence,
 } from "../../ensemble-state/ensemble-state.ts";
 import type { ConfigFile } from "../../evidence/config/zoo-cfg.ts";
-import type { ServerLog } from "../../evidence/server-log/server-log.ts";
-import type { FindingOf } from "../../model/finding-helpers.ts";
+import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
 
 export const noClientPortRule: Rule<"no-client-port"> = {
   kind: "no-client-port",

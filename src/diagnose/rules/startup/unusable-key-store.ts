@@ -1,12 +1,12 @@
-import { sidsOf } from "../../../trace/cluster/sids.ts";
-import { groupBy } from "../../../trace/view/group-by.ts";
-import { describeKeyStoreError } from "../../analysis/certificates.ts";
+import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import { connectionFindings } from "../../analysis/failed-connections.ts";
 import { classifyExits } from "../../analysis/process-exits.ts";
-import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../ensemble-state/analysis-cache.ts";
+import { describeKeyStoreError } from "../../analysis/rejected-tls-certificates.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { findingsOf } from "../../ensemble-state/cache-results-shared-by-rules.ts";
 import { type Facts, findingFromLogs } from "../../ensemble-state/ensemble-state.ts";
-import type { FindingOf } from "../../model/finding-helpers.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
 
 export const keyStoreRule: Rule<"key-store"> = {
   kind: "key-store",

@@ -1,11 +1,14 @@
 /** English messages for the findings about status commands. */
 
 import { list, plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
-import { noRouteHint, Servers, timeOf, verb } from "../../shared-messages/en/common.ts";
-import { nameServers, oneAtATime } from "../../shared-messages/en/procedures.ts";
+import { noRouteHint, Servers, timeOf, verb } from "../../shared-messages/en/common-phrases.ts";
+import { nameServers, oneAtATime } from "../../shared-messages/en/data-recovery-procedures.ts";
+import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
+import {
+  formatWhitelistSetting,
+  helmWhitelistKey,
+} from "../../shared-messages/language-independent/format-container-settings.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
-import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
-import { formatWhitelistSetting, helmWhitelistKey } from "../../shared-messages/shared/format-container-settings.ts";
 
 const roles: Readonly<Record<string, string>> = {
   leader: "is the leader",

@@ -1,11 +1,14 @@
 /** Simplified Chinese messages for the findings about status commands. */
 
 import { list, padBeforeChinese, servers } from "../../../locales/zh-CN/grammar.ts";
+import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
+import {
+  formatWhitelistSetting,
+  helmWhitelistKey,
+} from "../../shared-messages/language-independent/format-container-settings.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
-import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
-import { formatWhitelistSetting, helmWhitelistKey } from "../../shared-messages/shared/format-container-settings.ts";
-import { all, noRouteHint, timeOf } from "../../shared-messages/zh-CN/common.ts";
-import { nameServers, oneAtATime } from "../../shared-messages/zh-CN/procedures.ts";
+import { all, noRouteHint, timeOf } from "../../shared-messages/zh-CN/common-phrases.ts";
+import { nameServers, oneAtATime } from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
 
 /** Returns the fix for a server whose own log does not say why it rejects clients. */
 function notServingFix(name: string, restartedAt: string | undefined): string {

@@ -1,14 +1,18 @@
-import { sidsOf } from "../../../trace/cluster/sids.ts";
-import { groupBy } from "../../../trace/view/group-by.ts";
+import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import { maxLagMs } from "../../analysis/clients-unable-to-connect.ts";
-import { findingFromResponses, responsesInMode, unidentifiedResponders } from "../../analysis/status-responses.ts";
-import type { Rule } from "../../engine/rule.ts";
+import {
+  findingFromResponses,
+  responsesInMode,
+  unidentifiedResponders,
+} from "../../analysis/interpret-status-responses.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
 import { type Facts, findingFromLogs, graceMs } from "../../ensemble-state/ensemble-state.ts";
-import { electionPorts, serversOnHost } from "../../ensemble-state/servers-and-ports-by-host.ts";
-import { isFragment } from "../../evidence/server-log/detect-log-excerpt.ts";
-import type { StatusResponse } from "../../evidence/status/status-response.ts";
+import { electionPorts, serversOnHost } from "../../ensemble-state/map-hosts-to-servers.ts";
+import { isFragment } from "../../evidence/server-log/detect-partial-log.ts";
+import type { StatusResponse } from "../../evidence/status/status-response-type.ts";
 import type { Evidence } from "../../model/finding.ts";
-import { type FindingOf, includesAll } from "../../model/finding-helpers.ts";
+import { type FindingOf, includesAll } from "../../model/finding-accessors.ts";
 
 export const notServingRule: Rule<"not-serving"> = {
   kind: "not-serving",

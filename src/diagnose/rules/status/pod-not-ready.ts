@@ -1,5 +1,9 @@
-import { findingFromResponses, responsesInMode, unidentifiedResponders } from "../../analysis/status-responses.ts";
-import type { Rule } from "../../engine/rule.ts";
+import {
+  findingFromResponses,
+  responsesInMode,
+  unidentifiedResponders,
+} from "../../analysis/interpret-status-responses.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
 
 export const notReadyRule: Rule<"not-ready"> = {
   kind: "not-ready",

@@ -1,15 +1,15 @@
-import { groupBy } from "../../../trace/view/group-by.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import { epochOf, hexZxid } from "../../../zxid.ts";
 import { classifyExits } from "../../analysis/process-exits.ts";
 import { findLoadFailures } from "../../analysis/startup-failures.ts";
-import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../ensemble-state/analysis-cache.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { findingsOf } from "../../ensemble-state/cache-results-shared-by-rules.ts";
 import { type Facts, findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
-import type { DataFile } from "../../evidence/data-dir/data-files.ts";
 import type { EpochFile } from "../../evidence/data-dir/epoch-files.ts";
+import type { DataFile } from "../../evidence/data-dir/snapshot-and-txn-log-files.ts";
 import type { Evidence } from "../../model/finding.ts";
-import type { FindingOf } from "../../model/finding-helpers.ts";
-import type { DatabaseProblem } from "../../model/findings/startup.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
+import type { DatabaseProblem } from "../../model/finding-types/startup-problems.ts";
 
 export const databaseRule: Rule<"database"> = {
   kind: "database",

@@ -1,14 +1,14 @@
-import { sidsOf } from "../../../trace/cluster/sids.ts";
-import { groupBy } from "../../../trace/view/group-by.ts";
-import { isSameServer } from "../../analysis/cause-effect-predicates.ts";
+import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import { isSameServer } from "../../analysis/does-one-finding-cause-another.ts";
 import { classifyExits } from "../../analysis/process-exits.ts";
 import { findLoadFailures } from "../../analysis/startup-failures.ts";
 import { toDiskFinding } from "../../analysis/storage-failures.ts";
-import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../ensemble-state/analysis-cache.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { findingsOf } from "../../ensemble-state/cache-results-shared-by-rules.ts";
 import type { Facts } from "../../ensemble-state/ensemble-state.ts";
-import type { FindingOf } from "../../model/finding-helpers.ts";
-import type { DiskProblem } from "../../model/findings/replication.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
+import type { DiskProblem } from "../../model/finding-types/replication-problems.ts";
 
 export const diskFailedRule: Rule<"disk-failed"> = {
   kind: "disk-failed",

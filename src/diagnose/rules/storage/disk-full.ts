@@ -1,9 +1,9 @@
-import { sortUnique } from "../../../trace/cluster/sids.ts";
-import { groupBy } from "../../../trace/view/group-by.ts";
-import type { Rule } from "../../engine/rule.ts";
+import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
 import { type Facts, findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
-import { isHostServing, serversOnHost, unidentifiedHosts } from "../../ensemble-state/servers-and-ports-by-host.ts";
-import type { FindingOf } from "../../model/finding-helpers.ts";
+import { isHostServing, serversOnHost, unidentifiedHosts } from "../../ensemble-state/map-hosts-to-servers.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
 
 export const diskFullRule: Rule<"disk-full"> = {
   kind: "disk-full",

@@ -1,9 +1,9 @@
 /** English messages for the findings about disks and data files. */
 
 import { list, pluralForm, servers } from "../../../locales/en/grammar.ts";
-import type { FindingOf } from "../../model/finding-helpers.ts";
-import type { DiskProblem } from "../../model/findings/replication.ts";
-import type { DatabaseProblem } from "../../model/findings/startup.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
+import type { DiskProblem } from "../../model/finding-types/replication-problems.ts";
+import type { DatabaseProblem } from "../../model/finding-types/startup-problems.ts";
 import {
   duration,
   first,
@@ -11,8 +11,7 @@ import {
   servedAfterRestart,
   serversAndHosts,
   timeOf,
-} from "../../shared-messages/en/common.ts";
-import { inPast } from "../../shared-messages/en/past-tense.ts";
+} from "../../shared-messages/en/common-phrases.ts";
 import {
   freeDiskSpace,
   initializeEnsemble,
@@ -22,9 +21,10 @@ import {
   restoreFromBackup,
   resyncFromLeader,
   sortDataFiles,
-} from "../../shared-messages/en/procedures.ts";
+} from "../../shared-messages/en/data-recovery-procedures.ts";
+import { inPast } from "../../shared-messages/en/headings-in-past-tense.ts";
+import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
-import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
 
 const databaseProblems: Record<DatabaseProblem, string> = {
   "current-epoch": "the epoch in its currentEpoch file is older than the data",

@@ -1,10 +1,10 @@
 /** Simplified Chinese messages for the findings about disks and data files. */
 
 import { list, servers } from "../../../locales/zh-CN/grammar.ts";
-import type { DiskProblem } from "../../model/findings/replication.ts";
-import type { DatabaseProblem } from "../../model/findings/startup.ts";
+import type { DiskProblem } from "../../model/finding-types/replication-problems.ts";
+import type { DatabaseProblem } from "../../model/finding-types/startup-problems.ts";
+import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
-import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
 import {
   all,
   duration,
@@ -13,7 +13,7 @@ import {
   servedAfterRestart,
   serversAndHosts,
   timeOf,
-} from "../../shared-messages/zh-CN/common.ts";
+} from "../../shared-messages/zh-CN/common-phrases.ts";
 import {
   freeDiskSpace,
   initializeEnsemble,
@@ -23,7 +23,7 @@ import {
   restoreFromBackup,
   resyncFromLeader,
   sortDataFiles,
-} from "../../shared-messages/zh-CN/procedures.ts";
+} from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
 
 const databaseProblems: Record<DatabaseProblem, string> = {
   "current-epoch": "currentEpoch 文件比数据旧",

@@ -1,12 +1,12 @@
 /** Simplified Chinese messages for the findings about the size, roles, ports and folders of an ensemble. */
 
 import { list, padAfterChinese, servers } from "../../../locales/zh-CN/grammar.ts";
-import type { PortUse } from "../../model/findings/configs.ts";
+import type { PortUse } from "../../model/finding-types/config-problems.ts";
+import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
+import { suggestPortPair } from "../../shared-messages/language-independent/format-addresses.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
-import { numberSteps } from "../../shared-messages/shared/data-recovery-steps.ts";
-import { suggestPortPair } from "../../shared-messages/shared/format-addresses.ts";
-import { of, portPurposes } from "../../shared-messages/zh-CN/common.ts";
-import { oneAtATime, separateDataDirs } from "../../shared-messages/zh-CN/procedures.ts";
+import { of, portPurposes } from "../../shared-messages/zh-CN/common-phrases.ts";
+import { oneAtATime, separateDataDirs } from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
 
 const portUseText = ({ id, what }: PortUse) =>
   id === null ? portPurposes[what] : `S${id} 的${padAfterChinese(portPurposes[what])}`;

@@ -1,15 +1,15 @@
-import type { Summary } from "../../../compare/run-summary-type.ts";
+import type { Summary } from "../../../compare/run-measurement-types.ts";
+import { type Step, viewOf } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
 import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
-import { type Step, viewOf } from "../../../trace/view/indexed-trace.ts";
-import type { Part, ProtocolExplanation, Statement } from "../../api/presenter-interface.ts";
+import type { Part, ProtocolExplanation, Statement } from "../../api/protocol-output-interface.ts";
 import {
   expiryNoticeFacts,
   leaderlessGapFacts,
   overlapAndFencingFacts,
   sessionExpiryFacts,
   sortFacts,
-} from "../../zookeeper-based/explain/explanation-types.ts";
-import { measureZnodeOutages } from "../../zookeeper-based/explain/outages.ts";
+} from "../../zookeeper-clients/explain/explanation-types.ts";
+import { measureZnodeOutages } from "../../zookeeper-clients/explain/time-without-leader.ts";
 import {
   type CuratorFact,
   type CuratorTrace,

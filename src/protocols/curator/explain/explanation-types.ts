@@ -1,6 +1,10 @@
-import type { ProtocolTrace } from "../../../trace/format/protocol-events.ts";
-import type { SessionFact } from "../../zookeeper-based/explain/explanation-types.ts";
-import { type CuratorEvent, type CuratorOptions, defaultSessionTimeoutMs } from "../algorithm/types.ts";
+import type { ProtocolTrace } from "../../../trace/format/non-zookeeper-event-types.ts";
+import type { SessionFact } from "../../zookeeper-clients/explain/explanation-types.ts";
+import {
+  type CuratorEvent,
+  type CuratorOptions,
+  defaultSessionTimeoutMs,
+} from "../algorithm/state-and-option-types.ts";
 
 export type TracedCuratorEvent = CuratorEvent & { readonly t: number };
 export type CuratorTrace = ProtocolTrace<TracedCuratorEvent>;

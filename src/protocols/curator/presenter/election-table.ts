@@ -1,18 +1,18 @@
 /** Renders Curator's election table, which shows the queue of znodes in ZooKeeper and which server watches which. */
 import type { BoardCell } from "../../../render/election-table/table-types.ts";
 import type { ServerState } from "../../../trace/format/events.ts";
-import { type Range, type TraceView, viewOf } from "../../../trace/view/indexed-trace.ts";
-import { defaultLeaderTitle, type Presenter } from "../../api/presenter-interface.ts";
+import { type Range, type TraceView, viewOf } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
+import { defaultLeaderTitle, type Presenter } from "../../api/protocol-output-interface.ts";
 import { renderProtocolBoard } from "../../election-table/build-table.ts";
-import type { ProtocolRow } from "../../election-table/protocol-specific-content.ts";
-import { runningCell } from "../../zookeeper-based/presenter/election-table/cells.ts";
-import { renderFooterSentences } from "../../zookeeper-based/presenter/election-table/footer.ts";
+import type { ProtocolRow } from "../../election-table/protocol-specific-rows-interface.ts";
+import { runningCell } from "../../zookeeper-clients/presenter/election-table/cells.ts";
+import { renderFooterSentences } from "../../zookeeper-clients/presenter/election-table/footer.ts";
 import {
   buildDeletionRow,
   serviceEventsOfType,
-} from "../../zookeeper-based/presenter/election-table/leader-znode-rows.ts";
-import type { ZnodeBoardMessages } from "../../zookeeper-based/presenter/en/board.ts";
-import { znodeMessagesOf } from "../../zookeeper-based/presenter/messages.ts";
+} from "../../zookeeper-clients/presenter/election-table/rows-about-leader-znode.ts";
+import type { ZnodeBoardMessages } from "../../zookeeper-clients/presenter/en/election-table.ts";
+import { znodeMessagesOf } from "../../zookeeper-clients/presenter/translations.ts";
 import { explain } from "../explain/explain.ts";
 import {
   type CuratorFact,
@@ -20,8 +20,8 @@ import {
   optionsOf,
   type TracedCuratorEvent,
 } from "../explain/explanation-types.ts";
-import { messagesOf } from "./messages.ts";
-import { shortExplanation } from "./short-explanation.ts";
+import { shortExplanation } from "./render-short-explanation.ts";
+import { messagesOf } from "./translations.ts";
 
 type View = TraceView<CuratorTrace["events"][number]>;
 

@@ -1,7 +1,7 @@
 import type { Language } from "../../../locales/languages.ts";
-import type { Block, Cell } from "../../../render/output-block-types.ts";
-import type { Symbols } from "../../../render/style.ts";
-import type { Section } from "../../api/presenter-interface.ts";
+import type { Block, Cell } from "../../../render/document-element-types.ts";
+import type { Symbols } from "../../../render/output-style.ts";
+import type { Section } from "../../api/protocol-output-interface.ts";
 import {
   type CuratorTrace,
   findQueues,
@@ -11,7 +11,7 @@ import {
   type TracedCuratorEvent,
 } from "../explain/explanation-types.ts";
 import type { CuratorTraceEvent } from "./en/explain-full.ts";
-import { messagesOf } from "./messages.ts";
+import { messagesOf } from "./translations.ts";
 
 /**
  * Renders one scenario step as a table. For LeaderLatch, it shows the queue before and after the step. For

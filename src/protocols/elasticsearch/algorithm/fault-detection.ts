@@ -3,10 +3,9 @@
  * Elasticsearch, both sides ping regularly. In the simulation only the master does; a node pings only when the master
  * is silent.
  */
+
+import { startPingRound } from "./discover-nodes-by-ping.ts";
 import type { Reason } from "./events.ts";
-import { maxPingsFromAnotherMaster } from "./options.ts";
-import { startPingRound } from "./pinging.ts";
-import { removeNode, resetMasterTimeout, startFaultDetection, stepDown, stopFaultDetection } from "./publishing.ts";
 import {
   chainSteps,
   changeRole,
@@ -16,7 +15,15 @@ import {
   withoutEffects,
   type ZenEffect,
   type ZenStep,
-} from "./state.ts";
+} from "./node-state.ts";
+import { maxPingsFromAnotherMaster } from "./options.ts";
+import {
+  removeNode,
+  resetMasterTimeout,
+  startFaultDetection,
+  stepDown,
+  stopFaultDetection,
+} from "./publish-cluster-state.ts";
 
 /**
  * Sends the master's regular ping to a node, and repeats it until it is answered. The repeats model TCP retransmission,

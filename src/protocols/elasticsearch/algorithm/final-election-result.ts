@@ -1,7 +1,7 @@
 import type { ClusterView, Ensemble, Outcome } from "../../../simulation/protocol-runner/protocol-interface.ts";
-import { rankCandidates } from "./choose-master.ts";
+import { countEligible, isEligible, masterOf, type Node, stateOf } from "./node-state.ts";
 import type { ZenOptions } from "./options.ts";
-import { countEligible, isEligible, masterOf, type Node, stateOf } from "./state.ts";
+import { rankCandidates } from "./rank-master-candidates.ts";
 
 /** Returns a node's final status, for the last line of the trace. */
 export function status(node: Node) {

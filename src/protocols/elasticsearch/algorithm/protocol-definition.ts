@@ -1,10 +1,10 @@
 import type { Protocol } from "../../../simulation/protocol-runner/protocol-interface.ts";
 import type { ZenEvent } from "./events.ts";
 import { outcome, quietMs, status } from "./final-election-result.ts";
-import { step } from "./handle-input.ts";
+import { step } from "./handle-node-event.ts";
 import type { ZenMessage } from "./messages.ts";
+import { crash, createInitialNodes, type Node } from "./node-state.ts";
 import type { ZenOptions } from "./options.ts";
-import { crash, createInitialNodes, type Node } from "./state.ts";
 
 /**
  * Zen discovery, the master election of Elasticsearch 5.0 to 6.8 (org.elasticsearch.discovery.zen). Comments use the

@@ -1,9 +1,9 @@
 /**
  * Determines from a trace whether Elasticsearch's master candidates were ranked by cluster state version or only by id.
  */
-import { oncePerTrace, viewOf } from "../../../trace/view/indexed-trace.ts";
+import { oncePerTrace, viewOf } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
 import { defaultOrder } from "../algorithm/options.ts";
-import type { ZenTrace } from "./collect-facts.ts";
+import type { ZenTrace } from "./events-to-explanation-entries.ts";
 
 /** Whether candidates are ranked by cluster state version first, instead of only by lowest id. */
 export const ordersByStateVersion = oncePerTrace((trace: ZenTrace): boolean => {

@@ -1,10 +1,10 @@
-import { viewOf } from "../../../trace/view/indexed-trace.ts";
-import type { Part, ProtocolExplanation } from "../../api/presenter-interface.ts";
+import { viewOf } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
+import type { Part, ProtocolExplanation } from "../../api/protocol-output-interface.ts";
 import { majority } from "../algorithm/options.ts";
 import { isDecidedByStateVersion, ordersByStateVersion } from "./candidate-ranking.ts";
-import { collectFacts, listZenEvents, type ZenStatement, type ZenTrace } from "./collect-facts.ts";
+import { collectFacts, listZenEvents, type ZenStatement, type ZenTrace } from "./events-to-explanation-entries.ts";
 import type { NotMaster, ZenFact } from "./explanation-types.ts";
-import { findMasterOverlaps, sidesAt } from "./overlapping-masters.ts";
+import { findMasterOverlaps, sidesAt } from "./two-masters-at-once.ts";
 
 /**
  * Builds the explanation of an Elasticsearch trace: which node is master and why, and what happened in each scenario

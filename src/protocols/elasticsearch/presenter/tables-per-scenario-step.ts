@@ -1,16 +1,21 @@
 import type { Language } from "../../../locales/languages.ts";
-import { serverCell } from "../../../locales/shared/lists.ts";
-import type { Block, Cell, CellLine } from "../../../render/output-block-types.ts";
-import type { Symbols } from "../../../render/style.ts";
-import { groupBy } from "../../../trace/view/group-by.ts";
-import type { Range } from "../../../trace/view/indexed-trace.ts";
-import type { Section } from "../../api/presenter-interface.ts";
+import { serverCell } from "../../../locales/message-helpers/format-server-lists.ts";
+import type { Block, Cell, CellLine } from "../../../render/document-element-types.ts";
+import type { Symbols } from "../../../render/output-style.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import type { Range } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
+import type { Section } from "../../api/protocol-output-interface.ts";
 import type { ZenEvent } from "../algorithm/events.ts";
 import { isDecidedByStateVersion } from "../explain/candidate-ranking.ts";
-import { collectFacts, listZenEvents, type ZenStatement, type ZenTrace } from "../explain/collect-facts.ts";
+import {
+  collectFacts,
+  listZenEvents,
+  type ZenStatement,
+  type ZenTrace,
+} from "../explain/events-to-explanation-entries.ts";
 import type { RoundFact, ZenFact } from "../explain/explanation-types.ts";
-import { sidesAt } from "../explain/overlapping-masters.ts";
-import { fullMessagesOf, type ZenFactFormatter } from "./messages.ts";
+import { sidesAt } from "../explain/two-masters-at-once.ts";
+import { fullMessagesOf, type ZenFactFormatter } from "./translations.ts";
 
 /**
  * Renders one scenario step: the events that caused the election, a table of ping rounds, and the resulting masters.

@@ -1,5 +1,5 @@
 /** The controlled shutdown of a broker (KafkaServer.controlledShutdown, doControlledShutdown). */
-import { changeRole, type Draft, emitEvent, sendToZooKeeper } from "./model/state.ts";
+import { changeRole, type Draft, emitEvent, sendToZooKeeper } from "./model/broker-state.ts";
 
 /**
  * Maximum number of shutdown requests that a broker sends to the controller (controlled.shutdown.max.retries).

@@ -6,8 +6,9 @@
  * Kafka opens a new session, so it checks /controller_epoch with every write (2.1 and later).
  */
 
-import { ShardedMap } from "../../zookeeper-based/algorithm/immutable-sharded-map.ts";
-import type { Reply, Znode } from "../../zookeeper-based/algorithm/messages.ts";
+import { ShardedMap } from "../../zookeeper-clients/algorithm/immutable-sharded-map.ts";
+import type { Reply, Znode } from "../../zookeeper-clients/algorithm/messages.ts";
+import { notifyBrokers } from "./controller-requests-to-brokers.ts";
 import { decidePartitionState } from "./decide-partition-state.ts";
 import {
   type ActiveTask,
@@ -17,7 +18,7 @@ import {
   requestStateWrite,
   sendToZooKeeper,
   type Task,
-} from "./model/state.ts";
+} from "./model/broker-state.ts";
 import {
   brokerPath,
   brokersPath,
@@ -26,7 +27,6 @@ import {
   partitionOf,
   statePath,
 } from "./model/znodes.ts";
-import { notifyBrokers } from "./rpc.ts";
 
 const emptyProgress = { found: new Map(), asked: ShardedMap.empty, dropped: [], changed: [], kept: [] };
 

@@ -2,6 +2,8 @@
  * How the controller decides on a partition's leader and replicas, for example after a broker fails
  * (PartitionStateMachine).
  */
+
+import type { Controller, Decision, Task } from "./model/broker-state.ts";
 import type { PartitionChangeReason, PartitionKeptReason } from "./model/events.ts";
 import {
   type Choice,
@@ -13,7 +15,6 @@ import {
   selectReassigned,
   withoutReplicas,
 } from "./model/partition-leader-selectors.ts";
-import type { Controller, Decision, Task } from "./model/state.ts";
 import type { StoredPartition } from "./model/znodes.ts";
 
 /**

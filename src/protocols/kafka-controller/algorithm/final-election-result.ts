@@ -1,6 +1,6 @@
 import type { ClusterView, Ensemble, Outcome } from "../../../simulation/protocol-runner/protocol-interface.ts";
+import type { Broker } from "./model/broker-state.ts";
 import type { Options } from "./model/options.ts";
-import type { Broker } from "./model/state.ts";
 import { controllerPath, decodePartitionState, statePath } from "./model/znodes.ts";
 import type { Service } from "./simulated-zookeeper.ts";
 

@@ -1,8 +1,8 @@
 import type { ClusterView, Ensemble } from "../../../simulation/protocol-runner/protocol-interface.ts";
-import { areSessionsStable } from "../../zookeeper-based/algorithm/are-sessions-stable.ts";
-import { fetchIntervalMs } from "./follower.ts";
+import { areSessionsStable } from "../../zookeeper-clients/algorithm/check-all-sessions-connected.ts";
+import type { Broker, Replica } from "./model/broker-state.ts";
 import type { Options } from "./model/options.ts";
-import type { Broker, Replica } from "./model/state.ts";
+import { fetchIntervalMs } from "./partition-follower.ts";
 import type { Service } from "./simulated-zookeeper.ts";
 
 /**

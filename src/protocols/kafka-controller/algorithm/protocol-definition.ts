@@ -10,12 +10,12 @@
 import type { Address, Ensemble, Input, Protocol } from "../../../simulation/protocol-runner/protocol-interface.ts";
 import { brokerStep, crashedBroker, wipedBroker } from "./broker.ts";
 import { outcome } from "./final-election-result.ts";
-import { initialRecordCounts, initialReplicas } from "./initial-leader.ts";
+import { initialRecordCounts, initialReplicas } from "./initial-state.ts";
 import { isAtRest } from "./is-cluster-stable.ts";
+import { type Broker, downBroker } from "./model/broker-state.ts";
 import type { KafkaEvent, StateEvent } from "./model/events.ts";
 import type { KafkaMessage } from "./model/messages.ts";
 import type { Options } from "./model/options.ts";
-import { type Broker, downBroker } from "./model/state.ts";
 import { createInitialService, type Service, serviceStep } from "./simulated-zookeeper.ts";
 
 type Actor = Broker | Service;

@@ -1,8 +1,12 @@
 /** The state of the ZooKeeper service that the brokers use. */
 import type { Address, Ensemble, Input, Step } from "../../../simulation/protocol-runner/protocol-interface.ts";
-import type { Store } from "../../zookeeper-based/algorithm/znode-store-state.ts";
-import { emptyStore, storeStep, storeWithLeader } from "../../zookeeper-based/algorithm/zookeeper-store.ts";
-import { initialEpoch, initialRecordCounts, initialStoredPartition, persistentPaths } from "./initial-leader.ts";
+import {
+  emptyStore,
+  storeStep,
+  storeWithLeader,
+} from "../../zookeeper-clients/algorithm/simulated-zookeeper-service.ts";
+import type { Store } from "../../zookeeper-clients/algorithm/zookeeper-service-state.ts";
+import { initialEpoch, initialRecordCounts, initialStoredPartition, persistentPaths } from "./initial-state.ts";
 import type { KafkaEvent, StateEvent } from "./model/events.ts";
 import type { KafkaMessage } from "./model/messages.ts";
 import type { Options } from "./model/options.ts";

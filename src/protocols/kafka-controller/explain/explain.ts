@@ -3,18 +3,18 @@
  * scenario step.
  */
 import type { StepAction } from "../../../trace/format/events.ts";
-import { lineOf, viewOf } from "../../../trace/view/indexed-trace.ts";
-import type { Part, ProtocolExplanation, Statement } from "../../api/presenter-interface.ts";
+import { lineOf, viewOf } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
+import type { Part, ProtocolExplanation, Statement } from "../../api/protocol-output-interface.ts";
 import { controllerPath } from "../algorithm/model/znodes.ts";
-import { raceFacts } from "./controller-election-facts.ts";
+import { raceFacts } from "./explain-controller-election.ts";
+import { mergeConsecutiveRpcFacts, rpcFacts } from "./explain-controller-requests.ts";
+import { inSyncFacts, leaderSelectionFacts } from "./explain-partition-changes.ts";
+import { writeFacts } from "./explain-record-writes.ts";
 import type { KafkaFact, ReplicaState } from "./explanation-types.ts";
-import { sumOf } from "./group-partitions.ts";
+import { sumOf } from "./group-identical-partitions.ts";
 import { missingOrStaleControllerFacts } from "./missing-or-stale-controller.ts";
-import { inSyncFacts, leaderSelectionFacts } from "./partition-facts.ts";
-import { leaderChanges } from "./records-after-leader-change.ts";
-import { mergeConsecutiveRpcFacts, rpcFacts } from "./rpc-facts.ts";
+import { leaderChanges } from "./records-kept-after-leader-change.ts";
 import type { KafkaTrace } from "./trace-types.ts";
-import { writeFacts } from "./write-facts.ts";
 
 type KafkaStatement = Statement<KafkaFact>;
 

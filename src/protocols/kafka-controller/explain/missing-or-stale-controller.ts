@@ -1,7 +1,7 @@
-import { type Range, viewOf } from "../../../trace/view/indexed-trace.ts";
-import type { Leadership } from "../../../trace/view/leadership-periods.ts";
-import type { Statement } from "../../api/presenter-interface.ts";
-import { initialEpoch } from "../algorithm/initial-leader.ts";
+import type { Leadership } from "../../../trace/query/leadership-periods.ts";
+import { type Range, viewOf } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
+import type { Statement } from "../../api/protocol-output-interface.ts";
+import { initialEpoch } from "../algorithm/initial-state.ts";
 import type { KafkaFact } from "./explanation-types.ts";
 import type { KafkaTrace } from "./trace-types.ts";
 

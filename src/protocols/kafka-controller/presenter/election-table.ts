@@ -1,24 +1,24 @@
 /**
  * Renders Kafka's election table, which shows who owns the znode /controller. A table of partition leaders follows it.
  */
-import { type Range, type TraceView, viewOf } from "../../../trace/view/indexed-trace.ts";
-import type { Presenter } from "../../api/presenter-interface.ts";
+import { type Range, type TraceView, viewOf } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
+import type { Presenter } from "../../api/protocol-output-interface.ts";
 import { renderProtocolBoard } from "../../election-table/build-table.ts";
-import type { ProtocolRow } from "../../election-table/protocol-specific-content.ts";
-import { runningCell } from "../../zookeeper-based/presenter/election-table/cells.ts";
-import { renderFooterSentences } from "../../zookeeper-based/presenter/election-table/footer.ts";
-import { buildZnodeRows, ownerAt } from "../../zookeeper-based/presenter/election-table/leader-znode-rows.ts";
-import type { ZnodeBoardMessages } from "../../zookeeper-based/presenter/en/board.ts";
-import { znodeMessagesOf } from "../../zookeeper-based/presenter/messages.ts";
-import { initialEpoch } from "../algorithm/initial-leader.ts";
+import type { ProtocolRow } from "../../election-table/protocol-specific-rows-interface.ts";
+import { runningCell } from "../../zookeeper-clients/presenter/election-table/cells.ts";
+import { renderFooterSentences } from "../../zookeeper-clients/presenter/election-table/footer.ts";
+import { buildZnodeRows, ownerAt } from "../../zookeeper-clients/presenter/election-table/rows-about-leader-znode.ts";
+import type { ZnodeBoardMessages } from "../../zookeeper-clients/presenter/en/election-table.ts";
+import { znodeMessagesOf } from "../../zookeeper-clients/presenter/translations.ts";
+import { initialEpoch } from "../algorithm/initial-state.ts";
 import { controllerPath } from "../algorithm/model/znodes.ts";
 import { explain } from "../explain/explain.ts";
 import type { KafkaFact } from "../explain/explanation-types.ts";
-import { groupByKey } from "../explain/group-partitions.ts";
+import { groupByKey } from "../explain/group-identical-partitions.ts";
 import type { AnyEvent, TracedEvent } from "../explain/trace-types.ts";
-import { messagesOf } from "./messages.ts";
 import { renderPartitionBoard } from "./partition-election-table.ts";
-import { shortExplanation } from "./short-explanation.ts";
+import { shortExplanation } from "./render-short-explanation.ts";
+import { messagesOf } from "./translations.ts";
 
 export const renderKafkaBoard: NonNullable<Presenter<TracedEvent, KafkaFact>["board"]> = (trace, options) => {
   const { language } = options;

@@ -2,14 +2,14 @@
 
 import { boardMessagesOf } from "../../../locales/index.ts";
 import type { Language } from "../../../locales/languages.ts";
+import type { Block } from "../../../render/document-element-types.ts";
 import type { Board, BoardCell, BoardRow } from "../../../render/election-table/table-types.ts";
-import type { Block } from "../../../render/output-block-types.ts";
-import { sanitize } from "../../../text/sanitize.ts";
-import { sidsOf } from "../../../trace/cluster/sids.ts";
-import { type Segment, viewOf } from "../../../trace/view/indexed-trace.ts";
+import { sanitize } from "../../../text/strip-control-characters.ts";
+import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
+import { type Segment, viewOf } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
 import type { AnyEvent, KafkaTrace } from "../explain/trace-types.ts";
 import type { KafkaShortMessages } from "./en/explain-short.ts";
-import { messagesOf } from "./messages.ts";
+import { messagesOf } from "./translations.ts";
 
 /** With more partitions than this, the table has one column per broker instead of one per partition. */
 const maxPartitionColumns = 4;

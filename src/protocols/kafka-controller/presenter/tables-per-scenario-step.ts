@@ -4,18 +4,18 @@
  */
 
 import type { Language } from "../../../locales/languages.ts";
-import type { Block, Cell } from "../../../render/output-block-types.ts";
-import type { Symbols } from "../../../render/style.ts";
-import { sanitize } from "../../../text/sanitize.ts";
-import { sidsOf } from "../../../trace/cluster/sids.ts";
-import { lineOf, type Range, viewOf } from "../../../trace/view/indexed-trace.ts";
-import type { Section } from "../../api/presenter-interface.ts";
+import type { Block, Cell } from "../../../render/document-element-types.ts";
+import type { Symbols } from "../../../render/output-style.ts";
+import { sanitize } from "../../../text/strip-control-characters.ts";
+import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
+import { lineOf, type Range, viewOf } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
+import type { Section } from "../../api/protocol-output-interface.ts";
 import { controllerPath } from "../algorithm/model/znodes.ts";
-import { groupByKey, sumOf } from "../explain/group-partitions.ts";
-import { findWrittenRecords, leaderChanges } from "../explain/records-after-leader-change.ts";
+import { groupByKey, sumOf } from "../explain/group-identical-partitions.ts";
+import { findWrittenRecords, leaderChanges } from "../explain/records-kept-after-leader-change.ts";
 import type { EventOf, KafkaTrace, KafkaView, TracedEvent } from "../explain/trace-types.ts";
 import type { KafkaTableMessages } from "./en/table-messages.ts";
-import { messagesOf } from "./messages.ts";
+import { messagesOf } from "./translations.ts";
 
 /** With more partitions than this, the table lists only the first `fewRows` of them. */
 const maxRows = 12;

@@ -1,6 +1,6 @@
 /** Terms and voting (Raft paper §5.1, §5.2, §5.4.1), and pre-vote (Ongaro's thesis §9.6; PreVote in etcd-io/raft). */
 
-import type { EffectCollector } from "./effect-collector.ts";
+import type { EffectCollector } from "./collect-state-changes-and-messages.ts";
 import type { BallotReason, RaftEvent } from "./events.ts";
 import { endOf, isUpToDate } from "./log.ts";
 import type { VoteRequest, VoteResult } from "./messages.ts";

@@ -1,6 +1,6 @@
 import type { ClusterView, Ensemble, Outcome } from "../../../simulation/protocol-runner/protocol-interface.ts";
 import { endOf, isUpToDate, lengthOf } from "./log.ts";
-import { isVoter, type RaftOptions, type Server, stateOf } from "./server.ts";
+import { isVoter, type RaftOptions, type Server, stateOf } from "./server-state.ts";
 
 /** Returns a server's final status, for the last line of the trace. */
 export function status(server: Server) {

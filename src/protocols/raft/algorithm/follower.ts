@@ -1,6 +1,6 @@
 /** The follower's side of log replication: AppendEntries as in figure 2 of the Raft paper (§5.3). */
 
-import type { EffectCollector } from "./effect-collector.ts";
+import type { EffectCollector } from "./collect-state-changes-and-messages.ts";
 import { learnTerm, stepDown } from "./election.ts";
 import {
   append,

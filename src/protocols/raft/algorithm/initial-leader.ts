@@ -1,7 +1,7 @@
-import type { EffectCollector } from "./effect-collector.ts";
+import type { EffectCollector } from "./collect-state-changes-and-messages.ts";
 import { initialCommitIndex, initialTerm } from "./initial-state.ts";
 import { commonPrefixLength, emptyLog, type Log, lengthOf } from "./log.ts";
-import type { Config, Progress } from "./server.ts";
+import type { Config, Progress } from "./server-state.ts";
 
 /** Sets up a server as if `leader` had already won an election, with every running voter's vote. */
 export function startWithLeader(collector: EffectCollector, leader: number, up: readonly number[]): void {

@@ -1,7 +1,7 @@
 import type { ConfiguredServer, Ensemble } from "../../../simulation/protocol-runner/protocol-interface.ts";
 import { counterOf, epochOf } from "../../../zxid.ts";
 import { append, commonPrefixLength, emptyLog, endOf, isUpToDate, type Log, lengthOf } from "./log.ts";
-import { type Config, createDownServer, type Disk, type RaftOptions, type Server } from "./server.ts";
+import { type Config, createDownServer, type Disk, type RaftOptions, type Server } from "./server-state.ts";
 
 /** Creates the initial state of every server. All servers are down, and their disk contents come from the scenario. */
 export function createInitialServers({ servers, options }: Ensemble<RaftOptions>): ReadonlyMap<number, Server> {

@@ -1,11 +1,11 @@
 import type { Protocol } from "../../../simulation/protocol-runner/protocol-interface.ts";
 import type { RaftEvent } from "./events.ts";
 import { isAtRest, outcome, status } from "./final-election-result.ts";
-import { step } from "./handle-input.ts";
+import { step } from "./handle-server-event.ts";
 import { createInitialServers } from "./initial-state.ts";
 import { emptyLog } from "./log.ts";
 import type { RaftMessage } from "./messages.ts";
-import { crash, createDownServer, type RaftOptions, type Server } from "./server.ts";
+import { crash, createDownServer, type RaftOptions, type Server } from "./server-state.ts";
 
 /**
  * Raft as described in §5.1 to §5.4 of "In Search of an Understandable Consensus Algorithm" (Ongaro and Ousterhout,

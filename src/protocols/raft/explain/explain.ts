@@ -1,7 +1,12 @@
-import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
-import type { Occurrence } from "../../../trace/view/event-position.ts";
-import type { Part, ProtocolExplanation, Statement } from "../../api/presenter-interface.ts";
+import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
+import type { Occurrence } from "../../../trace/query/event-with-line-number.ts";
+import type { Part, ProtocolExplanation, Statement } from "../../api/protocol-output-interface.ts";
 import { endOf } from "../algorithm/log.ts";
+import { detectSlowNetwork } from "./detect-slow-network.ts";
+import { buildElectionFacts } from "./explain-candidates-and-votes.ts";
+import { buildLogFacts } from "./explain-log-changes.ts";
+import type { RaftFact } from "./explanation-types.ts";
+import { buildLateWinFacts, findLateRequests, findLateWins } from "./late-votes.ts";
 import {
   analyzeRun,
   type Candidacy,
@@ -10,13 +15,8 @@ import {
   type RaftRun,
   type RaftTrace,
   type Step,
-} from "./analyze-run.ts";
-import { buildElectionFacts } from "./candidacies.ts";
-import type { RaftFact } from "./explanation-types.ts";
-import { buildLateWinFacts, findLateRequests, findLateWins } from "./late-votes.ts";
-import { buildLogFacts } from "./log-facts.ts";
-import { detectSlowNetwork } from "./slow-network.ts";
-import { explainLosses } from "./why-not-leader.ts";
+} from "./reconstruct-run-from-trace.ts";
+import { explainLosses } from "./why-others-did-not-win.ts";
 
 type RaftStatement = Statement<RaftFact>;
 

@@ -1,9 +1,9 @@
-import { maxOf, minOf } from "../../../trace/cluster/min-max.ts";
-import type { Occurrence } from "../../../trace/view/event-position.ts";
-import type { Statement } from "../../api/presenter-interface.ts";
-import { eventsOfType, type RaftEventOf, type RaftRun, type Step } from "./analyze-run.ts";
-import { groupRefusals } from "./candidacies.ts";
+import { maxOf, minOf } from "../../../trace/cluster/stack-safe-min-max.ts";
+import type { Occurrence } from "../../../trace/query/event-with-line-number.ts";
+import type { Statement } from "../../api/protocol-output-interface.ts";
+import { groupRefusals } from "./explain-candidates-and-votes.ts";
 import type { LateFact, WonLateFact } from "./explanation-types.ts";
+import { eventsOfType, type RaftEventOf, type RaftRun, type Step } from "./reconstruct-run-from-trace.ts";
 
 /**
  * Finds the delayed vote requests that are answered in `step`. They were sent in an earlier step, while the voter was

@@ -1,4 +1,4 @@
-import type { Summary } from "../../../compare/run-summary-type.ts";
+import type { Summary } from "../../../compare/run-measurement-types.ts";
 import { initialCommitIndex, initialTerm } from "../algorithm/initial-state.ts";
 import { commonPrefixLength, emptyLog, entriesUpTo, type Log, lengthOf } from "../algorithm/log.ts";
 import {
@@ -11,7 +11,7 @@ import {
   type RaftTrace,
   type TimedRaftEvent,
   wipeLogs,
-} from "./analyze-run.ts";
+} from "./reconstruct-run-from-trace.ts";
 
 /** The last entries of a Raft log, from index `first` on, which are not committed yet. */
 interface UncommittedEntries {

@@ -1,8 +1,8 @@
-import { maxOf, minOf } from "../../../trace/cluster/min-max.ts";
-import { sortUnique } from "../../../trace/cluster/sids.ts";
-import type { AnyEvent } from "../../../trace/format/protocol-events.ts";
-import type { Occurrence } from "../../../trace/view/event-position.ts";
-import type { Candidacy, RaftRun, Step } from "./analyze-run.ts";
+import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
+import { maxOf, minOf } from "../../../trace/cluster/stack-safe-min-max.ts";
+import type { AnyEvent } from "../../../trace/format/non-zookeeper-event-types.ts";
+import type { Occurrence } from "../../../trace/query/event-with-line-number.ts";
+import type { Candidacy, RaftRun, Step } from "./reconstruct-run-from-trace.ts";
 
 /** One round of voting: all candidates that ask for votes (or pre-votes) for the same term. */
 export interface Round {

@@ -1,12 +1,13 @@
 import type { Language } from "../../../locales/languages.ts";
-import { serverCell } from "../../../locales/shared/lists.ts";
-import type { Block, Cell, CellLine, Table } from "../../../render/output-block-types.ts";
-import type { Symbols } from "../../../render/style.ts";
-import type { Occurrence } from "../../../trace/view/event-position.ts";
-import { groupBy } from "../../../trace/view/group-by.ts";
-import { condenseThreshold } from "../../../trace/view/large-cluster-threshold.ts";
-import type { Section } from "../../api/presenter-interface.ts";
+import { serverCell } from "../../../locales/message-helpers/format-server-lists.ts";
+import type { Block, Cell, CellLine, Table } from "../../../render/document-element-types.ts";
+import type { Symbols } from "../../../render/output-style.ts";
+import type { Occurrence } from "../../../trace/query/event-with-line-number.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import { condenseThreshold } from "../../../trace/query/large-cluster-threshold.ts";
+import type { Section } from "../../api/protocol-output-interface.ts";
 import { commonPrefixLength, type End, endOf, entriesAfter, type Log } from "../algorithm/log.ts";
+import { buildLateWinFacts, findLateRequests } from "../explain/late-votes.ts";
 import {
   analyzeRun,
   type Candidacy,
@@ -17,11 +18,10 @@ import {
   type RaftTrace,
   type Step,
   type TimedRaftEvent,
-} from "../explain/analyze-run.ts";
-import { buildLateWinFacts, findLateRequests } from "../explain/late-votes.ts";
+} from "../explain/reconstruct-run-from-trace.ts";
 import { type RepeatedFailedTerms, type Round, roundsOf, sortBySid, votesOf } from "../explain/voting-rounds.ts";
 import type { RaftTableMessages } from "./en/explain-full.ts";
-import { messagesOf } from "./messages.ts";
+import { messagesOf } from "./translations.ts";
 
 interface Context {
   readonly step: Step;

@@ -2,18 +2,18 @@
  * Expands the shorthand in a scenario's `servers` field. A server may be written as just a sid or a name such as `zk1`,
  * and its fields may have aliases such as `myid`.
  */
-import type { Path } from "../../../errors/field-path.ts";
-import { isMapping } from "../../../parsers/object-guards.ts";
-import { type ImportNotice, renamedServerNotices, unreadFieldNotices } from "../../model/import-notice.ts";
+import type { Path } from "../../../errors/path-to-invalid-field.ts";
+import { isMapping } from "../../../parsers/object-type-guards.ts";
+import { type ImportNotice, renamedServerNotices, unreadFieldNotices } from "../../model/import-warning-types.ts";
 import { findLetteredServers } from "../../model/server-names.ts";
 import { parseStatusCell } from "../../model/server-states.ts";
-import { ignoredColumnPattern, matchColumnName, parseCellValue } from "../../values/field-names.ts";
 import {
   buildServerFromFields,
   isStatusColumn,
   type ServerField,
   serversToDescription,
-} from "../../values/server-fields.ts";
+} from "../../parse-values/build-server-from-fields.ts";
+import { ignoredColumnPattern, matchColumnName, parseCellValue } from "../../parse-values/table-column-names.ts";
 
 type Data = Readonly<Record<string, unknown>>;
 

@@ -1,14 +1,15 @@
 /** Reads a scenario that is described only in sentences, such as an exercise or an interview question. */
 
 import { InputError } from "../../../errors/input-error.ts";
-import { quote } from "../../../errors/quote-value.ts";
-import { positionAt } from "../../../text/lines.ts";
+import { quote } from "../../../errors/quote-value-in-error.ts";
+import { positionAt } from "../../../text/line-and-column.ts";
 import { applyFlags } from "../../flags/apply-flags.ts";
-import { flagsToArgv } from "../../flags/to-argv.ts";
-import { mergeNotices } from "../../model/import-notice.ts";
+import { flagsToArgv } from "../../flags/flags-to-argv.ts";
+import { mergeNotices } from "../../model/import-warning-types.ts";
 import type { Description } from "../../model/unvalidated-scenario.ts";
+import { dropOutcomes } from "./ignore-sentences-describing-results.ts";
+import { collectFacts, factsToFlags } from "./parsed-sentences-to-cli-flags.ts";
 import { findNotUnderstood, notUnderstoodError } from "./sentence-errors.ts";
-import { dropOutcomes } from "./skip-narrated-outcomes.ts";
 import {
   boundaryPatterns,
   maxProseLength,
@@ -16,7 +17,6 @@ import {
   readSentence,
   splitAtBoundaries,
 } from "./split-sentences.ts";
-import { collectFacts, factsToFlags } from "./statements-to-flags.ts";
 
 /**
  * Reads a text that consists only of sentences.

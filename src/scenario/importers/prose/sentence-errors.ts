@@ -1,7 +1,7 @@
 /** Builds the error for a scenario written in sentences that the parser does not fully understand. */
 import { InputError } from "../../../errors/input-error.ts";
-import { quote } from "../../../errors/quote-value.ts";
-import { positionAt } from "../../../text/lines.ts";
+import { quote } from "../../../errors/quote-value-in-error.ts";
+import { positionAt } from "../../../text/line-and-column.ts";
 import type { Fact } from "./sentence/statement-types.ts";
 import type { Sentence, TextFragment } from "./split-sentences.ts";
 

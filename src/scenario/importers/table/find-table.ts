@@ -1,10 +1,10 @@
 /** Finds a table of servers in a text: CSV, cells pasted from a spreadsheet, Markdown, or space-separated columns. */
 import type { ErrorCode } from "../../../errors/error-codes.ts";
 import { InputError, type LocatedError } from "../../../errors/input-error.ts";
-import { quote } from "../../../errors/quote-value.ts";
-import { type Cell, parseRow, type Row, separators } from "../../../parsers/table-rows.ts";
+import { quote } from "../../../errors/quote-value-in-error.ts";
+import { type Cell, parseRow, type Row, separators } from "../../../parsers/text-table-rows.ts";
 import type { Description } from "../../model/unvalidated-scenario.ts";
-import { matchColumnName, parseCellValue } from "../../values/field-names.ts";
+import { matchColumnName, parseCellValue } from "../../parse-values/table-column-names.ts";
 import { findSidColumn, type Table, tableToDescription } from "./rows-to-servers.ts";
 
 /** The header of a table must be within this many non-empty lines from the start. Lines above it are titles. */

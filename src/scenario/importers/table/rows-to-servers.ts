@@ -2,24 +2,28 @@
 
 import { unknownNameErrorCode } from "../../../errors/did-you-mean.ts";
 import type { ErrorCode } from "../../../errors/error-codes.ts";
-import { pathToLocation } from "../../../errors/field-path.ts";
 import type { LocatedError } from "../../../errors/input-error.ts";
-import { quote } from "../../../errors/quote-value.ts";
-import type { Cell, Row } from "../../../parsers/table-rows.ts";
+import { pathToLocation } from "../../../errors/path-to-invalid-field.ts";
+import { quote } from "../../../errors/quote-value-in-error.ts";
+import type { Cell, Row } from "../../../parsers/text-table-rows.ts";
 import { parseStepFlag } from "../../flags/parse-flags.ts";
-import { renamedServerNotices, unreadFieldNotices } from "../../model/import-notice.ts";
+import { renamedServerNotices, unreadFieldNotices } from "../../model/import-warning-types.ts";
 import { findLetteredServers, type NamedServer, sidFromName } from "../../model/server-names.ts";
 import { parseStatusCell } from "../../model/server-states.ts";
 import type { Description } from "../../model/unvalidated-scenario.ts";
+import {
+  buildServerFromFields,
+  isStatusColumn,
+  serversToDescription,
+} from "../../parse-values/build-server-from-fields.ts";
+import { expandVoteColumns, parseVoteTuple } from "../../parse-values/parse-vote-tuples.ts";
 import {
   type Column,
   columnFields,
   ignoredColumnPattern,
   matchColumnName,
   parseCellValue,
-} from "../../values/field-names.ts";
-import { buildServerFromFields, isStatusColumn, serversToDescription } from "../../values/server-fields.ts";
-import { expandVoteColumns, parseVoteTuple } from "../../values/vote-tuples.ts";
+} from "../../parse-values/table-column-names.ts";
 
 export interface Table {
   readonly header: Row;

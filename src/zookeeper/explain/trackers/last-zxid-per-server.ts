@@ -1,5 +1,5 @@
-import type { ServerTimeline } from "../../../trace/trackers/server-timeline.ts";
-import type { ZooKeeperView } from "../../../trace/view/typed-zookeeper-trace.ts";
+import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
+import type { ServerTimeline } from "../../../trace/trackers/per-server-value-history.ts";
 
 interface LastWrite {
   readonly zxid: bigint;

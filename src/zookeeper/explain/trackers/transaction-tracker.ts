@@ -1,4 +1,4 @@
-import { sortUnique } from "../../../trace/cluster/sids.ts";
+import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import type {
   CommitEvent,
   DecideEvent,
@@ -9,15 +9,15 @@ import type {
   ZxidRange,
 } from "../../../trace/format/events.ts";
 import { counterOf } from "../../../zxid.ts";
-import type { Fate, KeptFact, ZabFact } from "../../explanation-types/zab-entries.ts";
+import type { Fate, KeptFact, ZabFact } from "../../explanation-types/zab-phase-types.ts";
 import {
   buildInitialDisks,
   findPossibleConfirmation,
   findServersWithRange,
 } from "../../rounds/initial-zxids-and-epochs.ts";
-import type { Batch } from "../../rounds/transaction-batch.ts";
+import type { ZxidSet } from "../../rounds/set-of-transaction-ids.ts";
+import type { Batch } from "../../rounds/transactions-proposed-together.ts";
 import { HistoryTracker } from "../../rounds/zxid-and-epoch-tracker.ts";
-import type { ZxidSet } from "../../rounds/zxid-set.ts";
 import type { EventAtLine } from "../../timeline/vote-tracker.ts";
 
 /** The uncommitted writes and the last commit at the moment when a leader was elected. */

@@ -1,4 +1,4 @@
-import { firstDifference } from "../../../trace/cluster/vote-order.ts";
+import { firstDifference } from "../../../trace/cluster/compare-votes.ts";
 import type { Rule, Vote } from "../../../trace/format/events.ts";
 import type { Comparison } from "../../explanation-types/explanation.ts";
 

@@ -1,5 +1,5 @@
 import { duration, formatSupport, plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
-import type { CaptionClaim } from "../../narration/animation-caption-types.ts";
+import type { CaptionClaim } from "../../short-explanation/animation-caption-types.ts";
 
 type Claim<Kind> = CaptionClaim & { readonly kind: Kind };
 

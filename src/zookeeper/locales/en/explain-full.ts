@@ -10,12 +10,12 @@ import {
   span,
   spellOutCount,
 } from "../../../locales/en/grammar.ts";
-import { formatSpan, type Span } from "../../../locales/shared/numbers.ts";
-import { maxOf } from "../../../trace/cluster/min-max.ts";
-import type { GroupSupport, Support } from "../../../trace/cluster/quorum.ts";
+import { formatSpan, type Span } from "../../../locales/message-helpers/format-numbers.ts";
+import type { GroupSupport, Support } from "../../../trace/cluster/count-votes-toward-quorum.ts";
+import { maxOf } from "../../../trace/cluster/stack-safe-min-max.ts";
 import type { Rule, ServerState, StateReason } from "../../../trace/format/events.ts";
 import type { Criterion, Field, Loss, ReportedFact } from "../../explanation-types/explanation.ts";
-import { zab } from "./explain-phases.ts";
+import { zab } from "./explain-zab-phases.ts";
 
 /**
  * A formatted vote and the result of comparing it with another vote. `sign` is the deciding comparison, such as "zxid 8

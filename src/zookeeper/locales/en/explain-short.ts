@@ -9,15 +9,15 @@ import {
   pluralForm,
   shortServers,
 } from "../../../locales/en/grammar.ts";
-import { en as service } from "../../../locales/en/outages.ts";
-import { parseWriteStep } from "../../../locales/shared/describe-scenario-steps.ts";
-import { formatSpan, formatThousands } from "../../../locales/shared/numbers.ts";
-import type { SyncTimeout } from "../../../locales/shared/outages.ts";
-import type { Support } from "../../../trace/cluster/quorum.ts";
+import { en as service } from "../../../locales/en/write-outage-durations.ts";
+import { parseWriteStep } from "../../../locales/message-helpers/describe-scenario-steps.ts";
+import { formatSpan, formatThousands } from "../../../locales/message-helpers/format-numbers.ts";
+import type { SyncTimeout } from "../../../locales/message-helpers/outage-message-types.ts";
+import type { Support } from "../../../trace/cluster/count-votes-toward-quorum.ts";
 import type { Outage } from "../../../trace/trackers/outages.ts";
-import type { StepClaim, VoteRule } from "../../narration/what-happened-item-types.ts";
-import type { AnswerClaim } from "../../narration/who-leads-and-why.ts";
-import type { LossStatement } from "../../narration/why-others-lost.ts";
+import type { StepClaim, VoteRule } from "../../short-explanation/main-event-types.ts";
+import type { AnswerClaim } from "../../short-explanation/who-leads-and-why.ts";
+import type { LossStatement } from "../../short-explanation/why-others-lost.ts";
 
 type Claim<Kind> = Extract<StepClaim | AnswerClaim, { kind: Kind }>;
 

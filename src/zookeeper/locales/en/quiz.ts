@@ -1,7 +1,7 @@
 import { duration, list, plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
-import type { Support } from "../../../trace/cluster/quorum.ts";
-import { groupBy } from "../../../trace/view/group-by.ts";
-import type { DecisionTiming, LearnerDataOutcome, Mistake } from "../../teaching/questions/question.ts";
+import type { Support } from "../../../trace/cluster/count-votes-toward-quorum.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import type { DecisionTiming, LearnerDataOutcome, Mistake } from "../../teaching/quiz-questions/question-types.ts";
 
 /**
  * A received vote, formatted for a question. `election` is set only if the sender and the receiver are in different

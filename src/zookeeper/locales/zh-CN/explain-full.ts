@@ -1,12 +1,12 @@
-import { formatSpan } from "../../../locales/shared/numbers.ts";
+import { formatSpan } from "../../../locales/message-helpers/format-numbers.ts";
 import { zhCN as frame } from "../../../locales/zh-CN/explanation.ts";
 import { explainUnknownQuorum, formatSupport, list, servers } from "../../../locales/zh-CN/grammar.ts";
-import { maxOf } from "../../../trace/cluster/min-max.ts";
-import type { GroupSupport, Support } from "../../../trace/cluster/quorum.ts";
+import type { GroupSupport, Support } from "../../../trace/cluster/count-votes-toward-quorum.ts";
+import { maxOf } from "../../../trace/cluster/stack-safe-min-max.ts";
 import type { StateReason } from "../../../trace/format/events.ts";
 import type { Criterion, Loss } from "../../explanation-types/explanation.ts";
 import type { ComparedVote, ExplainMessages, LossNumbers, WinnerNumbers } from "../en/explain-full.ts";
-import { zab } from "./explain-phases.ts";
+import { zab } from "./explain-zab-phases.ts";
 
 const unitOf = ({ unit }: Support) => (unit === "votes" ? "票" : "组");
 

@@ -1,5 +1,5 @@
-import { parseWriteStep } from "../../../locales/shared/describe-scenario-steps.ts";
-import { formatSpan, formatThousands } from "../../../locales/shared/numbers.ts";
+import { parseWriteStep } from "../../../locales/message-helpers/describe-scenario-steps.ts";
+import { formatSpan, formatThousands } from "../../../locales/message-helpers/format-numbers.ts";
 import { zhCN as frame } from "../../../locales/zh-CN/explanation.ts";
 import {
   duration,
@@ -9,8 +9,8 @@ import {
   padBeforeChinese,
   servers,
 } from "../../../locales/zh-CN/grammar.ts";
-import { zhCN as service } from "../../../locales/zh-CN/outages.ts";
-import type { Support } from "../../../trace/cluster/quorum.ts";
+import { zhCN as service } from "../../../locales/zh-CN/write-outage-durations.ts";
+import type { Support } from "../../../trace/cluster/count-votes-toward-quorum.ts";
 import type { ShortExplanationMessages } from "../en/explain-short.ts";
 
 const votesOf = (support: Support) =>

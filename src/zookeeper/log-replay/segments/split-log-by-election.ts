@@ -1,5 +1,5 @@
-import type { TimedRecord } from "../../../logs/timeline/timed-record.ts";
-import { type InferredLooking, InferredLookingTracker } from "./infer-looking-state.ts";
+import type { TimedRecord } from "../../../logs/timeline/timestamped-log-record.ts";
+import { type InferredLooking, InferredLookingTracker } from "./infer-when-server-is-electing.ts";
 
 /** Maximum number of log records to buffer while no election is in progress. */
 const maxIdleBatchSize = 1000;

@@ -1,11 +1,11 @@
-import type { Entry, LogRecord } from "../../../logs/model/record.ts";
+import type { Entry, LogRecord } from "../../../logs/model/log-record-types.ts";
 import type { ReceiveEvent, ServerState, StateReason, TraceEvent } from "../../../trace/format/events.ts";
-import type { ElectionEffect } from "../../election/inputs-and-effects.ts";
-import type { Notification } from "../../election/notification.ts";
 import type { ServerState as Election } from "../../election/server-state.ts";
-import { type ReportedServer, TraceReporter } from "../../simulation/trace-reporter.ts";
-import type { Divergence } from "./log-vs-algorithm-mismatch.ts";
-import type { ReplayContext } from "./replay-context.ts";
+import type { ElectionEffect } from "../../election/state-machine-input-and-output-types.ts";
+import type { Notification } from "../../election/vote-notification.ts";
+import { type ReportedServer, TraceReporter } from "../../simulation/emit-trace-events.ts";
+import type { Divergence } from "./mismatch-between-log-and-algorithm.ts";
+import type { ReplayContext } from "./state-shared-by-all-servers.ts";
 
 /** Emits one replayed server's trace events, each with the log record that it comes from. */
 export class ServerReporter {

@@ -3,8 +3,8 @@
  * `lessons.ts`.
  */
 import type { ScenarioFlags } from "../../../scenario/flags/parse-flags.ts";
-import type { Mistake, Question } from "../questions/question.ts";
-import type { MythId } from "./myths.ts";
+import type { Mistake, Question } from "../quiz-questions/question-types.ts";
+import type { MythId } from "./misconceptions.ts";
 
 /** What a lesson asks about: an election, with the kinds of question to ask, or a misconception. */
 export type LessonQuiz =

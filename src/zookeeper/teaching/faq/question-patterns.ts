@@ -1,6 +1,6 @@
 /** The rules that match a user's question to an FAQ entry. */
-import type { RulesMessages } from "../../locales/en/rules.ts";
-import type { MythId } from "../content/myths.ts";
+import type { RulesMessages } from "../../locales/en/election-rules.ts";
+import type { MythId } from "../content/misconceptions.ts";
 
 export type QuestionId = keyof RulesMessages["questions"];
 export type MisunderstandingId = keyof RulesMessages["misunderstandings"];

@@ -1,6 +1,6 @@
 import type { Language } from "../../../locales/languages.ts";
-import { mythMessagesOf } from "../../locales/messages.ts";
-import { allMyths, type MythId } from "../content/myths.ts";
+import { mythMessagesOf } from "../../locales/translations.ts";
+import { allMyths, type MythId } from "../content/misconceptions.ts";
 import type { RenderedQuestion } from "./question-text.ts";
 
 /**

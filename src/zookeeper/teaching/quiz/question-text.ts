@@ -1,17 +1,17 @@
 /** Renders quiz questions in the user's language. */
-import type { BoardMessages } from "../../../locales/en/board.ts";
-import type { Block } from "../../../render/output-block-types.ts";
-import type { Symbols } from "../../../render/style.ts";
-import { supportOf } from "../../../trace/cluster/quorum.ts";
-import { sidsOf } from "../../../trace/cluster/sids.ts";
-import { firstDifference, isBetterVote, sameVote } from "../../../trace/cluster/vote-order.ts";
+import type { BoardMessages } from "../../../locales/en/election-table.ts";
+import type { Block } from "../../../render/document-element-types.ts";
+import type { Symbols } from "../../../render/output-style.ts";
+import { firstDifference, isBetterVote, sameVote } from "../../../trace/cluster/compare-votes.ts";
+import { supportOf } from "../../../trace/cluster/count-votes-toward-quorum.ts";
+import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
 import type { Vote } from "../../../trace/format/events.ts";
-import { groupBy } from "../../../trace/view/group-by.ts";
-import type { ZooKeeperView } from "../../../trace/view/typed-zookeeper-trace.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
 import type { QuizMessages } from "../../locales/en/quiz.ts";
 import { type BoardNotation, formatBoardVote, formatBoardZxid } from "../../views/common/vote-and-zxid-notation.ts";
-import { type Mistake, type Question, refutingScenarios, type VoteQuestion } from "../questions/question.ts";
-import { chooseQuizNotation, renderBoardBefore } from "./election-table.ts";
+import { type Mistake, type Question, refutingScenarios, type VoteQuestion } from "../quiz-questions/question-types.ts";
+import { chooseQuizNotation, renderBoardBefore } from "./election-table-for-question.ts";
 
 export interface RenderedChoice {
   /** The letter to type for this choice: a, b, c or d. */

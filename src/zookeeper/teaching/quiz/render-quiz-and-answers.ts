@@ -1,6 +1,6 @@
 /** Renders a quiz: a single question, a sheet of questions with an answer key, or feedback on the user's answers. */
-import type { BoardMessages } from "../../../locales/en/board.ts";
-import type { Block } from "../../../render/output-block-types.ts";
+import type { BoardMessages } from "../../../locales/en/election-table.ts";
+import type { Block } from "../../../render/document-element-types.ts";
 import type { QuizMessages } from "../../locales/en/quiz.ts";
 import type { RenderedChoice, RenderedQuestion } from "./question-text.ts";
 

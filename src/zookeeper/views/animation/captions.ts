@@ -1,6 +1,6 @@
-import type { BoardMessages } from "../../../locales/en/board.ts";
+import type { BoardMessages } from "../../../locales/en/election-table.ts";
 import type { AnimationMessages } from "../../locales/en/animation.ts";
-import type { CaptionStatement } from "../../narration/animation-caption-types.ts";
+import type { CaptionStatement } from "../../short-explanation/animation-caption-types.ts";
 import { type BoardNotation, formatBoardVote, formatBoardZxid } from "../common/vote-and-zxid-notation.ts";
 import type { PlannedScene } from "./scene.ts";
 

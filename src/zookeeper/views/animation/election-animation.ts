@@ -1,14 +1,14 @@
 /** Builds the animation of a ZooKeeper election. Each row of the election table becomes one or more scenes. */
 
-import type { BoardMessages } from "../../../locales/en/board.ts";
-import type { Animation, Moment, Scene } from "../../../render/animation/animation.ts";
+import type { BoardMessages } from "../../../locales/en/election-table.ts";
+import type { Animation, Moment, Scene } from "../../../render/animation/animation-types.ts";
 import { splitIntoCaptions } from "../../../render/animation/captions.ts";
 import { dropShortOnlyRows } from "../../../render/election-table/merge-equal-columns.ts";
 import { addNetwork, trackNetwork } from "../../../render/election-table/network-faults.ts";
-import type { Symbols } from "../../../render/style.ts";
-import { buildFailedExpectationBlocks } from "../../../render/unexpected-leader-message.ts";
-import { sortUnique } from "../../../trace/cluster/sids.ts";
-import type { ZooKeeperView } from "../../../trace/view/typed-zookeeper-trace.ts";
+import type { Symbols } from "../../../render/output-style.ts";
+import { buildFailedExpectationBlocks } from "../../../render/report-failed-leader-expectation.ts";
+import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
+import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
 import { counterOf } from "../../../zxid.ts";
 import { trackLastWrites } from "../../explain/trackers/last-zxid-per-server.ts";
 import type { AnimationMessages } from "../../locales/en/animation.ts";

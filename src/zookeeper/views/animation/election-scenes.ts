@@ -2,21 +2,21 @@
  * Builds the animation scenes of an election: first votes, a rejected vote, changed votes, the quorum and the leader.
  */
 
-import type { ComparedField } from "../../../render/animation/animation.ts";
-import { supportOf } from "../../../trace/cluster/quorum.ts";
-import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
-import { isBetterVote, sameVote } from "../../../trace/cluster/vote-order.ts";
-import { groupBy } from "../../../trace/view/group-by.ts";
-import { findWait } from "../../narration/election-results.ts";
-import { timelineOf } from "../../timeline/timeline.ts";
-import { isRestartedWait } from "../common/timeout-settings.ts";
+import type { ComparedField } from "../../../render/animation/animation-types.ts";
+import { isBetterVote, sameVote } from "../../../trace/cluster/compare-votes.ts";
+import { supportOf } from "../../../trace/cluster/count-votes-toward-quorum.ts";
+import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import { findWait } from "../../short-explanation/how-each-leader-was-elected.ts";
+import { timelineOf } from "../../timeline/build-election-timeline.ts";
+import { isRestartedWait } from "../common/timeouts-that-explain-outage.ts";
 import { formatBoardVote, formatBoardZxid } from "../common/vote-and-zxid-notation.ts";
 import type { Frame, VoteChange } from "../election-table/build-rows.ts";
-import type { CellState } from "../election-table/cell-state.ts";
+import type { CellState } from "../election-table/table-cell-content.ts";
 import { decidingRuleOf } from "../election-table/vote-change-reasons.ts";
-import { findCountedVotes } from "./counted-votes.ts";
+import { sceneSourceCode } from "./java-source-for-each-scene.ts";
 import { buildLabelScene, buildScene, buildTallies, type PlannedScene, type SceneContext } from "./scene.ts";
-import { sceneSourceCode } from "./scene-source-code.ts";
+import { findCountedVotes } from "./vote-count-per-server.ts";
 import { FlightFinder } from "./votes-in-flight.ts";
 
 /**

@@ -1,16 +1,16 @@
 /** Finds the votes that the animation draws moving from one server to another. Each is called a `Flight`. */
-import { type Fate, type Flight, maxLinkedServers } from "../../../render/animation/animation.ts";
+import { type Fate, type Flight, maxLinkedServers } from "../../../render/animation/animation-types.ts";
 import { isLinked } from "../../../render/election-table/network-faults.ts";
 import type { NetworkState } from "../../../render/election-table/table-types.ts";
-import { sameVote } from "../../../trace/cluster/vote-order.ts";
+import { sameVote } from "../../../trace/cluster/compare-votes.ts";
 import type { ReceiveEvent, SendEvent, Vote, VoteEvent } from "../../../trace/format/events.ts";
-import type { Occurrence } from "../../../trace/view/event-position.ts";
-import type { Range } from "../../../trace/view/indexed-trace.ts";
-import { votersOf } from "../../timeline/server-histories.ts";
-import { timelineOf } from "../../timeline/timeline.ts";
+import type { Occurrence } from "../../../trace/query/event-with-line-number.ts";
+import type { Range } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
+import { timelineOf } from "../../timeline/build-election-timeline.ts";
+import { votersOf } from "../../timeline/state-and-vote-history.ts";
 import { formatBoardVote } from "../common/vote-and-zxid-notation.ts";
 import type { Frame, VoteChange } from "../election-table/build-rows.ts";
-import { isUnresponsive } from "../election-table/cell-state.ts";
+import { isUnresponsive } from "../election-table/table-cell-content.ts";
 import type { SceneContext } from "./scene.ts";
 
 interface Notification {

@@ -1,9 +1,9 @@
 import type { TableMessages } from "../../../locales/index.ts";
 import type { Vote } from "../../../trace/format/events.ts";
-import type { ZooKeeperView } from "../../../trace/view/typed-zookeeper-trace.ts";
+import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
 import { counterOf, epochOf, pairZxid } from "../../../zxid.ts";
-import type { Section } from "../../rounds/round-log-types.ts";
-import { rangeOf, toValidRanges } from "../../rounds/zxid-set.ts";
+import { rangeOf, toValidRanges } from "../../rounds/set-of-transaction-ids.ts";
+import type { Section } from "../../rounds/voting-round-types.ts";
 
 /** How votes and zxids are written: with or without their epochs. */
 interface Notation {

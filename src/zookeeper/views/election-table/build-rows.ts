@@ -3,14 +3,14 @@
  * form a `Chapter`.
  */
 
-import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
+import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import type { StateReason, StepAction, Vote } from "../../../trace/format/events.ts";
-import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/view/typed-zookeeper-trace.ts";
-import { type Timeline, timelineOf } from "../../timeline/timeline.ts";
-import { type CellState, isSameCellState } from "./cell-state.ts";
+import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
+import { type Timeline, timelineOf } from "../../timeline/build-election-timeline.ts";
 import { type Election, findElectedLeader, findElections, isJoinOnly } from "./find-elections.ts";
 import { type EventGroup, groupEvents, maxGapMs } from "./group-events-into-rows.ts";
 import { dropRepeatedElections, findRepetition, type Repetition } from "./repeated-elections.ts";
+import { type CellState, isSameCellState } from "./table-cell-content.ts";
 import { countVotes, type VoteCount } from "./vote-counts.ts";
 
 /** The time in the label of an election table's row. */

@@ -1,5 +1,5 @@
 import { foldChapters } from "../../../render/election-table/collapse-rows.ts";
-import { sortUnique } from "../../../trace/cluster/sids.ts";
+import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import { type Chapter, type Frame, splitFirstRound } from "./build-rows.ts";
 import { findElectedLeader } from "./find-elections.ts";
 

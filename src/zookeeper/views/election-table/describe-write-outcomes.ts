@@ -1,15 +1,15 @@
-import type { BoardMessages } from "../../../locales/en/board.ts";
-import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
+import type { BoardMessages } from "../../../locales/en/election-table.ts";
+import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import type { ZxidRange } from "../../../trace/format/events.ts";
-import { groupBy } from "../../../trace/view/group-by.ts";
-import type { ZooKeeperView } from "../../../trace/view/typed-zookeeper-trace.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
 import { epochOf, isEpochStart } from "../../../zxid.ts";
 import { TransactionTracker } from "../../explain/trackers/transaction-tracker.ts";
-import type { Fate } from "../../explanation-types/zab-entries.ts";
-import { toValidRanges } from "../../rounds/zxid-set.ts";
-import { timelineOf } from "../../timeline/timeline.ts";
+import type { Fate } from "../../explanation-types/zab-phase-types.ts";
+import { toValidRanges } from "../../rounds/set-of-transaction-ids.ts";
+import { timelineOf } from "../../timeline/build-election-timeline.ts";
 import { type BoardNotation, formatBoardZxid } from "../common/vote-and-zxid-notation.ts";
-import { findLastWonElection } from "./expected-winner.ts";
+import { findLastWonElection } from "./why-expected-server-lost.ts";
 
 interface Context {
   readonly words: BoardMessages;

@@ -1,14 +1,13 @@
 /** Renders the text below the election table. */
 
-import type { BoardMessages } from "../../../locales/en/board.ts";
-import type { Block } from "../../../render/output-block-types.ts";
+import type { BoardMessages } from "../../../locales/en/election-table.ts";
+import type { Block } from "../../../render/document-element-types.ts";
 import type { Vote } from "../../../trace/format/events.ts";
-import type { ZooKeeperView } from "../../../trace/view/typed-zookeeper-trace.ts";
-import { timelineOf } from "../../timeline/timeline.ts";
+import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
+import { timelineOf } from "../../timeline/build-election-timeline.ts";
 import { type BoardNotation, formatBoardZxid } from "../common/vote-and-zxid-notation.ts";
 import type { Chapter } from "./build-rows.ts";
 import { describeWrites } from "./describe-write-outcomes.ts";
-import { findPassedOverServer } from "./expected-winner.ts";
 import { describeOutcome } from "./header.ts";
 import {
   type FooterStatement,
@@ -18,6 +17,7 @@ import {
   findServiceStatements,
 } from "./header-and-footer-data.ts";
 import { findVoteChangeReasons, type VoteChangeReason } from "./vote-change-reasons.ts";
+import { findPassedOverServer } from "./why-expected-server-lost.ts";
 
 interface Context {
   readonly words: BoardMessages;

@@ -2,11 +2,11 @@
  * Groups consecutive trace events of one kind, such as vote changes, into rows of the election table. Groups never
  * overlap in time, so each row shows a state that really existed.
  */
-import { sameVote } from "../../../trace/cluster/vote-order.ts";
+import { sameVote } from "../../../trace/cluster/compare-votes.ts";
 import type { DecideEvent, StateEvent, TraceEvent, Vote, VoteEvent } from "../../../trace/format/events.ts";
-import type { ZooKeeperSegment } from "../../../trace/view/typed-zookeeper-trace.ts";
-import { votersOf } from "../../timeline/server-histories.ts";
-import type { Timeline } from "../../timeline/timeline.ts";
+import type { ZooKeeperSegment } from "../../../trace/query/zookeeper-trace-type.ts";
+import type { Timeline } from "../../timeline/build-election-timeline.ts";
+import { votersOf } from "../../timeline/state-and-vote-history.ts";
 import type { Election } from "./find-elections.ts";
 
 export interface EventGroup {

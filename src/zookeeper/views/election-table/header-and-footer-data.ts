@@ -2,15 +2,15 @@
  * Decides what the text above and below the election table says. `header.ts` and `footer.ts` turn this data into
  * sentences. Notes about writes are in `describe-write-outcomes.ts`.
  */
-import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
+import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
 import type { Outage } from "../../../trace/trackers/outages.ts";
-import { groupBy } from "../../../trace/view/group-by.ts";
-import type { ZooKeeperView } from "../../../trace/view/typed-zookeeper-trace.ts";
-import { type Timeline, timelineOf } from "../../timeline/timeline.ts";
+import { type Timeline, timelineOf } from "../../timeline/build-election-timeline.ts";
 import type { Chapter } from "./build-rows.ts";
-import { findPassedOverServer, type PassedOver } from "./expected-winner.ts";
 import { findElectedLeader, isJoinOnly } from "./find-elections.ts";
 import type { Repetition } from "./repeated-elections.ts";
+import { findPassedOverServer, type PassedOver } from "./why-expected-server-lost.ts";
 
 interface Proof {
   /** The trace lines that prove this sentence of the output. Line 1 is the trace's header. */

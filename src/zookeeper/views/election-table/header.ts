@@ -1,18 +1,18 @@
 /** Renders the headline and the legend above the election table. */
 
-import type { BoardMessages } from "../../../locales/en/board.ts";
-import { groupSupportOf, supportOf } from "../../../trace/cluster/quorum.ts";
-import { sidsOf } from "../../../trace/cluster/sids.ts";
-import { isBetterVote } from "../../../trace/cluster/vote-order.ts";
+import type { BoardMessages } from "../../../locales/en/election-table.ts";
+import { isBetterVote } from "../../../trace/cluster/compare-votes.ts";
+import { groupSupportOf, supportOf } from "../../../trace/cluster/count-votes-toward-quorum.ts";
+import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
 import type { StepAction, Vote } from "../../../trace/format/events.ts";
-import type { ZooKeeperView } from "../../../trace/view/typed-zookeeper-trace.ts";
+import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
 import { hexZxid } from "../../../zxid.ts";
-import { timelineOf } from "../../timeline/timeline.ts";
+import { timelineOf } from "../../timeline/build-election-timeline.ts";
 import { type BoardNotation, formatBoardVote, formatBoardZxid } from "../common/vote-and-zxid-notation.ts";
 import type { Chapter, Frame } from "./build-rows.ts";
-import { findTrigger, type Trigger } from "./election-trigger.ts";
 import { findElectedLeader, isJoinOnly } from "./find-elections.ts";
 import { findOutcomeStatement } from "./header-and-footer-data.ts";
+import { findTrigger, type Trigger } from "./what-triggered-election.ts";
 
 interface Context {
   readonly words: BoardMessages;

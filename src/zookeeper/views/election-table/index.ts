@@ -1,12 +1,12 @@
-import type { BoardMessages } from "../../../locales/en/board.ts";
+import type { BoardMessages } from "../../../locales/en/election-table.ts";
+import type { Block } from "../../../render/document-element-types.ts";
 import { maxSlideRows } from "../../../render/election-table/collapse-rows.ts";
 import { addNetwork, trackNetwork } from "../../../render/election-table/network-faults.ts";
 import { buildBoardHeading } from "../../../render/election-table-heading.ts";
-import type { Block } from "../../../render/output-block-types.ts";
-import type { Symbols } from "../../../render/style.ts";
-import { buildFailedExpectationBlocks } from "../../../render/unexpected-leader-message.ts";
-import { excerptStep } from "../../../trace/view/before-and-after-step.ts";
-import type { ZooKeeperView } from "../../../trace/view/typed-zookeeper-trace.ts";
+import type { Symbols } from "../../../render/output-style.ts";
+import { buildFailedExpectationBlocks } from "../../../render/report-failed-leader-expectation.ts";
+import { excerptStep } from "../../../trace/query/state-before-and-after-a-step.ts";
+import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
 import { trackLastWrites } from "../../explain/trackers/last-zxid-per-server.ts";
 import { type BoardNotation, chooseBoardNotation } from "../common/vote-and-zxid-notation.ts";
 import { buildChapters, type Chapter, type Frame, votesIn } from "./build-rows.ts";

@@ -1,12 +1,12 @@
-import type { BoardMessages } from "../../../locales/en/board.ts";
+import type { BoardMessages } from "../../../locales/en/election-table.ts";
 import type { Board, BoardCell, BoardRow, CellShape } from "../../../render/election-table/table-types.ts";
-import type { Symbols } from "../../../render/style.ts";
-import { sanitize } from "../../../text/sanitize.ts";
+import type { Symbols } from "../../../render/output-style.ts";
+import { sanitize } from "../../../text/strip-control-characters.ts";
 import type { StepAction, Vote } from "../../../trace/format/events.ts";
 import { type BoardNotation, formatBoardVote, formatBoardZxid } from "../common/vote-and-zxid-notation.ts";
-import { buildArrows } from "./arrows.ts";
 import type { Frame, FrameCause } from "./build-rows.ts";
-import { type CellState, isSameCellState, isUnresponsive } from "./cell-state.ts";
+import { type CellState, isSameCellState, isUnresponsive } from "./table-cell-content.ts";
+import { buildArrows } from "./vote-arrows.ts";
 
 export interface RowContext {
   readonly words: BoardMessages;

@@ -1,8 +1,8 @@
 /** Finds the elections that repeat forever in a scenario step. */
 
 import type { StateReason } from "../../../trace/format/events.ts";
-import { groupBy } from "../../../trace/view/group-by.ts";
-import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/view/typed-zookeeper-trace.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
 import type { Election } from "./find-elections.ts";
 
 /** Servers that choose a leader and then give up on it, again and again. */

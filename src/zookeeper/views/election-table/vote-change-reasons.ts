@@ -1,7 +1,7 @@
-import { sidsOf } from "../../../trace/cluster/sids.ts";
-import { firstDifference, isBetterVote } from "../../../trace/cluster/vote-order.ts";
+import { firstDifference, isBetterVote } from "../../../trace/cluster/compare-votes.ts";
+import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
 import type { Vote } from "../../../trace/format/events.ts";
-import { groupBy } from "../../../trace/view/group-by.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import { isEpochStart } from "../../../zxid.ts";
 import type { Chapter, VoteChange } from "./build-rows.ts";
 

@@ -1,9 +1,9 @@
-import { isQuorum, type Support, supportOf } from "../../../trace/cluster/quorum.ts";
-import { sidsOf } from "../../../trace/cluster/sids.ts";
+import { isQuorum, type Support, supportOf } from "../../../trace/cluster/count-votes-toward-quorum.ts";
+import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
 import type { Vote } from "../../../trace/format/events.ts";
-import { groupBy } from "../../../trace/view/group-by.ts";
-import type { ZooKeeperView } from "../../../trace/view/typed-zookeeper-trace.ts";
-import type { CellState } from "./cell-state.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
+import type { CellState } from "./table-cell-content.ts";
 
 /** The LOOKING servers that hold the same vote. */
 export interface VoteCount extends Support {

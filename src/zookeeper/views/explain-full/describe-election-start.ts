@@ -1,12 +1,12 @@
-import { extractNumbers } from "../../../locales/shared/describe-scenario-steps.ts";
-import { sanitize } from "../../../text/sanitize.ts";
-import { minOf } from "../../../trace/cluster/min-max.ts";
-import { sidsOf } from "../../../trace/cluster/sids.ts";
+import { extractNumbers } from "../../../locales/message-helpers/describe-scenario-steps.ts";
+import { sanitize } from "../../../text/strip-control-characters.ts";
+import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
+import { minOf } from "../../../trace/cluster/stack-safe-min-max.ts";
 import type { StateReason } from "../../../trace/format/events.ts";
-import { groupBy } from "../../../trace/view/group-by.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import type { CrashedFact, Fact, LookingFact, Part } from "../../explanation-types/explanation.ts";
-import { spanOf } from "../rounds/decisions.ts";
-import { type ExplainContext, factsOfKind, formatVote } from "./render-context.ts";
+import { spanOf } from "../rounds/describe-leader-decisions.ts";
+import { type ExplainContext, factsOfKind, formatVote } from "./rendering-options.ts";
 
 /** Describes how a scenario step or election begins, such as who crashed, who became LOOKING, and the quorum size. */
 export function describePartStart(

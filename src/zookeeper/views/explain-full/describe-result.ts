@@ -1,11 +1,11 @@
 import type { TableMessages } from "../../../locales/index.ts";
-import type { Support } from "../../../trace/cluster/quorum.ts";
-import { sortUnique } from "../../../trace/cluster/sids.ts";
-import { condenseThreshold } from "../../../trace/view/large-cluster-threshold.ts";
+import type { Support } from "../../../trace/cluster/count-votes-toward-quorum.ts";
+import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
+import { condenseThreshold } from "../../../trace/query/large-cluster-threshold.ts";
 import type { Answer, Comparison, Explanation, Loss, Part } from "../../explanation-types/explanation.ts";
 import type { ExplainMessages } from "../../locales/en/explain-full.ts";
 import { chooseVoteNotation, formatRoundVote, formatRoundZxid } from "../common/vote-and-zxid-notation.ts";
-import { factsOfKind, findUncomparedField, formatComparedNumbers, formatComparison } from "./render-context.ts";
+import { factsOfKind, findUncomparedField, formatComparedNumbers, formatComparison } from "./rendering-options.ts";
 
 /**
  * Describes in one or two sentences which server leads and why, or why none does.

@@ -1,7 +1,7 @@
-import type { AnswerStatement } from "../../narration/who-leads-and-why.ts";
-import type { LossStatement } from "../../narration/why-others-lost.ts";
+import type { AnswerStatement } from "../../short-explanation/who-leads-and-why.ts";
+import type { LossStatement } from "../../short-explanation/why-others-lost.ts";
 import { formatBoardZxid } from "../common/vote-and-zxid-notation.ts";
-import { formatFieldComparison, type SentenceContext } from "./render-context.ts";
+import { formatFieldComparison, type SentenceContext } from "./rendering-options.ts";
 
 export function renderAnswerStatement(statement: AnswerStatement, { words, notation }: SentenceContext): string {
   switch (statement.kind) {

@@ -1,15 +1,15 @@
-import type { BoardMessages } from "../../../locales/en/board.ts";
+import type { BoardMessages } from "../../../locales/en/election-table.ts";
+import type { Block } from "../../../render/document-element-types.ts";
 import { describeNetwork } from "../../../render/election-table-heading.ts";
-import type { Block } from "../../../render/output-block-types.ts";
-import { sidsOf } from "../../../trace/cluster/sids.ts";
-import { groupBy } from "../../../trace/view/group-by.ts";
-import type { ZooKeeperView } from "../../../trace/view/typed-zookeeper-trace.ts";
+import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
 import type { Conclusion } from "../../explain/election-result-tracker.ts";
 import type { ShortExplanationMessages } from "../../locales/en/explain-short.ts";
-import { describeWhatHappened, shortenEarlierSteps } from "../../narration/what-happened-list.ts";
-import { describeAnswer } from "../../narration/who-leads-and-why.ts";
-import { describeLosses } from "../../narration/why-others-lost.ts";
-import { type Timeline, timelineOf } from "../../timeline/timeline.ts";
+import { describeWhatHappened, shortenEarlierSteps } from "../../short-explanation/list-main-events.ts";
+import { describeAnswer } from "../../short-explanation/who-leads-and-why.ts";
+import { describeLosses } from "../../short-explanation/why-others-lost.ts";
+import { type Timeline, timelineOf } from "../../timeline/build-election-timeline.ts";
 import { chooseBoardNotation } from "../common/vote-and-zxid-notation.ts";
 import { buildChapters, votesIn } from "../election-table/build-rows.ts";
 import { describeWrites } from "../election-table/describe-write-outcomes.ts";
@@ -17,7 +17,7 @@ import { describeIdleCluster } from "../election-table/footer.ts";
 import { timeOfDay } from "../election-table/render-rows.ts";
 import { renderAnswerStatement, renderLossStatement } from "./describe-result.ts";
 import { renderStepItems, type StepItem } from "./list-of-events.ts";
-import type { SentenceContext } from "./render-context.ts";
+import type { SentenceContext } from "./rendering-options.ts";
 
 export interface ShortExplanationOptions {
   readonly words: ShortExplanationMessages;

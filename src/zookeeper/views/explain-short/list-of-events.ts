@@ -2,11 +2,11 @@
 
 import type { StepAction } from "../../../trace/format/events.ts";
 import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
-import type { StepStatement } from "../../narration/what-happened-item-types.ts";
-import { findDetectionTimeout, isRestartedWait, timingOf } from "../common/timeout-settings.ts";
+import type { StepStatement } from "../../short-explanation/main-event-types.ts";
+import { findDetectionTimeout, isRestartedWait, timingOf } from "../common/timeouts-that-explain-outage.ts";
 import { formatBoardVote } from "../common/vote-and-zxid-notation.ts";
 import { timeOfDay } from "../election-table/render-rows.ts";
-import { formatFieldComparison, type SentenceContext } from "./render-context.ts";
+import { formatFieldComparison, type SentenceContext } from "./rendering-options.ts";
 
 export interface StepItem {
   readonly label: string;

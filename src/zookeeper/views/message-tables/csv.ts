@@ -1,8 +1,8 @@
 import { formatCsvLine } from "../../../render/csv.ts";
 import type { TallyEvent, Vote } from "../../../trace/format/events.ts";
 import { hexZxid } from "../../../zxid.ts";
-import type { RoundLog, Row } from "../../rounds/round-log-types.ts";
-import { buildZabCsvRecords, zabColumns } from "../phases/csv.ts";
+import type { RoundLog, Row } from "../../rounds/voting-round-types.ts";
+import { buildZabCsvRecords, zabColumns } from "../zab-phases/csv.ts";
 import type { RoundSelection } from "./render-message-tables.ts";
 
 const columns = [

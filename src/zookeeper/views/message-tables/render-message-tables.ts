@@ -1,24 +1,21 @@
 import type { TableMessages } from "../../../locales/index.ts";
+import type { Block } from "../../../render/document-element-types.ts";
 import { groupByState } from "../../../render/group-servers-by-state.ts";
 import { buildHeadingBlock, buildTitleBlock } from "../../../render/headings.ts";
-import type { Block } from "../../../render/output-block-types.ts";
-import type { Symbols } from "../../../render/style.ts";
-import { sanitize } from "../../../text/sanitize.ts";
+import type { Symbols } from "../../../render/output-style.ts";
+import { sanitize } from "../../../text/strip-control-characters.ts";
+import { supportOf } from "../../../trace/cluster/count-votes-toward-quorum.ts";
 import { expectedLeader } from "../../../trace/cluster/expected-leader.ts";
 import { initialServerStates } from "../../../trace/cluster/initial-states.ts";
-import { supportOf } from "../../../trace/cluster/quorum.ts";
-import { sidsOf } from "../../../trace/cluster/sids.ts";
+import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
 import type { Header, ReceiveEvent, ServerState, StateEvent, StateReason } from "../../../trace/format/events.ts";
-import { groupBy } from "../../../trace/view/group-by.ts";
-import { condenseThreshold } from "../../../trace/view/large-cluster-threshold.ts";
-import { phaseMessagesOf } from "../../locales/messages.ts";
-import { mergeRows } from "../../rounds/group-into-rounds.ts";
-import type { Round, RoundLog, Row, Section } from "../../rounds/round-log-types.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import { condenseThreshold } from "../../../trace/query/large-cluster-threshold.ts";
+import { phaseMessagesOf } from "../../locales/translations.ts";
+import { mergeRows } from "../../rounds/group-votes-into-rounds.ts";
+import type { Round, RoundLog, Row, Section } from "../../rounds/voting-round-types.ts";
 import { chooseSectionNotation, describeNotation } from "../common/vote-and-zxid-notation.ts";
-import { batchNotation, createZabContext } from "../phases/render-context.ts";
-import { renderPhases } from "../phases/render-phases.ts";
-import { describeWriteOutcomes } from "../phases/write-outcomes.ts";
-import { electionEpochsOf, spanOf } from "../rounds/decisions.ts";
+import { electionEpochsOf, spanOf } from "../rounds/describe-leader-decisions.ts";
 import { isUncounted, type ReceivedVoteContext } from "../rounds/received-votes.ts";
 import {
   buildCondensedTable,
@@ -27,7 +24,10 @@ import {
   hasChangedVote,
   type RoundContext,
   type SectionContext,
-} from "../rounds/round-tables.ts";
+} from "../rounds/vote-table-per-round.ts";
+import { describeWriteOutcomes } from "../zab-phases/describe-kept-and-lost-writes.ts";
+import { renderPhases } from "../zab-phases/render-zab-phases.ts";
+import { batchNotation, createZabContext } from "../zab-phases/rendering-options.ts";
 import { renderSectionOutcome } from "./describe-election-result.ts";
 
 /** The `--rounds`, `--server` and `--phases` options, which select what the round-by-round vote tables show. */

@@ -1,8 +1,8 @@
 import type { TableMessages } from "../../../locales/index.ts";
-import type { Tone } from "../../../render/output-block-types.ts";
-import { sanitize } from "../../../text/sanitize.ts";
+import type { Tone } from "../../../render/document-element-types.ts";
+import { sanitize } from "../../../text/strip-control-characters.ts";
 import type { ReceiveEvent, Rule, TallyEvent, Vote } from "../../../trace/format/events.ts";
-import type { ReceivedVote } from "../../rounds/round-log-types.ts";
+import type { ReceivedVote } from "../../rounds/voting-round-types.ts";
 import { formatRoundVote, formatRoundZxid, type RoundNotation } from "../common/vote-and-zxid-notation.ts";
 
 export interface ReceivedVoteText {

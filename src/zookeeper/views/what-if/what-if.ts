@@ -1,18 +1,18 @@
-import { serverCell } from "../../../locales/shared/lists.ts";
+import { serverCell } from "../../../locales/message-helpers/format-server-lists.ts";
+import type { Block, Cell } from "../../../render/document-element-types.ts";
 import { groupByState } from "../../../render/group-servers-by-state.ts";
-import type { Block, Cell } from "../../../render/output-block-types.ts";
 import type { ServerState } from "../../../trace/format/events.ts";
-import { groupBy } from "../../../trace/view/group-by.ts";
-import { condenseThreshold } from "../../../trace/view/large-cluster-threshold.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import { condenseThreshold } from "../../../trace/query/large-cluster-threshold.ts";
 import type { FirstDivergence, ServerAction } from "../../explain/first-difference-between-runs.ts";
 import { finalLeaderOf } from "../../explain/first-difference-between-runs.ts";
 import type { Explanation } from "../../explanation-types/explanation.ts";
 import type { ActionText, PlaceText } from "../../locales/en/what-if.ts";
 import type { ExplainedRun, WhatIf } from "../../what-if/result-types.ts";
 import { chooseVoteNotation, formatRoundVote, type RoundNotation } from "../common/vote-and-zxid-notation.ts";
+import { describeTransactionFates } from "../explain-full/describe-kept-and-lost-writes.ts";
 import { findWinnerSupporters } from "../explain-full/describe-result.ts";
-import { formatComparison } from "../explain-full/render-context.ts";
-import { describeTransactionFates } from "../explain-full/transactions.ts";
+import { formatComparison } from "../explain-full/rendering-options.ts";
 import type { WhyNotMessages } from "./why-server-did-not-win.ts";
 
 /** Renders `--what-if`: the original and the changed run side by side, and the point where they first differ. */

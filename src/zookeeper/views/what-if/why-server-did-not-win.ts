@@ -1,5 +1,5 @@
 import type { TableMessages } from "../../../locales/index.ts";
-import type { Block } from "../../../render/output-block-types.ts";
+import type { Block } from "../../../render/document-element-types.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import type { Explanation, Loss } from "../../explanation-types/explanation.ts";
 import type { ExplainMessages } from "../../locales/en/explain-full.ts";

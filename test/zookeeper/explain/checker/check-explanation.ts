@@ -1,7 +1,7 @@
 /** Checks an explanation against its trace, claim by claim. */
 
 import type { TraceLine } from "../../../../src/trace/format/events.ts";
-import { Explainer } from "../../../../src/zookeeper/explain/explainer.ts";
+import { Explainer } from "../../../../src/zookeeper/explain/build-full-explanation.ts";
 import type { Explanation } from "../../../../src/zookeeper/explanation-types/explanation.ts";
 import { text } from "../../election/step-results.ts";
 import { same } from "./assertions.ts";

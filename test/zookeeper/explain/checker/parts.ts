@@ -5,7 +5,7 @@
 
 import type { TraceEvent, TraceLine } from "../../../../src/trace/format/events.ts";
 import type { Explanation, Fact, Part } from "../../../../src/zookeeper/explanation-types/explanation.ts";
-import { RoundLogBuilder } from "../../../../src/zookeeper/rounds/round-log-builder.ts";
+import { RoundLogBuilder } from "../../../../src/zookeeper/rounds/build-voting-round-history.ts";
 import { checkLines, holds, same } from "./assertions.ts";
 import { checkFact } from "./check-fact.ts";
 import type { Place } from "./common-checks.ts";

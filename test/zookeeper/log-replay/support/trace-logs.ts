@@ -2,15 +2,15 @@
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { openLogs } from "../../../../src/app/logs/open-logs.ts";
-import { readElections } from "../../../../src/app/logs/read-elections.ts";
-import { readScenario } from "../../../../src/app/protocols/scenarios.ts";
-import type { Member } from "../../../../src/logs/membership/members.ts";
+import { readElections } from "../../../../src/app/logs/extract-elections-from-logs.ts";
+import { openLogs } from "../../../../src/app/logs/open-and-identify-logs.ts";
+import { readScenario } from "../../../../src/app/protocols/parse-scenario-for-any-protocol.ts";
+import type { Member } from "../../../../src/logs/membership/member-types.ts";
 import type { ElectionSummary } from "../../../../src/logs/model/election-summary.ts";
-import type { LogWarning } from "../../../../src/logs/model/record.ts";
+import type { LogWarning } from "../../../../src/logs/model/log-record-types.ts";
 import type { Header, ResultEvent, TraceEvent, TraceLine } from "../../../../src/trace/format/events.ts";
-import { AllElections } from "../../../../src/zookeeper/log-replay/selected-elections.ts";
-import type { Divergence } from "../../../../src/zookeeper/log-replay/server/log-vs-algorithm-mismatch.ts";
+import { AllElections } from "../../../../src/zookeeper/log-replay/select-elections-to-show.ts";
+import type { Divergence } from "../../../../src/zookeeper/log-replay/server/mismatch-between-log-and-algorithm.ts";
 import { logsFolder } from "../../../logs/support/recordings.ts";
 
 /** The text of each log by file name. */

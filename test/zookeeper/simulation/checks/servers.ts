@@ -15,8 +15,8 @@ import type {
   TraceEvent,
   VoteEvent,
 } from "../../../../src/trace/format/events.ts";
-import type { Notification } from "../../../../src/zookeeper/election/notification.ts";
 import type { Voter } from "../../../../src/zookeeper/election/quorum.ts";
+import type { Notification } from "../../../../src/zookeeper/election/vote-notification.ts";
 import { type Done, JavaServer, javaContainsQuorum } from "../../election/java-reference.ts";
 import { text } from "../../election/step-results.ts";
 import { Disks } from "./disks.ts";

@@ -1,6 +1,6 @@
 import { pluralForm, servers, serversInOrder } from "../../../../locales/en/grammar.ts";
-import type { FactMessages } from "../../../api/presenter-interface.ts";
-import { en as sessions } from "../../../zookeeper-based/presenter/en/explain-full.ts";
+import type { FactMessages } from "../../../api/protocol-output-interface.ts";
+import { en as sessions } from "../../../zookeeper-clients/presenter/en/explain-full.ts";
 import type { CuratorFact } from "../../explain/explanation-types.ts";
 
 /** One row of the event table: something that happened to a server or to its znode in the queue. */

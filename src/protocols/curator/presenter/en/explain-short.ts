@@ -1,8 +1,8 @@
 import { pluralForm, servers, serversInOrder } from "../../../../locales/en/grammar.ts";
-import { formatThousands } from "../../../../locales/shared/numbers.ts";
-import type { ServerGroupFact, ShortFactMessages } from "../../../api/presenter-interface.ts";
-import type { Absence } from "../../../zookeeper-based/explain/why-server-is-absent.ts";
-import { en as sessions } from "../../../zookeeper-based/presenter/en/explain-short.ts";
+import { formatThousands } from "../../../../locales/message-helpers/format-numbers.ts";
+import type { ServerGroupFact, ShortFactMessages } from "../../../api/protocol-output-interface.ts";
+import type { Absence } from "../../../zookeeper-clients/explain/why-server-is-not-a-candidate.ts";
+import { en as sessions } from "../../../zookeeper-clients/presenter/en/explain-short.ts";
 import type { CuratorFact } from "../../explain/explanation-types.ts";
 
 /**

@@ -1,6 +1,6 @@
-import { formatThousands } from "../../../../locales/shared/numbers.ts";
+import { formatThousands } from "../../../../locales/message-helpers/format-numbers.ts";
 import { servers, serversInOrder } from "../../../../locales/zh-CN/grammar.ts";
-import { zhCN as sessions } from "../../../zookeeper-based/presenter/zh-CN/explain-short.ts";
+import { zhCN as sessions } from "../../../zookeeper-clients/presenter/zh-CN/explain-short.ts";
 import type { CuratorShortMessages } from "../en/explain-short.ts";
 
 /** The simplified Chinese messages of Curator's short explanation. */

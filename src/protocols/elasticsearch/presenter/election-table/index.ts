@@ -1,13 +1,13 @@
-import type { Block } from "../../../../render/output-block-types.ts";
-import { viewOf } from "../../../../trace/view/indexed-trace.ts";
-import type { BoardOptions } from "../../../api/presenter-interface.ts";
+import type { Block } from "../../../../render/document-element-types.ts";
+import { viewOf } from "../../../../trace/query/trace-indexed-by-step-and-type.ts";
+import type { BoardOptions } from "../../../api/protocol-output-interface.ts";
 import { renderProtocolBoard } from "../../../election-table/build-table.ts";
 import { ordersByStateVersion } from "../../explain/candidate-ranking.ts";
-import type { ZenTrace } from "../../explain/collect-facts.ts";
+import type { ZenTrace } from "../../explain/events-to-explanation-entries.ts";
 import { countEligibleNodes, explain, minimumMasterNodesOf } from "../../explain/explain.ts";
-import { sidesAt } from "../../explain/overlapping-masters.ts";
-import type { ZenBoardMessages } from "../en/board.ts";
-import { messagesOf } from "../messages.ts";
+import { sidesAt } from "../../explain/two-masters-at-once.ts";
+import type { ZenBoardMessages } from "../en/election-table.ts";
+import { messagesOf } from "../translations.ts";
 import { buildAttemptRows, describeChoice } from "./rows.ts";
 
 /**

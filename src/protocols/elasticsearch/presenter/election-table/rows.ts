@@ -1,10 +1,10 @@
 import type { BoardCell } from "../../../../render/election-table/table-types.ts";
-import type { Occurrence } from "../../../../trace/view/event-position.ts";
-import type { Range } from "../../../../trace/view/indexed-trace.ts";
-import type { ProtocolRow } from "../../../election-table/protocol-specific-content.ts";
+import type { Occurrence } from "../../../../trace/query/event-with-line-number.ts";
+import type { Range } from "../../../../trace/query/trace-indexed-by-step-and-type.ts";
+import type { ProtocolRow } from "../../../election-table/protocol-specific-rows-interface.ts";
 import type { PingRoundEvent } from "../../algorithm/events.ts";
-import { listZenEvents, type ZenTrace } from "../../explain/collect-facts.ts";
-import type { ZenBoardMessages } from "../en/board.ts";
+import { listZenEvents, type ZenTrace } from "../../explain/events-to-explanation-entries.ts";
+import type { ZenBoardMessages } from "../en/election-table.ts";
 
 /** Nodes that finish pinging within this many ms of each other share one row of the election table. */
 const sameAttemptMs = 1_000;

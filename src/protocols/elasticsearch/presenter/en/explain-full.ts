@@ -1,7 +1,7 @@
 import { list, plural, pluralForm, serverList, shortServers } from "../../../../locales/en/grammar.ts";
-import { en as tables } from "../../../../locales/en/tables.ts";
-import { serverCell } from "../../../../locales/shared/lists.ts";
-import type { FactMessages } from "../../../api/presenter-interface.ts";
+import { en as tables } from "../../../../locales/en/vote-tables.ts";
+import { serverCell } from "../../../../locales/message-helpers/format-server-lists.ts";
+import type { FactMessages } from "../../../api/protocol-output-interface.ts";
 import type { ZenEvent } from "../../algorithm/events.ts";
 import type { RoundFact, Side, ZenFact } from "../../explain/explanation-types.ts";
 

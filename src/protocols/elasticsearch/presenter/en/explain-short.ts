@@ -1,9 +1,9 @@
-import { en as board } from "../../../../locales/en/board.ts";
+import { en as board } from "../../../../locales/en/election-table.ts";
 import { plural, sentence, shortServers } from "../../../../locales/en/grammar.ts";
 import { parseSidList } from "../../../../trace/trackers/leadership-tracker.ts";
-import type { ShortFactMessages } from "../../../api/presenter-interface.ts";
+import type { ShortFactMessages } from "../../../api/protocol-output-interface.ts";
 import type { ZenFact } from "../../explain/explanation-types.ts";
-import { en as onBoard } from "./board.ts";
+import { en as onBoard } from "./election-table.ts";
 
 /** The English messages of Elasticsearch's short explanation. */
 export const en: ShortFactMessages<ZenFact> = {

@@ -1,7 +1,7 @@
-import { serverCell } from "../../../../locales/shared/lists.ts";
+import { serverCell } from "../../../../locales/message-helpers/format-server-lists.ts";
 import { servers } from "../../../../locales/zh-CN/grammar.ts";
-import { zhCN as tables } from "../../../../locales/zh-CN/tables.ts";
-import type { FactMessages } from "../../../api/presenter-interface.ts";
+import { zhCN as tables } from "../../../../locales/zh-CN/vote-tables.ts";
+import type { FactMessages } from "../../../api/protocol-output-interface.ts";
 import type { Side, ZenFact } from "../../explain/explanation-types.ts";
 import type { ZenFullMessages } from "../en/explain-full.ts";
 

@@ -1,9 +1,9 @@
-import { zhCN as board } from "../../../../locales/zh-CN/board.ts";
+import { zhCN as board } from "../../../../locales/zh-CN/election-table.ts";
 import { servers } from "../../../../locales/zh-CN/grammar.ts";
 import { parseSidList } from "../../../../trace/trackers/leadership-tracker.ts";
-import type { ShortFactMessages } from "../../../api/presenter-interface.ts";
+import type { ShortFactMessages } from "../../../api/protocol-output-interface.ts";
 import type { ZenFact } from "../../explain/explanation-types.ts";
-import { zhCN as onBoard } from "./board.ts";
+import { zhCN as onBoard } from "./election-table.ts";
 
 /** The simplified Chinese messages of Elasticsearch's short explanation. */
 export const zhCN: ShortFactMessages<ZenFact> = {

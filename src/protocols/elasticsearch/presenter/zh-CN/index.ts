@@ -1,6 +1,6 @@
 /** Elasticsearch's messages in simplified Chinese. */
 import type { ZenMessages } from "../en/index.ts";
-import { zhCN as board } from "./board.ts";
+import { zhCN as board } from "./election-table.ts";
 import { zhCN as words } from "./explain-full.ts";
 import { zhCN as short } from "./explain-short.ts";
 

@@ -1,5 +1,5 @@
-/** The trace events of Kafka brokers. Events of the ZooKeeper service are defined in `zookeeper-based/`. */
-import type { ZnodeEvent } from "../../../zookeeper-based/algorithm/events.ts";
+/** The trace events of Kafka brokers. Events of the ZooKeeper service are defined in `zookeeper-clients/`. */
+import type { ZnodeEvent } from "../../../zookeeper-clients/algorithm/session-and-watch-trace-events.ts";
 import type { Selector } from "./partition-leader-selectors.ts";
 
 /** A partition's state as stored in ZooKeeper. */

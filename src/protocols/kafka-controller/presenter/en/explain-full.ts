@@ -1,6 +1,6 @@
 import { capitalize, list, plural, pluralForm, servers, serversInOrder } from "../../../../locales/en/grammar.ts";
-import { en as tables } from "../../../../locales/en/tables.ts";
-import type { FactMessages } from "../../../api/presenter-interface.ts";
+import { en as tables } from "../../../../locales/en/vote-tables.ts";
+import type { FactMessages } from "../../../api/protocol-output-interface.ts";
 import type { Selector } from "../../algorithm/model/partition-leader-selectors.ts";
 import type { Alike, KafkaFact, ReplicaState } from "../../explain/explanation-types.ts";
 import type { KafkaTableMessages } from "./table-messages.ts";

@@ -1,10 +1,10 @@
 import { list, plural, pluralForm, servers, serversInOrder } from "../../../../locales/en/grammar.ts";
-import { orderedLabel } from "../../../../locales/shared/lists.ts";
-import { formatThousands } from "../../../../locales/shared/numbers.ts";
+import { formatThousands } from "../../../../locales/message-helpers/format-numbers.ts";
+import { orderedLabel } from "../../../../locales/message-helpers/format-server-lists.ts";
 import type { StepAction } from "../../../../trace/format/events.ts";
-import type { ShortFactMessages } from "../../../api/presenter-interface.ts";
-import type { Absence as Away } from "../../../zookeeper-based/explain/why-server-is-absent.ts";
-import { en as sessions } from "../../../zookeeper-based/presenter/en/explain-short.ts";
+import type { ShortFactMessages } from "../../../api/protocol-output-interface.ts";
+import type { Absence as Away } from "../../../zookeeper-clients/explain/why-server-is-not-a-candidate.ts";
+import { en as sessions } from "../../../zookeeper-clients/presenter/en/explain-short.ts";
 import type { Alike, KafkaFact, ReplicaState } from "../../explain/explanation-types.ts";
 import { describeDataLoss, words } from "./explain-full.ts";
 

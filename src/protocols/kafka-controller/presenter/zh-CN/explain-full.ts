@@ -1,6 +1,6 @@
 import { list, serversInOrder } from "../../../../locales/zh-CN/grammar.ts";
-import { zhCN as tables } from "../../../../locales/zh-CN/tables.ts";
-import type { FactMessages } from "../../../api/presenter-interface.ts";
+import { zhCN as tables } from "../../../../locales/zh-CN/vote-tables.ts";
+import type { FactMessages } from "../../../api/protocol-output-interface.ts";
 import type { Alike, KafkaFact, ReplicaState } from "../../explain/explanation-types.ts";
 import { classOf } from "../en/explain-full.ts";
 import type { KafkaTableMessages } from "../en/table-messages.ts";

@@ -1,8 +1,8 @@
-import { orderedLabel } from "../../../../locales/shared/lists.ts";
-import { formatThousands } from "../../../../locales/shared/numbers.ts";
+import { formatThousands } from "../../../../locales/message-helpers/format-numbers.ts";
+import { orderedLabel } from "../../../../locales/message-helpers/format-server-lists.ts";
 import { list, servers, serversInOrder } from "../../../../locales/zh-CN/grammar.ts";
 import type { StepAction } from "../../../../trace/format/events.ts";
-import { zhCN as sessions } from "../../../zookeeper-based/presenter/zh-CN/explain-short.ts";
+import { zhCN as sessions } from "../../../zookeeper-clients/presenter/zh-CN/explain-short.ts";
 import type { Alike, KafkaFact, ReplicaState } from "../../explain/explanation-types.ts";
 import type { KafkaShortMessages } from "../en/explain-short.ts";
 import { words } from "./explain-full.ts";

@@ -1,13 +1,18 @@
-import type { Block } from "../../../../render/output-block-types.ts";
+import type { Block } from "../../../../render/document-element-types.ts";
+import { viewOf } from "../../../../trace/query/trace-indexed-by-step-and-type.ts";
 import type { ServerStatus } from "../../../../trace/trackers/server-status.ts";
-import { viewOf } from "../../../../trace/view/indexed-trace.ts";
-import { type BoardOptions, defaultLeaderTitle } from "../../../api/presenter-interface.ts";
+import { type BoardOptions, defaultLeaderTitle } from "../../../api/protocol-output-interface.ts";
 import { renderProtocolBoard } from "../../../election-table/build-table.ts";
-import type { BoardExtension } from "../../../election-table/protocol-specific-content.ts";
-import { analyzeRun, initialMembers, type RaftTrace, type TimedRaftEvent } from "../../explain/analyze-run.ts";
+import type { BoardExtension } from "../../../election-table/protocol-specific-rows-interface.ts";
 import { explain } from "../../explain/explain.ts";
-import type { RaftBoardMessages } from "../en/board.ts";
-import { messagesOf } from "../messages.ts";
+import {
+  analyzeRun,
+  initialMembers,
+  type RaftTrace,
+  type TimedRaftEvent,
+} from "../../explain/reconstruct-run-from-trace.ts";
+import type { RaftBoardMessages } from "../en/election-table.ts";
+import { messagesOf } from "../translations.ts";
 import { buildTermRows } from "./rows.ts";
 
 /** Renders Raft's election table, with one row per term, followed by the reasons for the result. */

@@ -1,9 +1,9 @@
 import type { BoardCell } from "../../../../render/election-table/table-types.ts";
-import { maxOf, minOf } from "../../../../trace/cluster/min-max.ts";
-import type { ProtocolRow } from "../../../election-table/protocol-specific-content.ts";
-import type { Candidacy, RaftRun, Step } from "../../explain/analyze-run.ts";
+import { maxOf, minOf } from "../../../../trace/cluster/stack-safe-min-max.ts";
+import type { ProtocolRow } from "../../../election-table/protocol-specific-rows-interface.ts";
+import type { Candidacy, RaftRun, Step } from "../../explain/reconstruct-run-from-trace.ts";
 import { type Round, roundsOf, votesOf } from "../../explain/voting-rounds.ts";
-import type { RaftBoardMessages } from "../en/board.ts";
+import type { RaftBoardMessages } from "../en/election-table.ts";
 
 interface Context {
   readonly run: RaftRun;

@@ -1,6 +1,6 @@
 import { plural, pluralForm, shortServers } from "../../../../locales/en/grammar.ts";
-import { en as steps } from "../../../../locales/en/tables.ts";
-import type { FactMessages } from "../../../api/presenter-interface.ts";
+import { en as steps } from "../../../../locales/en/vote-tables.ts";
+import type { FactMessages } from "../../../api/protocol-output-interface.ts";
 import type { End } from "../../algorithm/log.ts";
 import type { Answer, Entries, LateFact, RaftFact, WonLateFact } from "../../explain/explanation-types.ts";
 

@@ -1,5 +1,5 @@
 /** Raft's messages in English. */
-import { en as board } from "./board.ts";
+import { en as board } from "./election-table.ts";
 import { decides, tables, words } from "./explain-full.ts";
 import { en as short } from "./explain-short.ts";
 

@@ -1,6 +1,6 @@
 import { servers } from "../../../../locales/zh-CN/grammar.ts";
-import { zhCN as steps } from "../../../../locales/zh-CN/tables.ts";
-import type { FactMessages } from "../../../api/presenter-interface.ts";
+import { zhCN as steps } from "../../../../locales/zh-CN/vote-tables.ts";
+import type { FactMessages } from "../../../api/protocol-output-interface.ts";
 import type { End } from "../../algorithm/log.ts";
 import type { Answer, Entries, RaftFact } from "../../explain/explanation-types.ts";
 import type { RaftTableMessages } from "../en/explain-full.ts";

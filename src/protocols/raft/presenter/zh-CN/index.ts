@@ -1,6 +1,6 @@
 /** Raft's messages in simplified Chinese. */
 import type { RaftMessages } from "../en/index.ts";
-import { zhCN as board } from "./board.ts";
+import { zhCN as board } from "./election-table.ts";
 import { decides, tables, words } from "./explain-full.ts";
 import { zhCN as short } from "./explain-short.ts";
 

@@ -1,0 +1,83 @@
+/** Finds the files to diagnose among the user's paths (files, directories and archives), and runs the diagnosis. */
+
+import { isMyidFile } from "../../diagnose/evidence/config/myid-file.ts";
+import { isEpochFile } from "../../diagnose/evidence/data-dir/epoch-files.ts";
+import { isDataFileName } from "../../diagnose/evidence/data-dir/snapshot-and-txn-log-files.ts";
+import type { Zone } from "../../logs/time/time-zone.ts";
+import { isCompanionByContent, mayBeTerminalOutput } from "../files/detect-file-kind.ts";
+import { findLogsCollectingErrors, openLog } from "../files/find-log-files.ts";
+import type { Io } from "../files/io-interface.ts";
+import { mountArchives } from "../files/read-archives-as-folders.ts";
+import { isStatusResponseName } from "../files/recognize-log-files.ts";
+import type { LogListener } from "../logs/warnings-about-log-files.ts";
+import type { DiagnosisFilter, DiagnosisResult } from "./diagnose.ts";
+import { diagnose } from "./diagnose.ts";
+
+export interface DiagnosisInputs {
+  readonly files: readonly string[];
+  /** Reads the input files, including those inside archives. */
+  readonly io: Io;
+  readonly filter: Pick<DiagnosisFilter, "guessed" | "isCut" | "absent">;
+}
+
+/** Opens the archives among the paths and lists every file that may be useful for a diagnosis. */
+export async function findDiagnosisInputs(
+  paths: readonly string[],
+  baseIo: Io,
+  listener: LogListener,
+): Promise<DiagnosisInputs> {
+  let isCut = false;
+  const io = await mountArchives(paths, baseIo, (warning) => {
+    isCut ||= warning.kind === "broken-archive";
+    listener.warn(warning);
+  });
+  const { files, faults: absent } = findLogsCollectingErrors(paths, io, isCompanionFile);
+  const guessed = files.filter((file) => !paths.includes(file) && (isManifest(file) || mayBeTerminalOutput(file)));
+  return { files, io, filter: { guessed: new Set(guessed), isCut, absent } };
+}
+
+/**
+ * Diagnoses the files that `findDiagnosisInputs` found.
+ *
+ * @throws InputError if no file has anything to diagnose
+ */
+export function diagnoseInputs(
+  { files, io, filter }: DiagnosisInputs,
+  zone: Zone,
+  selection: Pick<DiagnosisFilter, "ignored" | "since" | "until">,
+  listener: LogListener,
+): Promise<DiagnosisResult> {
+  return diagnose(
+    files,
+    (file, warn) => listener.watch(openLog(file, io, warn)),
+    zone,
+    {
+      warn: (warning) => listener.warn(warning),
+      skew: (sid, ms, reference) => listener.notify({ kind: "clock-skew", sid, ms, reference }),
+    },
+    { ...selection, ...filter },
+  ).finally(() => listener.end());
+}
+
+/**
+ * Returns true for a YAML file that is not named like a Docker Compose file. It may be unrelated, such as a Kubernetes
+ * manifest for Kafka.
+ */
+function isManifest(file: string): boolean {
+  return /\.ya?ml$/i.test(file) && !/(?:compose|stack)[^/]*$/i.test(file);
+}
+
+/**
+ * Returns whether `diagnose` can use a file that is not a log, such as zoo.cfg, myid, a snapshot or saved `srvr`
+ * output.
+ */
+function isCompanionFile(name: string, beginning: () => string): boolean {
+  if (isMyidFile(name) || isEpochFile(name) || isDataFileName(name) || isStatusResponseName(name)) return true;
+  // Include .txt files whose names suggest saved output of kubectl, journalctl or dmesg.
+  if (/(?:^|[-_.])(?:describe|events?|pods?|journal(?:ctl)?|dmesg)(?![a-z]).*\.txt$/i.test(name)) return true;
+  // Include zookeeper.properties, the name that Kafka and NiFi use for zoo.cfg.
+  if (/^zookeeper(?:[-_.]?\d+)?\.properties$/i.test(name)) return true;
+  if (/^(?:docker-)?(?:compose|stack)[\w.-]*\.ya?ml$/i.test(name)) return true;
+  if (/\.(?:cfg|conf|dynamic)(?:\.dynamic)?(?:\.[0-9a-f]+)?$/i.test(name)) return true;
+  return isCompanionByContent(name, beginning);
+}

@@ -1,0 +1,32 @@
+/**
+ * Reads a zoo.cfg for `status`. This is a separate module, so that the zoo.cfg parser is loaded only if the user passes
+ * a file.
+ */
+
+import { hasTiming, readZooCfgTargets } from "../../ensemble-status/addresses-from-zoo-cfg.ts";
+import type { Target } from "../../ensemble-status/parse-addresses.ts";
+import type { Membership } from "../../ensemble-status/parse-ensemble-members.ts";
+import { readZooCfg } from "../../scenario/importers/config/zoo-cfg.ts";
+import type { Io } from "../files/io-interface.ts";
+import { readInputText } from "../input/load-scenario.ts";
+import { normalize } from "../protocols/parse-scenario-for-any-protocol.ts";
+
+export async function readStatusConfig(
+  file: string,
+  tls: boolean,
+  io: Io,
+): Promise<{ readonly targets: readonly Target[]; readonly membership: Membership }> {
+  const text = await readInputText(file, io);
+  const { servers, timing } = normalize(readZooCfg(text, file));
+  const { tickTime, initLimit, syncLimit } = timing;
+  return {
+    targets: readZooCfgTargets(text, file, tls),
+    membership: {
+      members: servers,
+      votersOnly: false,
+      // Include the timing only if zoo.cfg sets it. Otherwise the simulator's defaults would be reported as real
+      // settings.
+      ...(hasTiming(text) && { timing: { tickTime, initLimit, syncLimit } }),
+    },
+  };
+}

@@ -1,0 +1,230 @@
+/** Expands command-line arguments to log files, and opens them. */
+
+import { unpackCommandForName } from "../../archives/archive-file-extensions.ts";
+import { BrokenArchiveError } from "../../archives/byte-stream-interface.ts";
+import { rejectUnreadableFormats } from "../../archives/detect-binary-format.ts";
+import { findClosestWord } from "../../errors/did-you-mean.ts";
+import { InputError, type LocatedError } from "../../errors/input-error.ts";
+import { quote } from "../../errors/quote-value-in-error.ts";
+import type { LogWarning } from "../../logs/model/log-record-types.ts";
+import type { LogSource } from "../../logs/read/read-log.ts";
+import { isLogByContent } from "./detect-file-kind.ts";
+import { fileError } from "./file-errors.ts";
+import { type Io, NotTextError } from "./io-interface.ts";
+import { isLogName } from "./recognize-log-files.ts";
+import { urlErrorCode } from "./reject-url-as-file-name.ts";
+
+/**
+ * Selects the files other than logs that a directory search should include, such as zoo.cfg. `beginning` returns the
+ * start of the file.
+ */
+export type CompanionFileFilter = (name: string, beginning: () => string) => boolean;
+
+/**
+ * Expands arguments to a list of files, in order and without duplicates. An argument can be a file, a directory to
+ * search for logs, a glob pattern (`*`, `?`, `**`) or `-`. Hidden files are included only if they are named explicitly.
+ *
+ * @throws InputError if an argument is a URL, a directory without logs, or a likely typo
+ */
+export function findLogs(args: readonly string[], io: Io, isCompanion: CompanionFileFilter = () => false): string[] {
+  const files = new Map<string, string>();
+  for (const arg of args) {
+    const address = urlErrorCode(arg);
+    if (address && !io.find(arg)) throw new InputError([{ file: arg, fault: address }]);
+    const found = withFileError(arg, () => filesOf(arg, io, isCompanion));
+    if (found.length === 0) throw new InputError([{ file: arg, fault: ["noLogFiles"] }]);
+    for (const file of found) {
+      const id = file === "-" ? file : withFileError(file, () => io.realPath(file));
+      if (!files.has(id)) files.set(id, file);
+    }
+  }
+  return [...files.values()];
+}
+
+/** Works like `findLogs`, but returns the errors for bad arguments instead of throwing them. */
+export function findLogsCollectingErrors(
+  args: readonly string[],
+  io: Io,
+  isCompanion: CompanionFileFilter = () => false,
+): { readonly files: readonly string[]; readonly faults: readonly LocatedError[] } {
+  const faults: LocatedError[] = [];
+  const found = new Map<string, string[]>();
+  for (const arg of args) {
+    try {
+      found.set(arg, findLogs([arg], io, isCompanion));
+    } catch (error) {
+      if (!(error instanceof InputError)) throw error;
+      faults.push(...error.faults);
+    }
+  }
+  // Two arguments may match the same file. Searching them all in one `findLogs` call removes such duplicates.
+  return {
+    files: found.size === 1 ? [...found.values()].flat() : findLogs([...found.keys()], io, isCompanion),
+    faults,
+  };
+}
+
+/** Returns whether a file is a server log, judging by its name or its first bytes. */
+export function isLog(path: string, beginning: () => string): boolean {
+  const name = path.replace(/^.*\//s, "");
+  return isLogName(name) || isLogByContent(name, beginning);
+}
+
+/**
+ * Returns whether a name is that of a text file that may contain log lines: zk1.json, export.csv, issue.md, syslog.1.
+ */
+function isTextName(name: string): boolean {
+  return /^(?!readme|package|changelog)(?:.*\.(?:txt|json|csv|md)|(?:messages|syslog)(?:[-.]\d+)?(?:\.gz)?)$/i.test(
+    name,
+  );
+}
+
+/** Returns whether a file is a sample configuration, such as zoo_sample.cfg or zoo.example.cfg. */
+export function isSampleName(path: string): boolean {
+  return /(?:^|[^a-z])(?:sample|example|template)s?(?:[^a-z/][^/]*)?\.(?:cfg|conf|properties|ya?ml)$/i.test(path);
+}
+
+/**
+ * Opens a log for reading. If a gzip file is damaged, its intact part is read and `warn` is called. An unreadable file
+ * or an unsupported compression causes an InputError during reading.
+ */
+export function openLog(file: string, io: Io, warn: (warning: LogWarning) => void): LogSource {
+  return { file, chunks: chunksOf(file, io, warn) };
+}
+
+async function* chunksOf(file: string, io: Io, warn: (warning: LogWarning) => void): AsyncGenerator<Uint8Array> {
+  try {
+    yield* rejectUnreadableFormats(file, file === "-" ? io.stdinBytes() : io.readBytes(file));
+  } catch (error) {
+    if (error instanceof InputError) throw error;
+    if (error instanceof NotTextError) throw new InputError([{ file, fault: ["notText"] }]);
+    if (!(error instanceof BrokenArchiveError)) throw fileError(file, error);
+    warn({ file, kind: "broken-archive", args: error.isReported ? ["told"] : [] });
+  }
+}
+
+/** Converts Windows backslashes to slashes, unless the path exists as written. */
+export function toForwardSlashes(path: string, io: Io): string {
+  return path.includes("\\") && io.find(path) === undefined ? path.replace(/\\/g, "/") : path;
+}
+
+/**
+ * Returns true for a name such as logs.7z: probably logs, but in an unsupported archive format. The user is told how to
+ * unpack the file.
+ */
+function isPackedLogs(name: string): boolean {
+  return (
+    unpackCommandForName(name) !== undefined &&
+    /log|zk\d|zoo(?:keeper)?[-_.]?\d/i.test(name) &&
+    !/zookeeper-\d+\.\d/.test(name)
+  );
+}
+
+function filesOf(named: string, io: Io, isCompanion: CompanionFileFilter): string[] {
+  if (named === "-" && io.archive?.(named) !== "open") return [named];
+  const arg = toForwardSlashes(named, io);
+  const found = io.find(arg);
+  if (found === "directory") {
+    let hasLog = false;
+    const all = findFilesRecursively(arg, io, (name, path) => {
+      const beginning = () => io.beginning(path);
+      const isLogFile = isLog(path, beginning);
+      hasLog ||= isLogFile;
+      return isLogFile || io.archive?.(path) === "closed" || isPackedLogs(name) || isCompanion(name, beginning);
+    });
+    const inUse = all.filter((file) => !isSampleName(file));
+    const selected = inUse.length > 0 ? inUse : all;
+    if (hasLog) return selected;
+    // The directory has no log file. Also include text files, exports and unsupported archives, because they may
+    // contain logs.
+    const known = new Set(selected);
+    return findFilesRecursively(
+      arg,
+      io,
+      (name, path) => known.has(path) || isTextName(name) || unpackCommandForName(name) !== undefined,
+    );
+  }
+  if (found === "file") return [arg];
+  if (!/[*?]/.test(arg)) {
+    const near = findSimilarName(arg, io);
+    if (near !== undefined) throw new InputError([{ file: arg, fault: ["noFileNear", near] }]);
+    return [arg];
+  }
+  const matching = findMatchingFiles(arg, io);
+  if (matching.length === 0) return [arg];
+  return matching.flatMap((file) => (io.archive?.(file) === "open" ? filesOf(file, io, isCompanion) : [file]));
+}
+
+export function findMatchingFiles(pattern: string, io: Io): string[] {
+  return expandGlob(pattern.startsWith("/") ? "/" : "", pattern.split("/").filter(Boolean), io);
+}
+
+/** Suggests a similar name from the same folder for a file that does not exist. */
+function findSimilarName(file: string, io: Io): string | undefined {
+  const [, folder = "", name = ""] = /^(.*\/)?([^/]+)\/?$/.exec(file) ?? [];
+  const parent = folder === "" ? "." : folder.replace(/(?<=.)\/$/, "");
+  if (io.find(parent) !== "directory") return undefined;
+  // Do not suggest zk2.log for zk1.log: a name that differs only in digits belongs to another server.
+  const differsOnlyInDigits = (other: string) => other.replace(/\d/g, "") === name.replace(/\d/g, "");
+  const names = entries(parent, io).flatMap((entry) => (differsOnlyInDigits(entry.name) ? [] : entry.name));
+  const near = findClosestWord(name, names);
+  return near === undefined ? undefined : quote(`${folder}${near}`);
+}
+
+/** Returns the files below a directory that pass the filter, sorted by name. */
+export function findFilesRecursively(
+  directory: string,
+  io: Io,
+  isWanted: (name: string, path: string) => boolean,
+): string[] {
+  return entries(directory, io).flatMap(({ name, kind }) => {
+    const path = joinPath(directory, name);
+    if (kind === "directory") return findFilesRecursively(path, io, isWanted);
+    return isWanted(name, path) ? [path] : [];
+  });
+}
+
+/** Returns the files below a directory ("" for the current one) that match the remaining segments of a glob pattern. */
+function expandGlob(directory: string, [segment = "", ...rest]: readonly string[], io: Io): string[] {
+  if (!/[*?]/.test(segment)) {
+    const path = joinPath(directory, segment);
+    if (rest.length === 0) return io.find(path) === "file" || io.archive?.(path) === "open" ? [path] : [];
+    return io.find(path) === "directory" ? expandGlob(path, rest, io) : [];
+  }
+  const children = entries(directory === "" ? "." : directory, io);
+  if (segment === "**") {
+    const deeper = children.filter(({ kind }) => kind === "directory");
+    const here = rest.length > 0 ? expandGlob(directory, rest, io) : expandGlob(directory, ["*"], io);
+    return [...here, ...deeper.flatMap(({ name }) => expandGlob(joinPath(directory, name), ["**", ...rest], io))];
+  }
+  const fits = globToRegExp(segment);
+  const isWanted = ({ name, kind }: (typeof children)[number]) =>
+    rest.length > 0 ? kind === "directory" : kind === "file" || io.archive?.(joinPath(directory, name)) === "open";
+  return children
+    .filter((entry) => fits.test(entry.name) && isWanted(entry))
+    .flatMap(({ name }) =>
+      rest.length > 0 ? expandGlob(joinPath(directory, name), rest, io) : [joinPath(directory, name)],
+    );
+}
+
+function globToRegExp(segment: string): RegExp {
+  const literal = segment.replace(/[.+^${}()|[\]\\]/g, "\\$&");
+  return new RegExp(`^${literal.replace(/\*+/g, ".*").replace(/\?/g, ".")}$`, "su");
+}
+
+function entries(directory: string, io: Io): ReturnType<Io["list"]> {
+  const visible = io.list(directory).filter(({ name }) => !name.startsWith("."));
+  return visible.sort((a, b) => (a.name < b.name ? -1 : 1));
+}
+
+function joinPath(directory: string, name: string): string {
+  return directory === "" || directory.endsWith("/") ? `${directory}${name}` : `${directory}/${name}`;
+}
+
+function withFileError<T>(file: string, action: () => T): T {
+  try {
+    return action();
+  } catch (error) {
+    throw fileError(file, error);
+  }
+}

@@ -1,0 +1,81 @@
+import { addFileToError } from "../../errors/invalid-trace-error.ts";
+import type { Source } from "../../protocols/api/protocol-interface.ts";
+import { extractJsonLines, stripPasteArtifacts } from "../../text/clean-copied-text.ts";
+import { isHeader } from "../../trace/format/non-zookeeper-event-types.ts";
+import type { Gap } from "../../trace/read/detect-missing-lines.ts";
+
+/** How many characters at the start of the input are inspected to distinguish a trace from a scenario. */
+const headLength = 4096;
+/**
+ * Matches the start of a JSON trace: an object with a `type` field, which no scenario has. It also matches
+ * `{"cluster":`, which is how a trace starts after a tool has sorted its keys.
+ */
+const looksLikeTrace =
+  /^\s*(?:\[\s*)?\{\s*(?:"cluster"\s*:|(?:"[^"]*"\s*:\s*(?:"[^"]*"|[^"{}[\],]*)\s*,\s*)*"type"\s*:)/;
+
+export function startsLikeTrace(head: string): boolean {
+  return looksLikeTrace.test(extractJsonLines(stripPasteArtifacts(head.replace(/^\uFEFF/, ""))));
+}
+
+/**
+ * Detects from the start of a text stream whether it is a trace. The returned `text` is the whole stream, including
+ * that start.
+ */
+export async function detectTrace(
+  chunks: AsyncIterator<string>,
+): Promise<{ readonly isTrace: boolean; readonly text: AsyncIterable<string> }> {
+  let head = "";
+  while (head.trimStart().length < headLength) {
+    const next = await chunks.next();
+    if (next.done) break;
+    head += next.value;
+  }
+  return {
+    isTrace: startsLikeTrace(head),
+    text: prepend(head, chunks),
+  };
+}
+
+/**
+ * Reads a trace up to its header, to learn its protocol. Returns the protocol and a stream of all the trace's lines.
+ *
+ * @param name the file name for error messages
+ * @param brief whether to skip `send` and `receive` events
+ * @param onGap called after the last line if lines are missing from the middle
+ * @throws InputError if the input is not a trace
+ */
+export async function openTrace(
+  name: string,
+  text: AsyncIterable<string>,
+  brief: boolean,
+  onGap: (gap: Gap) => void,
+): Promise<Source> {
+  // Load the trace reader on demand, because creating its validation schemas is slow.
+  const [{ readTraceInBatches }, { watchForGaps }, { eventSchemas }] = await Promise.all([
+    import("../../trace/read/read-trace.ts"),
+    import("../../trace/read/detect-missing-lines.ts"),
+    import("../protocols/load-trace-event-schemas.ts"),
+  ]);
+  const unwanted = brief ? new Set(["send", "receive"]) : undefined;
+  const batches = watchForGaps(readTraceInBatches(text, unwanted, eventSchemas), onGap);
+  try {
+    for (let next = await batches.next(); !next.done; next = await batches.next()) {
+      const [first] = next.value;
+      if (!first || !isHeader(first.line)) continue;
+      return { kind: "trace", name, protocol: first.line.protocol, lines: prepend(next.value, batches) };
+    }
+  } catch (error) {
+    throw addFileToError(name, error);
+  }
+  throw new Error("a trace was read to its end without a header");
+}
+
+async function* prepend<T>(head: T, rest: AsyncIterator<T>): AsyncGenerator<T> {
+  try {
+    yield head;
+    for (let next = await rest.next(); !next.done; next = await rest.next()) yield next.value;
+  } finally {
+    // Close the file if the caller stops reading early.
+    await rest.return?.();
+  }
+}

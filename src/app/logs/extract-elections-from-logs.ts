@@ -1,0 +1,203 @@
+/** Extracts the elections from open logs, as a trace or as a list. */
+
+import { InputError } from "../../errors/input-error.ts";
+import { logMessagesOf, tableMessagesOf } from "../../locales/index.ts";
+import type { Language } from "../../locales/languages.ts";
+import type { ElectionSummary } from "../../logs/model/election-summary.ts";
+import type { TimeArgument } from "../../logs/time/parse-since-and-until.ts";
+import { isBefore } from "../../logs/time/parse-since-and-until.ts";
+import type { Zone } from "../../logs/time/time-zone.ts";
+import type { TimedRecord } from "../../logs/timeline/timestamped-log-record.ts";
+import {
+  electionsToCsv,
+  electionsToJson,
+  electionsToMarkdown,
+  electionsToText,
+  electionToTextRow,
+} from "../../render/logs/election-list.ts";
+import type { TraceLine } from "../../trace/format/events.ts";
+import { ReplayCounters } from "../../zookeeper/log-replay/count-replayed-votes.ts";
+import { ElectionFinder, type ElectionListener } from "../../zookeeper/log-replay/find-elections-in-logs.ts";
+import {
+  AllElections,
+  type ElectionFilter,
+  SelectedElections,
+} from "../../zookeeper/log-replay/select-elections-to-show.ts";
+import type { Divergence } from "../../zookeeper/log-replay/server/mismatch-between-log-and-algorithm.ts";
+import { LiveElections } from "../../zookeeper/log-replay/write-trace-of-latest-elections.ts";
+import { renderReplayJson, renderReplayText } from "../../zookeeper/views/common/report-log-vs-algorithm.ts";
+import type { OpenLogs } from "./open-and-identify-logs.ts";
+
+export type { ElectionFilter, ReplayCounters };
+
+/** Reads logs to the end and reports their elections to a listener. */
+export async function readElections(
+  { timeline, known, waits, logged }: OpenLogs,
+  listener: ElectionListener,
+  onRecord: (timed: TimedRecord) => void = () => {},
+  onIdle: () => void = () => {},
+): Promise<void> {
+  const loggedSids = new Set(logged);
+  const elections = new ElectionFinder(known, loggedSids, waits, listener);
+  const add = (records: readonly TimedRecord[]) => {
+    for (const timed of records) onRecord(timed);
+    // Skip the records from unidentified servers (negative sid), because they cannot be assigned to an election.
+    const named = records.filter(({ record }) => record.sid >= 0);
+    // Record which servers have a log. If the input is still being written, a new server can appear at any time.
+    for (const { record } of named) loggedSids.add(record.sid);
+    elections.add(named);
+  };
+  for await (const records of timeline.read()) {
+    if (records.length === 0) {
+      elections.pause();
+      onIdle();
+    }
+    add(records);
+  }
+  elections.finish();
+}
+
+export interface TracedElections {
+  /** The number of elections in the logs. `shown` is the number included in the trace. */
+  readonly elections: number;
+  readonly shown: number;
+  /** The number of server actions that disagree with the election algorithm. */
+  readonly divergences: number;
+}
+
+/**
+ * Converts the selected elections to a single trace.
+ *
+ * @param wanted a filter, `all` to stream every election, or null for the last successful election and any later ones
+ * @param line called with the header, each event and the result
+ * @param check called with the election counts before the first line is emitted; may throw
+ * @param onIdle called when piped input is idle, as with `tail -f`. If `wanted` is null, output then starts at the
+ * first pause.
+ */
+export async function traceElections(
+  logs: OpenLogs,
+  wanted: ElectionFilter | "all",
+  line: (line: TraceLine) => void,
+  check: (shown: number, elections: number) => void = () => {},
+  onIdle?: () => void,
+): Promise<TracedElections> {
+  let divergences = 0;
+  const diverged = ({ unknown }: Divergence) => {
+    if (!unknown) divergences++;
+  };
+  if (wanted === "all") {
+    const all = new AllElections(logs.known, line, diverged);
+    await readElections(logs, all, undefined, onIdle);
+    all.finish();
+    return { elections: all.elections, shown: all.elections, divergences };
+  }
+  if (wanted === null && onIdle) {
+    const live = new LiveElections(logs.known, line, diverged);
+    await readElections(logs, live, undefined, onIdle);
+    live.finish();
+    return { elections: live.elections, shown: live.shown, divergences };
+  }
+  const selected = new SelectedElections(wanted, diverged);
+  await readElections(logs, selected);
+  const { shown, elections } = selected;
+  check(shown, elections);
+  for (const each of selected.lines(logs.known)) line(each);
+  return { elections, shown, divergences };
+}
+
+/**
+ * Summarizes the selected elections and checks them against the election algorithm.
+ *
+ * @param onElection called as soon as each election ends, so that it can be printed at once
+ */
+export async function tallyElections(
+  logs: OpenLogs,
+  wanted: ElectionFilter,
+  onElection: (election: ElectionSummary) => void = () => {},
+): Promise<ReplayCounters> {
+  const tally = new ReplayCounters(wanted ?? (() => true), onElection);
+  await readElections(logs, tally);
+  return tally;
+}
+
+/**
+ * Formats one election as a row of `trace --list`. The first row is preceded by the column headings.
+ *
+ * @param width the terminal's width, if the output is a terminal
+ */
+export function formatElectionRow(
+  election: ElectionSummary,
+  isFirst: boolean,
+  language: Language,
+  width?: number,
+): string {
+  return electionToTextRow(election, isFirst, logMessagesOf(language), tableMessagesOf(language), width);
+}
+
+/**
+ * Formats the list of elections.
+ *
+ * @param format `json` for a bare array, undefined for a text table
+ * @param width the terminal's width, if the output is a terminal
+ */
+export function formatElections(
+  { elections }: ReplayCounters,
+  language: Language,
+  format: "json" | "document" | "markdown" | "csv" | undefined,
+  width?: number,
+): string {
+  if (format === "json" || format === "document") return electionsToJson(elections, format === "json");
+  const list = { markdown: electionsToMarkdown, csv: electionsToCsv, words: electionsToText }[format ?? "words"];
+  return list(elections, logMessagesOf(language), tableMessagesOf(language), width);
+}
+
+/** Formats the result of `trace --replay`: the places where the logs disagree with the election algorithm. */
+export function formatDivergences(
+  tally: ReplayCounters,
+  language: Language,
+  format: "json" | "document" | undefined,
+): string {
+  const replayed = { ...tally, elections: tally.elections.length };
+  return format
+    ? renderReplayJson(replayed, format === "document")
+    : renderReplayText(replayed, logMessagesOf(language), tableMessagesOf(language));
+}
+
+export interface ElectionSelection {
+  readonly election?: number | undefined;
+  readonly since?: TimeArgument | undefined;
+  readonly until?: TimeArgument | undefined;
+  readonly all?: boolean | undefined;
+}
+
+/**
+ * Returns a filter for `--election`, `--since`, `--until` and `--all`. Without these options it returns null, which
+ * selects the last successful election and any later ones.
+ */
+export function createElectionFilter({ election, since, until, all }: ElectionSelection, zone: Zone): ElectionFilter {
+  if (election === undefined && !since && !until) return all ? () => true : null;
+  return ({ number, start, end }) => {
+    if (election !== undefined && number !== election) return false;
+    if (since && end && isBefore(end.ms, since, zone)) return false;
+    return !until || isBefore(start.ms, until, zone);
+  };
+}
+
+/**
+ * Throws an InputError if `--election`, `--since` or `--until` matched no election.
+ *
+ * @param total the number of elections in the logs
+ * @param prefix the text before the option's name in the error: `--` on the command line
+ */
+export function checkElectionsFound(
+  found: number,
+  total: number,
+  { election, since, until }: ElectionSelection,
+  prefix = "",
+): void {
+  if (found > 0) return;
+  if (election !== undefined)
+    throw new InputError([{ path: `${prefix}election`, fault: ["noElection", election, total] }]);
+  if (since || until)
+    throw new InputError([{ path: `${prefix}${since ? "since" : "until"}`, fault: ["noElectionThen", total] }]);
+}

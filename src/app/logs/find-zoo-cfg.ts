@@ -1,0 +1,117 @@
+import {
+  looksLikeConfig,
+  membersOf,
+  readConfigFile,
+  selectActiveConfigs,
+} from "../../diagnose/evidence/config/zoo-cfg.ts";
+import type { ConfiguredMember } from "../../logs/membership/ensemble-from-configs-and-logs.ts";
+import type { Zone } from "../../logs/time/time-zone.ts";
+import { findFilesRecursively, isSampleName } from "../files/find-log-files.ts";
+import type { Io } from "../files/io-interface.ts";
+import type { Context } from "../input/io-and-warning-callback.ts";
+import { loadCluster, readInputChunks } from "../input/load-scenario.ts";
+import type { KnownEnsemble } from "./open-and-identify-logs.ts";
+import type { LogNotice } from "./warnings-about-log-files.ts";
+
+/** The ensemble as its configuration files describe it. */
+interface Ensemble extends KnownEnsemble {
+  /** A note for the user that says which configuration file was used, or why none was. */
+  readonly notice?: LogNotice;
+  /** The configuration files that the user passed as arguments together with the logs. */
+  readonly configs: readonly string[];
+}
+
+/**
+ * Finds the ensemble's configuration. Without `--config`, it looks for files such as zoo.cfg among the arguments and in
+ * the log folders. These files must all list the same members.
+ *
+ * @param args the log arguments as the user typed them
+ */
+export async function findEnsembleConfig(
+  args: readonly string[],
+  { config, tz: zone = 0 }: { readonly config?: string; readonly tz?: Zone },
+  context: Context,
+): Promise<Ensemble> {
+  const { io } = context;
+  const argumentConfigs = await readMemberLists(
+    args.filter((arg) => isConfigFile(arg) && io.find(arg) === "file"),
+    io,
+  );
+  const configs = argumentConfigs.map(({ file }) => file);
+  if (config !== undefined) return { ...(await loadNamedConfig(config, zone, context)), configs };
+  return { ...(await findCommonConfig(args, argumentConfigs, zone, io)), configs };
+}
+
+type Configs = Awaited<ReturnType<typeof readMemberLists>>;
+
+async function findCommonConfig(
+  args: readonly string[],
+  argumentConfigs: Configs,
+  zone: Zone,
+  io: Io,
+): Promise<Omit<Ensemble, "configs">> {
+  const folders = args.filter((arg) => (arg !== "-" || io.archive?.(arg) === "open") && io.find(arg) === "directory");
+  for (const folder of [undefined, ...folders]) {
+    const all =
+      folder === undefined
+        ? argumentConfigs
+        : await readMemberLists(findFilesRecursively(folder, io, isRealConfigName), io);
+    const found = all.filter(({ members }) => members.length > 0);
+    const [first] = found;
+    if (!first) continue;
+    if (found.every(({ members }) => membersKey(members) === membersKey(first.members))) {
+      return { members: first.members, timing: {}, zone, notice: { kind: "config-used", file: first.file } };
+    }
+    // The files list different members, which is normal after a `reconfig`. Compare them again without the outdated
+    // dynamic configuration files.
+    const [latest, ...others] = selectActiveConfigs(found);
+    if (!others.every(({ members }) => membersKey(members) === membersKey(latest?.members ?? []))) {
+      return { members: [], timing: {}, zone, notice: { kind: "configs-differ", folder } };
+    }
+    return { members: [], latest: latest?.members ?? [], timing: {}, zone };
+  }
+  return { members: [], timing: {}, zone };
+}
+
+async function loadNamedConfig(config: string, zone: Zone, context: Context): Promise<KnownEnsemble> {
+  const { servers, timing } = await loadCluster(config, {}, context);
+  const { tickTime, initLimit, syncLimit } = timing;
+  const members = servers.map(({ sid, role, weight, group }): ConfiguredMember => {
+    return { sid, role, ...(weight !== undefined && { weight }), ...(group !== undefined && { group }) };
+  });
+  return { members, timing: { tickTime, initLimit, syncLimit }, zone };
+}
+
+/**
+ * The maximum number of characters to read from a possible configuration file. Real configurations are much shorter.
+ */
+const maxLength = 1 << 20;
+
+/** Returns true if a file is named like a real configuration (zoo.cfg), not a sample (zoo_sample.cfg). */
+function isRealConfigName(name: string): boolean {
+  return isConfigFile(name) && !isSampleName(name);
+}
+
+function isConfigFile(name: string): boolean {
+  return /\.(?:cfg|dynamic)(?:\.[0-9a-f]+)?$/i.test(name);
+}
+
+/** Reads the ensemble's members from each file. Files that are not configurations are skipped. */
+async function readMemberLists(
+  files: readonly string[],
+  io: Io,
+): Promise<{ file: string; members: readonly ConfiguredMember[] }[]> {
+  const found = [];
+  for (const file of files) {
+    let text = "";
+    for await (const chunk of readInputChunks(file, io)) if (text.length <= maxLength) text += chunk;
+    if (!looksLikeConfig(text)) continue;
+    const members = membersOf(readConfigFile(file, text)).sort((a, b) => a.sid - b.sid);
+    found.push({ file, members });
+  }
+  return found;
+}
+
+function membersKey(members: readonly ConfiguredMember[]): string {
+  return JSON.stringify(members.map(({ sid, role, weight, group }) => [sid, role, weight, group]));
+}

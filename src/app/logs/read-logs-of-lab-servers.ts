@@ -1,0 +1,51 @@
+/** Reads the logs of the real servers that `zk-elect lab` started, in the same way as `trace` reads a user's logs. */
+
+import type { LogWarning } from "../../logs/model/log-record-types.ts";
+import type { LabRun } from "../../real-server-lab/real-server-run-result.ts";
+import type { Plan } from "../../real-server-lab/scenario-to-server-actions.ts";
+import type { TraceLine } from "../../trace/format/events.ts";
+import {
+  type ElectionFilter,
+  type ReplayCounters,
+  tallyElections,
+  traceElections,
+} from "./extract-elections-from-logs.ts";
+import { openLogs } from "./open-and-identify-logs.ts";
+
+interface LabLogs {
+  /**
+   * The trace built from the servers' logs. If the scenario starts with a leader, `lab` first runs a setup election.
+   * That election is included only if no other election follows.
+   */
+  readonly lines: readonly TraceLine[];
+  /** True if the logs have only the setup election, which `lab` runs to create the scenario's initial leader. */
+  readonly hasOnlySetupElection: boolean;
+  /** The result of checking all logged elections against the election algorithm. */
+  readonly tally: ReplayCounters;
+}
+
+export async function readLabLogs(
+  plan: Plan,
+  logs: LabRun["logs"],
+  warn: (warning: LogWarning) => void,
+): Promise<LabLogs> {
+  const members = plan.members.map(({ sid, role, weight, group }) => {
+    return { sid, role, ...(weight !== undefined && { weight }), ...(group !== undefined && { group }) };
+  });
+  const open = (onWarning: typeof warn) => {
+    const sources = logs.map(({ file, text }) => ({ file, chunks: toChunks(text) }));
+    return openLogs(sources, { members, timing: plan.ticks, zone: 0 }, { warn: onWarning });
+  };
+  const tally = await tallyElections(await open(warn), null);
+  const isInScenario: ElectionFilter = ({ start }) =>
+    logs.some(({ file, preludeLines }) => file === start.file && start.line > preludeLines);
+  const lines: TraceLine[] = [];
+  const hasOnlySetupElection = plan.prelude !== undefined && !tally.elections.some(isInScenario);
+  const wanted = plan.prelude && !hasOnlySetupElection ? isInScenario : "all";
+  await traceElections(await open(() => {}), wanted, (line) => lines.push(line));
+  return { lines, hasOnlySetupElection, tally };
+}
+
+async function* toChunks(text: string): AsyncGenerator<Uint8Array> {
+  yield new TextEncoder().encode(text);
+}

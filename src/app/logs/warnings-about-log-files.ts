@@ -1,0 +1,38 @@
+/** A note for the user about how their logs were interpreted, such as which configuration file was used. */
+
+import type { LocatedError } from "../../errors/input-error.ts";
+import type { LogWarning } from "../../logs/model/log-record-types.ts";
+import type { LogSource } from "../../logs/read/read-log.ts";
+import type { Context } from "../input/io-and-warning-callback.ts";
+
+export type LogNotice =
+  /** The ensemble's members were read from the configuration `file`. */
+  | { readonly kind: "config-used"; readonly file: string }
+  /**
+   * The configuration files in `folder` list different members, so none is used. `folder` is undefined for files that
+   * were passed as arguments.
+   */
+  | { readonly kind: "configs-differ"; readonly folder: string | undefined }
+  /** The clock of server `sid` is `ms` ahead of the clock of server `reference`. */
+  | { readonly kind: "clock-skew"; readonly sid: number; readonly ms: number; readonly reference: number }
+  | { readonly kind: "zero-weight"; readonly sids: readonly number[] }
+  /** No configuration lists the members, so they were inferred from the logs. */
+  | { readonly kind: "members-inferred"; readonly sids: readonly number[] }
+  /** The logs have several elections, and only the last is explained. */
+  | { readonly kind: "last-election-only"; readonly elections: number };
+
+export interface LogListener {
+  /** Wraps a log to count the bytes that are read, so that progress can be shown. */
+  watch(source: LogSource): LogSource;
+  warn(warning: LogWarning): void;
+  notify(notice: LogNotice): void;
+  /** Reports a file that cannot be read. The other files are still read. */
+  reportError(error: LocatedError): void;
+  /** Called after all log files have been read. */
+  end(): void;
+}
+
+export interface LogContext extends Context {
+  /** Creates a listener that receives the progress, warnings and errors while a set of log files is read. */
+  createLogListener(): LogListener;
+}

@@ -1,0 +1,134 @@
+/** Simulates one scenario with several election protocols, and compares the results. */
+
+import type { Comparison } from "../../compare/comparison-types.ts";
+import { findDifferences } from "../../compare/find-protocol-differences.ts";
+import type { Row } from "../../compare/results-per-protocol.ts";
+import { RunStatistics } from "../../compare/statistics.ts";
+import type { ErrorCode } from "../../errors/error-codes.ts";
+import { InputError, type LocatedError } from "../../errors/input-error.ts";
+import { compareMessagesOf } from "../../locales/index.ts";
+import type { MeasuredRuns, ProtocolService } from "../../protocols/api/protocol-interface.ts";
+import { renderBlocks } from "../../render/choose-text-or-markdown.ts";
+import { buildComparisonBlocks } from "../../render/compare/comparison-report.ts";
+import { comparisonToCsv } from "../../render/compare/csv.ts";
+import { comparisonToJson } from "../../render/compare/json.ts";
+import { type Style, symbolsFor } from "../../render/output-style.ts";
+import type { Cluster } from "../../scenario/model/cluster.ts";
+import { maxSeed } from "../../scenario/model/limits.ts";
+import type { Description } from "../../scenario/model/unvalidated-scenario.ts";
+import { switchProtocol } from "../../scenario/normalize/protocol-options.ts";
+import { traceHeader } from "../../simulation/trace-header.ts";
+import { loadProtocol } from "../protocols/load-protocol.ts";
+import { checkProtocolSupport } from "../protocols/parse-scenario-for-any-protocol.ts";
+
+/** Upper limit of `--runs`. More runs would take minutes without improving the statistics. */
+export const maxRuns = 100_000;
+
+export interface ComparedProtocol extends MeasuredRuns {
+  readonly name: string;
+  readonly decides: ProtocolService["decides"];
+}
+
+/**
+ * Loads the protocols in `names`, and skips those that cannot run the cluster.
+ *
+ * @param description the input that the cluster was built from
+ * @param required the protocols that must not be skipped
+ * @param onSkipped called for each skipped protocol, with the reasons
+ * @throws InputError if a protocol's settings are invalid, or a protocol in `required` cannot run the cluster
+ */
+export async function loadComparedProtocols(
+  names: readonly string[],
+  cluster: Cluster,
+  description: Description,
+  required: ReadonlySet<string>,
+  onSkipped: (name: string, faults: readonly LocatedError[]) => void,
+): Promise<ComparedProtocol[]> {
+  const protocols: ComparedProtocol[] = [];
+  for (const name of names) {
+    try {
+      const own = switchProtocol(cluster, name);
+      checkProtocolSupport(own, description);
+      const { decides, measured } = await loadProtocol(name);
+      protocols.push({ name, decides, ...measured(own) });
+    } catch (error) {
+      if (required.has(name) || !(error instanceof InputError) || error.faults.some(isInputMistake)) throw error;
+      onSkipped(name, error.faults);
+    }
+  }
+  return protocols;
+}
+
+/** Error codes which mean that a protocol cannot run the cluster. Any other code is a mistake in the input. */
+const cannotRun: readonly string[] = ["noInSync", "tooFewEligible"] satisfies ErrorCode[0][];
+
+function isInputMistake({ fault }: LocatedError): boolean {
+  return !cannotRun.includes(fault[0]);
+}
+
+/**
+ * Simulates the cluster with each protocol and compares the results.
+ *
+ * @param runs the number of runs with consecutive seeds, or undefined for a single run without statistics
+ * @param progress called with the number of runs that a protocol has finished
+ */
+export function compareProtocols(
+  protocols: readonly ComparedProtocol[],
+  cluster: Cluster,
+  runs: number | undefined,
+  progress: (system: string, done: number) => void = () => {},
+): Comparison {
+  const { seed } = cluster.network;
+  const count = runs ?? 1;
+  const header = traceHeader(cluster);
+  const rows = protocols.map((one) => rowOf(one, seed, runs, (done) => progress(one.name, done)));
+  const seeds = [seed, seedAfter(seed, count - 1)] as const;
+  return { header, rows, differences: findDifferences(rows, header.cluster), count, seeds };
+}
+
+/** Adds an offset to a seed, wrapping around after the largest seed. */
+function seedAfter(seed: number, offset: number): number {
+  return (seed + offset) % (maxSeed + 1);
+}
+
+function rowOf(
+  { name, run }: ComparedProtocol,
+  seed: number,
+  count: number | undefined,
+  done: (runs: number) => void,
+): Row {
+  const first = run(seed);
+  const row = { protocol: name, ...first.run };
+  if (count === undefined) return row;
+  const statistics = new RunStatistics();
+  statistics.add(first.run);
+  // Repeat the run only if it used random numbers. Otherwise every seed gives the same result.
+  if (first.drawn) {
+    for (let at = 1; at < count; at++) {
+      statistics.add(run(seedAfter(seed, at), true).run);
+      done(at + 1);
+    }
+  }
+  return { ...row, runs: statistics.finish(first.drawn) };
+}
+
+export function formatComparison(
+  comparison: Comparison,
+  systems: readonly Pick<ComparedProtocol, "name" | "decides">[],
+  format: "table" | "markdown" | "csv" | "json",
+  style: () => Style,
+): string {
+  const resolvedStyle = style();
+  const { language } = resolvedStyle.messages;
+  const decides = new Map(systems.map((one) => [one.name, one.decides(language)]));
+  if (format === "json") return comparisonToJson(comparison, decides, language);
+  if (format === "csv") return comparisonToCsv(comparison.rows, decides);
+  const words = {
+    tables: resolvedStyle.messages,
+    compare: compareMessagesOf(language),
+    decides,
+    signs: symbolsFor(resolvedStyle.ascii),
+  };
+  const blocks = buildComparisonBlocks(comparison, words);
+  return renderBlocks(blocks, format, resolvedStyle);
+}

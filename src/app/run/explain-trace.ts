@@ -1,0 +1,48 @@
+/**
+ * Renders an election of any protocol as tables or as an explanation. The input is a trace, or a cluster to simulate.
+ */
+import type {
+  ExplainOptions,
+  ExplainResult,
+  ExplainTools,
+  ProtocolService,
+  Source,
+  TableOptions,
+  TracePrinter,
+} from "../../protocols/api/protocol-interface.ts";
+import type { Style } from "../../render/output-style.ts";
+import { loadProtocol } from "../protocols/load-protocol.ts";
+import { applyChanges, normalize } from "../protocols/parse-scenario-for-any-protocol.ts";
+import { checkSupportedOptions, findRequestedFeatures } from "../protocols/protocol-specific-options.ts";
+
+export type { ExplainOptions, ExplainResult, ProtocolService, Source };
+
+/**
+ * Creates a printer for a protocol's tables.
+ *
+ * @throws InputError for options that the protocol does not support
+ */
+export async function createTables(
+  system: ProtocolService,
+  options: TableOptions,
+  style: () => Style,
+): Promise<TracePrinter> {
+  checkSupportedOptions(system, findRequestedFeatures(options));
+  return system.tables(options, style);
+}
+
+/**
+ * Explains the election in a trace, or simulates a cluster and explains its election.
+ *
+ * @throws InputError if the protocol does not support an option, or an option names a server or round that the trace
+ * lacks
+ */
+export async function explain(
+  source: Source,
+  options: ExplainOptions,
+  tools: Omit<ExplainTools, "applyChanges" | "normalize">,
+): Promise<ExplainResult> {
+  const system = await loadProtocol(source.kind === "trace" ? source.protocol : source.cluster.protocol);
+  checkSupportedOptions(system, findRequestedFeatures(options));
+  return system.explain(source, options, { ...tools, applyChanges, normalize });
+}

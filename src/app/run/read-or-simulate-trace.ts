@@ -1,0 +1,33 @@
+import type { Header } from "../../trace/format/events.ts";
+import {
+  type AnyEvent,
+  type AnyLine,
+  type AnyResult,
+  isHeader,
+  isResult,
+} from "../../trace/format/non-zookeeper-event-types.ts";
+import type { WholeTrace } from "../../trace/query/trace-indexed-by-step-and-type.ts";
+import type { NumberedTraceLine } from "../../trace/read/read-trace.ts";
+import { loadProtocol } from "../protocols/load-protocol.ts";
+import type { Source } from "./explain-trace.ts";
+import { simulateTrace } from "./simulate.ts";
+
+/** Returns all lines of the input's trace. If the input is a scenario rather than a trace, simulates it first. */
+export async function collectTrace(source: Source): Promise<readonly NumberedTraceLine<AnyLine>[]> {
+  const numberedLines: NumberedTraceLine<AnyLine>[] = [];
+  if (source.kind === "trace") {
+    for await (const batch of source.lines) numberedLines.push(...batch);
+    return numberedLines;
+  }
+  const { cluster } = source;
+  const add = (line: AnyLine) => numberedLines.push({ line, place: numberedLines.length + 1 });
+  simulateTrace(await loadProtocol(cluster.protocol), cluster, add, true);
+  return numberedLines;
+}
+
+/** Splits trace lines into the header, the events and the result. The lines must include the header. */
+export function toWholeTrace(numberedLines: readonly NumberedTraceLine<AnyLine>[]): WholeTrace {
+  const lines = numberedLines.map(({ line }) => line);
+  const events = lines.filter((line): line is AnyEvent => !isHeader(line) && !isResult(line));
+  return { header: lines.find(isHeader) as Header, events, result: lines.find(isResult) as AnyResult | undefined };
+}

@@ -1,0 +1,88 @@
+/** Implements `zk-elect check`: validates the options, explores every order of messages and formats the result. */
+
+import type { ErrorCode } from "../../errors/error-codes.ts";
+import type { MessagePart } from "../../errors/expected-and-found-value-types.ts";
+import { InputError, type LocatedError } from "../../errors/input-error.ts";
+import { quote } from "../../errors/quote-value-in-error.ts";
+import { isMapping } from "../../parsers/object-type-guards.ts";
+import { renderBlocks } from "../../render/choose-text-or-markdown.ts";
+import type { Style } from "../../render/output-style.ts";
+import type { Cluster } from "../../scenario/model/cluster.ts";
+import { defaultNetwork } from "../../scenario/model/defaults.ts";
+import { checkMessagesOf } from "../../zookeeper/locales/translations.ts";
+import { type CheckResult, type CheckSettings, checkElection } from "../../zookeeper/model-checking/check-election.ts";
+import {
+  type CheckDocument,
+  faultKinds,
+  propertyNames,
+  waitRules,
+} from "../../zookeeper/model-checking/result-types.ts";
+import { describeCoverage, renderCheckReport } from "../../zookeeper/views/model-checker-report.ts";
+
+export {
+  type CheckResult,
+  type CheckSettings,
+  checkElection,
+  checkMessagesOf,
+  describeCoverage,
+  propertyNames,
+  waitRules,
+};
+
+/**
+ * The largest count that `--faults` accepts, as in `loss=9`. Each extra fault makes the search about four times larger.
+ */
+export const maxFaults = 9;
+const limits = { slow: [0, 210], states: [1, 200_000_000], walks: [1, 1_000_000_000], seed: [0, 2 ** 32 - 1] } as const;
+
+/**
+ * Validates the options of `check`, and returns them unchanged.
+ *
+ * @param prefix the text before an option's name in errors: "--" on the command line
+ * @throws InputError with every problem
+ */
+export function validateCheckSettings(given: { readonly [Name in keyof CheckSettings]?: unknown }, prefix: string) {
+  const errors: LocatedError[] = [];
+  const report = (name: string, fault: ErrorCode) => errors.push({ path: `${prefix}${name}`, fault });
+  const expect = (name: string, expected: MessagePart, found: unknown) =>
+    report(name, ["expected", expected, ["written", quote(String(found))]]);
+  const checkInteger = (name: string, value: unknown, [min, max]: readonly [number, number]) => {
+    const isValid = typeof value === "number" && Number.isInteger(value) && value >= min && value <= max;
+    if (!isValid && value !== undefined) expect(name, ["integer", min, max], value);
+  };
+  const checkWord = (name: string, value: unknown, words: readonly string[]) => {
+    if (!words.some((word) => word === value)) expect(name, ["oneOf", words], value);
+  };
+
+  const { wait, slow, faults = {}, property, states, walks } = given;
+  for (const name of ["slow", "states", "walks", "seed"] as const) checkInteger(name, given[name], limits[name]);
+  if (wait !== undefined) checkWord("wait", wait, waitRules);
+  if (Array.isArray(property) && property.length > 0)
+    for (const name of property) checkWord("property", name, propertyNames);
+  else if (property !== undefined) expect("property", ["list"], property);
+  if (!isMapping(faults)) expect("faults", ["objectSuchAs", "{ loss: 1 }"], faults);
+  for (const [kind, limit] of isMapping(faults) ? Object.entries(faults) : []) {
+    checkWord("faults", kind, faultKinds);
+    checkInteger("faults", limit, [0, maxFaults]);
+  }
+  if (slow !== undefined && wait !== undefined) report("slow", ["goesNotWith", `${prefix}wait`]);
+  if (states !== undefined && walks !== undefined) report("states", ["goesNotWith", `${prefix}walks`]);
+  if (errors.length > 0) throw new InputError(errors);
+  return given as CheckSettings;
+}
+
+/**
+ * Formats the result of `check` as text, Markdown or JSON. With `--format ndjson` or `--walks`, the JSON is a single
+ * line.
+ */
+export function formatCheck(result: CheckResult, cluster: Cluster, format: string, style: () => Style): string {
+  if (format === "json" || format === "ndjson") {
+    const document: CheckDocument = { ...result, violations: result.violations.map(({ trace, ...rest }) => rest) };
+    return `${JSON.stringify(document, undefined, format === "json" && result.walks === undefined ? 2 : 0)}\n`;
+  }
+  const { latency, loss, slow } = cluster.network;
+  const hasNetworkSettings = loss > 0 || slow !== undefined || latency.max !== defaultNetwork.latency.max;
+  const resolvedStyle = style();
+  const scenario = { hasSeveralSteps: cluster.steps.length > 1, hasNetworkSettings };
+  return renderBlocks(renderCheckReport(result, scenario, resolvedStyle), format, resolvedStyle);
+}

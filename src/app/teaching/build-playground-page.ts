@@ -1,0 +1,73 @@
+/**
+ * Builds the playground: a self-contained HTML page with the lessons and all ZooKeeper scenarios, simulated in the
+ * browser.
+ */
+import { type Language, languages } from "../../locales/languages.ts";
+import type { PageLesson, PageQuestion } from "../../render/animation/html-page-data.ts";
+import type { Block } from "../../render/document-element-types.ts";
+import { dropShortOnlyRows } from "../../render/election-table/merge-equal-columns.ts";
+import { builtinDescription, builtinScenarios, starterScenarios } from "../../scenario/importers/builtin-scenarios.ts";
+import { plainStyle } from "../run/plain-text-style.ts";
+import { loadPageRenderer } from "../run/render-html-page.ts";
+import { QuizFormatter } from "./format-quiz.ts";
+import type { QuizQuestion } from "./generate-quiz.ts";
+import { buildLesson, type Lesson, lessonIds, loadLessonMessages } from "./lessons.ts";
+
+/** Renders the playground page. It opens at lesson number `first`, or at the first scenario if `first` is undefined. */
+export async function renderPlayground(language: Language, first?: number): Promise<string> {
+  const page = await loadPageRenderer();
+  const scenarios = builtinScenarios().flatMap(({ name, title, protocol }) =>
+    protocol === "zookeeper" ? [{ name, title, description: builtinDescription(name)?.data }] : [],
+  );
+  const placeOf = ({ name }: { readonly name: string }) =>
+    starterScenarios.includes(name) ? starterScenarios.indexOf(name) : starterScenarios.length;
+  const lessons: Record<string, readonly PageLesson[]> = {};
+  for (const code of languages) lessons[code] = await lessonsIn(code);
+  return page({}, language, {
+    scenarios: scenarios.sort((a, b) => placeOf(a) - placeOf(b)),
+    lessons,
+    ...(first !== undefined && { lesson: first }),
+  });
+}
+
+function lessonsIn(language: Language): Promise<PageLesson[]> {
+  const { headings } = loadLessonMessages(language);
+  return Promise.all(
+    lessonIds.map(async (_, at) =>
+      pageLesson(await buildLesson(at + 1, "table", plainStyle(language)), headings[at] ?? ""),
+    ),
+  );
+
+  function pageLesson({ lines, shows, questions }: Lesson, heading: string): PageLesson {
+    return {
+      heading,
+      // Remove "(*)" from the lesson text. The terminal marks a changed vote with `*`, but the web page uses colour.
+      lines: lines.map((line) => line.replace(/ ?[(（]\*[)）]/, "")),
+      shows,
+      questions: questions.map((question) => pageQuestion(question, language)),
+    };
+  }
+}
+
+function pageQuestion(question: QuizQuestion, language: Language): PageQuestion {
+  const texts = new QuizFormatter(language);
+  const board = question.board.flatMap((block) => (block.kind === "board" ? [dropShortOnlyRows(block.board)] : []))[0];
+  return {
+    above: question.board.flatMap(textOf),
+    ...(board && {
+      board: {
+        columns: board.columns,
+        rows: board.rows.map(({ label, cells }) => ({ label, cells: cells.map(({ text }) => text) })),
+      },
+    }),
+    text: question.text,
+    choices: question.choices.map(({ key, text }) => {
+      const [feedbackBlock] = texts.feedback(question, key, false);
+      return { text, isRight: key === question.answer, feedback: textOf(feedbackBlock).join("") };
+    }),
+  };
+}
+
+function textOf(block: Block | undefined): string[] {
+  return block && "text" in block ? [block.text] : [];
+}

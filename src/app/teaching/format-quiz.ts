@@ -1,0 +1,114 @@
+/** Formats a quiz for interactive use, as a worksheet, or as JSON. */
+import { boardMessagesOf } from "../../locales/index.ts";
+import type { Language } from "../../locales/languages.ts";
+import type { Block } from "../../render/document-element-types.ts";
+import { formatShellCommand } from "../../text/shell-quote.ts";
+import { quizMessagesOf } from "../../zookeeper/locales/translations.ts";
+import {
+  renderFeedback,
+  renderMarkedAnswers,
+  renderQuestion,
+  renderQuizSheet,
+} from "../../zookeeper/teaching/quiz/render-quiz-and-answers.ts";
+import type { QuizQuestion } from "./generate-quiz.ts";
+import type { WhatIfQuestion } from "./what-if-quiz-question.ts";
+
+/** The user's answer to each question, or undefined for a skipped question. */
+export type GivenAnswers = readonly (string | undefined)[];
+
+/** A multiple-choice question about an election. */
+export interface QuestionDocument extends Omit<QuizQuestion, "board" | "lines" | "election" | "text"> {
+  /** The question number, starting at 1. */
+  readonly number: number;
+  readonly question: string;
+  /** The numbers of the trace lines that prove the answer. The header is line 1. */
+  readonly events: readonly number[];
+  /** The command that simulates the election in the question. */
+  readonly command?: string;
+  /**
+   * The letter of the user's answer from `--answers`, or null if the question was skipped. `right` says whether the
+   * answer is correct.
+   */
+  readonly given?: string | null;
+  readonly right?: boolean;
+}
+
+export interface QuizDocument {
+  readonly type: "quiz";
+  readonly version: 1;
+  readonly language: Language;
+  readonly questions: readonly QuestionDocument[];
+  /**
+   * A free-text question: which change to the scenario makes `server` the leader? `example` is the smallest change that
+   * works.
+   */
+  readonly open?: { readonly question: string; readonly server: number; readonly example: string };
+}
+
+export class QuizFormatter {
+  readonly language: Language;
+  readonly #words: { quiz: ReturnType<typeof quizMessagesOf>; board: ReturnType<typeof boardMessagesOf> };
+
+  constructor(language: Language) {
+    this.language = language;
+    this.#words = { quiz: quizMessagesOf(language), board: boardMessagesOf(language) };
+  }
+
+  get words() {
+    return this.#words.quiz;
+  }
+
+  question(question: QuizQuestion, number: number, of: number | undefined, right: number): Block[] {
+    return renderQuestion(question, this.words.progress(number, of, number === 1 ? undefined : right));
+  }
+
+  /**
+   * Renders the feedback for a quiz answer. In a random quiz (`isRandom`), a wrong answer also gets the `explain`
+   * command for that election.
+   */
+  feedback(question: QuizQuestion, key: string | undefined, isRandom: boolean): Block[] {
+    const { election } = question;
+    const again =
+      isRandom && election && key !== question.answer ? formatShellCommand(["explain", ...election]) : undefined;
+    return [
+      ...renderFeedback(question, key, this.#words),
+      ...(again
+        ? ([
+            { kind: "line", text: this.words.explainElection, tone: "quiet" },
+            { kind: "command", text: again },
+          ] as const)
+        : []),
+    ];
+  }
+
+  sheet(questions: readonly QuizQuestion[], open: WhatIfQuestion | undefined): Block[] {
+    return renderQuizSheet(questions, open, this.#words);
+  }
+
+  marked(questions: readonly QuizQuestion[], given: GivenAnswers): Block[] {
+    return renderMarkedAnswers(questions, given, this.#words);
+  }
+
+  /** Formats the quiz as JSON. `given` is undefined if the user supplied no answers. */
+  json(questions: readonly QuizQuestion[], open: WhatIfQuestion | undefined, given: GivenAnswers | undefined): string {
+    const data: QuizDocument = {
+      ...{ type: "quiz", version: 1, language: this.language },
+      questions: toQuestionDocuments(questions, given),
+      ...(open && {
+        open: { question: this.words.open(open.sid, open.other), server: open.sid, example: open.smallest },
+      }),
+    };
+    return `${JSON.stringify(data, undefined, 2)}\n`;
+  }
+}
+
+/** Converts questions to their JSON form, and grades them if answers are given. */
+export function toQuestionDocuments(questions: readonly QuizQuestion[], given?: GivenAnswers): QuestionDocument[] {
+  return questions.map(({ board, lines, election, text, choices, ...question }, at) => ({
+    ...{ number: at + 1, ...question, question: text },
+    choices,
+    events: lines,
+    ...(election && { command: formatShellCommand(["simulate", ...election]) }),
+    ...(given && { given: given[at] ?? null, right: given[at] === question.answer }),
+  }));
+}

@@ -1,0 +1,94 @@
+/** Generates quiz questions from the trace of an election. */
+
+import { InputError } from "../../errors/input-error.ts";
+import { boardMessagesOf } from "../../locales/index.ts";
+import type { Language } from "../../locales/languages.ts";
+import { symbolsFor } from "../../render/output-style.ts";
+import { applyFlags } from "../../scenario/flags/apply-flags.ts";
+import { flagsToArgv } from "../../scenario/flags/flags-to-argv.ts";
+import type { TraceEvent } from "../../trace/format/events.ts";
+import { TraceView, type WholeTrace } from "../../trace/query/trace-indexed-by-step-and-type.ts";
+import { quizMessagesOf } from "../../zookeeper/locales/translations.ts";
+import { type RenderedQuestion, renderQuestionTexts } from "../../zookeeper/teaching/quiz/question-text.ts";
+import { buildQuestions, type QuestionCounts, selectQuestions } from "../../zookeeper/teaching/quiz-questions/index.ts";
+import type { Mistake, Question } from "../../zookeeper/teaching/quiz-questions/question-types.ts";
+import { normalize } from "../protocols/parse-scenario-for-any-protocol.ts";
+import type { Source } from "../run/explain-trace.ts";
+import { collectTrace, toWholeTrace } from "../run/read-or-simulate-trace.ts";
+import { generateRandomElection } from "./random-quiz-scenario.ts";
+
+export type { RenderedQuestion };
+
+/** A quiz question. `election` holds the arguments for `simulate` that reproduce the election, if that is possible. */
+export interface QuizQuestion extends RenderedQuestion {
+  readonly election: readonly string[] | undefined;
+}
+
+interface QuestionFilter {
+  readonly kinds?: readonly Question["kind"][];
+  /** Keep only the questions that offer this common mistake as a wrong answer. */
+  readonly mistake?: Mistake | undefined;
+  /** Counts of the questions asked so far. They help the quiz to avoid repeating itself. */
+  readonly asked?: QuestionCounts;
+}
+
+export interface Quiz {
+  readonly questions: readonly QuizQuestion[];
+  /** The final leader, or null if there is none. */
+  readonly leader: number | null;
+}
+
+/**
+ * Selects the most instructive questions about an election, in chronological order.
+ *
+ * @param source a cluster, or a trace of a simulation or of real logs
+ * @param election the arguments that reproduce the election
+ * @throws InputError for any protocol other than ZooKeeper's
+ */
+export async function createQuiz(
+  source: Source,
+  maxQuestions: number,
+  { language, ascii }: { readonly language: Language; readonly ascii: boolean },
+  election: readonly string[] | undefined,
+  { kinds, mistake, asked }: QuestionFilter = {},
+): Promise<Quiz> {
+  const { protocol = "zookeeper" } = source.kind === "trace" ? source : source.cluster;
+  if (protocol !== "zookeeper") throw new InputError([{ path: "quiz", fault: ["notIn", protocol] }]);
+  const view = new TraceView(toWholeTrace(await collectTrace(source)) as WholeTrace<TraceEvent>);
+  const words = { quiz: quizMessagesOf(language), board: boardMessagesOf(language), signs: symbolsFor(ascii) };
+  const all = buildQuestions(view).filter(
+    ({ kind, choices }) =>
+      (kinds === undefined || kinds.includes(kind)) &&
+      (mistake === undefined || choices.some((choice) => choice.mistake === mistake)),
+  );
+  const rendered = renderQuestionTexts(view, selectQuestions(all, maxQuestions, asked), words);
+  return {
+    questions: rendered.map((question) => ({ ...question, election })),
+    leader: view.trace.result?.leader ?? null,
+  };
+}
+
+/** Maximum number of questions per random election. More would be repetitive. */
+const maxPerElection = 2;
+
+/** Yields an endless series of questions about random elections. The same seed gives the same series. */
+export async function* generateRandomQuiz(
+  seed: number,
+  display: { readonly language: Language; readonly ascii: boolean },
+): AsyncGenerator<QuizQuestion> {
+  const asked: QuestionCounts = new Map();
+  for (let number = 0; ; number++) {
+    // The large multiplier keeps the quizzes for seeds 1 and 2 from having almost the same elections.
+    const flags = generateRandomElection((seed + number * 0x9e3779b1) >>> 0);
+    const quiz = await createQuiz(
+      { kind: "cluster", cluster: normalize(applyFlags(undefined, flags)) },
+      maxPerElection,
+      display,
+      flagsToArgv(flags, {}),
+      {
+        asked,
+      },
+    );
+    yield* quiz.questions;
+  }
+}

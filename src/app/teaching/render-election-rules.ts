@@ -1,0 +1,112 @@
+import { omitTypeAndVersion } from "../../errors/quote-value-in-error.ts";
+import type { Language } from "../../locales/languages.ts";
+import { renderBlocks } from "../../render/choose-text-or-markdown.ts";
+import type { Block } from "../../render/document-element-types.ts";
+import type { Style } from "../../render/output-style.ts";
+import { mythMessagesOf, rulesMessagesOf, sourceTourMessagesOf } from "../../zookeeper/locales/translations.ts";
+import { lookUpPage } from "../../zookeeper/teaching/faq/look-up-answer.ts";
+import type { Counted, RelatedEntry } from "../../zookeeper/teaching/faq/render-answer.ts";
+import {
+  buildRulesData,
+  renderRulesPage,
+  renderTermRules,
+} from "../../zookeeper/teaching/reference-pages/election-rules-overview.ts";
+import type { Entry } from "../../zookeeper/teaching/reference-pages/render-glossary-term.ts";
+import {
+  listMyths,
+  type MythEntry,
+  renderMyths,
+} from "../../zookeeper/teaching/reference-pages/render-misconceptions.ts";
+import {
+  buildSourceTourData,
+  renderSourceTour,
+} from "../../zookeeper/teaching/reference-pages/render-source-code-tour.ts";
+
+/**
+ * What `zk-elect rules` prints: one term, the overview page, common misunderstandings, or a tour of ZooKeeper's source
+ * code.
+ */
+export type RulesSubject = { readonly term: string } | "page" | "myths" | "source";
+
+type RulesData = ReturnType<typeof buildRulesData>;
+
+/**
+ * The output of `zk-elect rules`. Which fields are present depends on whether a term, `--myths` or `--source` was
+ * given.
+ */
+export interface RulesDocument extends Partial<RulesData> {
+  readonly type: "rules";
+  readonly version: 1;
+  readonly language: Language;
+  /** The definitions that match the term. */
+  readonly terms?: readonly Entry[];
+  /** Common misunderstandings, with their corrections. */
+  readonly myths?: readonly (Omit<MythEntry, "id" | "group"> & {
+    readonly id: string;
+    readonly group?: MythEntry["group"];
+  })[];
+  /** For each ensemble size that the user's question mentions: the quorum size, and how many servers may fail. */
+  readonly counted?: readonly Counted[];
+  /** True if nothing answers the question exactly, so the other fields hold the closest matches. */
+  readonly nearest?: true;
+  /** Up to two more entries that match the user's question, with the better match first. */
+  readonly related?: readonly RelatedEntry[];
+  /** A tour of ZooKeeper's source code, method by method. */
+  readonly source?: ReturnType<typeof buildSourceTourData>;
+}
+
+interface RulesOutput {
+  readonly blocks: readonly Block[];
+  readonly data: Omit<RulesDocument, "type" | "version" | "language">;
+}
+
+/**
+ * Renders the output of `zk-elect rules` in the given format.
+ *
+ * @throws InputError for an unknown term
+ */
+export function formatRules(
+  subject: RulesSubject,
+  format: "text" | "markdown" | "json" | "document",
+  language: Language,
+  style: () => Style,
+): string {
+  const { blocks, data } = buildRulesOutput(subject, language);
+  if (format === "json" || format === "document") {
+    const document: RulesDocument = { type: "rules", version: 1, language, ...data };
+    return `${JSON.stringify(format === "json" ? omitTypeAndVersion(document) : document, undefined, 2)}\n`;
+  }
+  return renderBlocks(blocks, format, style());
+}
+
+function buildRulesOutput(subject: RulesSubject, language: Language): RulesOutput {
+  const rules = rulesMessagesOf(language);
+  if (subject === "page") return { blocks: renderRulesPage(rules), data: buildRulesData(rules) };
+  if (subject === "source") {
+    const texts = sourceTourMessagesOf(language);
+    return { blocks: renderSourceTour(texts), data: { source: buildSourceTourData(texts) } };
+  }
+  return subject === "myths" ? allMyths(language) : lookUpPage(subject.term, language);
+}
+
+/** Builds the output of `rules --myths`: all common misunderstandings, starting with those on the overview page. */
+function allMyths(language: Language): RulesOutput {
+  const [rules, texts] = [rulesMessagesOf(language), mythMessagesOf(language)];
+  const common = buildRulesData(rules).misunderstandings;
+  const entries = listMyths(texts);
+  const groups = [...new Set(entries.map(({ group }) => group))];
+  return {
+    blocks: [
+      { kind: "title", text: texts.title, note: texts.note },
+      ...renderTermRules(rules, { rules: [], questions: [], epochs: [], misunderstandings: common }).slice(1),
+      ...groups.flatMap((group): Block[] => [
+        { kind: "heading", text: texts.groups[group] },
+        ...renderMyths(
+          entries.filter((entry) => entry.group === group),
+          rules.quoted,
+        ),
+      ]),
+    ],
+    data: { myths: [...common.map(({ scenario, ...myth }) => myth), ...entries] },
+  };
+}

@@ -1,0 +1,81 @@
+import type { ExplainTools, Source } from "../../protocols/api/protocol-interface.ts";
+import type { Cluster } from "../../scenario/model/cluster.ts";
+import { parseChanges } from "../../scenario/what-if/parse-changes.ts";
+import { explain } from "../run/explain-trace.ts";
+
+/** A free-text quiz question: which change to the scenario makes server `sid` the leader? */
+export interface WhatIfQuestion {
+  readonly sid: number;
+  /** Any server other than `sid`. The prompt uses it to show the syntax of an answer without revealing the solution. */
+  readonly other: number;
+  /** The smallest change that makes `sid` the leader, in the syntax of `explain --what-if`. */
+  readonly smallest: string;
+}
+
+export interface WhatIfAttempt {
+  readonly isRight: boolean;
+  readonly leader: number | null;
+  /** The number of scenario changes in the user's answer. A correct answer has exactly one. */
+  readonly changes: number;
+}
+
+type Tools = Pick<ExplainTools, "style">;
+
+/**
+ * The maximum number of servers to try for the question "which change makes this server win?". Each try needs about ten
+ * simulations.
+ */
+const maxRivals = 3;
+const maxServers = 50;
+
+/**
+ * Creates a question that asks which change to the scenario makes a losing server the leader. Picks the highest sid
+ * that can win with a single change. Returns undefined if no such server is found.
+ */
+export async function createWhatIfQuestion(
+  cluster: Cluster,
+  leader: number | null,
+  tools: Tools,
+): Promise<WhatIfQuestion | undefined> {
+  if (cluster.servers.length > maxServers) return undefined;
+  const rivals = cluster.servers.filter(({ sid, role }) => role === "participant" && sid !== leader);
+  for (const { sid } of rivals.reverse().slice(0, maxRivals)) {
+    const { whyNot } = (await ask(cluster, { whyNot: sid }, tools)) as {
+      whyNot: { smallest: { kind: string; changes: readonly object[]; text: string } | null };
+    };
+    const { smallest } = whyNot;
+    if (smallest?.kind === "found" && smallest.changes.length === 1) {
+      const other = cluster.servers.find((server) => server.sid !== sid)?.sid ?? sid;
+      return { sid, other, smallest: smallest.text };
+    }
+  }
+  return undefined;
+}
+
+/**
+ * Simulates the user's answer and checks it.
+ *
+ * @throws InputError if the answer is not a valid change for this cluster
+ */
+export async function tryChange(
+  cluster: Cluster,
+  { sid }: WhatIfQuestion,
+  text: string,
+  tools: Tools,
+): Promise<WhatIfAttempt> {
+  const changes = parseChanges(text).length;
+  const { whatIf } = (await ask(cluster, { whatIf: text }, tools)) as { whatIf: { after: { leader: number | null } } };
+  const { leader } = whatIf.after;
+  return { isRight: leader === sid && changes === 1, leader, changes };
+}
+
+async function ask(
+  cluster: Cluster,
+  asked: { whyNot: number } | { whatIf: string },
+  { style }: Tools,
+): Promise<unknown> {
+  const source: Source = { kind: "cluster", cluster };
+  const tools = { style, argumentsFor: () => [], reportTruncatedTrace: () => {} };
+  const { text } = await explain(source, { format: "json", ...asked }, tools);
+  return JSON.parse(text);
+}

@@ -1,0 +1,164 @@
+/** Protects against decompression bombs by limiting the unpacked size. */
+import type { ErrorCode } from "../errors/error-codes.ts";
+import { InputError } from "../errors/input-error.ts";
+import { BrokenArchiveError } from "./byte-stream-interface.ts";
+import { decompress } from "./decompress.ts";
+import { alwaysAllowedBytes, exceedsSizeLimit, maxRatio } from "./decompressed-size-limit.ts";
+import { formatUnpackCommand, looksLikeGzip } from "./detect-binary-format.ts";
+
+/**
+ * This many bytes of output are yielded before the check for a decompression bomb starts. Many callers need only the
+ * start of a file.
+ */
+const unbufferedBytes = 256 << 10;
+const stepBytes = 16 << 10;
+/**
+ * While a file looks like a decompression bomb, its output waits in a buffer of this many bytes. If the buffer
+ * overflows but the file proves harmless, the file is decompressed again.
+ */
+const maxHeldBytes = 16 << 20;
+/**
+ * A decompression bomb exceeds the size limit within this many compressed bytes. After that point, output no longer has
+ * to wait in a buffer.
+ */
+const decidingBytes = alwaysAllowedBytes / maxRatio;
+
+/**
+ * Decompresses a stream and enforces the limit on its unpacked size.
+ *
+ * @param fault the error to report for `file` if the limit is exceeded
+ * @throws {InputError} as soon as the limit is exceeded
+ */
+export async function* decompressWithLimit(
+  packed: AsyncIterable<Uint8Array>,
+  file: string,
+  fault: ErrorCode,
+  unpack: typeof decompress = decompress,
+): AsyncGenerator<Uint8Array> {
+  const input = new RestartableInput(packed, unpack !== decompress);
+  let unpackedBytes = 0;
+  const count = (chunk: Uint8Array) => {
+    unpackedBytes += chunk.length;
+    if (exceedsSizeLimit(unpackedBytes, input.bytesFed)) throw new InputError([{ file, fault }]);
+  };
+  // Output waits here while the file looks like a decompression bomb. The caller then wastes no time parsing a file
+  // that will be rejected.
+  const held: Uint8Array[] = [];
+  let delivered = 0;
+  let isDiscarding = false;
+  try {
+    try {
+      for await (const chunk of unpack(input.blocks())) {
+        count(chunk);
+        if (isDiscarding) {
+          if (input.bytesFed > decidingBytes) break;
+          continue;
+        }
+        held.push(chunk);
+        const isDecided = input.isPacked === false || input.bytesFed > decidingBytes;
+        if (isDecided) input.disableRestart();
+        // Yield the waiting output unless the file looks like a decompression bomb. The newest `stepBytes` of input are
+        // not counted, because they may not be decompressed yet.
+        if (isDecided || unpackedBytes <= unbufferedBytes || unpackedBytes <= (input.bytesFed - stepBytes) * maxRatio) {
+          delivered = unpackedBytes;
+          yield* held.splice(0);
+        } else if (unpackedBytes - delivered > maxHeldBytes) {
+          isDiscarding = true;
+          held.length = 0;
+        }
+      }
+    } catch (error) {
+      if (!(error instanceof BrokenArchiveError)) throw error;
+      yield* held;
+      // The file is damaged. If the buffer overflowed earlier, throw later: the second pass below must first yield the
+      // intact data.
+      if (!isDiscarding) throw error;
+    }
+    yield* held;
+    if (!isDiscarding) return;
+    // Second pass: output was discarded because the file looked like a decompression bomb. It is harmless so far, so
+    // decompress it again.
+    unpackedBytes = 0;
+    for await (const chunk of unpack(input.blocks())) {
+      input.disableRestart();
+      count(chunk);
+      if (unpackedBytes > delivered) yield chunk.subarray(Math.max(0, chunk.length - (unpackedBytes - delivered)));
+    }
+  } finally {
+    await input.close();
+  }
+}
+
+/**
+ * Feeds compressed bytes to a decompressor in small blocks, so that a decompression bomb is detected early. It keeps
+ * the first blocks, so that decompression can be restarted.
+ */
+class RestartableInput {
+  /** The number of compressed bytes fed to the decompressor since decompression last started. */
+  bytesFed = 0;
+  /** Whether the input is compressed. Undefined until its first bytes have arrived. */
+  isPacked: boolean | undefined;
+  readonly #chunks: AsyncIterator<Uint8Array>;
+  readonly #kept: Uint8Array[] = [];
+  /** The part of the current input chunk that has not been fed to the decompressor yet. */
+  #rest: Uint8Array = new Uint8Array(0);
+  #isKeeping = true;
+  #failure: unknown;
+
+  constructor(chunks: AsyncIterable<Uint8Array>, isKnownPacked: boolean) {
+    this.#chunks = chunks[Symbol.asyncIterator]();
+    this.isPacked = isKnownPacked || undefined;
+  }
+
+  /** Yields the input in small blocks. Each call starts again at the first byte, until `disableRestart` is called. */
+  async *blocks(): AsyncGenerator<Uint8Array> {
+    this.bytesFed = 0;
+    for (const step of [...this.#kept]) {
+      this.bytesFed += step.length;
+      yield step;
+    }
+    if (this.#failure) throw this.#failure;
+    while (this.#rest.length > 0 || (await this.#fill())) {
+      // Only compressed input is cut into small blocks. Empty chunks are yielded too, because they mean that the input
+      // is idle.
+      const step = this.isPacked ? this.#rest.subarray(0, stepBytes) : this.#rest;
+      this.#rest = this.#rest.subarray(step.length);
+      if (this.isPacked !== false && this.#isKeeping) this.#kept.push(new Uint8Array(step));
+      this.bytesFed += step.length;
+      yield step;
+    }
+  }
+
+  /** Discards the input blocks kept for restarting decompression, and stops keeping new ones. */
+  disableRestart(): void {
+    this.#isKeeping = false;
+    this.#kept.length = 0;
+  }
+
+  async #fill(): Promise<boolean> {
+    try {
+      const next = await this.#chunks.next();
+      if (next.done) return false;
+      this.#rest = next.value;
+    } catch (error) {
+      this.#failure = error;
+      throw error;
+    }
+    if (this.#rest.length > 0) this.isPacked ??= looksLikeGzip(this.#rest);
+    return true;
+  }
+
+  async close(): Promise<void> {
+    await this.#chunks.return?.();
+  }
+}
+
+/**
+ * Returns the bytes of a file, decompressed if they are gzip.
+ *
+ * @param file the file name for messages, `-` for standard input
+ * @throws {InputError} as soon as the file proves to be a decompression bomb
+ */
+export function gunzipBounded(file: string, bytes: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  return decompressWithLimit(bytes, file, ["unpacksToMore", formatUnpackCommand("gzip -dk", file)]);
+}

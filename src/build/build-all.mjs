@@ -1,0 +1,72 @@
+// Builds dist/: the command-line program in dist/cli, and the library as ES modules.
+import { execFileSync } from "node:child_process";
+import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { build } from "esbuild";
+import { buildProgram } from "./bundle-cli.mjs";
+import { esbuildPlugin as pagePlugin } from "./bundle-html-page.mjs";
+import { esbuildPlugin as builtinsPlugin } from "./embed-builtin-scenarios.mjs";
+import { esbuildPlugin as schemasPlugin } from "./embed-json-schemas.mjs";
+import { esbuildPlugin as traditionalPlugin } from "./generate-traditional-chinese.mjs";
+
+const common = {
+  bundle: true,
+  target: "node20",
+  legalComments: "none",
+  metafile: true,
+  plugins: [builtinsPlugin, pagePlugin, schemasPlugin, traditionalPlugin],
+  alias: {
+    "string-width": "./src/build/string-width-replacement.cjs",
+    "fast-string-width": "./src/build/string-width-replacement.cjs",
+  },
+};
+
+/** Returns the folders of the packages that a build includes. */
+function bundled({ inputs }) {
+  return Object.keys(inputs).flatMap((file) => /^(node_modules\/(?:@[^/]+\/)?[^/]+)\//.exec(file)?.[1] ?? []);
+}
+
+/** Returns the licence texts of bundled packages, which must ship with their code. */
+function licences(folders) {
+  return [...new Set(folders)].sort().map((folder) => {
+    const { name, version, license } = JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
+    const file = readdirSync(folder).find((entry) => /^licen[cs]e/i.test(entry));
+    const text = file ? readFileSync(join(folder, file), "utf8").trim() : `Licence: ${license}`;
+    return `${name} ${version}\n\n${text}\n`;
+  });
+}
+
+// Delete the previous build, so that no outdated V8 code caches or library files remain.
+for (const folder of ["dist/cli", "dist/lib"]) rmSync(folder, { recursive: true, force: true });
+
+const [program, library] = await Promise.all([
+  buildProgram(common),
+  // The library uses nothing of Node.js, so it also runs in a browser. It is not minified, to keep stack traces
+  // readable.
+  build({
+    ...common,
+    platform: "browser",
+    format: "esm",
+    splitting: true,
+    entryPoints: ["src/index.ts"],
+    outdir: "dist",
+    chunkNames: "lib/[name]-[hash]",
+    // Replace @colors/colors with an empty module. Only cli-table3 imports it, for a feature that zk-elect does not
+    // use.
+    alias: { ...common.alias, "@colors/colors/safe": "./src/build/stub-colors-package.cjs" },
+  }),
+]);
+// Record which source files are in each bundle, for test/build/bundles.test.ts.
+writeFileSync("dist/.contents.json", JSON.stringify(program.contents));
+const texts = licences([program, library].flatMap(({ metafile }) => bundled(metafile)));
+writeFileSync("dist/THIRD_PARTY_LICENSES.txt", texts.join(`\n${"-".repeat(80)}\n\n`));
+
+// Run the most common commands to create V8 code caches, which speed up start-up. Each list of commands runs in its own
+// process, so that the cache for the main bundle (quick.cjs) stays small.
+const recording = "fixtures/logs/leader-crash";
+for (const commands of [
+  ["en", "zh"].flatMap((lang) => ["simulate", "explain"].map((name) => `${name} five-server-restart --lang ${lang}`)),
+  ["explain fixtures/scenarios/five-server-restart.yaml", `trace ${recording} --list`, `diagnose ${recording}`],
+]) {
+  execFileSync(process.execPath, ["src/build/create-v8-code-cache.cjs", ...commands], { stdio: "ignore" });
+}

@@ -1,0 +1,169 @@
+// Builds the command-line program.
+//
+// esbuild splits the program into chunks at every `import()`. No module is duplicated, so `instanceof InputError` works
+// everywhere. Loading each chunk as its own ES module would be slow. So this script turns each chunk into a function,
+// and groups the functions into a few files (bundles). bin/load.cjs loads a bundle on demand.
+import { mkdirSync, writeFileSync } from "node:fs";
+import { basename, relative } from "node:path";
+import { fileURLToPath } from "node:url";
+import { Script } from "node:vm";
+import { build } from "esbuild";
+import { lazyMessagesPlugin, otherLanguages } from "./lazy-load-translations.mjs";
+
+const entryPoint = "src/cli/start-node-process.ts";
+
+/**
+ * The source files of the "quick" bundle, which is loaded first. It is enough to run `simulate`, `explain`, `table` and
+ * `scenarios` on a built-in scenario, flags or a trace.
+ */
+const quick = [
+  /^src\/cli\/(start-node-process|commands\/(simulate|explain|table|scenarios))\.ts$/,
+  /^src\/(locales\/en|zookeeper\/api|trace\/read)\//,
+  /^src\/zookeeper\/locales\/en\/(?!election-rules|faq|glossary|lessons|misconceptions|model-checking|quiz|quorum-size|source-code)/,
+];
+
+/** Returns the name of the bundle that should contain a dynamically imported file. */
+function bundleOf(file) {
+  const language = otherLanguages.find((name) => file.includes(`/${name}/`));
+  if (language) return file.endsWith("?traditional") ? "zh-TW" : language;
+  if (quick.some((pattern) => pattern.test(file))) return "quick";
+  if (file.startsWith("src/scenario/importers/") || file.startsWith("src/parsers/")) return "importers";
+  if (file === "src/cli/commands/status.ts" || file === "src/cli/node/tcp-and-http-requests.ts") return "status";
+  if (file.startsWith("src/protocols/")) return "protocols";
+  return file.endsWith("/html-page-assets.ts") ? "page-files" : "commands";
+}
+
+/**
+ * The names of the program's bundles (the files in dist/cli). Code that several bundles need is stored once, in the
+ * bundle that is listed first.
+ */
+const bundles = ["quick", "importers", "protocols", "status", "commands", "page-files", ...otherLanguages, "zh-TW"];
+
+/**
+ * An esbuild plugin that gives commander an empty node:child_process. The real module is slow to load, and only needed
+ * for a feature that zk-elect does not use.
+ */
+const noChildProcess = {
+  name: "no-child-process",
+  setup({ onResolve }) {
+    const path = fileURLToPath(new URL("stub-child-process.cjs", import.meta.url));
+    onResolve({ filter: /^node:child_process$/ }, ({ importer }) =>
+      importer.includes("commander") ? { path } : undefined,
+    );
+  },
+};
+
+/**
+ * Distributes esbuild's output files (chunks) among the bundles. The program's entry point comes first in the first
+ * bundle.
+ */
+function assignChunks(outputs) {
+  const assigned = new Set();
+  const collect = (chunk) => {
+    if (assigned.has(chunk)) return [];
+    assigned.add(chunk);
+    const needed = outputs[chunk].imports.filter(({ kind, external }) => kind === "import-statement" && !external);
+    return [chunk, ...needed.flatMap(({ path }) => collect(path))];
+  };
+  const entries = Object.keys(outputs).filter((chunk) => outputs[chunk].entryPoint);
+  const main = entries.filter((chunk) => outputs[chunk].entryPoint === entryPoint);
+  const entriesOf = (bundle) => [...main, ...entries.filter((chunk) => bundleOf(outputs[chunk].entryPoint) === bundle)];
+  return new Map(bundles.map((bundle) => [bundle, entriesOf(bundle).flatMap(collect)]));
+}
+
+/**
+ * Rewrites a minified ES module as a function that returns its exports. Importers get a copy of each value, so they
+ * would miss changes to an `export let`. test/build/bundles.test.ts therefore forbids `export let`.
+ *
+ * @param loaders maps each imported path to the code that loads it
+ */
+function toFunction(code, loaders) {
+  const bind = (clause, module) =>
+    clause
+      .match(/\{[^}]*\}|[^,{]+/g)
+      .map((part) => `const ${part.replace(/^\s*\*\s*as /, "").replaceAll(" as ", ":")}=${module};`)
+      .join("");
+  const rewriteImport = (rewrite) => (whole, clause, specifier) =>
+    loaders.has(specifier) ? rewrite(loaders.get(specifier), clause) : whole;
+  const body = code
+    .replace(
+      /\b(loadNow)\(import\("([^"]+)"\)\)/g,
+      rewriteImport((module) => module),
+    )
+    .replace(
+      /\b(import)\("([^"]+)"\)/g,
+      rewriteImport((module) => `Promise.resolve().then(()=>${module})`),
+    )
+    .replace(
+      /\bimport(?:([\w$ ,{}*]+?)from)?"([^"]+)";/g,
+      rewriteImport((module, clause) => (clause ? bind(clause, module) : `${module};`)),
+    )
+    .replace(/\bexport\{([^{}]*)\};\s*$/, (_, names) => `return{${names.replace(/([\w$]+) as ([\w$]+)/g, "$2:$1")}}`);
+  return `function(require,loadChunk){${body}\n}`;
+}
+
+/**
+ * Throws if a CommonJS file imports one of this project's TypeScript files. esbuild would delay running the TypeScript
+ * file, so its exports would be copied before they have values.
+ */
+function rejectCommonJsImporters(inputs) {
+  for (const [file, { format, imports }] of Object.entries(inputs)) {
+    const source = format === "cjs" && imports.find(({ path }) => /^src\/.*\.ts/.test(path));
+    if (source) throw new Error(`${file} is CommonJS and must not import ${source.path}`);
+  }
+}
+
+/**
+ * Escapes all non-ASCII characters in JavaScript source. Even one such character can make V8 store the whole source
+ * with two bytes per character.
+ */
+function toAscii(source) {
+  return source.replace(/[^\0-\x7f]/g, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`);
+}
+
+/**
+ * Writes the bundles to dist/cli.
+ *
+ * @param common esbuild options that the library build also uses
+ * @returns esbuild's metafile, and the source files that have code in each bundle
+ */
+export async function buildProgram(common) {
+  const { metafile, outputFiles } = await build({
+    ...common,
+    entryPoints: [entryPoint],
+    platform: "node",
+    format: "esm",
+    splitting: true,
+    minify: true,
+    outdir: "dist/cli",
+    write: false,
+    plugins: [lazyMessagesPlugin, noChildProcess, ...common.plugins],
+    alias: { ...common.alias, "#supports-color": "./src/build/stub-supports-color.mjs" },
+  });
+  const { inputs, outputs } = metafile;
+  rejectCommonJsImporters(inputs);
+  const code = new Map(outputFiles.map(({ path, text }) => [relative("", path).replaceAll("\\", "/"), text]));
+  const assigned = [...assignChunks(outputs)];
+  const calls = new Map(
+    assigned.flatMap(([bundle, chunks]) => chunks.map((chunk, index) => [chunk, `loadChunk("${bundle}",${index})`])),
+  );
+  // A JSON file is imported as a module whose default export is the data.
+  const requireCall = (path) => (path.endsWith(".json") ? `({default:require("${path}")})` : `require("${path}")`);
+  const loaderOf = ({ path, external }) =>
+    external ? [path, requireCall(path)] : [`./${basename(path)}`, calls.get(path)];
+  const filesOf = (chunk) =>
+    Object.entries(outputs[chunk].inputs).flatMap(([file, { bytesInOutput }]) => (bytesInOutput > 0 ? [file] : []));
+
+  mkdirSync("dist/cli", { recursive: true });
+  const contents = {};
+  for (const [bundle, chunks] of assigned) {
+    const filename = `dist/cli/${bundle}.cjs`;
+    const functions = chunks.map((chunk) => toFunction(code.get(chunk), new Map(outputs[chunk].imports.map(loaderOf))));
+    const source = toAscii(`"use strict";[${functions.join(",")}]`);
+    // Compile the bundle as a check: this throws a syntax error if an import or export statement was not rewritten.
+    new Script(source, { filename });
+    writeFileSync(filename, source);
+    contents[filename] = chunks.flatMap(filesOf);
+  }
+  return { metafile, contents };
+}

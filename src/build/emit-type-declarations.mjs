@@ -1,0 +1,57 @@
+// Builds dist/types, with only the declarations reachable from src/index.ts. Also writes dist/schemas.json, because the
+// schemas are generated from the same TypeScript program.
+import { mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { dirname } from "node:path";
+import ts from "typescript";
+import { schemasFile } from "./embed-json-schemas.mjs";
+import { builtProgram, documentSchemas, fail } from "./generate-json-schemas.mjs";
+
+const program = builtProgram();
+
+const languages = "src/locales/languages.ts";
+
+/**
+ * Returns a minimal .d.ts file for languages.ts, with only the `Language` type. Library users do not need the message
+ * types.
+ */
+function namesOfLanguages(source) {
+  const checker = program.getTypeChecker();
+  const names = checker.getExportsOfModule(checker.getSymbolAtLocation(source)).find(({ name }) => name === "Language");
+  const union = checker.typeToString(checker.getDeclaredTypeOfSymbol(names));
+  return {
+    path: `dist/types/${languages.slice("src/".length, -".ts".length)}.d.ts`,
+    text: `export type Language = ${union};\n`,
+  };
+}
+
+/** Generates the .d.ts file of a source file, and returns its path and text. */
+function declaration(source) {
+  if (source.fileName.endsWith(languages)) return namesOfLanguages(source);
+  let made;
+  const { diagnostics } = program.emit(source, (path, text) => (made = { path, text }), undefined, true);
+  if (diagnostics.length > 0) fail(diagnostics);
+  return made;
+}
+
+/**
+ * Returns the source file that an import in a .d.ts file refers to. Throws for an import of another package, because
+ * library users will not have that package.
+ */
+function imported(name, source) {
+  const found = ts.resolveModuleName(name, source.fileName, program.getCompilerOptions(), ts.sys).resolvedModule;
+  if (found && !found.isExternalLibraryImport) return program.getSourceFile(found.resolvedFileName);
+  throw new Error(`${source.fileName}: its declarations name "${name}", which is not installed with zk-elect`);
+}
+
+rmSync("dist/types", { recursive: true, force: true });
+const reached = new Set([program.getSourceFile("src/index.ts")]);
+// Write a .d.ts file for src/index.ts and for every file that its types import. `reached` grows during the loop.
+for (const source of reached) {
+  const { path, text } = declaration(source);
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(path, text);
+  const { importedFiles, typeReferenceDirectives } = ts.preProcessFile(text);
+  for (const { fileName } of [...importedFiles, ...typeReferenceDirectives]) reached.add(imported(fileName, source));
+}
+
+writeFileSync(schemasFile, JSON.stringify(documentSchemas(program)));

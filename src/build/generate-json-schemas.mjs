@@ -1,0 +1,179 @@
+// Generates the JSON Schemas of the program's output from the types in `src/app/json-output-types.ts`. Doc comments become
+// descriptions, and a bigint becomes a hexadecimal zxid string.
+import ts from "typescript";
+
+const documents = "src/app/json-output-types.ts";
+
+const zxid = { type: "string", pattern: "^0x[0-9a-f]{1,16}$", description: "zxid, 64 bits, unsigned" };
+
+/** Converts TypeScript types to JSON Schema. Named types are written once, under `$defs`. */
+class SchemaMaker {
+  #checker;
+  #names = new Map();
+  #defs = {};
+
+  constructor(checker) {
+    this.#checker = checker;
+  }
+
+  /** Returns the schema of a whole document, including its `$defs`. */
+  document(type) {
+    this.#names.clear();
+    this.#defs = {};
+    const schema = this.#inline(type);
+    return { ...schema, ...(Object.keys(this.#defs).length > 0 && { $defs: this.#defs }) };
+  }
+
+  #schema(type) {
+    const name = this.#nameOf(type);
+    if (name === undefined) return this.#inline(type);
+    if (!this.#names.has(type)) {
+      const taken = Object.hasOwn(this.#defs, name) ? `${name}${this.#names.size}` : name;
+      this.#names.set(type, taken);
+      this.#defs[taken] = {};
+      this.#defs[taken] = this.#inline(type);
+    }
+    return { $ref: `#/$defs/${this.#names.get(type)}` };
+  }
+
+  /**
+   * Returns a type's name in `$defs`, or undefined if its schema is written in place. Only this project's own object
+   * types and their unions get a name.
+   */
+  #nameOf(type) {
+    const symbol = type.aliasSymbol ?? type.symbol;
+    const isObject = type.isUnion() ? type.types.some((one) => one.flags & ts.TypeFlags.Object) : isShape(type);
+    if (!symbol || !isObject || symbol.name.startsWith("__") || type.aliasTypeArguments || type.typeArguments?.length)
+      return undefined;
+    return isOwn(symbol) ? symbol.name : undefined;
+  }
+
+  #inline(type) {
+    if (type.isUnion()) return this.#union(type);
+    if (type.flags & (ts.TypeFlags.Any | ts.TypeFlags.Unknown)) return {};
+    if (type.flags & ts.TypeFlags.BigIntLike) return zxid;
+    if (type.isStringLiteral() || type.isNumberLiteral()) return { const: type.value };
+    if (type.flags & ts.TypeFlags.BooleanLiteral) return { const: type.intrinsicName === "true" };
+    if (type.flags & ts.TypeFlags.StringLike) return { type: "string" };
+    if (type.flags & ts.TypeFlags.Number) return { type: "number" };
+    if (type.flags & ts.TypeFlags.Null) return { type: "null" };
+    if (this.#checker.isTupleType(type)) return this.#tuple(type);
+    if (this.#checker.isArrayType(type)) {
+      return { type: "array", items: this.#schema(this.#checker.getTypeArguments(type)[0]) };
+    }
+    if (type.isIntersection() && type.types.some((one) => this.#nameOf(one) !== undefined)) {
+      return { allOf: type.types.map((one) => this.#schema(one)) };
+    }
+    if (type.getCallSignatures().length > 0 || !isShape(type) || isOfLibrary(type)) {
+      throw new Error(`no JSON is made of ${this.#checker.typeToString(type)}`);
+    }
+    return this.#object(type);
+  }
+
+  #tuple(type) {
+    const items = this.#checker.getTypeArguments(type).map((item) => this.#schema(item));
+    return { type: "array", prefixItems: items, items: false, minItems: items.length };
+  }
+
+  #union({ types }) {
+    const present = types.filter(({ flags }) => !(flags & ts.TypeFlags.Undefined));
+    const [texts, others] = split(present, (one) => one.isStringLiteral());
+    const [booleans, rest] = split(others, ({ flags }) => flags & ts.TypeFlags.BooleanLiteral);
+    const options = [
+      ...(texts.length > 1
+        ? [{ type: "string", enum: texts.map(({ value }) => value) }]
+        : texts.map((one) => this.#schema(one))),
+      ...(booleans.length > 1 ? [{ type: "boolean" }] : booleans.map((one) => this.#schema(one))),
+      ...rest.map((one) => this.#schema(one)),
+    ];
+    return options.length === 1 ? options[0] : { anyOf: options };
+  }
+
+  #object(type) {
+    const properties = {};
+    const required = [];
+    for (const symbol of this.#checker.getPropertiesOfType(type)) {
+      const own = this.#checker.getTypeOfSymbol(symbol);
+      const description = commentOf(symbol, this.#checker);
+      const schema = this.#schema(own);
+      properties[symbol.name] = { ...schema, ...(description && { description }) };
+      if (!(symbol.flags & ts.SymbolFlags.Optional) && !mayBeUndefined(own)) required.push(symbol.name);
+    }
+    const rest = this.#checker.getIndexTypeOfType(type, ts.IndexKind.String);
+    const description = describes(type);
+    return {
+      type: "object",
+      ...(description && { description }),
+      properties,
+      ...(required.length > 0 && { required }),
+      ...(rest && { additionalProperties: this.#schema(rest) }),
+    };
+  }
+}
+
+const commentOf = (symbol, checker) =>
+  ts.displayPartsToString(symbol.getDocumentationComment(checker)).replaceAll("\n", " ");
+const split = (all, isFirst) => [all.filter(isFirst), all.filter((one) => !isFirst(one))];
+const isShape = (type) => Boolean(type.flags & (ts.TypeFlags.Object | ts.TypeFlags.Intersection));
+const mayBeUndefined = (type) =>
+  Boolean(type.flags & ts.TypeFlags.Undefined) || (type.isUnion() && type.types.some(mayBeUndefined));
+const isOwn = (symbol) => symbol.declarations?.some((node) => !node.getSourceFile().fileName.includes("node_modules"));
+const isOfLibrary = ({ symbol }) => symbol && !symbol.name.startsWith("__") && symbol.declarations && !isOwn(symbol);
+
+/** Returns the doc comment of one alternative of a union type. The comment is written before the alternative's `|`. */
+function describes(type) {
+  for (const one of type.types ?? [type]) {
+    let node = one.symbol?.declarations?.[0];
+    while (node && !ts.isUnionTypeNode(node.parent ?? node) && ts.isTypeNode(node.parent ?? node)) node = node.parent;
+    if (!node?.parent || !ts.isUnionTypeNode(node.parent)) continue;
+    const { types } = node.parent;
+    const from = types[types.indexOf(node) - 1]?.end ?? node.parent.pos;
+    const before = node.getSourceFile().text.slice(from, node.getStart());
+    const [, comment] = /\/\*\*(.*?)\*\//s.exec(before) ?? [];
+    if (comment)
+      return comment
+        .replace(/\n\s*\*/g, " ")
+        .replace(/\s+/g, " ")
+        .trim();
+  }
+  return undefined;
+}
+
+/** Creates the `ts.Program` from which both the .d.ts files and the JSON Schemas are generated. */
+export function builtProgram() {
+  const { fileNames, options } = ts.getParsedCommandLineOfConfigFile("src/build/tsconfig.json", undefined, {
+    ...ts.sys,
+    onUnRecoverableConfigFileDiagnostic: (diagnostic) => fail([diagnostic]),
+  });
+  return ts.createProgram(fileNames, options);
+}
+
+export function fail(diagnostics) {
+  throw new Error(
+    ts.formatDiagnostics(diagnostics, {
+      getCanonicalFileName: (name) => name,
+      getCurrentDirectory: ts.sys.getCurrentDirectory,
+      getNewLine: () => "\n",
+    }),
+  );
+}
+
+/** Returns the schema of each member of the `Documents` type, keyed by name. */
+export function documentSchemas(program = builtProgram()) {
+  const checker = program.getTypeChecker();
+  const module = checker.getSymbolAtLocation(program.getSourceFile(documents));
+  const all = checker.getExportsOfModule(module).find(({ name }) => name === "Documents");
+  const maker = new SchemaMaker(checker);
+  return Object.fromEntries(
+    checker.getPropertiesOfType(checker.getDeclaredTypeOfSymbol(all)).map((symbol) => {
+      const { name } = symbol;
+      const schema = {
+        $schema: "https://json-schema.org/draft/2020-12/schema",
+        $id: `urn:zk-elect:${name}:1`,
+        title: commentOf(symbol, checker),
+        ...maker.document(checker.getTypeOfSymbol(symbol)),
+      };
+      return [name, schema];
+    }),
+  );
+}

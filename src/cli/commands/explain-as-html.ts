@@ -1,0 +1,54 @@
+import { loadProtocol } from "../../app/protocols/load-protocol.ts";
+import type { ExplainOptions } from "../../app/run/explain-trace.ts";
+import { type ExplainResult, explain, type Source } from "../../app/run/explain-trace.ts";
+import { plainStyle } from "../../app/run/plain-text-style.ts";
+import { collectTrace } from "../../app/run/read-or-simulate-trace.ts";
+import { InputError } from "../../errors/input-error.ts";
+import { languages } from "../../locales/languages.ts";
+import type { CommandContext } from "../terminal/command-io-and-language.ts";
+import { createPagePrinter } from "../terminal/trace-printer.ts";
+
+type Tools = Parameters<typeof explain>[2];
+
+/** A line width large enough that the explanation is never wrapped. In the HTML page, the browser wraps it. */
+const unlimitedWidth = 10_000;
+
+/**
+ * Renders an HTML page that animates the election, with the explanation below the animation. The page contains every
+ * language.
+ */
+export async function renderExplanationPage(
+  source: Source,
+  options: Omit<ExplainOptions, "format">,
+  tools: Omit<Tools, "style">,
+  context: CommandContext,
+): Promise<ExplainResult> {
+  if (options.whatIf !== undefined) {
+    throw new InputError([{ path: "--what-if", fault: ["goesNotWith", "--format html"] }]);
+  }
+  const numberedLines = await collectTrace(source);
+  const [first] = numberedLines;
+  const header = first?.line as { readonly protocol?: string } | undefined;
+  const system = await loadProtocol(header?.protocol);
+  const why: Record<string, string> = {};
+  let met = true;
+  for (const language of languages) {
+    // The loop reads the input once per language. A trace can be read only once, so use the lines saved in `numberedLines`.
+    const from: Source = source.kind === "cluster" ? source : { ...source, lines: once(numberedLines) };
+    const own = await explain(
+      from,
+      { ...options, format: "text" },
+      { ...tools, style: () => plainStyle(language, unlimitedWidth) },
+    );
+    why[language] = own.text.trimEnd();
+    met &&= own.met;
+  }
+  let text = "";
+  const printer = await createPagePrinter(system, {}, { write: (html) => (text += html) }, context, { why });
+  for (const { line } of numberedLines) printer.line(line);
+  return { text, met };
+}
+
+async function* once<T>(value: T): AsyncGenerator<T> {
+  yield value;
+}

@@ -1,0 +1,231 @@
+import * as fs from "node:fs";
+import * as path from "node:path";
+import type { Platform, Sink, Terminal } from "../../app/files/io-interface.ts";
+import { guardAgainstBinary } from "../../app/files/reject-binary-streams.ts";
+import { gunzipBounded } from "../../archives/archive-size-limit.ts";
+import type { ByteSource } from "../../archives/byte-stream-interface.ts";
+import { decodeBytes, decodeStream } from "../../text/detect-encoding.ts";
+import { markIdlePeriods } from "./detect-idle-stdin.ts";
+import { hasPipeWriter } from "./detect-process-writing-to-stdin.ts";
+import { readFileBytes, readFileRange } from "./read-file.ts";
+import { limitHeapGrowth, prepareHeapFor } from "./tune-garbage-collector.ts";
+import { createOutputFile, writeAll } from "./write-file.ts";
+
+/** Creates the `Platform` for Node.js, backed by the process's streams and the real file system. */
+export function createNodeIo(): Platform {
+  return {
+    stdout: createStdout(),
+    stderr: ignoreWriteErrors(createSink(2, () => process.stderr)),
+    stdinIsPiped: !isClosedOrNull(0) && !isTerminal(0),
+    waitForStdin: stdinBegins,
+    elapsedMs: () => performance.now(),
+    prepareHeapFor,
+    loadState: recall,
+    saveState: remember,
+    seed: () => crypto.getRandomValues(new Uint32Array(1))[0] ?? 0,
+    program: programName(process.argv[1] ?? ""),
+    env: process.env,
+    stdin: () => (isTerminal(0) ? readTerminal() : decodeStream(gunzipBounded("-", process.stdin))),
+    read: (file) => decodeStream(gunzipBounded(file, readFileBytes(file))),
+    stdinBytes: () => limitHeapGrowth(guardAgainstBinary(gunzipBounded("-", markIdlePeriods(process.stdin)))),
+    readBytes: (file) => {
+      const bytes = gunzipBounded(file, readFileBytes(file));
+      return limitHeapGrowth(isFinitePath(file) ? bytes : guardAgainstBinary(bytes));
+    },
+    raw,
+    beginning,
+    list,
+    realPath,
+    find,
+    create: createOutputFile,
+    openNetwork: async () => (await import("./tcp-and-http-requests.ts")).nodeNetwork,
+  };
+}
+
+function stdinBegins(ms: number): ReturnType<Platform["waitForStdin"]> {
+  const { stdin } = process;
+  return new Promise((resolve) => {
+    const onReadable = () => {
+      clearTimeout(timer);
+      resolve(stdin.readableLength > 0 ? "text" : "end");
+    };
+    const timer = setTimeout(() => {
+      if (hasPipeWriter()) return;
+      stdin.off("readable", onReadable).destroy();
+      resolve("silent");
+    }, ms);
+    stdin.once("readable", onReadable);
+  });
+}
+
+/** Yields terminal input as soon as it is typed. It skips encoding detection, which would wait for more bytes. */
+async function* readTerminal(): AsyncGenerator<string> {
+  process.stdin.setEncoding("utf8");
+  for await (const text of process.stdin) yield String(text);
+}
+
+function programName(script: string): string {
+  const name = path.basename(script);
+  return /\.[cm]?js$/.test(name) ? `node ${path.relative("", script)}` : "zk-elect";
+}
+
+/** Returns whether a file descriptor is closed or is /dev/null, as is common under services and schedulers. */
+function isClosedOrNull(fd: number): boolean {
+  try {
+    return fs.fstatSync(fd).rdev === nullDevice() && nullDevice() !== undefined;
+  } catch {
+    return true;
+  }
+}
+
+function nullDevice(): number | undefined {
+  return fs.statSync("/dev/null", { throwIfNoEntry: false })?.rdev;
+}
+
+/**
+ * Returns whether a descriptor is a terminal. It rules out pipes and files first, to avoid loading Node's tty module.
+ */
+function isTerminal(fd: 0 | 1 | 2): boolean {
+  try {
+    const { rdev } = fs.fstatSync(fd);
+    if (rdev === 0 || rdev === nullDevice()) return false;
+  } catch {
+    return false; // `fstat` fails if the file descriptor is closed.
+  }
+  const stream = fd === 0 ? process.stdin : fd === 1 ? process.stdout : process.stderr;
+  return stream.isTTY === true;
+}
+
+function raw(file: string): ByteSource {
+  if (file === "-") return { length: undefined, part: () => limitHeapGrowth(markIdlePeriods(process.stdin)) };
+  const found = fs.statSync(file, { throwIfNoEntry: false });
+  if (!found?.isFile()) return { length: undefined, part: () => markIdlePeriods(readFileBytes(file)) };
+  return { length: found.size, part: (from, to = found.size) => limitHeapGrowth(readFileRange(file, from, to)) };
+}
+
+function beginning(file: string): string {
+  try {
+    const opened = fs.openSync(file, "r");
+    try {
+      const bytes = new Uint8Array(1 << 16);
+      return decodeBytes(bytes.subarray(0, fs.readSync(opened, bytes)));
+    } finally {
+      fs.closeSync(opened);
+    }
+  } catch {
+    return "";
+  }
+}
+
+function list(directory: string): { name: string; kind: "file" | "directory" }[] {
+  return fs.readdirSync(directory, { withFileTypes: true }).flatMap((entry) => {
+    const isFile = entry.isFile() || (entry.isSymbolicLink() && isRegular(path.join(directory, entry.name)));
+    const kind = isFile ? "file" : entry.isDirectory() ? "directory" : undefined;
+    return kind ? [{ name: entry.name, kind } as const] : [];
+  });
+}
+
+/** Resolves symbolic links for a regular file. Other files, such as pipes, only get an absolute path. */
+function realPath(file: string): string {
+  return fs.statSync(file).isFile() ? fs.realpathSync.native(file) : path.resolve(file);
+}
+
+/** Returns false for a pipe or device, which may produce data forever, and true for any other path. */
+function isFinitePath(file: string): boolean {
+  const found = fs.statSync(file, { throwIfNoEntry: false });
+  return !found || found.isFile() || found.isDirectory();
+}
+
+function isRegular(file: string): boolean {
+  return fs.statSync(file, { throwIfNoEntry: false })?.isFile() === true;
+}
+
+/** Maximum length of a file name on common file systems, in bytes. */
+const maxNameBytes = 255;
+
+function find(file: string): "file" | "directory" | undefined {
+  // The "file name" may really be a long scenario typed as an argument. `stat` would throw for such a long name.
+  if (/\s/.test(file) && file.split(/[\\/]/).some((name) => Buffer.byteLength(name) > maxNameBytes)) return undefined;
+  const found = fs.statSync(file, { throwIfNoEntry: false });
+  if (!found) return undefined;
+  return found.isDirectory() ? "directory" : "file";
+}
+
+/**
+ * Creates a writer for standard output or standard error. `stream` is called only for a terminal, because accessing
+ * Node's stream makes a pipe non-blocking. Some containers report a terminal width of 0, which counts as unknown.
+ */
+function createSink(fd: 1 | 2, stream: () => NodeJS.WriteStream): Sink {
+  const isTTY = isTerminal(fd);
+  return { write: (text) => writeAll(fd, text), isTTY, columns: isTTY ? stream().columns || undefined : undefined };
+}
+
+function createStdout(): Terminal {
+  const out = createSink(1, () => process.stdout);
+  return out.isTTY ? { ...out, rows: process.stdout.rows || undefined, page } : out;
+}
+
+/**
+ * Shows text in the user's pager: ZK_ELECT_PAGER, or else PAGER, or else `less`. Returns false if the pager cannot be
+ * started or is disabled (empty, `cat`, or TERM=dumb).
+ */
+async function page(text: string): Promise<boolean> {
+  const { env } = process;
+  const pager = env["ZK_ELECT_PAGER"] ?? env["PAGER"] ?? "less";
+  if (/^\s*(?:cat)?\s*$/.test(pager) || env["TERM"] === "dumb") return false;
+  const { spawnSync } = await import("node:child_process");
+  const { status } = spawnSync(pager, {
+    shell: true,
+    input: text,
+    stdio: ["pipe", "inherit", "inherit"],
+    // Set defaults for the pager. zk-elect's output is always UTF-8, regardless of the locale.
+    env: { LESS: "FRX", LV: "-c", LESSCHARSET: "utf-8", ...env },
+  });
+  // The shell exits with 127 if the pager is not found, and with 126 if it is not executable.
+  return status !== 127 && status !== 126;
+}
+
+/**
+ * Wraps an output stream so that write errors are ignored. If standard error fails, there is nowhere to report that.
+ */
+function ignoreWriteErrors(to: Sink): Sink {
+  const write = (text: string) => {
+    try {
+      to.write(text);
+    } catch {}
+  };
+  return { ...to, write };
+}
+
+/**
+ * Returns the path of the file that stores lesson progress. A relative XDG_STATE_HOME is ignored, as the XDG
+ * specification requires.
+ */
+function stateFile(): string | undefined {
+  const { XDG_STATE_HOME: given = "", HOME: home = "" } = process.env;
+  const folder = path.isAbsolute(given) ? given : path.isAbsolute(home) ? path.join(home, ".local/state") : undefined;
+  return folder && path.join(folder, "zk-elect", "learn.json");
+}
+
+function recall(): string | undefined {
+  const file = stateFile();
+  try {
+    return file && fs.readFileSync(file, "utf8");
+  } catch {
+    return undefined;
+  }
+}
+
+function remember(text: string): boolean {
+  const file = stateFile();
+  if (file === undefined) return false;
+  try {
+    fs.mkdirSync(path.dirname(file), { recursive: true, mode: 0o700 });
+    const written = createOutputFile(file);
+    written.write(text);
+    written.commit();
+    return true;
+  } catch {
+    return false;
+  }
+}

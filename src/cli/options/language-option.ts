@@ -1,0 +1,51 @@
+import { Option } from "commander";
+import type { Io } from "../../app/files/io-interface.ts";
+import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
+import type { ErrorCode } from "../../errors/error-codes.ts";
+import { InputError } from "../../errors/input-error.ts";
+import { quote } from "../../errors/quote-value-in-error.ts";
+import { type Language, languageOfLocale, languages, parseLanguageName } from "../../locales/languages.ts";
+
+/** Informal language names that `--lang` accepts, in addition to locale names. */
+const informalNames: Readonly<Record<string, string>> = {
+  ...{ cn: "zh-CN", chinese: "zh-CN", 中文: "zh-CN", 简体: "zh-CN", 简体中文: "zh-CN", tw: "zh-TW", hk: "zh-TW" },
+  ...{ 繁體: "zh-TW", 繁體中文: "zh-TW", 正體中文: "zh-TW", english: "en", 英文: "en" },
+};
+
+/** Creates the `--lang` option. Every command has it, because every command can print errors. */
+export function langOption(): Option {
+  return new Option("--lang <language>").choices(languages).argParser((text: string) => {
+    // Also accept a locale name such as zh_CN.UTF-8.
+    const language = parseLanguageName(normalizeLanguageName(text));
+    if (language) return language;
+    // For a two-letter code, list all languages. A "did you mean" suggestion would be arbitrary, because all such codes
+    // look similar.
+    const isShort = text.length <= 2;
+    const fault: ErrorCode = isShort
+      ? ["unknownOf", "language", quote(text), languages]
+      : unknownNameErrorCode("language", text, languages);
+    throw new InputError([{ path: "--lang", fault }]);
+  });
+}
+
+/** Returns the `--lang` value if there is one, otherwise the language from ZK_ELECT_LANG or the locale. */
+export function resolveLanguage(lang: Language | undefined, env: Io["env"]): Language {
+  return lang ?? languageOfLocale(env["ZK_ELECT_LANG"] || env["LC_ALL"] || env["LC_MESSAGES"] || env["LANG"] || "");
+}
+
+/** Finds `--lang` in the unparsed arguments, so that even a parse error is shown in the user's language. */
+export function languageFromArgv(argv: readonly string[], env: Io["env"]): Language {
+  const end = argv.indexOf("--");
+  const options = end === -1 ? argv : argv.slice(0, end);
+  const asked = options.flatMap((word, at) => {
+    if (word === "--lang") return options[at + 1] ?? [];
+    return word.startsWith("--lang=") ? word.slice("--lang=".length) : [];
+  });
+  return resolveLanguage(parseLanguageName(normalizeLanguageName(asked.at(-1) ?? "")), env);
+}
+
+/** Strips a locale's charset and resolves informal names: `zh_CN.UTF-8` gives `zh_CN`, and `cn` gives `zh-CN`. */
+function normalizeLanguageName(text: string): string {
+  const name = text.replace(/[.@].*/s, "");
+  return informalNames[name.toLowerCase()] ?? name;
+}

@@ -1,0 +1,72 @@
+import type { Command } from "commander";
+import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
+import type { ErrorCode } from "../../errors/error-codes.ts";
+import { InputError } from "../../errors/input-error.ts";
+import { quote } from "../../errors/quote-value-in-error.ts";
+
+/** The output formats for each file extension. `--format` also accepts an extension as a format name, such as `md`. */
+const formatsByExtension: Readonly<Record<string, readonly string[]>> = {
+  svg: ["svg"],
+  html: ["html"],
+  htm: ["html"],
+  mermaid: ["mermaid"],
+  mmd: ["mermaid"],
+  md: ["markdown"],
+  markdown: ["markdown"],
+  csv: ["csv"],
+  json: ["json", "ndjson", "document"],
+  ndjson: ["ndjson"],
+  jsonl: ["ndjson"],
+};
+
+/** Converts a format name that the user typed to one of the `known` formats. Example: `md` gives `markdown`. */
+export function resolveFormatName<T extends string>(typed: string, known: readonly T[]): T | undefined {
+  const name = typed.toLowerCase();
+  const others = Object.hasOwn(formatsByExtension, name) ? (formatsByExtension[name] ?? []) : [];
+  // If the command has no "text" format, treat "text" and "txt" as "table".
+  const meant = [name, ...others, ...(/^te?xt$/.test(name) ? ["text", "table"] : [])];
+  return meant.flatMap((one) => known.find((each) => each === one) ?? [])[0];
+}
+
+/** Users of kubectl may type `-o yaml` to choose a format. Here `-o` names a file, so these words are rejected. */
+const foreignFormats: readonly string[] = ["yaml", "wide"];
+
+/** Extensions of image and document formats that zk-elect cannot write. */
+const unsupportedExtension =
+  /\.(png|jpe?g|gif|webp|bmp|tiff?|eps|ps|pdf|docx?|pptx?|xlsx?|od[tps]|rtf|tex|tikz|dot|gv|puml|drawio)$/i;
+
+/** Returns an error if an output file name is really a format name, or has an unsupported extension. */
+function checkOutputName(name: string, known: readonly string[]): ErrorCode | undefined {
+  const format = [name, ...(formatsByExtension[name] ?? [])].find((one) => known.includes(one));
+  if (format !== undefined) return ["formatAsFile", name, format];
+  const [, ending] = unsupportedExtension.exec(name) ?? [];
+  if (ending !== undefined && /^(?:png|jpe?g|gif|webp)$/i.test(ending) && known.includes("svg"))
+    return ["pixels", ending];
+  if (ending !== undefined && known.length > 0) return ["unknownOf", "format", quote(ending), known];
+  return Object.hasOwn(formatsByExtension, name) || foreignFormats.includes(name)
+    ? unknownNameErrorCode("format", name, known)
+    : undefined;
+}
+
+/**
+ * Sets the format from the output file's extension if `--format` was not given: `-o election.svg` selects SVG.
+ *
+ * @throws {InputError} if the extension conflicts with `--format`, or the command does not support that format
+ */
+export function inferFormatFromFileName(command: Command): void {
+  const { output, format } = command.opts<{ output?: string; format?: string }>();
+  const known = command.options.find((option) => option.attributeName() === "format")?.argChoices;
+  const fault = output === undefined ? undefined : checkOutputName(output, known ?? []);
+  if (fault) throw new InputError([{ path: "--output", fault }]);
+  const [, ending = ""] = /\.(\w+)$/.exec(output ?? "") ?? [];
+  const meant = formatsByExtension[ending.toLowerCase()];
+  if (!known || !meant || format === undefined) return;
+  const isAsked = command.getOptionValueSource("format") !== "default";
+  const implied = meant.includes(format) ? format : meant.find((one) => known.includes(one));
+  if (isAsked && implied === format) return;
+  if (!implied) throw new InputError([{ path: "--output", fault: ["unknownOf", "format", quote(ending), known] }]);
+  if (isAsked) {
+    throw new InputError([{ path: "--output", fault: ["otherFormat", `.${ending}`, format] }]);
+  }
+  command.setOptionValueWithSource("format", implied, "implied");
+}

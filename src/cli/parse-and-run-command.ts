@@ -1,0 +1,93 @@
+import { Command } from "commander";
+import manifest from "../../package.json" with { type: "json" };
+import type { Platform, Sink } from "../app/files/io-interface.ts";
+import type { Language } from "../locales/languages.ts";
+import type { CommandDefinition } from "./commands/command-interface.ts";
+import { helpCommand } from "./commands/help.ts";
+import { completionCommand } from "./commands/shell-completion.ts";
+import { languageFromArgv } from "./options/language-option.ts";
+import { inferFormatFromFileName } from "./options/output-format.ts";
+import { createContext } from "./terminal/command-io-and-language.ts";
+import { protectInputs } from "./terminal/prevent-overwriting-inputs.ts";
+import { reportError } from "./terminal/report-error.ts";
+import { createHelpConfiguration } from "./usage/help-format.ts";
+import { moveCommandFirst, resolveOptionAliases } from "./usage/normalize-argv.ts";
+import { addCommandSuggestion } from "./usage/suggest-command.ts";
+
+type AnyCommand = CommandDefinition<unknown, object>;
+
+/** The commands, in the order of the help. Each is loaded only when it is needed. */
+const commands: Record<string, () => Promise<AnyCommand>> = {
+  simulate: async () => (await import("./commands/simulate.ts")).simulateCommand,
+  explain: async () => (await import("./commands/explain.ts")).explainCommand,
+  table: async () => (await import("./commands/table.ts")).tableCommand,
+  trace: async () => (await import("./commands/trace.ts")).traceCommand,
+  diagnose: async () => (await import("./commands/diagnose.ts")).diagnoseCommand,
+  status: async () => (await import("./commands/status.ts")).statusCommand,
+  lab: async () => (await import("./commands/lab-on-real-servers.ts")).labCommand,
+  compare: async () => (await import("./commands/compare.ts")).compareCommand,
+  check: async () => (await import("./commands/check-all-message-orders.ts")).checkCommand,
+  quiz: async () => (await import("./commands/quiz.ts")).quizCommand,
+  learn: async () => (await import("./commands/learn.ts")).learnCommand,
+  rules: async () => (await import("./commands/election-rules.ts")).rulesCommand,
+  scenarios: async () => (await import("./commands/scenarios.ts")).scenariosCommand,
+  schema: async () => (await import("./commands/json-schema.ts")).schemaCommand,
+};
+
+/**
+ * Returns the commands to load: only the one that the first argument names, or all of them for an argument such as
+ * `--help`.
+ */
+function commandsOf([name = ""]: readonly string[]): (() => Promise<AnyCommand>)[] {
+  const asked = Object.hasOwn(commands, name) ? commands[name] : undefined;
+  return asked ? [asked] : Object.values(commands);
+}
+
+const nullSink: Sink = { write: () => {}, isTTY: false, columns: undefined };
+
+/**
+ * Runs the program and returns its exit code (see `exitCode`). All input and output goes through the given platform.
+ *
+ * @param args the arguments, without the interpreter and the script
+ */
+export async function main(args: readonly string[], platform: Platform): Promise<number> {
+  const { argv, isQuiet, env } = moveCommandFirst(args);
+  const io = protectInputs({
+    ...platform,
+    env: { ...platform.env, ...env },
+    notes: isQuiet ? nullSink : platform.stderr,
+  });
+  let code = 0;
+  const program = new Command("zk-elect")
+    .version(manifest.version, "-V, --version")
+    .option("-q, --quiet")
+    .option("--no-pager")
+    .helpCommand(false);
+  program.hook("preAction", (_, command) => inferFormatFromFileName(command));
+  for (const load of commandsOf(argv)) {
+    const { define, run } = await load();
+    const command = define().action(async (argument: unknown, options: { lang?: Language }) => {
+      code = await run(argument, options, createContext(io, options.lang), command);
+    });
+    program.addCommand(command);
+  }
+  program.addCommand(helpCommand(program, io));
+  program.addCommand(completionCommand(program, io));
+  for (const command of [program, ...program.commands]) {
+    command.configureHelp(createHelpConfiguration(command, () => languageFromArgv(argv, io.env)));
+    command.exitOverride().configureOutput({
+      writeOut: (text) => io.stdout.write(text),
+      writeErr: (text) => io.stderr.write(text),
+      // Do not let Commander print errors. It throws them, and `reportError` prints them.
+      outputError: () => {},
+      getOutHelpWidth: () => io.stdout.columns ?? 80,
+    });
+  }
+  try {
+    if (argv.length === 0) program.outputHelp();
+    else await program.parseAsync(resolveOptionAliases(argv, program), { from: "user" });
+    return code;
+  } catch (error) {
+    return reportError(await addCommandSuggestion(error, argv, io), io, languageFromArgv(argv, io.env));
+  }
+}

@@ -1,0 +1,16 @@
+import type { Io } from "../../app/files/io-interface.ts";
+import type { Context } from "../../app/input/io-and-warning-callback.ts";
+import type { Language } from "../../locales/languages.ts";
+import { resolveLanguage } from "../options/language-option.ts";
+import { formatNotice } from "./print-warnings.ts";
+/** The context that every command receives: I/O, the output language, and a callback that prints notes for the user. */
+export interface CommandContext extends Context {
+  /** The language from `--lang`, or else from the environment. */
+  readonly language: Language;
+}
+
+/** Creates a context that prints notices on standard error, unless `--quiet` was given. */
+export function createContext(io: Io, lang: Language | undefined): CommandContext {
+  const language = resolveLanguage(lang, io.env);
+  return { io, language, notify: (notice) => io.notes.write(`zk-elect: ${formatNotice(notice, language)}\n`) };
+}

@@ -1,0 +1,117 @@
+import type { Io } from "../../app/files/io-interface.ts";
+import type { LogContext, LogListener, LogNotice } from "../../app/logs/warnings-about-log-files.ts";
+import type { NoElection } from "../../app/run/logs-to-trace.ts";
+import type { LocatedError } from "../../errors/input-error.ts";
+import { formatProblem } from "../../errors/input-error.ts";
+import type { LogMessages } from "../../locales/en/log-reading.ts";
+import { logMessagesOf } from "../../locales/index.ts";
+import type { Language } from "../../locales/languages.ts";
+import type { LogWarning } from "../../logs/model/log-record-types.ts";
+import type { LogSource } from "../../logs/read/read-log.ts";
+import { maskSecretsIn } from "../../text/mask-secrets.ts";
+import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
+import type { CommandContext } from "./command-io-and-language.ts";
+import { formatLocatedError } from "./print-warnings.ts";
+import { ProgressLine } from "./progress-indicator.ts";
+
+/** The maximum number of log files for which the same warning is printed. Further files are only counted. */
+const maxFilesPerWarning = 10;
+
+/** Extends a command's context so that it can print progress and warnings while logs are read. */
+export function withLogNotices(context: CommandContext): CommandContext & LogContext {
+  return { ...context, createLogListener: () => new LogNotices(context) };
+}
+
+/**
+ * Formats the message that the logs have no election because the servers ran standalone. `records` are the log lines
+ * that show standalone mode.
+ */
+export function formatStandaloneNotice(records: NoElection["standalone"], language: Language): string {
+  const [first] = records;
+  return logMessagesOf(language).alone(sidsOf(records.filter(({ sid }) => sid >= 0)), `${first?.file}:${first?.line}`);
+}
+
+/** Prints notices about logs on standard error, one per line, and shows the progress of reading. */
+export class LogNotices implements LogListener {
+  readonly messages: LogMessages;
+  readonly progress: ProgressLine;
+  readonly #io: Io;
+  readonly #language: Language;
+  #bytes = 0;
+  /** For each warning text, the log files that it has been reported for. */
+  readonly #files = new Map<string, Set<string>>();
+
+  constructor({ io, language }: CommandContext) {
+    this.messages = logMessagesOf(language);
+    this.progress = new ProgressLine(io);
+    this.#io = io;
+    this.#language = language;
+  }
+
+  watch({ file, chunks }: LogSource): LogSource {
+    return { file, chunks: this.#counted(chunks) };
+  }
+
+  async *#counted(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+    for await (const chunk of chunks) {
+      this.#bytes += chunk.length;
+      this.progress.update(() => this.messages.reading(Math.round(this.#bytes / 1e6)));
+      yield chunk;
+    }
+  }
+
+  note(text: string): void {
+    this.progress.clear();
+    this.#io.notes.write(`zk-elect: ${text}\n`);
+  }
+
+  notify(notice: LogNotice): void {
+    this.note(formatLogNotice(notice, this.messages));
+  }
+
+  /** Prints an error. Unlike a note, it is not hidden by `--quiet`. */
+  printError(text: string): void {
+    this.progress.clear();
+    this.#io.stderr.write(`zk-elect: ${text}\n`);
+  }
+
+  reportError(error: LocatedError): void {
+    this.printError(formatLocatedError(error, this.#language));
+  }
+
+  warn(warning: LogWarning): void {
+    const { file, line, args } = warning;
+    if (args[0] === "told") return;
+    const message = this.messages.warning(maskSecretsIn(warning));
+    const files = this.#files.get(message) ?? new Set();
+    this.#files.set(message, files.add(file));
+    if (files.size > maxFilesPerWarning) return;
+    this.note(formatProblem({ file, ...(line !== undefined && { line }), message }));
+  }
+
+  /** Prints a summary, such as "3 more files", for each warning that exceeded `maxFilesPerWarning`. */
+  end(): void {
+    this.progress.clear();
+    for (const [message, { size }] of this.#files) {
+      if (size > maxFilesPerWarning) this.note(this.messages.moreFiles(size - maxFilesPerWarning, message));
+    }
+    this.#files.clear();
+  }
+}
+
+function formatLogNotice(notice: LogNotice, messages: LogMessages): string {
+  switch (notice.kind) {
+    case "config-used":
+      return messages.configured(notice.file);
+    case "configs-differ":
+      return messages.differ(notice.folder);
+    case "clock-skew":
+      return messages.skew(notice.sid, notice.ms, notice.reference);
+    case "zero-weight":
+      return messages.weightless(notice.sids);
+    case "members-inferred":
+      return messages.inferred(notice.sids);
+    case "last-election-only":
+      return messages.last(notice.elections);
+  }
+}

@@ -1,0 +1,72 @@
+import type { Notice } from "../../app/input/io-and-warning-callback.ts";
+import type { LocatedError } from "../../errors/input-error.ts";
+import { formatProblem } from "../../errors/input-error.ts";
+import { quote } from "../../errors/quote-value-in-error.ts";
+import { formatErrorCode } from "../../locales/format-error.ts";
+import { compareMessagesOf, errorMessagesOf, noticeMessagesOf } from "../../locales/index.ts";
+import type { Language } from "../../locales/languages.ts";
+import { formatShellCommand } from "../../text/shell-quote.ts";
+import { shortZxid } from "../../zxid.ts";
+
+/** Formats an error as its location (such as a file and line), followed by its message. */
+export function formatLocatedError({ fault, ...place }: LocatedError, language: Language): string {
+  return formatProblem({ ...place, message: formatErrorCode(fault, errorMessagesOf(language)) });
+}
+
+/** Formats a note for the user, such as "this column was skipped", as one line in the given language. */
+export function formatNotice(notice: Notice, language: Language): string {
+  const messages = noticeMessagesOf(language);
+  switch (notice.kind) {
+    case "read-as":
+      return messages.readAs(notice.args[0] === "simulate" ? formatShellCommand(notice.args) : notice.args.join(" "));
+    case "assumed-vote-order":
+      return messages.votesAs(notice.vote, notice.order);
+    case "unsimulated-settings":
+      return messages.unsimulated(notice.names);
+    case "unread-fields":
+      return messages.unread(notice.names.map(quote));
+    case "renamed-servers":
+      return messages.lettered(
+        notice.servers.map(({ name }) => name),
+        notice.servers.map(({ sid }) => sid),
+      );
+    case "assumed-zxids":
+      return messages.assumedZxid(notice.sids, shortZxid(notice.zxid));
+    case "single-voter-with-observers":
+      return messages.observersAlone(notice.sid);
+    case "followers-ahead":
+      return messages.aheadOfLeader(notice.sids, notice.leader, notice.by);
+    case "missing-servers":
+      return messages.leftOut(notice.sids, notice.of);
+    case "missing-hex-prefix":
+      return messages.bareHex(notice.zxid);
+    case "redundant-start":
+      return messages.startsTogether(notice.sids);
+    case "fail-without-leader":
+      return messages.failWithoutLeader(notice.sids);
+    case "pod-order":
+      return messages.pods[notice.order](notice.sids);
+    case "servers-not-started":
+      return messages.off(notice.sids);
+    case "external-servers":
+      return messages.elsewhere(notice.sids, notice.local);
+    case "sids-as-epochs":
+      return messages.sidsAsEpochs(notice.first, notice.counters);
+    case "ignored-fields":
+      return messages.ignored(notice.protocols, notice.fields);
+    case "protocol-skipped": {
+      const reasons = notice.errors.map((error) => formatLocatedError(error, language));
+      return compareMessagesOf(language).leftOut(notice.protocol, reasons.join("; "));
+    }
+    case "silent-pipe":
+      return messages.silentPipe(notice.seconds);
+    case "trace-gap": {
+      const { gap } = notice;
+      return "sid" in gap ? messages.gap(gap.sid, gap.place) : messages.votesMissing(gap.votes, gap.of);
+    }
+    case "truncated-trace-rerun":
+      return messages.runAgain(notice.line);
+    case "server-of-example":
+      return messages.serverOfExample(notice.sids);
+  }
+}

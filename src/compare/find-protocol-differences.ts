@@ -1,0 +1,214 @@
+import { supportOf } from "../trace/cluster/count-votes-toward-quorum.ts";
+import type { StepAction, TraceCluster } from "../trace/format/events.ts";
+import { type Difference, groupRows, type Span, type Two } from "./protocol-difference-types.ts";
+import type { Row } from "./results-per-protocol.ts";
+
+const maxDifferences = 6;
+
+/** Finds the differences between the protocols' results, most important first. Returns none for a single protocol. */
+export function findDifferences(rows: readonly Row[], cluster: TraceCluster): Difference[] {
+  if (rows.length < 2) return [];
+  const found = [
+    ...compareLeaders(rows),
+    ...findLeaderless(rows, cluster),
+    ...(startsInSeveralSteps(cluster) || rows.some(isEndedByLaterStep) ? [] : compareTimes(rows)),
+    ...findTwoLeaders(rows),
+    ...compareWrites(rows),
+    ...findRandomOutcomes(rows),
+    ...compareEligible(rows),
+    ...compareWatches(rows),
+  ];
+  return found.slice(0, maxDifferences);
+}
+
+function compareLeaders(rows: readonly Row[]): Difference[] {
+  const [first] = rows;
+  if (first && rows.every(({ leader }) => leader === first.leader)) return [{ kind: "same", leader: first.leader }];
+  const groups = groupRows(rows, ({ leader }) => leader).flatMap(({ protocols, is }) =>
+    is === null ? [] : [{ protocols, is }],
+  );
+  return [{ kind: "leaders", groups }];
+}
+
+function findLeaderless(rows: readonly Row[], cluster: TraceCluster): Difference[] {
+  const without = rows.filter(({ leader }) => leader === null);
+  const [first] = without;
+  if (!first) return [];
+  const support = supportOf(cluster, first.up);
+  const short = support.have < support.need ? support : null;
+  const elsewhere = rows.filter(({ leader, service }) => leader !== null && service);
+  const believing = without.filter(({ leading }) => leading.length > 0);
+  return [
+    {
+      kind: "nobody",
+      without: protocolNames(without),
+      short,
+      split: short === null && isSplit(cluster, first.up),
+      believing: groupRows(believing, ({ leading }) => leading),
+      elsewhere: protocolNames(elsewhere),
+    },
+  ];
+}
+
+/** Whether the run ends with a network partition in which no side has a majority. */
+function isSplit(cluster: TraceCluster, up: readonly number[]): boolean {
+  const last = stepsOf(cluster).findLast(({ partition, heal }) => partition !== undefined || heal !== undefined);
+  const sides = (last?.["partition"] ?? []) as readonly (readonly number[])[];
+  return (
+    sides.length > 0 &&
+    sides.every((side) => {
+      const { have, need } = supportOf(
+        cluster,
+        side.filter((sid) => up.includes(sid)),
+      );
+      return have < need;
+    })
+  );
+}
+
+function stepsOf({ steps }: TraceCluster): StepAction[] {
+  return (Array.isArray(steps) ? steps : []) as StepAction[];
+}
+
+/**
+ * Whether the servers of a new cluster start in several scenario steps. Election times then include the wait for enough
+ * servers, so they cannot be compared.
+ */
+function startsInSeveralSteps(cluster: TraceCluster): boolean {
+  return (cluster.leader ?? null) === null && stepsOf(cluster).filter(({ start }) => start !== undefined).length > 1;
+}
+
+/**
+ * Whether the cluster stayed without a leader until a later scenario step, such as a restart. The measured time then
+ * depends on the scenario, not on the protocol.
+ */
+function isEndedByLaterStep({ withoutServiceUntil, withoutLeaderMs }: Row): boolean {
+  return withoutServiceUntil !== null && withoutLeaderMs !== 0;
+}
+
+/** Compares the times without a leader. Protocols that end without a leader are excluded. */
+function compareTimes(rows: readonly Row[]): Difference[] {
+  const timed = rows.flatMap((row) =>
+    row.withoutLeaderMs === null || row.leader === null ? [] : [{ row, ms: row.withoutLeaderMs }],
+  );
+  const waiting = timed.filter(({ row }) => row.waitedForSession);
+  const others = timed.filter(({ row }) => !row.waitedForSession);
+  if (waiting.length > 0 && others.length > 0) return [compareSessionWaits(waiting, others)];
+  const [least, longest] = groupWithRange(timed).is;
+  if (timed.length === 0 || least === longest) return [];
+  const at = (ms: number) => ({
+    protocols: protocolNames(timed.filter((one) => one.ms === ms).map(({ row }) => row)),
+    is: ms,
+  });
+  return [{ kind: "times", shortest: at(least), longest: at(longest), all: timed.length === rows.length }];
+}
+
+type Timed = readonly { readonly row: Row; readonly ms: number }[];
+
+function compareSessionWaits(waiting: Timed, others: Timed): Difference {
+  const [least] = groupWithRange(waiting).is;
+  const shorter = others.filter(({ ms }) => ms < least);
+  const longer = others.filter(({ ms }) => ms >= least);
+  return {
+    kind: "sessions",
+    waiting: groupWithRange(waiting),
+    shorter: shorter.length > 0 ? groupWithRange(shorter) : null,
+    longer: longer.length > 0 ? groupWithRange(longer) : null,
+    spared: protocolNames(others.map(({ row }) => row).filter(({ service, lostLeader }) => service && !lostLeader)),
+  };
+}
+
+function groupWithRange(timed: Timed): { protocols: string[]; is: Span } {
+  const ms = timed.map((one) => one.ms);
+  return { protocols: protocolNames(timed.map(({ row }) => row)), is: [Math.min(...ms), Math.max(...ms)] };
+}
+
+function findTwoLeaders(rows: readonly Row[]): Difference[] {
+  const believing = rows.filter(hasTwoLeaders);
+  if (believing.length === 0) return [];
+  const groups = groupRows(believing, ({ twoLeadersMs, twoLeadersUntil: until }): Two => {
+    return until === null ? { ms: twoLeadersMs ?? 0 } : { until };
+  });
+  const among = (protocols: readonly string[]) => believing.filter(({ protocol }) => protocols.includes(protocol));
+  return [
+    {
+      kind: "two",
+      groups,
+      never: protocolNames(rows.filter((row) => !hasTwoLeaders(row))),
+      unguarded: protocolNames(among(unfencedProtocols)),
+      refused: protocolNames(among(fencedProtocols)),
+      both: protocolNames(among(configurableQuorumProtocols).filter(({ twoLeadersUntil }) => twoLeadersUntil !== null)),
+    },
+  ];
+}
+
+/**
+ * The protocols without fencing: a leader's actions carry no term or epoch, so an outdated leader cannot be rejected.
+ */
+const unfencedProtocols = ["znode-race", "curator"];
+
+/** The protocols in which a leader's messages carry its term or epoch, so servers can reject a stale leader. */
+const fencedProtocols = ["zookeeper", "raft", "kafka-controller"];
+
+/** The protocols whose quorum size is a setting, which may be too low to prevent two leaders. */
+const configurableQuorumProtocols = ["elasticsearch"];
+
+function hasTwoLeaders({ twoLeadersMs }: Row): boolean {
+  return twoLeadersMs !== 0;
+}
+
+function compareWrites(rows: readonly Row[]): Difference[] {
+  const fates = groupRows(rows, ({ write }) => write).flatMap(({ protocols, is }) =>
+    is === "none" || is === "outside" ? [] : [{ protocols, is }],
+  );
+  if (fates.length === 0) return [];
+  return [{ kind: "writes", fates, outside: protocolNames(rows.filter(({ write }) => write === "outside")) }];
+}
+
+function findRandomOutcomes(rows: readonly Row[]): Difference[] {
+  const withSeveralWinners = rows.flatMap(({ protocol, runs }) =>
+    runs && runs.leaders.length > 1 ? [{ protocol, runs }] : [],
+  );
+  const [first] = withSeveralWinners;
+  if (!first) return [];
+  const protocols = withSeveralWinners.map(({ protocol, runs: { leaders } }) => ({ protocol, leaders }));
+  return [{ kind: "chance", count: first.runs.count, protocols }];
+}
+
+function compareEligible(rows: readonly Row[]): Difference[] {
+  const led = rows.flatMap((row) => (row.eligible === null || !isEligibleListComplete(row) ? [] : [row]));
+  const groups = groupRows(led, ({ eligible }) => eligible ?? []);
+  const several = groups.filter(({ is }) => is.length > 1);
+  const one = groups.flatMap(({ protocols, is: [first, ...others] }) =>
+    first === undefined || others.length > 0 ? [] : [{ protocols, is: first }],
+  );
+  if (several.length === 0 || one.length === 0) return [];
+  return [{ kind: "choice", one, several }];
+}
+
+/**
+ * Returns whether every run was won by a server in `eligible`, the list of possible winners. Returns false if there is
+ * no final leader.
+ */
+function isEligibleListComplete({ leader, eligible, runs }: Row): boolean {
+  if (leader === null) return false;
+  return runs === undefined || runs.leaders.every((led) => led.leader === null || eligible?.includes(led.leader));
+}
+
+/** The protocols in which all servers watch the leader's znode. */
+const singleZnodeProtocols = ["znode-race", "kafka-controller"];
+
+function compareWatches(rows: readonly Row[]): Difference[] {
+  const curator = rows.find(({ protocol }) => protocol === "curator");
+  const curatorWatches = curator?.watches ?? 0;
+  const herds = rows.filter(
+    ({ protocol, watches }) => singleZnodeProtocols.includes(protocol) && (watches ?? 0) > curatorWatches,
+  );
+  if (!curator || curatorWatches === 0 || herds.length === 0) return [];
+  const groups = groupRows([curator, ...herds], (row) => row.watches ?? 0).sort((a, b) => b.is - a.is);
+  return [{ kind: "watches", groups }];
+}
+
+function protocolNames(rows: readonly Row[]): string[] {
+  return rows.map(({ protocol }) => protocol);
+}

@@ -1,0 +1,152 @@
+import type { ServerState, StepEvent } from "../trace/format/events.ts";
+import type { AnyEvent, MessageEvent, RoleEvent } from "../trace/format/non-zookeeper-event-types.ts";
+import type { Run } from "./results-per-protocol.ts";
+import type { Summary } from "./run-measurement-types.ts";
+import { LeadershipTimes } from "./time-with-and-without-leader.ts";
+
+/** The fields that the last line of a trace (the result) has in every protocol. */
+export interface RunResult {
+  readonly leader: number | null;
+  readonly t: number;
+  /** Number of messages sent, if the protocol reports it. */
+  readonly messages?: number;
+  readonly servers: readonly { readonly sid: number; readonly state: ServerState }[];
+}
+
+/** The measurements that a protocol computes itself. `RunMeter` computes all other measurements. */
+export type ProtocolMeasurements = Summary & {
+  /** The servers that could be elected at the end of the run. */
+  readonly eligible: readonly number[];
+};
+
+/** Measures a run from its stream of events, without storing them. */
+export class RunMeter {
+  readonly #times: LeadershipTimes;
+  /** Whether the run began without a leader. */
+  readonly #beganVacant: boolean;
+  #messages = 0;
+  #service = false;
+  #waitedForSession = false;
+  /** Whether a crashed or paused server's session expired during the current period without a leader. */
+  #expired = false;
+  /** The servers that are currently down or paused. */
+  readonly #downOrPaused = new Set<number>();
+  /** Whether there has been a leader at any time. */
+  #hasHadLeader: boolean;
+  #lostLeader = false;
+  /** The servers that could be elected when the current scenario step began. Undefined if there was a leader then. */
+  #eligibleAtStepStart: readonly number[] | undefined;
+  /** The servers that could be elected the last time there was no leader. */
+  #eligible: readonly number[] | undefined;
+  /** Whether there is currently no leader. */
+  #isVacant: boolean;
+  /** The most recent leader, unless it has stepped down. Crashing or being paused does not count as stepping down. */
+  #lastLeader: number | null;
+
+  /** @param leader the initial leader, or null if there is none */
+  constructor(leader: number | null) {
+    this.#times = new LeadershipTimes(leader);
+    this.#lastLeader = leader;
+    this.#hasHadLeader = leader !== null;
+    this.#beganVacant = leader === null;
+    this.#isVacant = leader === null;
+  }
+
+  /**
+   * Records which servers could be elected. Called at the start of a scenario step if the protocol reports no leader.
+   */
+  vacant(eligible: readonly number[]): void {
+    this.#eligibleAtStepStart = eligible;
+    // A paused or unreachable leader still counts as leader until it steps down or another is elected.
+    if (this.#isVacant) this.#eligible = eligible;
+  }
+
+  add(event: AnyEvent): void {
+    // Ignore `message` events when measuring time. With `--runs`, only the first run emits them, and all runs must be
+    // measured alike.
+    if (event.type !== "message") this.#times.add(event);
+    if (event.type === "send") this.#messages++;
+    else if (event.type === "message") {
+      const { from, to } = event as MessageEvent;
+      this.#messages++;
+      if (from === "zookeeper" || to === "zookeeper") this.#service = true;
+    } else if (event.type === "state") this.#onStateChange(event as RoleEvent);
+    else if (event.type === "step") this.#onStep(event as StepEvent);
+    else if (event.type === "session" && "change" in event && event.change === "expired" && "sid" in event) {
+      this.#onSessionExpired(event.sid as number);
+    }
+  }
+
+  #onStateChange({ sid, from, to }: RoleEvent): void {
+    if (to === "DOWN") this.#downOrPaused.add(sid);
+    else this.#downOrPaused.delete(sid);
+    if (from === "LEADING" && to !== "LEADING") this.#onLeaderLost(sid);
+    if (to === "LEADING") this.#onElected(sid);
+    else if (from === "LEADING" && to !== "DOWN" && sid === this.#lastLeader) this.#lastLeader = null;
+  }
+
+  #onLeaderLost(sid: number): void {
+    this.#lostLeader = true;
+    if (sid !== this.#lastLeader) return;
+    this.#isVacant = true;
+    this.#eligible = this.#eligibleAtStepStart;
+  }
+
+  #onElected(sid: number): void {
+    if (this.#hasHadLeader && sid !== this.#lastLeader) this.#lostLeader = true;
+    if (this.#isVacant || sid !== this.#lastLeader) this.#eligible = this.#eligibleAtStepStart;
+    this.#isVacant = false;
+    if (this.#expired) this.#waitedForSession = true;
+    this.#expired = false;
+    this.#hasHadLeader = true;
+    this.#lastLeader = sid;
+  }
+
+  #onStep({ action: { pause, resume } }: StepEvent): void {
+    this.#eligibleAtStepStart = undefined;
+    if (Array.isArray(pause)) for (const sid of pause) this.#downOrPaused.add(sid);
+    if (Array.isArray(resume)) for (const sid of resume) this.#downOrPaused.delete(sid);
+  }
+
+  /** Called when the session of server `sid` expires. Records whether the election had to wait for that. */
+  #onSessionExpired(sid: number): void {
+    if (this.#times.leaders.length > 0) return;
+    if (sid === this.#lastLeader) this.#waitedForSession = true;
+    else this.#expired = this.#downOrPaused.has(sid);
+  }
+
+  finish({ leader, t, servers, messages = this.#messages }: RunResult, measurements: ProtocolMeasurements): Run {
+    const { withoutMs, lostMs, twoMs, twoUntil } = this.#times.finish(t);
+    const { leaders: leading, vacant } = this.#times;
+    const { watches, attempts, write } = measurements;
+    const { withoutServiceMs = leading.length === 0 ? null : lostMs, withoutServiceUntil = null } = measurements;
+    return {
+      leader,
+      leading,
+      eligible:
+        this.#lostLeader || (this.#beganVacant && vacant) ? this.#eligibleOf(leader, measurements.eligible) : null,
+      messages,
+      watches,
+      attempts,
+      withoutLeaderMs: leading.length === 0 ? null : withoutMs,
+      withoutServiceMs,
+      withoutServiceUntil,
+      twoLeadersMs: twoUntil === null ? twoMs : null,
+      twoLeadersUntil: twoUntil,
+      write,
+      service: this.#service,
+      waitedForSession: this.#waitedForSession,
+      lostLeader: this.#lostLeader,
+      up: servers.flatMap(({ sid, state }) => (state === "DOWN" ? [] : [sid])),
+    };
+  }
+
+  /**
+   * Returns the servers that could have won the last election. `atEnd` is the fallback if no recorded list contains the
+   * final leader.
+   */
+  #eligibleOf(leader: number | null, atEnd: readonly number[]): readonly number[] {
+    const known = this.#eligible;
+    return known && (leader === null || known.includes(leader)) ? known : atEnd;
+  }
+}

@@ -1,0 +1,119 @@
+import type { Support } from "../trace/cluster/count-votes-toward-quorum.ts";
+import type { Row, Runs } from "./results-per-protocol.ts";
+import type { TwoLeadersUntil } from "./time-with-and-without-leader.ts";
+
+export type Span = readonly [least: number, most: number];
+
+/** A group of protocols that have the same result. `is` holds that result. */
+export interface Group<T> {
+  readonly protocols: readonly string[];
+  readonly is: T;
+}
+
+/** A notable difference between the protocols, based on the measurements of this scenario. */
+export type Difference =
+  /** All protocols end with the same leader, or all end without one. */
+  | { readonly kind: "same"; readonly leader: number | null }
+  /** The protocols end with different leaders. They are grouped by leader. */
+  | { readonly kind: "leaders"; readonly groups: readonly Group<number>[] }
+  /** The protocols in `without` end with no leader. `short` is set if fewer than a majority of servers are up. */
+  | {
+      readonly kind: "nobody";
+      readonly without: readonly string[];
+      readonly short: Support | null;
+      /** True if enough servers are up, but the network ends partitioned and no side has a majority. */
+      readonly split: boolean;
+      /**
+       * The protocols that end without a real leader while some servers still think they lead. Grouped by the ids of
+       * those servers.
+       */
+      readonly believing: readonly Group<readonly number[]>[];
+      /** The protocols that still have a leader because they use an external ZooKeeper service. */
+      readonly elsewhere: readonly string[];
+    }
+  /**
+   * Some protocols must wait for a session to expire before they elect a leader.
+   *
+   * - `waiting`: the protocols that waited.
+   * - `shorter`: the protocols that were leaderless for less time than every waiting protocol.
+   * - `longer`: the remaining protocols.
+   */
+  | {
+      readonly kind: "sessions";
+      readonly waiting: Group<Span>;
+      readonly shorter: Group<Span> | null;
+      readonly longer: Group<Span> | null;
+      /**
+       * The protocols that use an external ZooKeeper service but never lost their leader. No session had to expire for
+       * them.
+       */
+      readonly spared: readonly string[];
+    }
+  /** The protocols with the shortest and the longest time without a leader. `all` is true if all end with a leader. */
+  | {
+      readonly kind: "times";
+      readonly shortest: Group<number>;
+      readonly longest: Group<number>;
+      readonly all: boolean;
+    }
+  /** In some protocols, two servers consider themselves leader at the same time. */
+  | {
+      readonly kind: "two";
+      readonly groups: readonly Group<Two>[];
+      readonly never: readonly string[];
+      /** The protocols in which two simultaneous leaders can both write to other systems. */
+      readonly unguarded: readonly string[];
+      /** The protocols in which, if there are two leaders at once, the other servers reject the older leader. */
+      readonly refused: readonly string[];
+      /** The protocols in which two leaders both keep working, until a later scenario step or the end of the run. */
+      readonly both: readonly string[];
+    }
+  /** The outcome of uncommitted writes. `outside` lists the protocols that only elect and do not manage data. */
+  | {
+      readonly kind: "writes";
+      readonly fates: readonly Group<"kept" | "lost" | "split" | "committed-lost" | "open">[];
+      readonly outside: readonly string[];
+    }
+  /** The elected leader depends on the random seed, so it varies from run to run. */
+  | {
+      readonly kind: "chance";
+      readonly count: number;
+      readonly protocols: readonly { readonly protocol: string; readonly leaders: Runs["leaders"] }[];
+    }
+  /** In some protocols only one server could have been elected, and in others several. */
+  | {
+      readonly kind: "choice";
+      readonly one: readonly Group<number>[];
+      readonly several: readonly Group<readonly number[]>[];
+    }
+  /**
+   * The number of watches that fired in each protocol, highest first. In Curator, each server watches only one other
+   * server, so few watches fire.
+   */
+  | { readonly kind: "watches"; readonly groups: readonly Group<number>[] };
+
+/** How long two leaders overlapped: a duration in ms, or until a later step or the end of the run. */
+export type Two = { readonly ms: number } | { readonly until: Exclude<TwoLeadersUntil, null> };
+
+/** The kinds of difference between protocols that the tables of `compare` already show. */
+const kindsInTables = ["same", "leaders", "times", "choice"] as const;
+
+/** A difference between protocols that the tables of `compare` do not show. It is printed as a sentence. */
+export type NarratedDifference = Exclude<Difference, { readonly kind: (typeof kindsInTables)[number] }>;
+
+export function needsSentence(difference: Difference): difference is NarratedDifference {
+  return !(kindsInTables as readonly string[]).includes(difference.kind);
+}
+
+/** Groups protocols by one of their results, such as the leader. `of` reads that result from a protocol's row. */
+export function groupRows<T>(rows: readonly Row[], of: (row: Row) => T): Group<T>[] {
+  const groups = new Map<string, { protocols: string[]; is: T }>();
+  for (const row of rows) {
+    const is = of(row);
+    const key = JSON.stringify(is);
+    const group = groups.get(key) ?? { protocols: [], is };
+    group.protocols.push(row.protocol);
+    groups.set(key, group);
+  }
+  return [...groups.values()];
+}

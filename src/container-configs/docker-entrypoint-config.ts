@@ -1,0 +1,250 @@
+/** Predicts the zoo.cfg and myid files that a Docker image writes at startup from its environment variables. */
+
+import type { Property } from "../parsers/java-properties.ts";
+import { bitnamiImage, confluentImage, type ImageProfile, officialImage } from "./docker-image-env-conventions.ts";
+import { findPlaceholders, hasPlaceholder, type Variable, Variables } from "./env-variables.ts";
+import { describeSetup, findImageProfile, type Setup } from "./look-up-docker-image.ts";
+import { type ListProblem, parseServerList } from "./parse-server-list-env-variable.ts";
+import { parseServerAddress } from "./parse-zoo-cfg-server-line.ts";
+
+const configurableImages = [officialImage, bitnamiImage, confluentImage];
+
+export const serverIdVariables: readonly string[] = configurableImages.map(({ variables }) => variables.id);
+export const serverListVariables: readonly string[] = [
+  ...new Set(configurableImages.map(({ variables }) => variables.list)),
+];
+
+/** Something that may change a container's ZooKeeper settings in an unknown way, such as a mounted file. */
+export interface Unevaluated {
+  /**
+   * What may change the settings:
+   *
+   * - "variable": a variable whose value is set elsewhere.
+   * - "file": a file with variables or a server id.
+   * - "config": a mounted configuration file.
+   * - "image": an unknown image.
+   * - "script": the container's start command.
+   */
+  readonly kind: "variable" | "file" | "config" | "image" | "script";
+  /** The name of the variable, file or image. For the kinds "config" and "script", this is the container's name. */
+  readonly name: string;
+}
+
+/** A variable that is set, but that the image does not read. The image reads `wanted` instead. */
+export interface IgnoredVariable {
+  readonly name: string;
+  readonly wanted: string;
+  readonly line: number;
+  /**
+   * Set if the ignored variable describes a single server, as in `ZOOKEEPER_SERVER_1=zk1:2888:3888`. `place` is that
+   * address, and `id` is the name of the image's server id variable.
+   */
+  readonly server?: { readonly place: string; readonly id: string };
+}
+
+export type VariableProblem = ListProblem | "no-client-port" | "no-id";
+
+/** An environment variable that is required but missing, or that has an invalid value. */
+export interface BadVariable {
+  readonly name: string;
+  readonly problem: VariableProblem;
+  readonly line: number;
+}
+
+interface ContainerSetting extends Property {
+  /** True if the setting's value is only assumed, because an unknown variable, file or image may change it. */
+  readonly isAssumed?: boolean;
+}
+
+/** A ZooKeeper server's settings and id, as its container image derives them from the container's variables. */
+export interface ContainerServer {
+  /** The name of the service, container or Kubernetes object. */
+  readonly name: string;
+  /** The zoo.cfg settings that the image writes, each with the input line of the variable that it comes from. */
+  readonly settings: readonly ContainerSetting[];
+  /** The content of the server's myid file. Undefined if it is not known, or if a standalone server has no id. */
+  readonly myid: { readonly text: string; readonly line: number } | undefined;
+  readonly ignored: readonly IgnoredVariable[];
+  readonly badVariables: readonly BadVariable[];
+  /**
+   * The image's variables for the server id and server list, and whether the container sets them. Undefined if the
+   * image is not known.
+   */
+  readonly setup: Setup | undefined;
+  readonly unevaluated: readonly Unevaluated[];
+}
+
+/**
+ * Predicts the zoo.cfg settings and myid that a container's image writes from its environment variables.
+ *
+ * @param image the image name; if undefined, the image is guessed from the names of the variables
+ * @param outside mounted files and start commands that may change the settings
+ */
+export function buildContainerServer(
+  name: string,
+  image: string | undefined,
+  given: Variables,
+  outside: readonly Unevaluated[] = [],
+): ContainerServer {
+  const known = findImageProfile(image ?? "");
+  const profile = known ?? guessProfile(given);
+  const isUnknownImage = image !== undefined && !known;
+  const { variables, files } = resolveValueFiles(given, profile);
+  const { id: idVariable, list: listVariable } = profile.variables;
+  const list = variables.get(...(known ? [listVariable] : serverListVariables));
+  const format = isUnknownImage && profile !== confluentImage ? undefined : profile.listFormat;
+  const { entries, problem } = parseServerList(list?.value ?? "", format);
+  // Ignore a server list that looks malformed if the image is unknown, because that image may have its own format.
+  const isReadable = !isUnknownImage || !entries.some(isMalformed);
+  const lines = list && isReadable ? entries.map((entry) => ({ ...entry, line: list.line, column: 1 })) : [];
+
+  // Report missing or ignored variables only for a known image without mounted files or start commands.
+  const isFullyKnown = known !== undefined && outside.length === 0;
+  const isAsWritten = known !== undefined && outside.every(({ kind }) => kind === "file");
+  const ignored = isFullyKnown && idVariable ? findIgnoredVariables(profile, variables) : [];
+  const id = variables.get(...(known ? [idVariable] : serverIdVariables));
+  const hasDefaultId = isFullyKnown && lines.length > 0 && !profile.requiresIdAndPort;
+  const myid = id?.value ? id : hasDefaultId ? { value: "1", line: ignored[0]?.line ?? variables.top } : undefined;
+  return {
+    name,
+    settings: [
+      { key: "dataDir", value: profile.dataDir, line: variables.top, column: 1 },
+      ...readSettings(profile, variables, outside.length === 0).map((one) =>
+        isUnknownImage ? { ...one, isAssumed: true } : one,
+      ),
+      ...lines,
+    ],
+    myid: myid && !hasPlaceholder(myid.value) ? { text: myid.value, line: myid.line } : undefined,
+    ignored,
+    badVariables: [
+      ...(isAsWritten && list && problem ? [{ name: listVariable, problem, line: list.line }] : []),
+      ...(isFullyKnown ? findMissingVariables(profile, variables, ignored) : []),
+    ],
+    setup: known && describeSetup(known, (variable) => variables.get(variable)?.value),
+    unevaluated: [
+      ...(isUnknownImage ? [{ kind: "image", name: image || name } as const] : []),
+      ...outside,
+      ...files,
+      ...findUnknownValues(profile, given),
+    ],
+  };
+}
+
+/** Guesses the image (Bitnami, Confluent or official) from the names of the environment variables. */
+function guessProfile(variables: Variables): ImageProfile {
+  if (variables.has(bitnamiImage.variables.id)) return bitnamiImage;
+  const isZoo = variables.get(officialImage.variables.id, officialImage.variables.list) !== undefined;
+  return !isZoo && variables.all.some(({ name }) => name.startsWith("ZOOKEEPER_")) ? confluentImage : officialImage;
+}
+
+function isMalformed({ key, value }: Pick<Property, "key" | "value">): boolean {
+  return key.startsWith("server.") && !parseServerAddress(value);
+}
+
+/** Returns the names of the variables from which an image writes zoo.cfg and myid. */
+function namesReadBy({ variables, settings, extraLines, numberedSettings = {} }: ImageProfile): string[] {
+  const more = [...Object.values(settings), ...Object.values(numberedSettings)];
+  return [variables.id, variables.list, ...more, ...(extraLines ? [extraLines] : [])];
+}
+
+/**
+ * Some images read a variable from a file, as with `ZOO_SERVERS_FILE`. Sets each such variable to a placeholder, and
+ * lists the files.
+ */
+function resolveValueFiles(variables: Variables, profile: ImageProfile) {
+  const all = new Map<string, Variable>(variables.all.map((one) => [one.name, one]));
+  const files: Unevaluated[] = [];
+  for (const name of profile.readsValuesFromFiles ? namesReadBy(profile) : []) {
+    const file = variables.get(`${name}_FILE`);
+    if (!file) continue;
+    all.set(name, { value: `$${name}`, line: file.line });
+    files.push({ kind: "file", name: file.value });
+  }
+  return { variables: new Variables(all, variables.top), files };
+}
+
+function findUnknownValues(profile: ImageProfile, variables: Variables): Unevaluated[] {
+  const names = namesReadBy(profile).flatMap((name) => findPlaceholders(variables.get(name)?.value ?? ""));
+  return names.map((name) => ({ kind: "variable", name }));
+}
+
+/**
+ * Returns the zoo.cfg settings that an image writes from its variables, except the server list. If a variable's value
+ * is an unresolved `$NAME`, the image's default is assumed.
+ */
+function readSettings(profile: ImageProfile, variables: Variables, areAllKnown: boolean): ContainerSetting[] {
+  const { settings, defaults, yesNoSettings = [] } = profile;
+  const extra = readExtraSettings(profile, variables);
+  const keys = new Set([...Object.keys(settings), ...Object.keys(defaults)]);
+  for (const { key } of extra) keys.delete(key);
+  const mapped = [...keys].flatMap((key): ContainerSetting[] => {
+    const set = variables.get(settings[key] ?? "");
+    const place = { key, line: set?.line ?? variables.top, column: 1 };
+    if (set?.value && !hasPlaceholder(set.value))
+      return [
+        { ...place, value: yesNoSettings.includes(key) ? String(/^(?:yes|true|1)$/i.test(set.value)) : set.value },
+      ];
+    const value = defaults[key];
+    return value === undefined ? [] : [{ ...place, value, isAssumed: !areAllKnown || Boolean(set?.value) }];
+  });
+  return [...mapped, ...extra.filter(({ key, value }) => !hasPlaceholder(key + value))];
+}
+
+/**
+ * Returns the zoo.cfg settings from general variables such as `ZOO_CFG_EXTRA`. These override specific variables such
+ * as `ZOO_TICK_TIME`.
+ */
+function readExtraSettings({ extraLines, extraPrefix, numberedSettings = {} }: ImageProfile, variables: Variables) {
+  return variables.all.flatMap(({ name, value, line }): Property[] => {
+    const setting = (key: string, text: string) => ({ key, value: text, line, column: 1 });
+    if (name === extraLines)
+      return Array.from(value.matchAll(/(?<!\S)([^\s=]+)=(\S*)/g), ([, key = "", text = ""]) => setting(key, text));
+    if (extraPrefix && name.startsWith(extraPrefix))
+      return [setting(name.slice(extraPrefix.length).replaceAll("_", "."), value)];
+    const prefix = Object.keys(numberedSettings).find((key) => numberedSettings[key] === name);
+    return prefix && value ? value.split(";").map((text, index) => setting(`${prefix}.${index + 1}`, text)) : [];
+  });
+}
+
+function findIgnoredVariables({ variables: { id, list } }: ImageProfile, variables: Variables): IgnoredVariable[] {
+  const insteadOf = (wanted: string, names: readonly string[]) =>
+    variables.all.flatMap(({ name, line }) =>
+      names.includes(name) && !variables.has(wanted) ? [{ name, wanted, line }] : [],
+    );
+  // Find variables that define one server each, such as `ZOOKEEPER_SERVER_1=zk1:2888:3888`. Every known image ignores
+  // them.
+  const perServer = (variables.has(list) ? [] : variables.all).flatMap(({ name, value, line }) => {
+    const [, place] = /^(?:server\.\d+=)?([^\s=:;,|]+:\d+:\d+)/.exec(value) ?? [];
+    return place !== undefined && /SERVER_?\d+$/i.test(name)
+      ? [{ name, wanted: list, line, server: { place, id } }]
+      : [];
+  });
+  const lists = [...insteadOf(list, serverListVariables), ...perServer];
+  const isStandalone = lists.length === 0 && !variables.has(list);
+  return [...(isStandalone ? [] : insteadOf(id, serverIdVariables)), ...lists];
+}
+
+function findMissingVariables(
+  { requiresIdAndPort, variables: { id, list }, settings }: ImageProfile,
+  variables: Variables,
+  ignored: readonly IgnoredVariable[],
+): BadVariable[] {
+  if (!requiresIdAndPort) return [];
+  const isSet = (name = "") => Boolean(variables.get(name)?.value);
+  const { clientPort = "", secureClientPort } = settings;
+  const missing: BadVariable[] = [];
+  if (!isSet(clientPort) && !isSet(secureClientPort))
+    missing.push({ name: clientPort, problem: "no-client-port", line: variables.top });
+  if (isSet(list) && !isSet(id) && !ignored.some(({ wanted }) => wanted === id))
+    missing.push({ name: id, problem: "no-id", line: variables.top });
+  return missing;
+}
+
+/**
+ * Returns the zoo.cfg settings of a container that are certain to be in effect. If a configuration file is mounted, the
+ * image does not write zoo.cfg, so only `dataDir` is returned.
+ */
+export function selectCertainSettings({ settings, unevaluated }: ContainerServer): Property[] {
+  const isMounted = unevaluated.some(({ kind }) => kind === "config");
+  return settings.filter(({ key, isAssumed }) => (isMounted ? key === "dataDir" : !isAssumed));
+}

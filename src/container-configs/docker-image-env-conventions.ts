@@ -1,0 +1,163 @@
+/** How each known container image turns environment variables into zoo.cfg and myid. */
+
+/**
+ * The names of the main environment variables of a ZooKeeper image. They are "" if the image can only run a standalone
+ * server.
+ */
+export interface ImageVariables {
+  /** The name of the image's variable for the server id, such as ZOO_MY_ID. */
+  readonly id: string;
+  /** The name of the image's variable for the server list, such as ZOO_SERVERS. */
+  readonly list: string;
+  /**
+   * The variable with which the user enables four-letter commands, such as `mntr`. In some images, it is the variable
+   * for JVM options.
+   */
+  readonly commands: string;
+}
+
+export interface ImageProfile {
+  /** Matches the image's published names. Renamed copies do not match, because their start script may differ. */
+  readonly image: RegExp;
+  readonly variables: ImageVariables;
+  /** The format in which the image expects its server list variable. See `parse-server-list-env-variable.ts`. */
+  readonly listFormat?: "lines" | "lines-without-client-port" | "addresses" | "semicolons";
+  readonly dataDir: string;
+  /** For each zoo.cfg setting, the name of the image's environment variable that sets it. */
+  readonly settings: Readonly<Record<string, string>>;
+  /** The settings that the image writes if their variables are not set. */
+  readonly defaults: Readonly<Record<string, string>>;
+  /** Boolean settings whose variables also accept "yes" and "1". Any other value means false. */
+  readonly yesNoSettings?: readonly string[];
+  /**
+   * The name of the image's variable that holds extra zoo.cfg lines, separated by whitespace, such as ZOO_CFG_EXTRA.
+   */
+  readonly extraLines?: string;
+  /**
+   * The prefix of variables that can set any zoo.cfg setting. Example: with `ZOO_CFG_`, the variable `ZOO_CFG_a_b` sets
+   * `a.b`.
+   */
+  readonly extraPrefix?: string;
+  /**
+   * The variables for numbered settings. Example: `ZOOKEEPER_GROUPS=1:2;3:4` becomes `group.1=1:2` and `group.2=3:4`.
+   */
+  readonly numberedSettings?: Readonly<Record<string, string>>;
+  /** Whether the image reads the value of a variable `NAME` from the file that `NAME_FILE` points to. */
+  readonly readsValuesFromFiles?: true;
+  /**
+   * True if the container needs a client port to start, and also a server id if it has a server list. Other images
+   * default to id 1.
+   */
+  readonly requiresIdAndPort?: true;
+  /**
+   * The name of the variable that sets the JVM heap size. Set only for images that ignore the heap variables of
+   * zkServer.sh.
+   */
+  readonly heapVariable?: string;
+}
+
+const sharedZooSettings = {
+  tickTime: "ZOO_TICK_TIME",
+  initLimit: "ZOO_INIT_LIMIT",
+  syncLimit: "ZOO_SYNC_LIMIT",
+  maxClientCnxns: "ZOO_MAX_CLIENT_CNXNS",
+};
+
+const officialSettings = {
+  ...sharedZooSettings,
+  "autopurge.purgeInterval": "ZOO_AUTOPURGE_PURGEINTERVAL",
+  "autopurge.snapRetainCount": "ZOO_AUTOPURGE_SNAPRETAINCOUNT",
+};
+
+/**
+ * How the official `zookeeper` image is configured. It writes no `clientPort`. Based on 3.9.4/docker-entrypoint.sh and
+ * 3.9.4/Dockerfile of 31z4/zookeeper-docker.
+ */
+export const officialImage: ImageProfile = {
+  image: /^(?:docker\.io\/)?(?:library\/)?zookeeper(?:[:@]|$)/,
+  variables: { id: "ZOO_MY_ID", list: "ZOO_SERVERS", commands: "ZOO_4LW_COMMANDS_WHITELIST" },
+  listFormat: "lines",
+  dataDir: "/data",
+  settings: { ...officialSettings, standaloneEnabled: "ZOO_STANDALONE_ENABLED" },
+  defaults: { tickTime: "2000", initLimit: "5", syncLimit: "2" },
+  extraLines: "ZOO_CFG_EXTRA",
+};
+
+/**
+ * How the official image for ZooKeeper 3.3 and 3.4 is configured. Only images built before June 2019 read `ZOO_PORT`.
+ * Based on 3.4.14/docker-entrypoint.sh of 31z4/zookeeper-docker.
+ */
+const official34Image: ImageProfile = {
+  ...officialImage,
+  image: /^(?:docker\.io\/)?(?:library\/)?zookeeper:3\.[34](?!\d)/,
+  listFormat: "lines-without-client-port",
+  settings: { ...officialSettings, clientPort: "ZOO_PORT" },
+  defaults: { ...officialImage.defaults, clientPort: "2181" },
+};
+
+/**
+ * How Bitnami's image is configured. Based on libzookeeper.sh and zookeeper-env.sh of bitnami/containers, in
+ * bitnami/zookeeper/3.9/debian-12.
+ */
+export const bitnamiImage: ImageProfile = {
+  image: /(?:^|\/)bitnami(?:legacy)?\/zookeeper(?:[:@]|$)/,
+  variables: { id: "ZOO_SERVER_ID", list: "ZOO_SERVERS", commands: "ZOO_4LW_COMMANDS_WHITELIST" },
+  listFormat: "addresses",
+  dataDir: "/bitnami/zookeeper/data",
+  settings: {
+    ...sharedZooSettings,
+    clientPort: "ZOO_PORT_NUMBER",
+    maxSessionTimeout: "ZOO_MAX_SESSION_TIMEOUT",
+    "autopurge.purgeInterval": "ZOO_AUTOPURGE_INTERVAL",
+    "autopurge.snapRetainCount": "ZOO_AUTOPURGE_RETAIN_COUNT",
+    quorumListenOnAllIPs: "ZOO_LISTEN_ALLIPS_ENABLED",
+    peerType: "ZOO_PEER_TYPE",
+  },
+  defaults: { tickTime: "2000", initLimit: "10", syncLimit: "5", clientPort: "2181" },
+  yesNoSettings: ["quorumListenOnAllIPs"],
+  extraPrefix: "ZOO_CFG_",
+  readsValuesFromFiles: true,
+  heapVariable: "ZOO_HEAP_SIZE",
+};
+
+/**
+ * How Confluent's cp-zookeeper image is configured. Based on `configure` and zookeeper.properties.template of
+ * confluentinc/kafka-images v7.6.0.
+ */
+export const confluentImage: ImageProfile = {
+  image: /(?:^|\/)cp-zookeeper(?:[:@]|$)/,
+  variables: { id: "ZOOKEEPER_SERVER_ID", list: "ZOOKEEPER_SERVERS", commands: "KAFKA_OPTS" },
+  listFormat: "semicolons",
+  dataDir: "/var/lib/zookeeper/data",
+  settings: {
+    tickTime: "ZOOKEEPER_TICK_TIME",
+    initLimit: "ZOOKEEPER_INIT_LIMIT",
+    syncLimit: "ZOOKEEPER_SYNC_LIMIT",
+    maxClientCnxns: "ZOOKEEPER_MAX_CLIENT_CNXNS",
+    clientPort: "ZOOKEEPER_CLIENT_PORT",
+    secureClientPort: "ZOOKEEPER_SECURE_CLIENT_PORT",
+    minSessionTimeout: "ZOOKEEPER_MIN_SESSION_TIMEOUT",
+    maxSessionTimeout: "ZOOKEEPER_MAX_SESSION_TIMEOUT",
+    "autopurge.purgeInterval": "ZOOKEEPER_AUTOPURGE_PURGE_INTERVAL",
+    "autopurge.snapRetainCount": "ZOOKEEPER_AUTOPURGE_SNAP_RETAIN_COUNT",
+    quorumListenOnAllIPs: "ZOOKEEPER_QUORUM_LISTEN_ON_ALL_IPS",
+  },
+  defaults: { initLimit: "10", syncLimit: "5" },
+  numberedSettings: { group: "ZOOKEEPER_GROUPS", weight: "ZOOKEEPER_WEIGHTS" },
+  requiresIdAndPort: true,
+  heapVariable: "KAFKA_HEAP_OPTS",
+};
+
+/** Images that start ZooKeeper with its sample configuration, and read no variables. */
+const standaloneImages: ImageProfile = {
+  image: /(?:^|\/)(?:wurstmeister|jplock)\/zookeeper\b/,
+  variables: { id: "", list: "", commands: "" },
+  dataDir: "/data",
+  settings: {},
+  defaults: { tickTime: "2000", initLimit: "10", syncLimit: "5", clientPort: "2181" },
+};
+
+/**
+ * All known ZooKeeper images. The first one whose pattern matches an image's name is used, so specific ones come first.
+ */
+export const imageProfiles = [bitnamiImage, confluentImage, official34Image, officialImage, standaloneImages];

@@ -1,0 +1,42 @@
+/** Reads the environment files of a Compose project: `.env`, and the files that `env_file` names. */
+
+import { interpolate } from "./compose-variable-interpolation.ts";
+
+/** The contents of a Compose project's env files, keyed by the file name that the Compose file uses. */
+export type EnvFiles = ReadonlyMap<string, string>;
+
+/** Returns `.env` and the names of env files that a Compose file mentions. */
+export function findEnvFileNames(text: string): string[] {
+  const named = text.match(/(?<![\w./-])(?:\.\/)?(?:[\w-][\w.-]*\/)*[\w.-]*\.env(?:\.[\w-]+)?(?![\w/])/g) ?? [];
+  return [...new Set([".env", ...named.map(stripDotSlash)])];
+}
+
+export function stripDotSlash(name: string): string {
+  return name.replace(/^\.\//, "");
+}
+
+/** Matches `NAME=value`, `NAME: value` or only `NAME`. A quoted value may span several lines. */
+const entry =
+  /^[ \t]*(?:export +)?([\w.-]+)[ \t]*(?:[=:][ \t]*(?:"((?:[^"\\]|\\[\s\S])*)"|'((?:[^'\\]|\\[\s\S])*)'|(.*))|$)/gm;
+
+const escapes: Readonly<Record<string, string>> = { n: "\n", r: "\r", t: "\t", $: "$$" };
+
+/**
+ * Parses an env file (Compose Specification, "Env_file format").
+ *
+ * @param outer the variables that values may refer to, besides those further up in the file
+ */
+export function parseEnvFile(text: string, outer: ReadonlyMap<string, string> = new Map()): Map<string, string> {
+  const own = new Map<string, string>();
+  const known = new Map(outer);
+  for (const [, name = "", doubleQuoted, singleQuoted, unquoted] of text.replace(/^\ufeff/, "").matchAll(entry)) {
+    const template =
+      doubleQuoted?.replace(/\\([nrt"\\$])/g, (_, char: string) => escapes[char] ?? char) ??
+      unquoted?.replace(/\s#.*/, "").trim() ??
+      `\${${name}}`;
+    const value = singleQuoted?.replaceAll("\\'", "'") ?? interpolate(template, known);
+    own.set(name, value);
+    known.set(name, value);
+  }
+  return own;
+}

@@ -1,0 +1,103 @@
+/** Parses Kubernetes manifests into objects, and finds the containers that they start. */
+
+import { fieldsOf } from "../parsers/object-type-guards.ts";
+import { readYaml } from "../parsers/yaml.ts";
+import { splitLines } from "../text/line-and-column.ts";
+import type { Unevaluated } from "./docker-entrypoint-config.ts";
+import { Variables } from "./env-variables.ts";
+import { mayHoldConfig } from "./volume-mounts.ts";
+
+type Fields = Record<string, unknown>;
+type Path = readonly (string | number)[];
+
+export interface KubernetesObject {
+  readonly fields: Fields;
+  /**
+   * Returns the line number of the YAML value at `path`. If `key` is given, returns the line of that key within the
+   * value.
+   */
+  lineOf(path: Path, key?: string): number;
+}
+
+/** Returns the objects in all YAML documents of a text, including the items of a List. */
+export async function parseKubernetesObjects(text: string): Promise<KubernetesObject[]> {
+  const found = await Promise.all(
+    splitDocuments(text).map(async (document) => {
+      const { data, offset } = await readYaml(document);
+      const { items } = fieldsOf(data);
+      const objects = Array.isArray(items) ? items.map(fieldsOf) : [fieldsOf(data)];
+      return objects.map((fields, at): KubernetesObject => {
+        const root = Array.isArray(items) ? ["items", at] : [];
+        return {
+          fields,
+          lineOf: (path, key) => document.slice(0, offset([...root, ...path], key)).split("\n").length,
+        };
+      });
+    }),
+  );
+  return found.flat();
+}
+
+/** Splits a text into YAML documents. Each is padded with empty lines, so that its lines keep their numbers. */
+function splitDocuments(text: string): string[] {
+  const lines = splitLines(text);
+  const ends = lines.flatMap((line, at) => (/^---/.test(line) ? [at] : []));
+  return [-1, ...ends].map((from, at) => "\n".repeat(from + 1) + lines.slice(from + 1, ends[at]).join("\n"));
+}
+
+export interface Container {
+  readonly image: string;
+  readonly variables: Variables;
+  /** Whether `command` or `args` changes how the image starts. */
+  readonly isScripted: boolean;
+  /**
+   * Whether the container may get variables, a configuration or a myid file from somewhere else: `envFrom`, an init
+   * container, a lifecycle hook or a volume.
+   */
+  readonly isOpen: boolean;
+}
+
+/**
+ * Returns the containers of a Kubernetes object with their variables. A ConfigMap counts as one container with an
+ * unknown image.
+ *
+ * @param part whether to record the line of each variable's `name` or of its `value`
+ */
+export function extractContainers(
+  { fields: { kind, data, spec }, lineOf }: KubernetesObject,
+  part: "name" | "value" = "name",
+): Container[] {
+  if (kind === "ConfigMap") {
+    const all = Object.entries(fieldsOf(data)).map(
+      ([name, value]) => [name, { value: String(value), line: lineOf(["data"], name) }] as const,
+    );
+    return [{ image: "", variables: new Variables(new Map(all), 1), isScripted: true, isOpen: true }];
+  }
+  const template = fieldsOf(fieldsOf(spec)["template"])["spec"];
+  const path = template === undefined ? ["spec"] : ["spec", "template", "spec"];
+  const { containers, initContainers } = fieldsOf(template ?? spec);
+  return (Array.isArray(containers) ? containers : []).map((container, index) => {
+    const { image = "", env, envFrom, command, args, lifecycle, volumeMounts } = fieldsOf(container);
+    const own = [...path, "containers", index];
+    const list = (Array.isArray(env) ? env : []).map(fieldsOf);
+    const all = list.map(
+      // The value of a `valueFrom` variable is not known, so store the placeholder `$(NAME)`.
+      ({ name, valueFrom, value = valueFrom === undefined ? "" : `$(${name})` }, at) =>
+        [String(name), { value: String(value), line: lineOf([...own, "env", at], part) }] as const,
+    );
+    return {
+      image: String(image),
+      variables: new Variables(new Map(all), lineOf([...path, "containers", index])),
+      isScripted: command !== undefined || args !== undefined,
+      isOpen: [envFrom, initContainers, lifecycle].some((one) => one !== undefined) || mayHoldConfig(volumeMounts),
+    };
+  });
+}
+
+/**
+ * Returns one "script" item if a start command, volume or similar may change the container's settings in an unknown
+ * way.
+ */
+export function findOutsideSources(name: string, { isScripted, isOpen }: Container): Unevaluated[] {
+  return isScripted || isOpen ? [{ kind: "script", name }] : [];
+}

@@ -1,0 +1,72 @@
+/**
+ * Finds ZooKeeper servers in Kubernetes manifests. It covers servers that get their id from an environment variable.
+ */
+
+import { fieldsOf } from "../parsers/object-type-guards.ts";
+import { buildContainerServer, serverIdVariables, serverListVariables } from "./docker-entrypoint-config.ts";
+import {
+  type Container,
+  extractContainers,
+  findOutsideSources,
+  type KubernetesObject,
+  parseKubernetesObjects,
+} from "./kubernetes-objects.ts";
+import { parseImageVersion, variablesOfImage } from "./look-up-docker-image.ts";
+import type { ComposeServer } from "./servers-from-compose-file.ts";
+
+/**
+ * Returns the ZooKeeper servers in Kubernetes manifests that can be checked: those with a known id or without any
+ * server list.
+ */
+export async function readManifest(text: string): Promise<ComposeServer[]> {
+  const objects = await parseKubernetesObjects(text);
+  return objects.flatMap((object) => serversOf(object, (one) => hasKnownId(one) || cannotGetServerList(one)));
+}
+
+/**
+ * Returns the ZooKeeper servers with a known id among Kubernetes objects. The result is usually empty, because most
+ * manifests set the id in a script.
+ */
+export function findKubernetesServers(objects: readonly KubernetesObject[]): ComposeServer[] {
+  return objects.flatMap((object) => serversOf(object, hasKnownId));
+}
+
+function serversOf(object: KubernetesObject, isWanted: (one: Container) => boolean): ComposeServer[] {
+  const { kind, metadata, spec } = object.fields;
+  const { replicas } = fieldsOf(spec);
+  const name = String(fieldsOf(metadata)["name"] ?? "");
+  const copies = typeof replicas === "number" ? replicas : 1;
+  const as = kind === "Deployment" || kind === "StatefulSet" ? kind : undefined;
+  return extractContainers(object)
+    .filter(isWanted)
+    .map((one): ComposeServer => {
+      const { image, variables } = one;
+      const version = parseImageVersion(image, () => variables.top);
+      return {
+        ...buildContainerServer(name, image, variables, findOutsideSources(name, one)),
+        ...{ neighbours: undefined, published: undefined, copies, version },
+        ...(as && copies > 1 && { scaled: { as, name } }),
+        ...(as && copies > 1 && cannotGetServerList(one) && { unlisted: object.lineOf(["spec"], "replicas") }),
+      };
+    });
+}
+
+/** Returns whether a container certainly has no server list: its image is known, and nothing could supply a list. */
+function cannotGetServerList({ image, variables, isScripted, isOpen }: Container): boolean {
+  return (
+    !isScripted &&
+    !isOpen &&
+    variablesOfImage(image) !== undefined &&
+    variables.get(...serverListVariables) === undefined
+  );
+}
+
+/**
+ * Returns whether a container's server id is known. It is known if a variable sets it to a number, or if nothing can
+ * override the image's default id.
+ */
+export function hasKnownId({ image, variables, isScripted, isOpen }: Container): boolean {
+  const id = variables.get(...serverIdVariables);
+  const isUsual = /zookeeper/i.test(image) && variables.get(...serverListVariables) !== undefined;
+  return !isScripted && (id ? /^\d+$/.test(id.value) : isUsual && !isOpen);
+}

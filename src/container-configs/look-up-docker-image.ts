@@ -1,0 +1,63 @@
+/** Looks up what is known about a container image. */
+
+import { type ImageProfile, type ImageVariables, imageProfiles } from "./docker-image-env-conventions.ts";
+
+export type { ImageVariables };
+
+export function findImageProfile(image: string): ImageProfile | undefined {
+  return imageProfiles.find((profile) => profile.image.test(image));
+}
+
+export function variablesOfImage(image: string): ImageVariables | undefined {
+  return findImageProfile(image)?.variables;
+}
+
+/** Finds an image by the name of its server id variable. Example: ZOO_SERVER_ID gives Bitnami's image. */
+export function findProfileByIdVariable(id: string | undefined): ImageProfile | undefined {
+  return id ? imageProfiles.find(({ variables }) => variables.id === id) : undefined;
+}
+
+const settingsInFixes = ["tickTime", "initLimit", "syncLimit", "maxClientCnxns", "quorumListenOnAllIPs"];
+
+/**
+ * Returns an image's environment variable for each setting that `diagnose` may suggest changing, such as ZOO_TICK_TIME
+ * for `tickTime`.
+ *
+ * @param id the image's server id variable, such as ZOO_MY_ID
+ */
+export function imageSettingsFor(id: string): Readonly<Record<string, string>> | undefined {
+  const profile = findProfileByIdVariable(id);
+  return (
+    profile &&
+    Object.fromEntries(settingsInFixes.map((key) => [key, profile.settings[key] ?? `${profile.extraLines}=${key}`]))
+  );
+}
+
+/** The names of an image's variables for the server id and server list, and whether a container sets them. */
+export interface Setup extends ImageVariables {
+  readonly isIdSet: boolean;
+  readonly isListSet: boolean;
+  /** Whether the server list has no ids, so that each server's id is its position in the list. */
+  readonly isNumbered: boolean;
+}
+
+export function describeSetup({ variables }: ImageProfile, read: (name: string) => string | undefined): Setup {
+  const list = read(variables.list);
+  const isNumbered = list !== undefined && !/\bserver\.\d+=|::\d|\d\|/.test(list);
+  return { ...variables, isIdSet: read(variables.id) !== undefined, isListSet: list !== undefined, isNumbered };
+}
+
+export interface ImageVersion {
+  /** The ZooKeeper version in an image's tag: "3.5.6", or "3.5" if the tag has no patch number. */
+  readonly text: string;
+  readonly line: number;
+}
+
+/**
+ * Reads the ZooKeeper version from a tag such as `zookeeper:3.8.0-debian-10`. Confluent's tags are not ZooKeeper
+ * versions.
+ */
+export function parseImageVersion(image: string, line: () => number): ImageVersion | undefined {
+  const [, text] = /(?:^|\/)zookeeper:(\d+\.\d+(?:\.\d+)?)(?![\d.])/.exec(image) ?? [];
+  return text === undefined ? undefined : { text, line: line() };
+}

@@ -1,0 +1,25 @@
+/** Detects volumes that affect the configuration or the id of a server. */
+
+import { fieldsOf } from "../parsers/object-type-guards.ts";
+
+/**
+ * Returns whether any volume may contain ZooKeeper's configuration, even one that the image generated at an earlier
+ * start.
+ */
+export function mayHoldConfig(volumes: unknown): boolean {
+  return /zoo\.cfg|\/conf\b|\.properties/.test(JSON.stringify(volumes ?? ""));
+}
+
+const configFile = /\/(?:zoo\.cfg|zookeeper\.properties\.template)$/;
+
+/**
+ * Returns whether a volume supplies zoo.cfg, either as a single file or in a mounted host folder. The image then does
+ * not write its own zoo.cfg.
+ */
+export function suppliesConfig(volumes: unknown): boolean {
+  return (Array.isArray(volumes) ? volumes : []).some((volume) => {
+    const [, from = "", to = ""] = /^(.*):(\/[^:]*)(?::[\w,]+)?$/.exec(String(volume)) ?? [];
+    const { source = from, target = to } = fieldsOf(volume);
+    return configFile.test(String(target)) || (/\/conf\/?$/.test(String(target)) && /[./~$\\]/.test(String(source)));
+  });
+}

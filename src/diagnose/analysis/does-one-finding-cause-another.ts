@@ -1,0 +1,102 @@
+/** Predicates that relate two findings. Rules use them to decide whether one finding causes another. */
+
+import { graceMs } from "../ensemble-state/ensemble-state.ts";
+import type { Finding } from "../model/finding.ts";
+import type { FindingOf } from "../model/finding-accessors.ts";
+import type { FollowCause } from "../model/finding-types/replication-problems.ts";
+
+/** The errors that followers see when their leader steps down or responds too slowly. */
+export const leaderLossErrors: ReadonlySet<FollowCause> = new Set<FollowCause>(["read-timeout", "closed"]);
+
+type WildcardFinding = FindingOf<"wildcard-address">;
+
+/**
+ * Returns whether a `wildcard-address` finding is only a suspicion. The logs show that peers never connect back to the
+ * server, but no configuration confirms that the server uses 0.0.0.0.
+ */
+export function isSuspectedWildcard(one: Finding): one is WildcardFinding {
+  return one.kind === "wildcard-address" && one.peer !== null && !one.proven;
+}
+
+export type Collision = FindingOf<"port-collision">;
+
+/** Returns whether the finding `other` says that every server in `sids` asked to join the ensemble and was refused. */
+export function isBlockedByRefusedReconfig(sids: readonly number[], other: Finding): boolean {
+  return (
+    other.kind === "reconfig-refused" &&
+    other.joins === true &&
+    sids.length > 0 &&
+    sids.every((sid) => other.sids.includes(sid))
+  );
+}
+
+/**
+ * Returns whether the finding `other` says that a zoo.cfg has wrong addresses for `peers`. The file may belong to the
+ * servers in `sids`, or to the peers themselves.
+ */
+export function hasWrongAddressFor(sids: readonly number[], peers: readonly number[], other: Finding): boolean {
+  if (other.kind !== "members-differ" || other.how !== "address" || other.sids.length === 0) return false;
+  const isOfAll = sids.every((sid) => other.sids.includes(sid)) && peers.every((peer) => other.ids.includes(peer));
+  return isOfAll || disagreeOnOwnAddress(peers, other);
+}
+
+/**
+ * Returns whether, according to the finding `other`, each server in `sids` disagrees with its peers about its own
+ * address.
+ */
+export function disagreeOnOwnAddress(sids: readonly number[], other: Finding): boolean {
+  if (other.kind !== "members-differ" || other.how !== "address") return false;
+  return sids.length > 0 && sids.every((sid) => other.ids.includes(sid) && other.sids.includes(sid));
+}
+
+/** Returns whether a network partition separates the first server in `sids` from all servers in `peers`. */
+export function isSilentAcrossPartition(
+  { sids, peers }: { readonly sids: readonly number[]; readonly peers: readonly number[] },
+  { groups }: FindingOf<"partition">,
+): boolean {
+  const own = groups.find((group) => group.includes(sids[0] ?? -1));
+  return own !== undefined && peers.every((peer) => !own.includes(peer) && groups.flat().includes(peer));
+}
+
+export function occurredOnce({ count }: Finding): boolean {
+  return count === 1;
+}
+
+/** Returns whether the second finding begins within `graceMs` of the end of the first finding. */
+export function isSoonAfter({ last }: Finding, { first }: Finding): boolean {
+  return Math.abs((first?.ms ?? 0) - (last?.ms ?? 0)) < graceMs;
+}
+
+/**
+ * Returns whether two findings report the same fault: a server gets no votes from the leader (`one-way`), so it cannot
+ * join (`left-out`).
+ */
+export function isLeftOut(silence: Finding, other: Finding): boolean {
+  return (
+    silence.kind === "one-way" &&
+    other.kind === "left-out" &&
+    !silence.mutual &&
+    other.leader !== null &&
+    silence.peers.includes(other.leader) &&
+    silence.sids[0] === other.sids[0]
+  );
+}
+
+/** Returns whether a `no-quorum` finding already lists all the silent peers that a `one-way` finding reports. */
+export function isReportedWithElection(silence: Finding, election: Finding): boolean {
+  if (silence.kind !== "one-way" || silence.mutual || election.kind !== "no-quorum") return false;
+  const unheard = election.missing.flatMap(({ sid, why }) => (why === "unheard" ? [sid] : []));
+  return silence.peers.every((peer) => unheard.includes(peer)) && election.looking.includes(silence.sids[0] ?? -1);
+}
+
+/** Returns whether two findings are about the same server. Compares server ids, or log files if a finding has no id. */
+export function isSameServer(one: Finding, other: Finding): boolean {
+  if (one.sids.length > 0 && other.sids.length > 0) return one.sids.some((sid) => other.sids.includes(sid));
+  return one.first !== null && one.first.file === other.first?.file;
+}
+
+/** Returns whether the finding `other` reports two leaders that a difference in the server lists can explain. */
+export function hasSecondMemberList({ sids }: FindingOf<"members-differ">, other: Finding): boolean {
+  if (other.kind !== "two-leaders") return false;
+  return sids.length === 0 || sids.some((sid) => other.leaders.includes(sid));
+}

@@ -1,0 +1,48 @@
+/** Recognizes failed authentication, and packets that are too long or belong to another protocol. */
+
+import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
+import { groupBy } from "../../trace/query/group-array-by-key.ts";
+import { type Facts, findingFromLogs } from "../ensemble-state/ensemble-state.ts";
+import type { Finding } from "../model/finding.ts";
+import { detectProtocol } from "../parse/detect-non-zookeeper-traffic.ts";
+
+/** Returns whether a connection failed because of SASL authentication, judging by the text of the exception. */
+export function isSaslError({ cause }: { readonly cause: string }): boolean {
+  return /Sasl|GSS|authenticat|LoginException/i.test(cause);
+}
+
+/** Returns the reason that Kerberos gives for a failure. */
+export function kerberosReason(cause: string): string | null {
+  return /Mechanism level: ([^()]+\b)/.exec(cause)?.[1] ?? null;
+}
+
+/**
+ * Reports errors about a packet's length as `too-long`. If the four length bytes are really the start of HTTP, TLS or
+ * text, reports `other-protocol` instead.
+ */
+export function classifyPacketLengths({ tallies }: Facts): Finding[] {
+  const all = tallies.of("too-long", "len-error").map((tally) => {
+    const length = tally.args["length"] ?? "";
+    return { tally, length: Number(length), speaks: detectProtocol(length, 4) };
+  });
+  const real = all.filter(({ length, speaks }) => length > 0 && speaks === undefined);
+  const seen = real.map(({ tally }) => tally);
+  const length = Math.max(...real.map((one) => one.length));
+  const foreign = all.filter(({ speaks }) => speaks !== undefined);
+  return [
+    ...(real.length === 0 ? [] : [findingFromLogs("error", sidsOf(seen), seen, { kind: "too-long", length } as const)]),
+    ...groupBy(foreign, ({ speaks, tally }) => `${speaks} ${tally.signature}`).map((group) => {
+      const tallies = group.map(({ tally }) => tally);
+      const clients = [...new Set(tallies.flatMap(({ args }) => args["client"] ?? []))];
+      // A single packet that looks like text is only a note. It may be the rest of a client request that a leader
+      // change interrupted.
+      const isStray = group[0].speaks === "text" && tallies.every(({ count }) => count === 1) && tallies.length === 1;
+      return findingFromLogs(isStray ? "note" : "warning", sidsOf(tallies), tallies, {
+        kind: "other-protocol",
+        speaks: group[0].speaks ?? "text",
+        port: group[0].tally.signature === "len-error" ? "client" : "quorum",
+        clients,
+      } as const);
+    }),
+  ];
+}

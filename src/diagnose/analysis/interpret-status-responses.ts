@@ -1,0 +1,28 @@
+/** Helpers for the rules that read the output of `srvr`, `zkServer.sh status` and similar commands. */
+
+import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
+import { type Facts, findingFromFiles } from "../ensemble-state/ensemble-state.ts";
+import type { StatusMode, StatusResponse } from "../evidence/status/status-response-type.ts";
+import type { Common, Detail, Severity } from "../model/finding.ts";
+
+export function responsesInMode(mode: StatusMode, { answers }: Facts): StatusResponse[] {
+  return answers.filter((response) => response.mode === mode);
+}
+
+export function respondingSids(responses: readonly StatusResponse[]): number[] {
+  return sidsOf(responses.flatMap(({ sid }) => (sid === undefined ? [] : [{ sid }])));
+}
+
+export function findingFromResponses<D extends Detail>(
+  severity: Severity,
+  responses: readonly StatusResponse[],
+  detail: D,
+): Common & D {
+  const lines = responses.map(({ evidence }) => evidence);
+  return findingFromFiles(severity, respondingSids(responses), lines, detail);
+}
+
+/** Returns the hosts of the responses whose server id is unknown. */
+export function unidentifiedResponders(answers: readonly StatusResponse[]): string[] {
+  return [...new Set(answers.flatMap(({ sid, host }) => (sid === undefined ? [host] : [])))];
+}

@@ -1,0 +1,122 @@
+/** Finds cases where a leader and its followers lost contact after an election. */
+
+import type { Support } from "../../trace/cluster/count-votes-toward-quorum.ts";
+import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
+import { type Facts, findingFromLogs, partitionWindowMs } from "../ensemble-state/ensemble-state.ts";
+import { determineLeadership } from "../ensemble-state/final-leader-and-followers.ts";
+import type { Finding } from "../model/finding.ts";
+import type { Occurrence } from "../model/repeated-log-message.ts";
+import { isKnownSid } from "../model/unknown-server-id.ts";
+import { parseSyncedSids } from "../parse/java-errors.ts";
+
+/** Returns the number of servers in a quorum, or 0 if the ensemble uses weights whose values are unknown. */
+export function quorumSize({ members }: Facts): number {
+  const { need, guessed } = members.supportOf([]);
+  return guessed === "weights" ? 0 : need;
+}
+
+/**
+ * Reports leaders and followers that lost contact. A leader that kept some followers gives a `partition` finding. Other
+ * cases give `leader-silent` and `quorum-lost`.
+ */
+export function findLeaderLosses(facts: Facts): Finding[] {
+  const need = quorumSize(facts);
+  const { logs, members } = facts;
+  const lost = logs.flatMap(({ sid, roles }) => (roles.quorumLost ? [{ sid, ...roles.quorumLost }] : []));
+  const silent = logs.flatMap(({ sid, roles }): SilentLeader[] =>
+    roles.leaderTimeouts ? [inferLeader({ sid, ...roles.leaderTimeouts }, lost)] : [],
+  );
+  const partitions = lost.flatMap((one) => {
+    const kept = parseSyncedSids(one.reason) ?? [];
+    const left = silent.filter(({ leader }) => leader === one.sid);
+    const isNear = left.every(({ first }) => Math.abs((first.ms ?? 0) - (one.first.ms ?? 0)) < partitionWindowMs);
+    // Report a partition only if the leader kept at least one follower. A leader that loses all followers may just have
+    // been paused.
+    const isPartition = isKnownSid(one.sid) && kept.some((sid) => sid !== one.sid) && left.length > 0 && isNear;
+    return isPartition && left.every(({ sid }) => !kept.includes(sid)) ? [{ one, kept, left }] : [];
+  });
+  const inPartitions = new Set<unknown>(partitions.flatMap(({ one, left }) => [one, ...left]));
+  return [
+    ...partitions.map(({ one, kept, left }) => {
+      const others = sidsOf(left);
+      const groups = [kept, others];
+      const halved = groups.map((group) => members.supportOf(group)).every(lacksQuorum);
+      const isLasting = halved && determineLeadership(facts).leader === null;
+      const detail = { kind: "partition", leader: one.sid, groups, halved } as const;
+      return findingFromLogs(isLasting ? "error" : "warning", [...kept, ...others], [one, ...left], detail);
+    }),
+    ...toLeaderSilentFinding(
+      silent.filter((one) => !inPartitions.has(one)),
+      lost,
+      facts,
+    ),
+    ...lost
+      .filter((one) => !inPartitions.has(one))
+      .map((one) => {
+        const detail = { kind: "quorum-lost", synced: parseSyncedSids(one.reason), need, late: one.late } as const;
+        return findingFromLogs("warning", [one.sid], [one], detail);
+      }),
+  ];
+}
+
+function lacksQuorum({ have, need, guessed }: Support): boolean {
+  return have < need && !guessed;
+}
+
+interface LostQuorum extends Occurrence {
+  readonly sid: number;
+  readonly reason: string;
+}
+
+interface SilentLeader extends Occurrence {
+  readonly sid: number;
+  readonly leader: number | null;
+}
+
+function isNear({ last }: Occurrence, other: Occurrence): boolean {
+  return Math.abs((last.ms ?? 0) - (other.last.ms ?? 0)) < partitionWindowMs;
+}
+
+/**
+ * Guesses which leader a follower lost, if its log does not say. The guess is the only server that lost its quorum at
+ * that time.
+ */
+function inferLeader(one: SilentLeader, lost: readonly LostQuorum[]): SilentLeader {
+  const [only, ...others] = lost.filter(
+    (other) => isKnownSid(other.sid) && other.sid !== one.sid && isNear(one, other),
+  );
+  return one.leader === null && only && others.length === 0 ? { ...one, leader: only.sid } : one;
+}
+
+/** A `syncLimit` of at most this many ticks is so short that healthy followers time out. */
+const shortSyncLimit = 2;
+
+function toLeaderSilentFinding(
+  silent: readonly SilentLeader[],
+  lost: readonly LostQuorum[],
+  { configs }: Facts,
+): Finding[] {
+  if (silent.length === 0) return [];
+  const sids = silent.map(({ sid }) => sid);
+  const leader = commonLeaderOf(silent);
+  const isObserved = silent.every(({ last }) => /^Exception when observing/.test(last.text));
+  const own = lost.filter((one) => one.sid === leader && silent.some((other) => isNear(one, other)));
+  const lostAllFollowers = own.some(({ reason }) => parseSyncedSids(reason)?.every((sid) => sid === leader));
+  const ticks = configs.flatMap(({ settings }) => settings.get("syncLimit") ?? []).map(({ value }) => Number(value))[0];
+  const finding = findingFromLogs("warning", sids, [...silent, ...(lostAllFollowers ? own : [])], {
+    kind: "leader-silent",
+    leader,
+    ...(isObserved && { observed: true as const }),
+    ...(lostAllFollowers && { alone: true as const }),
+    ...(ticks !== undefined && ticks > 0 && ticks <= shortSyncLimit && { ticks }),
+  });
+  // Every follower logs each loss of the leader, so use the highest count instead of the sum.
+  return [lostAllFollowers ? { ...finding, count: Math.max(...silent.map(({ count }) => count)) } : finding];
+}
+
+/** Returns the one leader that the items of `all` name. Returns null if they name none or several. */
+export function commonLeaderOf(all: readonly { readonly leader: number | null }[]): number | null {
+  const leaders = new Set(all.flatMap(({ leader }) => leader ?? []));
+  const [leader = null] = leaders;
+  return leaders.size === 1 ? leader : null;
+}

@@ -1,0 +1,204 @@
+/** Finds running servers that do not receive each other's votes. */
+
+import { defaultTiming } from "../../scenario/model/defaults.ts";
+import { sortUnique } from "../../trace/cluster/sort-server-ids.ts";
+import { groupBy } from "../../trace/query/group-array-by-key.ts";
+import { type Facts, findingFromLogs, graceMs, singleOccurrence } from "../ensemble-state/ensemble-state.ts";
+import { determineLeadership, isServerGone, lastLogs } from "../ensemble-state/final-leader-and-followers.ts";
+import { findConfigOwner, isWildcard } from "../evidence/config/zoo-cfg.ts";
+import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
+import {
+  type LookingPeriod,
+  longerPeriod,
+  longestSendGapMs,
+  longestSilence,
+  lookingDurationMs,
+} from "../evidence/server-log/time-in-looking-state.ts";
+import type { TimeSpan } from "../evidence/server-log/uptime-tracker.ts";
+import type { Evidence, Finding } from "../model/finding.ts";
+import type { FindingOf } from "../model/finding-accessors.ts";
+import type { Occurrence } from "../model/repeated-log-message.ts";
+
+/**
+ * This many dropped election connections indicate a fault. A single drop is normal: a server closes its connection to a
+ * peer with a higher id, and waits for that peer to connect back.
+ */
+export const minDropped = 3;
+
+/**
+ * Returns whether a peer never connects back, judging by how often a server closed its connection to that peer. Three
+ * times is enough, or twice if `graceMs` apart.
+ */
+function isDroppedRepeatedly(dropped: Occurrence | undefined): dropped is Occurrence {
+  if (!dropped) return false;
+  const apartMs = (dropped.last.ms ?? 0) - (dropped.first.ms ?? 0);
+  return dropped.count >= minDropped || (dropped.count > 1 && apartMs >= graceMs);
+}
+
+/** Finds running peers whose votes did not reach a server. Checks the longest period that each server spent LOOKING. */
+export function findSilentPeers(facts: Facts): Finding[] {
+  const pairs = findSilentPairs(facts);
+  const each = groupBy(pairs, (one) => `${one.kind} ${one.sids[0]} ${"mutual" in one && one.mutual}`).map(mergePeers);
+  return [...findPartition(pairs, facts), ...each];
+}
+
+/** Reports a partition if the servers form two groups that receive votes only from within their own group. */
+function findPartition(pairs: readonly Silence[], facts: Facts): Finding[] {
+  const mutual = pairs.filter((one) => one.kind === "one-way" && one.mutual);
+  const isSilent = (a: number, b: number) => mutual.some(({ sids }) => sids.includes(a) && sids.includes(b));
+  const sides: number[][] = [];
+  for (const sid of sortUnique(mutual.flatMap(({ sids }) => sids))) {
+    const own = sides.filter((side) => side.some((other) => !isSilent(sid, other)));
+    for (const side of own) sides.splice(sides.indexOf(side), 1);
+    sides.push([...own.flat(), sid]);
+  }
+  if (sides.length !== 2 || sides.some((side) => side.length < 2)) return [];
+  const halved = sides.map((side) => facts.members.supportOf(side)).every((one) => one.have < one.need && !one.guessed);
+  const seen = mutual.flatMap(({ evidence }) => evidence.slice(0, 1).map(singleOccurrence));
+  return [findingFromLogs("error", sides.flat(), seen, { kind: "partition", leader: null, groups: sides, halved })];
+}
+
+/** Merges findings about one server. Example: "S1 gets no votes from S2" and "S1 gets no votes from S3". */
+function mergePeers(group: readonly [Silence, ...Silence[]]): Silence {
+  const [first] = group;
+  if (group.length === 1) return first;
+  const peers = sortUnique(group.flatMap((one) => one.peers));
+  const sids = [...new Set(group.flatMap((one) => one.sids))];
+  const evidence = group.flatMap((one) => one.evidence.slice(0, 1));
+  const count = group.reduce((sum, one) => sum + one.count, 0);
+  const rest = first.evidence.slice(1);
+  return { ...first, sids, peers, count, evidence: [...new Set([...evidence, ...rest])].slice(0, 4) };
+}
+
+type Silence = FindingOf<"one-way" | "wildcard-address">;
+
+function findSilentPairs(facts: Facts): Silence[] {
+  const pairs = facts.logs.flatMap((log) => {
+    const looking = longerPeriod(log.longestLooking, log.looking);
+    if (!looking || looking.hasUnknownSender || lookingDurationMs(looking) < graceMs) return [];
+    // Check only voting members, because a log never shows votes from observers.
+    return facts.members.participants.flatMap((peer) => {
+      const silence = findSilence(peer, log, looking, facts);
+      return silence ? [{ log, looking, peer, silence }] : [];
+    });
+  });
+  const reported = new Set<string>();
+  return pairs.flatMap(({ log, looking, peer, silence }): Silence[] => {
+    const mutual = pairs.some((other) => other.log.sid === peer && other.peer === log.sid);
+    // If two servers receive no votes from each other, report the pair only once.
+    if (mutual && reported.has(`${peer} ${log.sid}`)) return [];
+    reported.add(`${log.sid} ${peer}`);
+    const seen = looking.timeouts ?? singleOccurrence(looking.since);
+    const dropped = looking.dropped.get(peer);
+    if (isDroppedRepeatedly(dropped) && !isKnownBlocked(peer, log.sid, facts)) {
+      const own = findWildcardLines(log.sid, facts);
+      const detail = { kind: "wildcard-address", peer, peers: [peer], proven: own.length > 0 } as const;
+      return [
+        {
+          ...findingFromLogs("error", [log.sid], [dropped, ...own.map(singleOccurrence)], detail),
+          count: dropped.count,
+        },
+      ];
+    }
+    if (isKnownBlocked(peer, log.sid, facts)) return [];
+    const sids = mutual ? [log.sid, peer] : [log.sid];
+    const detail = {
+      kind: "one-way",
+      peer,
+      peers: [peer],
+      mutual,
+      silentMs: looking.heard.has(peer) ? silence.to - silence.from : null,
+      isHeard: isHeardBy(peer, log.sid, silence, facts),
+      longestWaitMs: looking.longestWaitMs,
+    } as const;
+    // Quote the last notification timeout, because it is the longest.
+    return [{ ...findingFromLogs("error", sids, [seen], detail), evidence: [seen.last] }];
+  });
+}
+
+/**
+ * Returns the longest period in which a running peer sent no vote to a LOOKING server. Returns undefined if the peer
+ * may just have been waiting or down.
+ */
+function findSilence(peer: number, log: ServerLog, looking: LookingPeriod, facts: Facts): TimeSpan | undefined {
+  const silence = longestSilence(looking, peer);
+  const { from, to } = silence;
+  // A server can only close a connection that was open. So repeated closing proves that the peer is running.
+  const isDropped = isDroppedRepeatedly(looking.dropped.get(peer)) && !log.unreachable.has(peer);
+  if (peer === log.sid || to - from < graceMs) return undefined;
+  if (!isDropped && !wasRunningDuring(silence, peer, log, facts)) return undefined;
+  // A long wait for a peer's first vote is always a fault. Later gaps may be the peer's normal wait between votes.
+  const isBeforeFirstVote = (looking.heard.get(peer) ?? to) >= to;
+  // A peer that already has a leader only replies to votes. So it also stays silent while the LOOKING server waits to
+  // resend.
+  const waitMs = Math.max(
+    longestRetryMs(peer, facts),
+    looking.peersThatHadLeader.has(peer) ? looking.longestWaitMs : 0,
+  );
+  return isBeforeFirstVote || to - from > waitMs + graceMs / 10 ? silence : undefined;
+}
+
+/**
+ * Returns the longest time that a server may wait before it sends its vote again, in ms. Returns ZooKeeper's maximum if
+ * the server has no log.
+ */
+function longestRetryMs(sid: number, { logs }: Facts): number {
+  const own = logs.filter((log) => log.sid === sid);
+  // The wait between votes doubles each time. If the log shows no wait, assume that it is as long as the LOOKING
+  // period.
+  const waits = own.flatMap(({ longestLooking, looking }) =>
+    [longestLooking, looking].map((one) =>
+      one ? Math.max(longestSendGapMs(one), one.timeouts ? 2 * one.longestWaitMs : lookingDurationMs(one)) : 0,
+    ),
+  );
+  return own.length === 0 ? defaultTiming.maxNotificationInterval : Math.max(...waits);
+}
+
+function wasRunningDuring({ from, to }: TimeSpan, peer: number, log: ServerLog, facts: Facts): boolean {
+  const { logs } = facts;
+  const own = lastLogs(logs).find(({ sid }) => sid === peer);
+  const presences = logs.filter(({ sid }) => sid === peer).map(({ uptime }) => uptime);
+  const isUp = (first: number, last: number) =>
+    presences
+      .reduce(
+        (left, presence) => left.flatMap((one) => presence.uptimeWithin(one)),
+        [{ from: Math.max(first, from), to: Math.min(last, to) }],
+      )
+      .some((one) => one.to - one.from >= graceMs);
+  const serves = isServing(peer, facts);
+  return logs.some((other) => {
+    if (other.sid === peer) {
+      return isUp(other.first.ms ?? 0, serves && other === own ? Math.max(other.until, to) : other.until);
+    }
+    const heard = other.sid === log.sid ? undefined : other.heard.get(peer);
+    return heard !== undefined && isUp(heard.first, heard.last);
+  });
+}
+
+/** Returns whether a server leads or follows with a quorum when the logs end. */
+export function isServing(sid: number, facts: Facts): boolean {
+  const { leader, following, isSeen } = determineLeadership(facts);
+  return isSeen && (sid === leader || following.includes(sid)) && !isServerGone(sid, facts);
+}
+
+/** Returns whether `peer` received votes from the server `sid` during a time span. */
+function isHeardBy(peer: number, sid: number, { from, to }: TimeSpan, { logs }: Facts): boolean {
+  return logs.some((log) => {
+    const heard = log.sid === peer ? log.heard.get(sid) : undefined;
+    return heard !== undefined && heard.first < to && heard.last > from;
+  });
+}
+
+/** Returns whether the log of `peer` shows that it cannot connect to the server `sid`. */
+function isKnownBlocked(peer: number, sid: number, { logs }: Facts): boolean {
+  return logs.some((log) => log.sid === peer && log.unreachable.has(sid));
+}
+
+/** Returns the configuration lines that give a server 0.0.0.0 as its own address. */
+function findWildcardLines(sid: number, { configs, myids }: Facts): Evidence[] {
+  return configs.flatMap((config) => {
+    const own = config.servers.get(sid);
+    if (!own || findConfigOwner(config, myids, configs) !== sid) return [];
+    return own.endpoints.every(({ host }) => isWildcard(host)) ? [own.evidence] : [];
+  });
+}

@@ -1,0 +1,52 @@
+/** Finds TLS certificates that one server rejects when another server presents them. */
+
+import { type Facts, singleOccurrence } from "../ensemble-state/ensemble-state.ts";
+import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
+import type { TlsProblem } from "../model/finding-types/connection-problems.ts";
+import type { Occurrence } from "../model/repeated-log-message.ts";
+import { exceptionMessageOf } from "../parse/java-errors.ts";
+import { classifyTlsError, isKeyStoreError } from "../parse/tls-errors.ts";
+
+const certificateProblems: ReadonlySet<TlsProblem> = new Set<TlsProblem>(["time", "name", "untrusted", "refused"]);
+
+export function isCertificateProblem(problem: TlsProblem): boolean {
+  return certificateProblems.has(problem);
+}
+
+/** A case in which one server rejected the TLS certificate of another server. */
+export interface Refusal {
+  readonly problem: TlsProblem;
+  /** The id of the server whose certificate was rejected, or null if unknown. */
+  readonly of: number | null;
+  readonly by: number | null;
+  /** The id of the server that logged the rejection. */
+  readonly loggedBy: number;
+  readonly to: number | null;
+  readonly address: string;
+  readonly said: string;
+  readonly seen: Occurrence;
+  readonly reasons: readonly Occurrence[];
+}
+
+export function findCertificateRefusals({ sid, tls }: ServerLog): Refusal[] {
+  return tls.all.flatMap(({ peer, address, exceptionText, seen, reason }): Refusal[] => {
+    const problem = classifyTlsError(exceptionText);
+    if (isKeyStoreError(exceptionText) || !isCertificateProblem(problem)) return [];
+    // A TLS "fatal alert" comes from the peer. It means that the peer rejected the certificate of the logging server.
+    const [of, by] = /fatal alert/i.test(exceptionText) ? [sid, peer] : [peer, sid];
+    const to = address === "" ? null : peer;
+    const reasons = reason ? [singleOccurrence(reason)] : [];
+    return [{ problem, of, by, loggedBy: sid, to, address, said: exceptionText, seen, reasons }];
+  });
+}
+
+/**
+ * Returns why a server cannot load its key store or trust store. Prefers the reason in a "Caused by" line of the log.
+ * Returns null if the exception `cause` is about something else.
+ */
+export function describeKeyStoreError(cause: string, stream: number, { tallies }: Facts): string | null {
+  if (!isKeyStoreError(cause)) return null;
+  const below = tallies.of("caused-by").filter((tally) => tally.stream === stream);
+  const reason = below.map(({ args }) => /(?:Key|Trust)ManagerException: (.*)/.exec(args["cause"] ?? "")?.[1]);
+  return exceptionMessageOf(reason.find((one) => one !== undefined) ?? cause);
+}

@@ -1,0 +1,18 @@
+/** Finds the servers that are already reported as down or unreachable, so that no other rule reports them again. */
+
+import type { EarlierFindings } from "../engine/rule-interface.ts";
+import type { Finding } from "../model/finding.ts";
+import { ofKind } from "../model/finding-accessors.ts";
+
+/** Returns the servers that earlier findings say are gone or unreachable. */
+export function findServersReportedAbsent({ all, absent }: EarlierFindings): Set<number> {
+  const [elections, others] = [ofKind("no-quorum", all), all.filter(({ kind }) => kind !== "no-quorum")];
+  return new Set([...elections, ...others.filter((finding) => !isFromSnapshot(finding))].flatMap(absent));
+}
+
+/** Returns whether a finding is based on command output or a manifest, which may be older or newer than the logs. */
+function isFromSnapshot(finding: Finding): boolean {
+  if (finding.kind === "stand-alone") return finding.first === null;
+  if (finding.kind === "not-in-list") return finding.pods !== undefined;
+  return finding.kind === "firewalled" || finding.kind === "unpublished" || finding.kind === "other-address";
+}

@@ -1,0 +1,44 @@
+/** Computes the combined effect of all reported faults on the quorum. */
+
+import type { Facts } from "../ensemble-state/ensemble-state.ts";
+import { determineLeadership, serversPossiblyServingElsewhere } from "../ensemble-state/final-leader-and-followers.ts";
+import type { Finding } from "../model/finding.ts";
+import type { RuleSet } from "./look-up-rules.ts";
+
+/**
+ * Updates each finding's `standing`, which says whether a quorum remains. It now counts the missing servers of all
+ * findings together.
+ */
+export function addQuorumImpact(findings: readonly Finding[], facts: Facts, rules: RuleSet): Finding[] {
+  const { leader, isSeen, following } = determineLeadership(facts);
+  const { participants } = facts.members;
+  const serves = (sid: number) => isSeen && (sid === leader || following.includes(sid));
+  const stateWithout = (without: readonly number[]) => {
+    const elsewhere = serversPossiblyServingElsewhere(without, facts);
+    const leaderElsewhere = isSeen && leader !== null && elsewhere.includes(leader) ? leader : null;
+    return { ...facts.members.standing(without), elsewhere, leader: leaderElsewhere };
+  };
+  const reported = new Set(findings.flatMap(rules.absent));
+  const absent = participants.filter((sid) => reported.has(sid));
+  const withoutAbsent = stateWithout(absent);
+  // A server that leads or follows is not down, even if its election port is unreachable.
+  const withoutGone = stateWithout(absent.filter((sid) => !serves(sid)));
+  const onlyServing = stateWithout(participants.filter((sid) => !serves(sid)));
+  const reachesNoQuorum = withoutAbsent.elsewhere.length > 0 && withoutAbsent.support.have < withoutAbsent.support.need;
+  // If a server cannot reach peers that work normally, that server is the missing one.
+  const isIsolated = (finding: Finding) =>
+    !reachesNoQuorum && finding.kind === "unreachable" && finding.peers.every(serves) && !finding.sids.some(serves);
+  return findings.map((finding) => {
+    if (finding.kind === "cannot-bind" && finding.port === "client" && finding.inUse && finding.sids.some(serves))
+      return { ...finding, severity: "warning", serves: true };
+    if (finding.kind === "database" && isSeen && leader !== null && !finding.sids.some(serves))
+      return { ...finding, leader };
+    // The missing servers have no pods, so they cannot be forming a quorum elsewhere.
+    if (finding.kind === "scaled-down") return { ...finding, standing: { ...withoutAbsent, elsewhere: [] } };
+    if (!("standing" in finding) || finding.standing.without.length === 0) return finding;
+    return {
+      ...finding,
+      standing: isIsolated(finding) ? onlyServing : finding.sids.every(serves) ? withoutGone : withoutAbsent,
+    };
+  });
+}

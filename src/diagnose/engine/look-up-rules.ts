@@ -1,0 +1,70 @@
+/** Looks up the rule that produced a finding, and reads the rule's properties with defaults applied. */
+
+import type { Basis, Finding } from "../model/finding.ts";
+import type { Kind } from "../model/finding-accessors.ts";
+import type { Rank, Recovery, Rule, Tag } from "./rule-interface.ts";
+
+/**
+ * A rule for any kind of finding. The engine passes each rule only findings of that rule's kind, but the compiler
+ * cannot verify this.
+ */
+export type AnyRule = Rule<Kind, Finding>;
+
+export class RuleSet {
+  /** All rules, in the order of `rules/index.ts`. That order breaks ties in the report. */
+  readonly all: readonly AnyRule[];
+  readonly #byKind: Readonly<Record<Kind, AnyRule>>;
+
+  constructor(rules: { readonly [K in Kind]: Rule<K> }) {
+    this.#byKind = rules as unknown as Record<Kind, AnyRule>;
+    this.all = Object.values(this.#byKind);
+  }
+
+  of({ kind }: Pick<Finding, "kind">): AnyRule {
+    return this.#byKind[kind];
+  }
+
+  readonly hasTag = (finding: Pick<Finding, "kind">, tag: Tag): boolean =>
+    this.of(finding).tags?.includes(tag) ?? false;
+
+  recoversBy(finding: Finding, recovery: Recovery): boolean {
+    return this.of(finding).recovery?.includes(recovery) ?? false;
+  }
+
+  basis(finding: Finding): Basis {
+    const { basis } = this.of(finding);
+    return typeof basis === "function" ? basis(finding) : basis;
+  }
+
+  needsWholeLog(finding: Finding): boolean {
+    const { needsWholeLog = false } = this.of(finding);
+    return typeof needsWholeLog === "function" ? needsWholeLog(finding) : needsWholeLog;
+  }
+
+  rank(finding: Finding): Rank {
+    const { rank = "server" } = this.of(finding);
+    return typeof rank === "function" ? rank(finding) : rank;
+  }
+
+  /** Returns the servers that a finding is about, including the peers that it names. */
+  involved(finding: Finding): readonly number[] {
+    return this.of(finding).servers?.involved?.(finding) ?? finding.sids;
+  }
+
+  /** Returns the servers that a finding says are gone or unreachable. */
+  readonly absent = (finding: Finding): readonly number[] => {
+    // Notes do not count, except `server-down`: that note reports a server that is still down.
+    if (finding.severity === "note" && finding.kind !== "server-down") return [];
+    // Only errors count. A warning means that the server is running again.
+    if (this.hasTag(finding, "process-down")) return finding.severity === "error" ? finding.sids : [];
+    return this.of(finding).servers?.absent?.(finding) ?? [];
+  };
+
+  /**
+   * Returns the servers that a finding reports as cut off: they are down, they are unreachable, or their votes do not
+   * arrive.
+   */
+  cutOff(finding: Finding): readonly number[] {
+    return this.of(finding).servers?.cutOff?.(finding) ?? this.absent(finding);
+  }
+}

@@ -1,0 +1,26 @@
+/** Compares the address on which a server listens with the address that its peers use for it. */
+
+import { isWildcard } from "../evidence/config/zoo-cfg.ts";
+import type { FailureCount } from "../evidence/server-log/count-error-messages.ts";
+import { isIpv4Loopback } from "../parse/localhost-addresses.ts";
+import { resolvedAddress } from "../parse/socket-address.ts";
+import type { Facts } from "./ensemble-state.ts";
+
+/** Returns the last line in which a server logs its election address. */
+export function lastListenLine(sid: number, { tallies }: Pick<Facts, "tallies">): FailureCount | undefined {
+  const own = tallies.of("listens").filter((one) => one.sid === sid);
+  return own.sort((a, b) => (a.last.ms ?? 0) - (b.last.ms ?? 0)).at(-1);
+}
+
+/**
+ * Returns the new address of `peer` if its host name now has a different IP address, or else null.
+ *
+ * @param called the address that another server tried
+ */
+export function findChangedAddress(peer: number, called: string, facts: Pick<Facts, "tallies">): string | null {
+  const latest = lastListenLine(peer, facts)?.args["address"] ?? "";
+  const [, name, address = ""] = resolvedAddress.exec(latest) ?? [];
+  const [, calledName, calledAddress] = resolvedAddress.exec(called) ?? [];
+  const isElsewhere = name !== undefined && name === calledName && address !== calledAddress;
+  return isElsewhere && !isWildcard(address) && !isIpv4Loopback(address) ? latest : null;
+}

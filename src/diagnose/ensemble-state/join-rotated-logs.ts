@@ -1,0 +1,39 @@
+/** Joins the files of a rotated (rolled) log, such as `zookeeper.log.1` and `zookeeper.log`. */
+
+import type { LogRecord } from "../../logs/model/log-record-types.ts";
+import { isBeforeStart } from "../../logs/patterns/startup-errors.ts";
+import { outOfOrderMs } from "../../logs/time/keep-timestamps-increasing.ts";
+import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
+
+/** Removes the suffixes that log rotation adds to a file name. Example: `zookeeper.log.1.gz` gives `zookeeper.log`. */
+export function rolledLogStem(file: string): string {
+  return file
+    .replace(/\.gz$/, "")
+    .replace(/(?<=\.(?:log|out))[.-][\d._-]+$/, "")
+    .replace(/[-_.]\d{4}-?\d\d-?\d\d(?:[-_.]\d+)*(?=\.(?:log|out)$)/, "");
+}
+
+/** Returns whether a log record is one that a server writes while it starts. */
+export function beginsProcess({ entry }: LogRecord): boolean {
+  return entry.kind === "start" || isBeforeStart(entry);
+}
+
+/**
+ * Returns whether a file continues this log after a log rotation, without a restart. `record` is the file's first
+ * record.
+ */
+export function continuesLog({ sid, first, last, until, exit }: ServerLog, record: LogRecord): boolean {
+  const { file, ms } = record;
+  if (sid !== record.sid || exit || beginsProcess(record)) return false;
+  const isLater = ms > (first.ms ?? ms) && ms >= until - outOfOrderMs;
+  return isLater && file !== last.file && rolledLogStem(file) === rolledLogStem(last.file);
+}
+
+/**
+ * Returns whether a record only repeats the server's state after a log rotation. The parser adds such a record at the
+ * start of each file, based on the first votes.
+ */
+export function repeatsPreviousFile({ entry, file }: LogRecord, { state, first }: ServerLog): boolean {
+  if (entry.kind === "state") return entry.isInferred === true && entry.state === state;
+  return entry.kind === "look" && entry.isInferred === true && state === "LOOKING" && first.file !== file;
+}

@@ -1,0 +1,39 @@
+import { splitLines } from "../../../text/line-and-column.ts";
+import { maskSecrets } from "../../../text/mask-secrets.ts";
+import type { Evidence } from "../../model/finding.ts";
+import { evidenceAt } from "../../model/repeated-log-message.ts";
+
+export interface NamedText {
+  readonly file: string;
+  readonly text: string;
+}
+
+/**
+ * The text of a configuration file, and optionally of a Docker Compose override file. The two are numbered as one text:
+ * after a main file of 20 lines, the override file starts at line 21.
+ */
+export class SourceText {
+  readonly #parts: readonly { readonly file: string; readonly lines: readonly string[] }[];
+
+  constructor(main: NamedText, override?: NamedText) {
+    // Mask secrets in the whole file at once, because a secret's key and value can be on different lines.
+    const texts = override ? [main, override] : [main];
+    this.#parts = texts.map(({ file, text }) => ({ file, lines: splitLines(maskSecrets(text)) }));
+  }
+
+  /**
+   * Returns the file that contains `line`, the line number within that file, and the text with secrets masked. `line`
+   * counts through the main file and then the override file.
+   */
+  locate(line: number): { readonly file: string; readonly line: number; readonly text: string } {
+    const [main, override] = this.#parts;
+    const mainLength = main?.lines.length ?? 0;
+    const [part, own] = override && line > mainLength ? [override, line - mainLength] : [main, line];
+    return { file: part?.file ?? "", line: own, text: part?.lines[own - 1] ?? "" };
+  }
+
+  quote(line: number): Evidence {
+    const place = this.locate(line);
+    return evidenceAt(place.file, place.line - 1, place.text);
+  }
+}

@@ -1,0 +1,87 @@
+/** A container as a Compose file or a `docker run` command defines it. */
+
+import type { BadVariable, Unevaluated } from "../../../container-configs/docker-entrypoint-config.ts";
+import type { Setup } from "../../../container-configs/look-up-docker-image.ts";
+import type { ComposeServer, Scaled } from "../../../container-configs/servers-from-compose-file.ts";
+import type { Evidence } from "../../model/finding.ts";
+import type { SourceText } from "./config-line-numbers.ts";
+import type { MyidFile } from "./myid-file.ts";
+
+export interface Container {
+  readonly name: string;
+  /** The file, or the part of a pasted text, that defines the container. */
+  readonly origin: string;
+  /**
+   * The container's type of network:
+   * - "named": it can reach other containers by name.
+   * - "own": it is not on the host network, and no reachable names are known.
+   * - undefined: it may use the host network.
+   */
+  readonly network: "own" | "named" | undefined;
+  /** The variables that configure the container's image, or undefined if the image is not known. */
+  readonly setup: Setup | undefined;
+  /** The line that defines the container. Set only if the container should join an ensemble but has no server list. */
+  readonly missingServerList: Evidence | undefined;
+  readonly scaled: Scaled | undefined;
+  /**
+   * Addresses with the wrong port, which other containers use to reach this one. They use the port published on the
+   * host instead of the container's internal `port`.
+   */
+  readonly wrongPortAddresses: readonly {
+    readonly address: string;
+    readonly port: number;
+    readonly evidence: Evidence;
+  }[];
+  /**
+   * Environment variables that are missing or invalid. `addresses` holds the intended server list, if it can be
+   * determined.
+   */
+  readonly badVariables: readonly (Omit<BadVariable, "line"> & {
+    readonly addresses: readonly string[];
+    readonly evidence: Evidence;
+  })[];
+  readonly unevaluated: readonly Unevaluated[];
+}
+
+export function containerOf(server: ComposeServer, source: SourceText, origin: string): Container {
+  const { name, setup, unlisted, neighbours, scaled, miscalled = [], badVariables, unevaluated } = server;
+  return {
+    name,
+    origin,
+    network: neighbours === "untold" || neighbours?.length === 0 ? "own" : neighbours && "named",
+    setup,
+    scaled,
+    missingServerList: unlisted === undefined ? undefined : source.quote(unlisted),
+    wrongPortAddresses: miscalled.map(({ line, ...one }) => ({ ...one, evidence: source.quote(line) })),
+    badVariables: badVariables.map(({ line, ...one }) => ({
+      ...one,
+      addresses: listedAddresses(server),
+      evidence: source.quote(line),
+    })),
+    unevaluated,
+  };
+}
+
+/**
+ * Returns `host:port:port` from each `server.N` line of a container. Returns an empty list unless N counts 1, 2, 3, ….
+ */
+function listedAddresses({ settings }: ComposeServer): string[] {
+  const lines = settings.filter(({ key }) => key.startsWith("server."));
+  const addresses = lines.flatMap(({ key, value }, index) =>
+    key === `server.${index + 1}` ? (/^[^\s:;]+:\d+:\d+(?::observer)?(?=;|$)/.exec(value) ?? []) : [],
+  );
+  return addresses.length === lines.length ? addresses : [];
+}
+
+/**
+ * Returns the environment variables of the Docker image that the servers `sids` run. If none of these servers is known,
+ * looks at all containers instead. Returns undefined if the images differ or are unknown.
+ */
+export function findCommonSetup(
+  { myids, containers }: { readonly myids: readonly MyidFile[]; readonly containers: readonly Container[] },
+  sids: readonly number[],
+): Setup | undefined {
+  const own = myids.filter(({ id, setup }) => setup && id !== undefined && sids.includes(id));
+  const [first, ...others] = (own.length > 0 ? own : containers).map(({ setup }) => setup);
+  return first?.id && others.every((other) => other?.id === first.id) ? first : undefined;
+}

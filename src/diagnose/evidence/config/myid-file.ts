@@ -1,0 +1,34 @@
+import type { Setup } from "../../../container-configs/look-up-docker-image.ts";
+import type { Scaled } from "../../../container-configs/servers-from-compose-file.ts";
+import { splitLines } from "../../../text/line-and-column.ts";
+import type { Evidence } from "../../model/finding.ts";
+
+/** A myid file. `id` is undefined if the first line is not a number (QuorumPeerConfig.setupMyId). */
+export interface MyidFile {
+  readonly file: string;
+  readonly id: number | undefined;
+  readonly text: string;
+  readonly evidence: Evidence;
+  /** If a Docker image generates this myid file, the environment variables that the image accepts. */
+  readonly setup?: Setup | undefined;
+  /** Set if the myid file belongs to a container that is scaled to several replicas. */
+  readonly scaled?: Scaled | undefined;
+  /**
+   * Set only if the file was printed in a terminal. Holds the host name, or "" if the terminal output names no host.
+   */
+  readonly host?: string;
+}
+
+export function readMyidFile(file: string, content: string): MyidFile {
+  const [text = ""] = splitLines(content);
+  const id = /^[+-]?\d{1,15}$/.test(text) ? Number(text) : undefined;
+  return { file, id, text, evidence: { file, line: 1, at: null, ms: null, text } };
+}
+
+/**
+ * Returns whether a file is named `myid`. The content is not checked, because an invalid myid file may contain
+ * anything.
+ */
+export function isMyidFile(file: string): boolean {
+  return /(?:^|[/\\])myid$/.test(file);
+}

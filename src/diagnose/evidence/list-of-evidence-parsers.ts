@@ -1,0 +1,168 @@
+/**
+ * Lists the readers: functions that extract data, such as open ports or killed processes, from text that a user pasted.
+ * The diagnosis rules decide later whether the data shows a fault.
+ */
+import { readConnectStrings } from "./clients/connect-strings.ts";
+import { readLoadedConfigPaths } from "./config/config-path-in-startup-log.ts";
+import { findCrlfFolders } from "./config/windows-line-endings.ts";
+import { readMyidTimes } from "./data-dir/myid-modification-times.ts";
+import { readFullDisks, readGcPauses, readPings } from "./hosts/df-gc-and-ping-output.ts";
+import { readHostEntries, readLocalHostNames } from "./hosts/etc-hosts.ts";
+import { readFirewalls } from "./hosts/firewalls.ts";
+import { readHostAddresses } from "./hosts/ip-addr-output.ts";
+import { readPortListings } from "./hosts/listening-ports.ts";
+import { readSidecars } from "./kubernetes/istio-sidecars.ts";
+import { readUnsafeRollingUpdates } from "./kubernetes/rolling-updates.ts";
+import { readReplicaCounts } from "./kubernetes/statefulset-replica-count.ts";
+import type { Document } from "./pasted-text/split-into-lines.ts";
+import { readFailedStartCommands } from "./processes/failed-start-commands.ts";
+import { readManualKills } from "./processes/kill-commands-typed-by-user.ts";
+import { readNeighbourFailures } from "./processes/non-zookeeper-container-failures.ts";
+import { readSupervisorLogs } from "./processes/process-supervisor-logs.ts";
+import { readSystemKills } from "./processes/processes-killed-by-system.ts";
+import { readHostProcesses, readProcessList } from "./processes/ps-and-jps-output.ts";
+import { readEnvScriptErrors } from "./processes/shell-errors-in-env-files.ts";
+import { readStackTraces } from "./processes/stack-traces.ts";
+import { readImageMismatches } from "./processes/start-script-for-wrong-docker-image.ts";
+import { readServiceUnits } from "./processes/systemd-units.ts";
+import { readRefusedCommands } from "./status/four-letter-word-whitelist-errors.ts";
+import { readWorkloadStatus } from "./status/kubectl-docker-systemctl-status.ts";
+
+interface Reader<T = unknown> {
+  /**
+   * Extracts data from a pasted text. This runs on every input, so it should return early after a cheap test of the
+   * text.
+   */
+  readonly read: (document: Document) => readonly T[];
+  /**
+   * Whether the reader needs ZooKeeper's log lines. By default, those lines are replaced by empty lines before the
+   * reader runs.
+   */
+  readonly seesLogLines?: true;
+}
+
+type Readers = Readonly<Record<string, Reader>>;
+type Results<R extends Readers> = { readonly [Name in keyof R]: Readonly<ReturnType<R[Name]["read"]>> };
+
+/**
+ * The functions that extract data about processes, containers and clients from pasted text. Each key becomes a field
+ * that diagnosis rules can read, such as `facts.kills`.
+ */
+const readers = {
+  /** Processes that Kubernetes, Docker, systemd or the kernel ended or could not start. */
+  kills: { read: readSystemKills },
+  /** Servers that a user killed at a terminal. */
+  manualKills: { read: readManualKills },
+  /** Exceptions that were pasted without their log message. */
+  thrown: { read: readStackTraces, seesLogLines: true },
+  /** Log lines of Exhibitor, Supervisor and Monit. */
+  supervised: { read: readSupervisorLogs },
+  /** Running servers in the output of `kubectl get pods`, `docker ps` and `systemctl status`. */
+  processes: { read: readWorkloadStatus },
+  /** The program of each process id in the output of `ps` and `jps`. */
+  programs: { read: readProcessList },
+  /** Hosts whose own name resolves to a loopback address. */
+  ownNames: { read: readLocalHostNames, seesLogLines: true },
+  /** Folders whose names end with a carriage return. */
+  strayFolders: { read: findCrlfFolders },
+  /** Environment files that the start script could not parse. */
+  lostSettings: { read: readEnvScriptErrors },
+  /** Failures of containers other than ZooKeeper, such as Kafka in the output of Docker Compose. */
+  neighbours: { read: readNeighbourFailures, seesLogLines: true },
+  /** Four-letter words that a monitoring tool reports as not whitelisted. */
+  refusedCommands: { read: readRefusedCommands },
+  myidTimes: { read: readMyidTimes },
+  replicas: { read: readReplicaCounts },
+  /** Containers whose start script was written for another image. */
+  unfitImages: { read: readImageMismatches },
+  /** Failed attempts to run a script such as zkServer.sh. */
+  failedStarts: { read: readFailedStartCommands },
+  /** Rolling updates that stopped a server while another server was still restarting. */
+  hastyUpdates: { read: readUnsafeRollingUpdates },
+  /** Istio proxies that run in the servers' pods. */
+  sidecars: { read: readSidecars },
+  connectStrings: { read: readConnectStrings },
+  /** Entries of /etc/hosts, except those for loopback addresses. */
+  hostEntries: { read: readHostEntries },
+  /** The configuration file that a server loaded at startup. */
+  readConfigs: { read: readLoadedConfigPaths, seesLogLines: true },
+} satisfies Readers;
+
+/**
+ * The functions that extract the state of hosts from pasted text. Diagnosis rules find the results in `facts.machines`.
+ */
+const hostReaders = {
+  /** The state and rules of firewalld, ufw and iptables. */
+  firewalls: { read: withHostFromFileName(readFirewalls) },
+  /** The output of `netstat`, `ss` and `lsof`. */
+  listings: { read: withHostFromFileName(readPortListings) },
+  /** Whether a server process runs, according to `jps`, `ps` and `docker ps`. */
+  processes: { read: withHostFromFileName(readHostProcesses) },
+  /** The output of `ip addr` and `ifconfig`. */
+  addresses: { read: readHostAddresses },
+  /** Unit files of systemd and Supervisor. */
+  units: { read: readServiceUnits },
+  /** Full file systems in the output of `df`. */
+  disks: { read: withHostFromFileName(readFullDisks) },
+  /** Long pauses in garbage collection logs. */
+  collections: { read: withHostFromFileName(readGcPauses) },
+  pings: { read: readPings },
+} satisfies Readers;
+
+export type HostObservations = Results<typeof hostReaders>;
+export type Observations = Results<typeof readers> & { readonly machines: HostObservations };
+
+/** Runs every reader on a document. Returns undefined if none of them finds anything. */
+export function readObservations(document: Document): Observations | undefined {
+  const run = ({ read, seesLogLines }: Reader) => read(seesLogLines ? document : document.withoutLogLines);
+  const general = collect(readers, run);
+  const machines = collect(hostReaders, run);
+  return isEmpty(general) && isEmpty(machines) ? undefined : { ...general, machines };
+}
+
+export function mergeObservations(all: readonly Observations[]): Observations {
+  return {
+    ...collect(readers, (_, name) => all.flatMap((one): readonly unknown[] => one[name])),
+    machines: collect(hostReaders, (_, name) => all.flatMap(({ machines }): readonly unknown[] => machines[name])),
+  };
+}
+
+/** Calls `listOf` for each reader in a table, and returns the results under the same keys. */
+function collect<R extends Readers>(
+  table: R,
+  listOf: (reader: Reader, name: keyof R) => readonly unknown[],
+): Results<R> {
+  return Object.fromEntries(Object.entries(table).map(([name, reader]) => [name, listOf(reader, name)])) as Results<R>;
+}
+
+function isEmpty(results: Readonly<Record<string, readonly unknown[]>>): boolean {
+  return Object.values(results).every(({ length }) => length === 0);
+}
+
+/** Matches the host in a path such as `jps-zk2.txt` or `node3/df.txt`. */
+const hostInPath = /(?:^|[/\\_.-])((?:zookeeper|zoo|zk|node|server|hadoop|slave|master)-?\d{1,3})(?!\d|\.\d)/i;
+
+/** Wraps a reader to fill in missing host names from the input file's path, such as "zk2" from `jps-zk2.txt`. */
+function withHostFromFileName<T extends { readonly host: string }>(read: Reader<T>["read"]): Reader<T>["read"] {
+  return (document) => {
+    const host = hostInPath.exec(document.file)?.[1] ?? "";
+    return read(document).map((observation) => (observation.host === "" ? { ...observation, host } : observation));
+  };
+}
+
+/**
+ * Returns the input files that contain the output of commands such as `netstat` or `df`. The output of `ip addr` does
+ * not count, because it says nothing about a server's state.
+ */
+export function sourceFilesOf({ addresses, ...others }: HostObservations): Set<string> {
+  return new Set(
+    Object.values(others)
+      .flat()
+      .map(({ evidence }) => evidence.file),
+  );
+}
+
+/** Returns whether the input shows nothing about the hosts, apart from correct systemd or Supervisor unit files. */
+export function hasOnlyServiceUnits({ units, ...others }: HostObservations): boolean {
+  return isEmpty(others) && units.every(({ exitsImmediately }) => !exitsImmediately);
+}

@@ -1,0 +1,118 @@
+/** Reads process listings: the output of `jps`, `ps` and `docker ps`. */
+
+import type { Evidence } from "../../model/finding.ts";
+import type { Document } from "../pasted-text/split-into-lines.ts";
+
+export interface HostProcesses {
+  /** The host or container whose processes are listed, or "" if it is not named. */
+  readonly host: string;
+  readonly isRunning: boolean;
+  /** For a container, the ports that it exposes but does not publish. */
+  readonly closed?: readonly number[];
+  /** The line that shows the server process, or the last line of the list if no server is running. */
+  readonly evidence: Evidence;
+}
+
+/**
+ * Matches a line of `jps` output, such as `2311 QuorumPeerMain`. Also accepts the longer output of `-l`, `-m` and `-v`.
+ */
+const jpsRow = /^\s*(?:[\w.-]+: +)?\d{1,7} (?:-- |(?:[a-z][\w$]*\.)*([A-Z][\w$]*|jar)?(?: |$))/;
+/** Matches the main classes of a ZooKeeper server, including HBase's HQuorumPeer and an embedded server. */
+const serverClass = /QuorumPeer(?:Main)?$|ZooKeeperServerMain|ZooKeeperServerEmbedded/;
+const jpsCommand = /(?:^|[#$>/;&] *|\b)jps(?: +-[lmvV]+)*\s*"?'?\s*$/;
+
+/**
+ * Patterns for a running ZooKeeper container in the output of `docker ps` and `docker compose ps`. See processes-killed-by-system.ts
+ * for stopped containers.
+ */
+const containerRows: readonly RegExp[] = [
+  /^[\da-f]{4,64}\s.*zookeeper.*\bUp (?:\d|About|Less).*?(\S+)\s*$/i,
+  /^([\w.-]+)\s+\S*zookeeper\S*\s.*\bUp (?:\d|About|Less)/i,
+  /^([\w.-]+)\s+\S*docker-entrypoint\S* zk.*\s{2,}Up\b/,
+];
+
+/** Returns the container name if a line of `docker ps` shows a running ZooKeeper server. */
+export function parseRunningContainer(line: string): string | undefined {
+  return containerRows.flatMap((one) => one.exec(line)?.[1] ?? [])[0];
+}
+
+function readRunningContainers(document: Document): HostProcesses[] {
+  return document.lines.flatMap((line, at) => {
+    const host = parseRunningContainer(line);
+    if (host === undefined) return [];
+    const closed = Array.from(line.matchAll(/(?<=\s)(\d+)\/tcp/g), ([, port]) => Number(port));
+    return [{ host, isRunning: true, closed, evidence: document.evidenceAt(at) }];
+  });
+}
+
+/**
+ * Translates a line of `ps | grep zookeeper` into the process name that `jps` would print. A server becomes
+ * "QuorumPeerMain". The line for `grep` itself becomes "Jps", which marks the list as complete.
+ */
+function parsePsProgram(line: string): string | undefined {
+  const running = /^\s*\S+\s+\d+\s.*?\s[\d-]{0,4}\d{1,4}:\d\d(?::\d\d)?\s+(?!\?|pts|tty)(\S.*)$/.exec(line)?.[1];
+  if (running === undefined) return undefined;
+  if (/^grep\b.*(?:zoo|zk|quorum)/i.test(running)) return "Jps";
+  return /\bjava\b.*\b(?:QuorumPeerMain|ZooKeeperServerMain)\b/.test(running) ? "QuorumPeerMain" : undefined;
+}
+
+/**
+ * Returns, for each host, whether its last `jps` or `ps` output shows a server. Also returns the running ZooKeeper
+ * containers.
+ */
+export function readHostProcesses(document: Document): HostProcesses[] {
+  const running = /\bUp(?: (?:\d|About|Less)| {2})/.test(document.text) ? readRunningContainers(document) : [];
+  if (!/\bjps\b|\bJps\b|\bps\b.*\bgrep\b/.test(document.text)) return running;
+  const found = new Map<string, HostProcesses>();
+  let host = "";
+  let rows: { readonly name: string; readonly evidence: Evidence }[] = [];
+  const endListing = () => {
+    const own = rows.find(({ name }) => serverClass.test(name));
+    const last = rows.at(-1);
+    // Complete `jps` output includes jps itself. It also names every process, because an unnamed one could be the
+    // server.
+    const isWhole = rows.some(({ name }) => name === "Jps") && rows.every(({ name }) => name !== "");
+    if (own) found.set(host, { host, isRunning: true, evidence: own.evidence });
+    else if (last && isWhole) found.set(host, { host, isRunning: false, evidence: last.evidence });
+    rows = [];
+  };
+  for (const [at, line] of document.lines.entries()) {
+    const name = parsePsProgram(line) ?? (jpsRow.test(line) ? (jpsRow.exec(line)?.[1] ?? "") : undefined);
+    if (name !== undefined) {
+      rows.push({ name, evidence: document.evidenceAt(at) });
+      continue;
+    }
+    const target = document.targetAt(at);
+    if (target || jpsCommand.test(line)) endListing();
+    if (target) host = target.host;
+  }
+  endListing();
+  return [...found.values(), ...running];
+}
+
+export interface ListedProcess {
+  readonly pid: string;
+  /** The name of the program or its main class, such as "tuned" or "QuorumPeerMain". */
+  readonly name: string;
+}
+
+/** Matches `root 812 1 0 Jun23 ? 00:01:10 /usr/sbin/tuned -l` and `812 Tue Jun 23 08:02:17 2026 /usr/sbin/tuned`. */
+const psRow = /^\s*(?:[a-z_][\w+-]*\s+)?(\d{1,7})\s(?:.*\s)?\d+:\d\d(?::\d\d)?(?:\s\d{4})?\s+([^\s\d[]\S*.*)$/;
+const shortJpsRow = /^\s*(\d{1,7}) ([A-Z]\w+)\s*$/;
+const interpreters = /^(?:python[\d.]*|perl|ruby|node|bash|sh|java)$/;
+
+export function readProcessList(document: Document): ListedProcess[] {
+  if (!/\bj?ps\b/.test(document.text)) return [];
+  return document.lines.flatMap((line): ListedProcess[] => {
+    const [, pid, command] = shortJpsRow.exec(line) ?? psRow.exec(line) ?? [];
+    return pid === undefined || command === undefined ? [] : [{ pid, name: programName(command) }];
+  });
+}
+
+/** Returns the name of the program, skipping an interpreter such as python. */
+function programName(command: string): string {
+  const serverClass = /\b(?:QuorumPeerMain|ZooKeeperServerMain)\b/.exec(command)?.[0];
+  const words = command.split(/\s+/).filter((word) => !word.startsWith("-"));
+  const [first = "", second = first] = words.map((word) => word.replace(/^.*\//, ""));
+  return serverClass ?? (interpreters.test(first) ? second : first);
+}

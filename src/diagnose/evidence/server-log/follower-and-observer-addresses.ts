@@ -1,0 +1,48 @@
+/**
+ * Maps the addresses of followers and observers to their server ids. When a leader closes a connection, it logs only
+ * the address.
+ */
+
+import type { LogRecord } from "../../../logs/model/log-record-types.ts";
+import { memoize } from "../../../logs/model/memoize.ts";
+import type { ThreadAwareEntry } from "../../../logs/patterns/define-log-pattern.ts";
+import { remoteIpv4Of, stripPort } from "../../parse/socket-address.ts";
+
+/** Maximum number of addresses that are tracked, which limits the memory used for a damaged log. */
+const maxEntries = 1000;
+
+const remoteHostOf = memoize((address) => remoteIpv4Of(address) ?? null);
+
+export class LearnerAddresses {
+  /** The server id of each follower or observer, by the `address:port` in the name of its LearnerHandler thread. */
+  readonly #connections = new Map<string, number>();
+  /** Maps an IP address to the id of its server, or to null if several servers share the address. */
+  readonly #hosts = new Map<string, number | null>();
+
+  note({ entry }: LogRecord): void {
+    const { handler } = entry as ThreadAwareEntry;
+    if (entry.kind === "learner" && handler !== undefined) {
+      if (this.#connections.size >= maxEntries) this.#connections.clear();
+      this.#connections.set(handler, entry.sid);
+    } else if (entry.kind === "unreachable") {
+      const host = remoteHostOf(entry.address);
+      if (host === null || this.#hosts.size >= maxEntries) return;
+      const known = this.#hosts.get(host);
+      this.#hosts.set(host, known === undefined || known === entry.to ? entry.to : null);
+    }
+  }
+
+  /**
+   * Returns whether a follower or observer has sent its id on a connection. `handler` is the connection's
+   * `address:port`.
+   */
+  hasSentId(handler: string): boolean {
+    return this.#connections.has(handler);
+  }
+
+  /** Returns the id of the learner at an address such as "zk2/10.0.0.2:45250", or undefined if it is unknown. */
+  sidAt(address: string): number | undefined {
+    const place = address.replace(/^.*\//, "");
+    return this.#connections.get(place) ?? this.#hosts.get(stripPort(place)) ?? undefined;
+  }
+}

@@ -1,0 +1,70 @@
+/** Tracks the followers that a leader lost, by IP address, because the leader's log may not show their ids. */
+
+import type { LogRecord } from "../../../logs/model/log-record-types.ts";
+import type { ThreadAwareEntry } from "../../../logs/patterns/define-log-pattern.ts";
+import { countOccurrence, evidenceOf, type Occurrence } from "../../model/repeated-log-message.ts";
+import { ipOf } from "../../parse/socket-address.ts";
+
+/** Maximum number of hosts that are tracked, which limits the memory used for a damaged log. */
+const maxHosts = 100;
+/** Two followers count as lost at the same time if their connections end at most this many ms apart. */
+const togetherMs = 5000;
+
+interface DroppedFollower extends Occurrence {
+  /** True if the connection timed out, false if the other side closed it. */
+  readonly hasTimedOut: boolean;
+  /** The follower's address and port in its last lost connection. */
+  readonly address: string;
+}
+
+export class DroppedFollowers {
+  readonly #hosts = new Map<string, DroppedFollower>();
+  /** The last error on a follower's connection, kept until a later log line shows which follower it was. */
+  #pendingError: { readonly record: LogRecord; readonly isSilent: boolean } | undefined;
+
+  note(record: LogRecord): void {
+    const { entry, cause = "" } = record;
+    if (entry.kind !== "failure") return;
+    const { handler } = entry as ThreadAwareEntry;
+    if (entry.signature === "learner-broken") {
+      const isSilent = /Read timed out/.test(cause);
+      const isLost = isSilent || /EOFException|Connection reset|Broken pipe/.test(cause);
+      this.#pendingError = isLost ? { record, isSilent } : undefined;
+      if (handler !== undefined) this.#recordDrop(handler);
+    } else if (entry.signature === "goodbye") this.#recordDrop(entry.args["address"] ?? "");
+  }
+
+  #recordDrop(address: string): void {
+    const host = ipOf(address);
+    const open = this.#pendingError;
+    this.#pendingError = undefined;
+    if (!open || host === "" || (this.#hosts.size >= maxHosts && !this.#hosts.has(host))) return;
+    const before = this.#hosts.get(host);
+    const seen = countOccurrence(before && { ...before }, evidenceOf(open.record));
+    this.#hosts.set(host, { ...seen, hasTimedOut: open.isSilent || before?.hasTimedOut === true, address });
+  }
+
+  /** Returns the address of the last dropped connection from a host. */
+  addressOf(host: string): string {
+    return this.#hosts.get(host)?.address ?? host;
+  }
+
+  /** The hosts whose connections timed out. */
+  get timedOutHosts(): string[] {
+    return [...this.#hosts].flatMap(([host, { hasTimedOut }]) => (hasTimedOut ? [host] : []));
+  }
+
+  /**
+   * The followers that the leader lost at about the same time, by host. Empty if any host keeps disconnecting, because
+   * that is probably a health check.
+   */
+  get lostTogether(): ReadonlyMap<string, Occurrence> {
+    const all = [...this.#hosts];
+    const isNear = (one: DroppedFollower, other: DroppedFollower) =>
+      Math.abs((one.first.ms ?? 0) - (other.first.ms ?? 0)) <= togetherMs;
+    const isOften = all.some(([, { count, hasTimedOut }]) => count > 2 && !hasTimedOut);
+    return new Map(
+      isOften ? [] : all.filter(([host, one]) => all.some(([at, other]) => at !== host && isNear(one, other))),
+    );
+  }
+}

@@ -1,0 +1,552 @@
+import type { Entry, LoggedVote, LogRecord } from "../../../logs/model/log-record-types.ts";
+import type { ThreadAwareEntry } from "../../../logs/patterns/define-log-pattern.ts";
+import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
+import type { PeerState } from "../../../trace/format/events.ts";
+import { epochOf } from "../../../zxid.ts";
+import type { Evidence } from "../../model/finding.ts";
+import type { DiskProblem, FollowCause } from "../../model/finding-types/replication-problems.ts";
+import { countOccurrence, type Occurrence } from "../../model/repeated-log-message.ts";
+import { classifyDiskError, classifyFollowError, leaderHostOf } from "../../parse/java-errors.ts";
+import { LearnerAddresses } from "./follower-and-observer-addresses.ts";
+import { DroppedFollowers } from "./followers-dropped-by-leader.ts";
+
+/** A period in which a server led or followed. */
+interface RolePeriod {
+  /** When the period began, in ms since 1970. */
+  readonly fromMs: number;
+  /** For a follower, whether it is in sync with its leader. For a leader, whether a quorum is in sync with it. */
+  isSynchronised: boolean;
+  /**
+   * Whether the follower is still receiving a snapshot. Used only for logs without "Peer state changed" lines (before
+   * 3.6).
+   */
+  isLoadingSnapshot: boolean;
+  /** Whether the failure that ended this period has been recorded, so that a second line about it is ignored. */
+  isFailureRecorded: boolean;
+}
+
+/** Returns a new period of leading or following, or undefined if the state is LOOKING. */
+function newRolePeriod(state: PeerState | undefined, fromMs: number): RolePeriod | undefined {
+  return state === "LOOKING"
+    ? undefined
+    : { fromMs, isSynchronised: false, isLoadingSnapshot: false, isFailureRecorded: false };
+}
+
+/** Maximum time between two short attempts to follow a leader that are reported together, in ms. */
+const maxBriefFollowGapMs = 600_000;
+
+/** An attempt to follow a leader counts as brief if it lasts less than this many ms. */
+const briefMs = 5000;
+
+/** After following a leader for this many ms, a server is assumed to be in sync, even if the log does not say so. */
+const longSyncMs = 600_000;
+
+function isBrief({ fromMs }: RolePeriod, { ms }: Evidence): boolean {
+  return (ms ?? 0) - fromMs < briefMs;
+}
+
+/** Describes a server that repeatedly joined the same leader and left again within seconds. */
+export interface BriefFollows {
+  readonly seen: Occurrence;
+  readonly leader: number;
+  /** The round in which the leader was elected. */
+  readonly round: number;
+  readonly reason: string;
+}
+
+/**
+ * A follower's log may not name the leader that it lost. If the election connection to a peer broke within this many ms
+ * of the loss, that peer is assumed to be the leader.
+ */
+const brokenConnectionWindowMs = 2000;
+/**
+ * If a leader drops a slow follower and loses its quorum within this many ms, the slow follower is reported as the
+ * cause.
+ */
+const slowFollowerWindowMs = 30_000;
+
+/** A server's failed attempts to follow a leader, since its last successful attempt. */
+export interface FailedFollow {
+  seen: Occurrence;
+  reason: string;
+  leader: number | null;
+  /** The ids of all leaders that the server tried to follow in these attempts. */
+  readonly leaders: ReadonlySet<number>;
+  /**
+   * Whether the leader's quorum port seems to be blocked: connections to that port timed out, but the leader's votes
+   * still arrived.
+   */
+  isBlocked: boolean;
+  /** The leader's address, or undefined if the log does not show it. */
+  address: string | undefined;
+}
+
+/** A period in which a server led with a quorum. `to` is undefined while it still leads. */
+export interface LeaderTerm {
+  readonly from: Evidence;
+  /** The servers in the quorum, if the log names them. */
+  readonly sids: readonly number[];
+  /** The new epoch, if the log names it. */
+  readonly epoch: number | undefined;
+  to: number | undefined;
+}
+
+/** A follower is reported as reconnecting repeatedly if it connects this many times within `connectWindowMs`. */
+const minReconnects = 5;
+const connectWindowMs = 3_600_000;
+const sameEventMs = 1000;
+/**
+ * Roughly initLimit, in ms. If a follower times out this soon after connecting, it was probably still copying the
+ * leader's data.
+ */
+const maxSyncMs = 60_000;
+
+/** Maximum number of leader terms that are kept, which limits the memory used for a damaged log. */
+const maxTerms = 1000;
+const maxFollowers = 1000;
+
+/** The kinds of log record after which a server is no longer the leader. */
+const endsLeadership: ReadonlySet<string> = new Set(["start", "state", "left", "exit", "look"]);
+
+/** Tracks one server's periods as leader or follower, and the failures that ended them. */
+export class RoleTracker {
+  readonly failedFollows = new Map<FollowCause, FailedFollow>();
+  /** Disk errors that occurred while the server was becoming a leader or a follower, by type of error. */
+  readonly diskErrors = new Map<DiskProblem, Occurrence & { readonly reason: string }>();
+  /** The number of failed attempts to follow, since the server last followed or led successfully. */
+  failures = 0;
+  /** Failed connections to the leader in the current attempt to follow. */
+  failedLeaderConnections: (Occurrence & { reason: string; address: string | undefined }) | undefined;
+  /** Whether votes from the leader arrived while connections to its quorum port were failing. */
+  #hasVotesFromLeader = false;
+  /**
+   * Counts the elections that this server won without then getting a quorum of followers in sync. `came` lists the
+   * followers that connected after the last such election.
+   */
+  neverSynchronised:
+    | (Occurrence & { reason: string; came: readonly number[]; deserters: ReadonlyMap<number, number> })
+    | undefined;
+  /**
+   * Counts how often this server lost its quorum as leader. `late` is true if it had just dropped followers for
+   * acknowledging writes too slowly.
+   */
+  quorumLost: (Occurrence & { reason: string; late: boolean }) | undefined;
+  leaderTimeouts: (Occurrence & { leader: number | null }) | undefined;
+  /**
+   * Counts how often the leader closed its connection to this follower. Set only if the log lacks lines such as
+   * "FOLLOWING".
+   */
+  leaderLost: (Occurrence & { leader: number | null }) | undefined;
+  briefFollows: BriefFollows | undefined;
+  /**
+   * Counts how often a follower of this leader timed out. `loading` lists the followers that were still copying the
+   * leader's data.
+   */
+  followerTimeouts:
+    | (Occurrence & { followers: ReadonlySet<number>; loading: ReadonlySet<number>; late: boolean })
+    | undefined;
+  /** Counts the connections to this leader's quorum port that ended before the caller sent a server id. */
+  unidentifiedConnections: (Occurrence & { readonly areSure: boolean }) | undefined;
+  pause: (Occurrence & { longestMs: number }) | undefined;
+  slowDisk: (Occurrence & { longestMs: number }) | undefined;
+  /** Followers that kept reconnecting to this leader, with the number of connections. */
+  readonly reconnectingFollowers = new Map<number, Occurrence>();
+  readonly terms: LeaderTerm[] = [];
+  #period: RolePeriod | undefined;
+  /** The candidate that this server last voted for. */
+  #vote: number | null = null;
+  #reportedLeader: number | null = null;
+  /** The peer that reported itself as LEADING while this server was LOOKING. */
+  #selfDeclaredLeader: number | null = null;
+  /** The election round of the peer that reported itself as LEADING. */
+  #round = 0;
+  #hasPhases = false;
+  /**
+   * Whether the log has state lines such as "FOLLOWING". A log at level WARN, or one that starts after the election,
+   * has none.
+   */
+  #hasStates = false;
+  /** The followers that have connected since this server was elected. */
+  readonly #connectedSinceElection = new Set<number>();
+  /** The followers that are still connected. */
+  readonly connectedFollowers = new Set<number>();
+  /** The followers that have disconnected while this server still leads. */
+  readonly departed = new Map<number, Occurrence>();
+  /** The followers that have acknowledged their synchronization since this server was elected. */
+  readonly synchronised = new Set<number>();
+  /** The most recent connections of each follower. */
+  readonly #connects = new Map<number, Evidence[]>();
+  /** The peer and the time of the last election connection that broke. */
+  #broken: { readonly to: number; readonly ms: number } | undefined;
+  /** When this leader last dropped a follower for acknowledging a write too slowly, in ms since 1970. */
+  #slowFollowerDroppedMs = Number.NEGATIVE_INFINITY;
+  /** Whether a follower has timed out, and the log has not yet shown which follower. */
+  #hasUnassignedTimeout = false;
+  /** The followers that this server lost while it was the leader. */
+  readonly droppedFollowers = new DroppedFollowers();
+  readonly #learners = new LearnerAddresses();
+  /**
+   * The log line in which this follower refused its leader's data because transactions were missing. Reset when the
+   * follower disconnects.
+   */
+  #gap: Evidence | undefined;
+  /** The last vote of each LOOKING peer. */
+  readonly #votes = new Map<number, LoggedVote>();
+  /**
+   * The peers that helped to elect this server and then voted for another server. Maps each peer's id to its new
+   * candidate.
+   */
+  #deserters = new Map<number, number>();
+  readonly #sid: number;
+
+  /** @param before the tracker to continue from, if the same process also wrote an earlier log file */
+  constructor(sid: number, before?: RoleTracker) {
+    this.#sid = sid;
+    if (!before) return;
+    this.#period = before.#period;
+    this.#vote = before.#vote;
+    this.#reportedLeader = before.#reportedLeader;
+    this.#selfDeclaredLeader = before.#selfDeclaredLeader;
+    this.#hasPhases = before.#hasPhases;
+    this.#hasStates = before.#hasStates;
+    const term = before.terms.at(-1);
+    if (term && term.to === undefined) this.terms.push(...before.terms.splice(-1));
+  }
+
+  /** Returns the server id of a lost follower, given its host. Returns undefined if the log does not show the id. */
+  learnerAt(host: string): number | undefined {
+    return this.#learners.sidAt(this.droppedFollowers.addressOf(host));
+  }
+
+  /** Whether the server leads with a quorum, or is synchronized with its leader. */
+  get isSynchronised(): boolean {
+    return this.#period?.isSynchronised === true;
+  }
+
+  /**
+   * The id of the leader that this server follows, or null if unknown. Taken from the first of these that exists:
+   * 1. A peer that reported itself as LEADING.
+   * 2. This server's last vote.
+   * 3. The leader that other peers named, which may be outdated.
+   */
+  get leader(): number | null {
+    return (
+      this.#selfDeclaredLeader ??
+      (this.#vote === this.#sid ? this.#reportedLeader : (this.#vote ?? this.#reportedLeader))
+    );
+  }
+
+  add(record: LogRecord, evidence: Evidence): void {
+    const { entry, cause = "", ms } = record;
+    this.#learners.note(record);
+    this.droppedFollowers.note(record);
+    if (endsLeadership.has(entry.kind) && !(entry.kind === "state" && entry.state === "LEADING")) this.endTerm(ms);
+    switch (entry.kind) {
+      case "start":
+        this.#period = undefined;
+        break;
+      case "broken":
+        this.#broken = { to: entry.to, ms };
+        break;
+      case "notification":
+        if (this.failedLeaderConnections && entry.from === this.leader) this.#hasVotesFromLeader = true;
+        if (entry.from === this.#sid) this.#vote = entry.vote.leader;
+        else if (entry.state !== "LOOKING") this.#reportedLeader = entry.vote.leader;
+        if (entry.state === "LEADING" && entry.myState === "LOOKING") {
+          this.#selfDeclaredLeader = entry.from;
+          this.#round = entry.vote.electionEpoch;
+        }
+        if (entry.state === "LOOKING") this.#recordVote(entry);
+        break;
+      case "look":
+        this.#reportedLeader = null;
+        this.#selfDeclaredLeader = null;
+        break;
+      case "state":
+        // If the log starts with a role that is only inferred from a vote, leave `#hasStates` false. The server may
+        // have had that role for a long time.
+        this.#hasStates ||= !entry.isInferred || entry.state === "LOOKING" || this.#vote !== null;
+        this.#period = newRolePeriod(entry.state, ms);
+        if (entry.state === "LEADING") {
+          this.#connectedSinceElection.clear();
+          this.#deserters = new Map();
+          // The server is now the leader itself, so forget its short attempts to follow another leader.
+          this.briefFollows = undefined;
+        }
+        // Check the size first, because clearing an empty collection is as slow as creating a new one.
+        for (const all of [this.#connects, this.connectedFollowers, this.departed, this.synchronised])
+          if (all.size > 0) all.clear();
+        break;
+      case "learner":
+        if (this.#connectedSinceElection.size < maxFollowers) this.#connectedSinceElection.add(entry.sid);
+        if (this.connectedFollowers.size < maxFollowers) this.connectedFollowers.add(entry.sid);
+        this.departed.delete(entry.sid);
+        this.#recordConnect(entry.sid, evidence);
+        break;
+      case "phase":
+        this.#hasPhases = true;
+        if (!this.#hasStates && (!this.#period || entry.state === "LOOKING"))
+          this.#period = newRolePeriod(entry.state, ms);
+        // The follower has reached its leader, so forget the failed connection attempts.
+        if (entry.phase === "synchronization") this.failedLeaderConnections = undefined;
+        if (entry.phase === "broadcast") this.#markSynchronised();
+        break;
+      case "sync":
+        // Since 3.6, a "Peer state changed" line shows when a follower is in sync. Older logs have only this "sync"
+        // entry to go by.
+        if (this.#hasPhases) break;
+        if (entry.mode === "SNAP" && this.#period) this.#period.isSynchronised = this.#period.isLoadingSnapshot = true;
+        else this.#markSynchronised();
+        break;
+      case "quorum":
+        this.#startTerm(entry.sids, evidence, epochOf(entry.zxid));
+        break;
+      case "left":
+        if (entry.role === "LEADING") this.#recordLeaderShutdown(entry.reason || cause, evidence);
+        else this.#recordLeftLeader(cause || entry.reason, evidence, entry.joining === true);
+        if (this.#period) this.#period.isSynchronised = false;
+        break;
+      case "failure":
+        this.#recordFailure(entry.signature, entry.args, cause, evidence);
+        if (entry.signature === "learner-broken")
+          this.#recordLostConnection(
+            (entry as ThreadAwareEntry).handler,
+            entry.args["unnamed"] !== undefined,
+            cause,
+            evidence,
+          );
+        break;
+    }
+  }
+
+  /** Records a peer's vote. Also detects a peer that helped to elect this server and now votes for another server. */
+  #recordVote({ from, vote, myState }: Extract<Entry, { kind: "notification" }>): void {
+    const before = this.#votes.get(from);
+    const isSame = before?.electionEpoch === vote.electionEpoch && before.leader === this.#sid;
+    if (myState === "LEADING" && !this.isSynchronised && isSame && vote.leader !== null && vote.leader !== this.#sid)
+      this.#deserters.set(from, vote.leader);
+    if (this.#votes.size < maxFollowers || before) this.#votes.set(from, vote);
+  }
+
+  /**
+   * Records that a connection to this leader's quorum port broke.
+   *
+   * @param isUnnamed whether the stack trace shows that the caller had not sent its server id yet
+   */
+  #recordLostConnection(handler: string | undefined, isUnnamed: boolean, cause: string, evidence: Evidence): void {
+    this.#identifyDropped(this.#learners.sidAt(handler ?? ""));
+    if (!/EOFException|Connection reset/.test(cause)) return;
+    // Count only callers that never sent a server id. Check the thread name if there is one, because the stack trace is
+    // misleading up to ZooKeeper 3.4.3.
+    if (handler === undefined ? !isUnnamed : this.#learners.hasSentId(handler)) return;
+    const areSure = isUnnamed && (this.unidentifiedConnections?.areSure ?? true);
+    this.unidentifiedConnections = { ...countOccurrence(this.unidentifiedConnections, evidence), areSure };
+  }
+
+  #recordConnect(sid: number, evidence: Evidence): void {
+    if (this.#connects.size >= maxFollowers && !this.#connects.has(sid)) return;
+    const before = this.#connects.get(sid) ?? [];
+    // A leader logs two lines for each new connection, so skip the second line.
+    if ((evidence.ms ?? 0) - (before.at(-1)?.ms ?? Number.NEGATIVE_INFINITY) < sameEventMs) return;
+    const last = [...before, evidence].slice(-minReconnects);
+    this.#connects.set(sid, last);
+    const known = this.reconnectingFollowers.get(sid);
+    if (known) this.reconnectingFollowers.set(sid, countOccurrence(known, evidence));
+    else if (last.length === minReconnects && (evidence.ms ?? 0) - (last[0]?.ms ?? 0) < connectWindowMs) {
+      let seen: Occurrence | undefined;
+      for (const one of last) seen = countOccurrence(seen, one);
+      if (seen) this.reconnectingFollowers.set(sid, seen);
+    }
+  }
+
+  #startTerm(sids: readonly number[], evidence: Evidence, epoch?: number): void {
+    if (this.terms.length < maxTerms) this.terms.push({ from: evidence, sids, epoch, to: undefined });
+    this.#markSynchronised();
+  }
+
+  /** Ends the current term as leader, if there is one. */
+  endTerm(ms: number): void {
+    const term = this.terms.at(-1);
+    if (term) term.to ??= ms;
+  }
+
+  #markSynchronised(): void {
+    if (this.#period) this.#period.isSynchronised = true;
+    this.failedLeaderConnections = undefined;
+    this.failures = 0;
+    if (this.diskErrors.size > 0) this.diskErrors.clear();
+    // If the server failed to get a quorum only once, forget that failure. One failure is normal when servers start one
+    // by one.
+    if (this.neverSynchronised?.count === 1) this.neverSynchronised = undefined;
+    // The server is now in sync, so forget one-off failures to follow a leader. Keep the repeated ones.
+    for (const [cause, { seen }] of this.failedFollows) if (seen.count < 2) this.failedFollows.delete(cause);
+  }
+
+  /**
+   * Records the exception text `cause` if it is a disk error. Such errors appear when a server starts to lead or
+   * follow, because it first writes its epoch to disk (Leader.getEpochToPropose, Learner.registerWithLeader).
+   */
+  #recordDiskError(cause: string, evidence: Evidence): void {
+    const disk = classifyDiskError(cause);
+    if (disk) this.diskErrors.set(disk, { ...countOccurrence(this.diskErrors.get(disk), evidence), reason: cause });
+  }
+
+  #recordLeaderShutdown(reason: string, evidence: Evidence): void {
+    if (this.#period?.isFailureRecorded) return;
+    // A leader logs two lines when it steps down. Count lines less than a second apart as one event.
+    const isSame = (one: Occurrence | undefined) =>
+      one && Math.abs((evidence.ms ?? 0) - (one.last.ms ?? 0)) < sameEventMs;
+    if (!this.#period && (isSame(this.neverSynchronised) || isSame(this.quorumLost))) return;
+    if (/Waiting for a quorum of followers|Timeout while waiting for epoch/.test(reason)) {
+      const came = sortUnique(this.#connectedSinceElection);
+      const deserters = this.#deserters;
+      this.neverSynchronised = { ...countOccurrence(this.neverSynchronised, evidence), reason, came, deserters };
+    } else if (/Not sufficient followers|Only \d+ followers/.test(reason)) {
+      const late =
+        (this.quorumLost?.late ?? false) || (evidence.ms ?? 0) - this.#slowFollowerDroppedMs < slowFollowerWindowMs;
+      this.quorumLost = { ...countOccurrence(this.quorumLost, evidence), reason, late };
+    } else return;
+    if (this.#period) this.#period.isFailureRecorded = true;
+  }
+
+  #recordLeftLeader(reason: string, evidence: Evidence, isJoining: boolean): void {
+    const isBlocked = this.#hasVotesFromLeader && /timed out/i.test(this.failedLeaderConnections?.reason ?? "");
+    const address = this.failedLeaderConnections?.address;
+    this.failedLeaderConnections = undefined;
+    const period = this.#period;
+    if (period?.isFailureRecorded || reason === "") return;
+    this.#recordDiskError(reason, evidence);
+    if (period) period.isFailureRecorded = true;
+    // This is not a failure. A follower or observer disconnects on purpose if a reconfiguration changes its role or its
+    // leader.
+    if (reason.includes("changes proposed in reconfig")) return;
+    if (period && (evidence.ms ?? 0) - period.fromMs > longSyncMs)
+      [period.isSynchronised, period.isLoadingSnapshot] = [true, false];
+    const gap = this.#gap;
+    const cause = gap ? "gap" : classifyFollowError(reason);
+    this.#gap = undefined;
+    const { leader } = this;
+    // Assume that the leader is gone after a read timeout, a closed connection, or an error message without details.
+    const isGone =
+      cause === "read-timeout" || cause === "closed" || /^Exception when (?:follow|observ)ing/.test(reason);
+    if (!this.#hasStates && isGone && !isJoining) {
+      const droppedFollowers = leader ?? this.#brokenAt(evidence.ms ?? 0);
+      if (cause === "read-timeout")
+        this.leaderTimeouts = { ...countOccurrence(this.leaderTimeouts, evidence), leader: droppedFollowers };
+      else this.leaderLost = { ...countOccurrence(this.leaderLost, evidence), leader: droppedFollowers };
+    } else if (
+      !period?.isSynchronised ||
+      cause === "gap" ||
+      (period.isLoadingSnapshot && (cause === "read-timeout" || isBrief(period, evidence)))
+    ) {
+      const before = this.failedFollows.get(cause);
+      const shown = gap ?? evidence;
+      const seen = countOccurrence(before?.seen, shown);
+      // If the leader has changed since the last failure, quote this newer line, because the diagnosis names the latest
+      // leader.
+      const isOther = before !== undefined && leaderHostOf(before.reason) !== leaderHostOf(reason);
+      const leaders = new Set([...(before?.leaders ?? []), ...(leader === null ? [] : [leader])]);
+      this.failedFollows.set(cause, {
+        seen: isOther ? { ...seen, first: shown } : seen,
+        reason,
+        leader,
+        leaders,
+        isBlocked,
+        address,
+      });
+      this.failures++;
+    } else if (cause === "read-timeout") {
+      this.leaderTimeouts = { ...countOccurrence(this.leaderTimeouts, evidence), leader };
+    } else this.#recordBriefFollow(period, reason, evidence);
+  }
+
+  #recordBriefFollow(period: RolePeriod, reason: string, evidence: Evidence): void {
+    const [leader, round, before] = [this.#selfDeclaredLeader, this.#round, this.briefFollows];
+    const isNear = (evidence.ms ?? 0) - (before?.seen.last.ms ?? 0) < maxBriefFollowGapMs;
+    const isSame = before !== undefined && isNear && before.leader === leader && before.round === round;
+    if (leader === null || !isBrief(period, evidence)) this.briefFollows = undefined;
+    else
+      this.briefFollows = { seen: countOccurrence(isSame ? before.seen : undefined, evidence), leader, round, reason };
+  }
+
+  /** Returns the peer whose election connection broke at about the time `ms`, or null if there is none. */
+  #brokenAt(ms: number): number | null {
+    return this.#broken && Math.abs(ms - this.#broken.ms) < brokenConnectionWindowMs ? this.#broken.to : null;
+  }
+
+  #recordFailure(signature: string, args: Readonly<Record<string, string>>, cause: string, evidence: Evidence): void {
+    // A follower is in sync once it logs that it is up to date, or saves the snapshot that it received from the leader.
+    if (signature === "up-to-date" || (signature === "snapshot" && this.#period?.isLoadingSnapshot)) {
+      if (this.#period) this.#period.isLoadingSnapshot = false;
+      this.#markSynchronised();
+    }
+    // If the log lacks lines such as "FOLLOWING", use "LEADER ELECTION TOOK" as the start of leading or following.
+    if (signature === "in-office" && !this.#hasStates) this.#period = newRolePeriod(undefined, evidence.ms ?? 0);
+    // A reconfiguration has made another server the leader, so do not count the loss of the followers as a failure.
+    if (signature === "handed-over" && this.#period) this.#period.isFailureRecorded = true;
+    if (signature === "suggested-leader") this.#selfDeclaredLeader = Number(args["leader"]);
+    if (signature === "synchronised" && this.synchronised.size < maxFollowers)
+      this.synchronised.add(Number(args["id"]));
+    if (signature === "learner-broken" || signature === "peer-exception") this.#recordDiskError(cause, evidence);
+    if (signature === "sync-gap") this.#gap = evidence;
+    else if (signature === "half-quorum") {
+      this.#startTerm((args["sids"] ?? "").split(",").map(Number), evidence);
+    } else if (signature === "leader-refused") {
+      this.#hasVotesFromLeader &&= this.failedLeaderConnections !== undefined;
+      this.failedLeaderConnections = {
+        ...countOccurrence(this.failedLeaderConnections, evidence),
+        reason: cause,
+        address: args["address"],
+      };
+    } else if (signature === "slow-fsync") {
+      const longestMs = Math.max(Number(args["ms"]), this.slowDisk?.longestMs ?? 0);
+      this.slowDisk = { ...countOccurrence(this.slowDisk, evidence), longestMs };
+    } else if (signature === "learner-broken") {
+      this.#hasUnassignedTimeout = /Read timed out/.test(cause);
+      if (!this.#hasUnassignedTimeout) return;
+      this.#recordTimeout(evidence, false);
+    } else if (signature === "learner-closed") {
+      this.#identifyDropped(Number(args["id"]));
+      this.#recordDeparture(Number(args["id"]), evidence);
+    } else if (signature === "goodbye") {
+      const follower = this.#learners.sidAt(args["address"] ?? "");
+      this.#identifyDropped(follower);
+      if (follower !== undefined) this.#recordDeparture(follower, evidence);
+    } else if (signature === "transaction-timeout") {
+      this.#hasUnassignedTimeout = true;
+      this.#slowFollowerDroppedMs = evidence.ms ?? 0;
+      this.#recordTimeout(evidence, true);
+    } else if (signature === "pause") {
+      const longestMs = Math.max(Number(args["ms"]), this.pause?.longestMs ?? 0);
+      this.pause = { ...countOccurrence(this.pause, evidence), longestMs };
+    } else if (signature === "peer-exception" || signature === "epoch-timeout") {
+      this.#recordLeaderShutdown(`${args["text"]} ${cause}`, evidence);
+    }
+  }
+
+  #recordDeparture(follower: number, evidence: Evidence): void {
+    if (this.connectedFollowers.delete(follower)) this.departed.set(follower, countOccurrence(undefined, evidence));
+  }
+
+  /** Records which follower timed out, once a log line names it. Does nothing if `follower` is undefined. */
+  #identifyDropped(follower: number | undefined): void {
+    const silent = this.followerTimeouts;
+    if (!this.#hasUnassignedTimeout || !silent || follower === undefined) return;
+    this.#hasUnassignedTimeout = false;
+    const followers = new Set([...silent.followers, follower]);
+    const loading = this.#isLoading(follower, silent.last) ? new Set([...silent.loading, follower]) : silent.loading;
+    this.followerTimeouts = { ...silent, followers, loading };
+  }
+
+  /** Returns whether a follower was still copying the leader's data at the time `ms`. */
+  #isLoading(follower: number, { ms }: Evidence): boolean {
+    const came = this.#connects.get(follower)?.at(-1)?.ms ?? Number.NEGATIVE_INFINITY;
+    return !this.synchronised.has(follower) && (ms ?? 0) - came < maxSyncMs;
+  }
+
+  #recordTimeout(evidence: Evidence, isLate: boolean): void {
+    const { followers = new Set<number>(), loading = new Set<number>(), late = false } = this.followerTimeouts ?? {};
+    const seen = countOccurrence(this.followerTimeouts, evidence);
+    this.followerTimeouts = { ...seen, followers, loading, late: late || isLate };
+  }
+}

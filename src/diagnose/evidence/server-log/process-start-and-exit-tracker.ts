@@ -1,0 +1,328 @@
+/** Tracks the starts and exits of one server's process across restarts. */
+import type { LogRecord } from "../../../logs/model/log-record-types.ts";
+import type { Evidence } from "../../model/finding.ts";
+import { countOccurrence, evidenceOf, type Occurrence } from "../../model/repeated-log-message.ts";
+import { classifyDiskError } from "../../parse/java-errors.ts";
+
+/** A logged exit, or an error after which a process cannot continue normally. */
+export interface ProcessEnd {
+  /** The log lines that report this exit or error. */
+  seen: Occurrence;
+  /** The name of the last error message before the exit, such as "out-of-memory", or "" if there is none. */
+  readonly signature: string;
+  readonly said: Evidence | null;
+  /** The innermost exception of the last error, or null if there is none. */
+  readonly reason: string | null;
+  code: number | null;
+  /** Whether the server later ran without this problem. */
+  isHealed: boolean;
+  /** Whether the error ended only a thread, and the server rejoined a quorum without a restart. */
+  isSurvived?: boolean;
+}
+
+/** One start of a server. `wasLeader` is true if the server was the leader just before this restart. */
+export interface ProcessStart {
+  readonly evidence: Evidence;
+  readonly wasLeader: boolean;
+}
+
+/** Maximum time between two starts of a server that count as repeated restarts, in ms. */
+const maxRestartGapMs = 3_600_000;
+
+/**
+ * An error that is logged again within this many ms counts only once, because several threads may log the same failure.
+ */
+const relatedErrorMs = 30_000;
+
+const maxOverlappingStarts = 10;
+
+/** The log timestamps of different threads in one process may be out of order by up to this many ms. */
+const overlapMs = 1000;
+
+/** The names of the log messages after which a server process, or one of its threads, ends. */
+const fatalSignatures: ReadonlySet<string> = new Set([
+  ...["invalid-config", "aborted", "database", "cannot-go-on", "thread-died", "packet-error", "out-of-memory"],
+  ...["listener-left", "not-in-list", "no-jvm", "jvm-crashed", "script-failed"],
+]);
+
+/** Matches startup errors that give no reason, such as "FAILED TO START". */
+const genericError =
+  /^Command \[\S*ub ensure |Could not create the Java Virtual Machine|during initialization of VM|insufficient memory for the Java|FAILED TO START$/;
+/** The names of the errors that end a server process before its first election. */
+const preElectionErrors: ReadonlySet<string> = new Set(["invalid-config", "not-in-list", "no-jvm", "script-failed"]);
+const launchErrors: ReadonlySet<string> = new Set(["no-jvm", "script-failed"]);
+
+/** The names of the log messages that only a running server writes. */
+const runningSigns: ReadonlySet<string> = new Set([
+  ...["start", "state", "look", "notification", "phase", "timeout", "stand-alone", "listens", "begins"],
+]);
+
+/** Maximum number of exits and restarts that are tracked, which limits the memory used for a damaged log. */
+const maxEntries = 100;
+
+/** A fatal error that a server has logged, while no exit has followed yet. */
+interface PendingError {
+  readonly signature: string;
+  readonly said: Evidence;
+  reason: string | null;
+  /** Later repetitions of the error, which show that the process was still running. */
+  repeats?: Occurrence;
+  /**
+   * Whether the server has become a leader or follower since the error. It then has new request processor threads, so a
+   * dead one no longer matters.
+   */
+  hasNewRole?: boolean;
+}
+
+export class ProcessTracker {
+  readonly sid: number;
+  readonly stream: number;
+  readonly ends = new Map<string, ProcessEnd>();
+  /** The longest series of quick restarts in which the server never logged an exit. */
+  restarts: readonly ProcessStart[] = [];
+  /** Whether the server has exited and not started again. */
+  hasExited = false;
+  /**
+   * The start lines of server processes that ran at the same time. This happens if one file contains the logs of
+   * several servers with the same id.
+   */
+  overlappingStarts: readonly Evidence[] = [];
+  /** If two server processes in this log ran at the same time, the shortest such overlap, in ms. */
+  shortestOverlapMs = 0;
+  #start: Evidence | undefined;
+  #latestMs = Number.NEGATIVE_INFINITY;
+  /** When the last process ended, in ms since 1970. */
+  #exitMs = Number.NEGATIVE_INFINITY;
+  /** Whether the last process logged why it ended. */
+  #isExplained = false;
+  #pending: PendingError | undefined;
+  /** A warning that is not fatal itself, but explains a later "Invalid config". */
+  #hint: PendingError | undefined;
+  #hasRun = false;
+  /** Whether the log contains "Starting quorum peer". That message is missing if the log level is WARN. */
+  #hasStartLines = false;
+  #series: readonly ProcessStart[] = [];
+  #isLeader = false;
+
+  constructor({ sid, stream }: LogRecord) {
+    this.sid = sid;
+    this.stream = stream;
+  }
+
+  add(record: LogRecord): void {
+    const { entry } = record;
+    const isRunning = runningSigns.has(entry.kind === "failure" ? entry.signature : entry.kind);
+    if (entry.kind === "look") this.#markStartupHealed();
+    if (isRunning && this.#pending?.signature === "script-failed") this.#pending = undefined;
+    switch (entry.kind) {
+      case "start":
+        this.#hasStartLines = true;
+        this.#recordStart(evidenceOf(record));
+        break;
+      case "state":
+        this.#isLeader = entry.state === "LEADING";
+        if (this.#pending) this.#pending.hasNewRole = entry.state !== "LOOKING";
+        break;
+      case "phase":
+        if (entry.phase === "broadcast") this.#recordServing();
+        break;
+      case "sync":
+        this.#markAllHealed();
+        break;
+      case "quorum":
+        this.#recordServing();
+        break;
+      case "exit":
+        this.#recordExit(entry.code, evidenceOf(record));
+        break;
+      case "failure":
+        this.#recordFailure(entry.signature, record);
+        break;
+    }
+    this.#hasRun ||= runningSigns.has(entry.kind);
+    this.#latestMs = Math.max(this.#latestMs, record.ms);
+  }
+
+  /**
+   * Call this at the end of the log. If the server logged a fatal error but no exit, records that error as its exit.
+   */
+  finish(): void {
+    if (this.#pending) this.#recordEnd(null, this.#pending.said);
+  }
+
+  /** Marks earlier startup errors as fixed, because a server that starts an election has accepted its configuration. */
+  #markStartupHealed(): void {
+    if (this.#pending) return;
+    for (const end of this.ends.values()) end.isHealed ||= preElectionErrors.has(end.signature);
+  }
+
+  /**
+   * Handles a server that now leads or follows successfully. If one of its threads died earlier, records that the
+   * server survived this.
+   */
+  #recordServing(): void {
+    const pending = this.#pending;
+    // Restarting a thread does not fix a disk error or a lack of memory, so the server has not recovered from those.
+    const isLasting = classifyDiskError(pending?.reason ?? "") || /OutOfMemoryError/.test(pending?.reason ?? "");
+    if (pending?.signature === "cannot-go-on" && pending.hasNewRole && !isLasting) {
+      const end = this.#recordEnd(null, pending.said);
+      if (end) end.isSurvived = true;
+      this.hasExited = false;
+    }
+    this.#markAllHealed();
+  }
+
+  #markAllHealed(): void {
+    if (!this.#pending) for (const end of this.ends.values()) end.isHealed = true;
+  }
+
+  #recordStart(evidence: Evidence): void {
+    if (this.#pending) this.#recordEnd(null, this.#pending.said);
+    const ms = evidence.ms ?? 0;
+    if (this.#start && ms > (this.#start.ms ?? 0) && ms < this.#latestMs - overlapMs) {
+      const together = this.#latestMs - ms;
+      this.shortestOverlapMs =
+        this.overlappingStarts.length === 0 ? together : Math.min(this.shortestOverlapMs, together);
+      if (this.overlappingStarts.length < maxOverlappingStarts)
+        this.overlappingStarts = [
+          ...(this.overlappingStarts.length === 0 ? [this.#start] : this.overlappingStarts),
+          evidence,
+        ];
+    }
+    this.#start = evidence;
+    const isSilent = !this.hasExited && this.#hasRun;
+    const before = this.#series.at(-1)?.evidence.ms ?? Number.NEGATIVE_INFINITY;
+    const isNext = isSilent && (evidence.ms ?? 0) - before <= maxRestartGapMs;
+    const start = { evidence, wasLeader: isNext && this.#isLeader };
+    this.#series = isNext && this.#series.length < maxEntries ? [...this.#series, start] : [start];
+    if (this.#series.length > this.restarts.length) this.restarts = this.#series;
+    this.hasExited = false;
+    this.#isLeader = false;
+  }
+
+  #recordExit(code: number | null, evidence: Evidence): void {
+    // Exit code 0 or no code usually means a normal exit. Treat it as a failure only if the process logged a fatal
+    // error first.
+    if (code !== null && code !== 0) this.#recordEnd(code, evidence);
+    else if (this.#pending) this.#recordEnd(null, evidence);
+    else if (!this.hasExited) this.#isExplained = false;
+    this.#pending = undefined;
+    this.#markOver(evidence);
+  }
+
+  #markOver({ ms }: Evidence): void {
+    this.hasExited = true;
+    this.#exitMs = ms ?? this.#latestMs;
+  }
+
+  #recordFailure(signature: string, record: LogRecord): void {
+    const args = record.entry.kind === "failure" ? record.entry.args : {};
+    if (signature === "begins" && !this.#hasStartLines) {
+      this.#recordStart(evidenceOf(record));
+      this.#hasRun = true;
+    }
+    if (signature === "up-to-date" && this.#pending) this.#recordServing();
+    if (signature === "config-hint") this.#hint = { signature, said: evidenceOf(record), reason: args["text"] ?? null };
+    if (
+      signature === "caused-by" &&
+      !this.#pending &&
+      !this.hasExited &&
+      /ConfigException: /.test(args["cause"] ?? "")
+    ) {
+      // An embedded server logs a configuration exception without a preceding "Invalid config" line.
+      this.#pending = { signature: "invalid-config", said: evidenceOf(record), reason: args["cause"] ?? null };
+    } else if (signature === "caused-by" && this.#hint && informativeReason(args["cause"] ?? null) === null) {
+      // Do nothing: this exception is generic, and the configuration warning in `#hint` explains more.
+    } else if (signature === "caused-by") {
+      // Use the "Caused by" exception as the reason. But if Java could not start, its own message says more than
+      // ClassNotFoundException.
+      if (this.#pending?.reason && !(this.#pending.signature === "no-jvm" && /ClassNotFound/.test(args["cause"] ?? "")))
+        this.#pending.reason = args["cause"] ?? this.#pending.reason;
+    } else if (
+      fatalSignatures.has(signature) &&
+      (!this.hasExited ||
+        record.ms - this.#exitMs > overlapMs ||
+        (!this.#isExplained && isMainThreadError(args["text"])))
+    ) {
+      const own = parseException(args["text"] ?? "", signature);
+      const thrown = launchErrors.has(signature) ? own : (record.cause ?? own);
+      const hint = signature === "invalid-config" && informativeReason(thrown) === null ? this.#hint : undefined;
+      const reason = hint?.reason ?? thrown;
+      const before = reason === null ? this.#pending : undefined;
+      const isNamed = signature === "invalid-config" && before?.reason && !genericError.test(before.reason);
+      // If an earlier line explains the error, quote that line instead.
+      const shown = (hint ?? (isNamed ? before : undefined))?.said ?? evidenceOf(record);
+      // If an OutOfMemoryError follows another fatal error, treat it as the reason for that error.
+      if (signature === "out-of-memory" && this.#pending) this.#pending.reason = reason;
+      // If the start script could not write a file, keep that error. Later errors are only its consequences.
+      else if (this.#pending?.signature === "script-failed" && classifyDiskError(this.#pending.reason ?? "")) return;
+      // Do not replace a specific startup error with a generic one such as "FAILED TO START".
+      else if (launchErrors.has(this.#pending?.signature ?? "") && genericError.test(reason ?? "")) return;
+      // Several threads may log the same error. Keep its first line, which is closest to the cause.
+      else if (
+        !this.#pending ||
+        (reason === null ? signature !== this.#pending.signature : reason !== this.#pending.reason)
+      )
+        this.#pending = { signature, said: shown, reason: reason ?? before?.reason ?? null };
+      else if (record.ms - ((this.#pending.repeats?.last ?? this.#pending.said).ms ?? record.ms) > relatedErrorMs)
+        this.#pending.repeats = countOccurrence(this.#pending.repeats, shown);
+    }
+  }
+
+  #recordEnd(code: number | null, evidence: Evidence): ProcessEnd | undefined {
+    const { signature = "", said = null, reason = null, repeats } = this.#pending ?? {};
+    // Remove zxids from the key, so that repeats of one error are counted together.
+    const key = JSON.stringify([signature, (reason ?? said?.text)?.replace(/0x[0-9a-f]+/g, "0x")]);
+    const known = this.ends.get(key);
+    this.#pending = undefined;
+    this.#hint = undefined;
+    this.#isExplained = said !== null;
+    this.#markOver(evidence);
+    const seen = countOccurrence(known?.seen, said ?? evidence);
+    if (repeats) [seen.last, seen.count] = [repeats.last, seen.count + repeats.count];
+    if (known) {
+      known.code ??= code;
+      known.isHealed = false;
+      known.isSurvived = false;
+    } else if (this.ends.size < maxEntries) {
+      this.ends.set(key, {
+        seen,
+        signature,
+        said,
+        reason,
+        code,
+        isHealed: false,
+      });
+    }
+    return this.ends.get(key);
+  }
+}
+
+/**
+ * Returns whether a log message reports the exception that ended the QuorumPeer thread. ZooKeeper logs this message
+ * only after "main thread exited".
+ */
+function isMainThreadError(text = ""): boolean {
+  return text.startsWith("Exception occurred from thread QuorumPeer");
+}
+
+/** Returns `reason` unchanged, or null if it explains nothing, as with a NullPointerException. */
+function informativeReason(reason: string | null): string | null {
+  return /(?:NullPointer|IndexOutOfBounds)Exception|^[\w.$]+ConfigException: Error processing \S+$/.test(reason ?? "")
+    ? null
+    : reason;
+}
+
+/** The names of the error messages whose own text gives the reason, so that no stack trace is needed. */
+const selfExplanatory: ReadonlySet<string> = new Set(["out-of-memory", "no-jvm", "jvm-crashed", "script-failed"]);
+
+/** Returns the Java exception in a log message. Also handles a stack trace that was pasted without its line breaks. */
+function parseException(text: string, signature: string): string | null {
+  if (selfExplanatory.has(signature))
+    return text.replace(/^(?:Error: |# |keytool error: |ERROR +==> |Exception in thread "[^"]*" )/, "");
+  return (
+    /((?:[a-z_]\w*\.)+(?:[A-Z][\w$]*)?(?:Exception|Error)\b.*?)(?= ?\bat (?:[a-z_]\w*\.)+|(?<=[.)])at (?:[a-z_]\w*\.)+|$)/.exec(
+      text,
+    )?.[1] ?? null
+  );
+}

@@ -1,0 +1,531 @@
+import { ContactedPeerTracker } from "../../../logs/membership/peers-each-server-contacted.ts";
+import type { Entry, LogRecord } from "../../../logs/model/log-record-types.ts";
+import type { ThreadAwareEntry } from "../../../logs/patterns/define-log-pattern.ts";
+import { defaultTiming } from "../../../scenario/model/defaults.ts";
+import type { PeerState } from "../../../trace/format/events.ts";
+import type { Evidence } from "../../model/finding.ts";
+import type { ConnectCause } from "../../model/finding-types/connection-problems.ts";
+import { countOccurrence, evidenceOf, type Occurrence } from "../../model/repeated-log-message.ts";
+import { classifyConnectError } from "../../parse/java-errors.ts";
+import { stripPort, stripResolvedIp } from "../../parse/socket-address.ts";
+import { isWildcard } from "../config/zoo-cfg.ts";
+import { RoleTracker } from "./leader-follower-role-tracker.ts";
+import { StallTracker } from "./slow-load-and-shutdown-tracker.ts";
+import type { LastError, TailSummary } from "./summarize-end-of-log.ts";
+import {
+  type LookingPeriod,
+  longerPeriod,
+  lookingDurationMs,
+  recordVoteReceived,
+  recordVoteSent,
+} from "./time-in-looking-state.ts";
+import { TlsTracker } from "./tls-failure-tracker.ts";
+import { UptimeTracker } from "./uptime-tracker.ts";
+
+/** The failed attempts to connect to a peer since this server last heard from it. */
+export interface Unreachable {
+  seen: Occurrence;
+  cause: ConnectCause | "unresolved" | "tls";
+  address: string;
+}
+
+/** When this server first and last heard from a peer, in ms since 1970. `first` is reset when the peer restarts. */
+interface Heard {
+  readonly first: number;
+  readonly last: number;
+  /** The last election round in which the peer voted. */
+  readonly round: number;
+  readonly isLooking: boolean;
+}
+
+/**
+ * A logged vote can reveal the server's new state early. A line such as "FOLLOWING" must then follow within this many
+ * ms.
+ */
+const stateLineDelayMs = 1000;
+
+/**
+ * A LOOKING server logs a line at least once per notification timeout. If it is silent for this many ms longer, log
+ * lines must be missing.
+ */
+const maxExtraSilenceMs = 20_000;
+
+/**
+ * The notification timeout grows during an election. Once it reaches this many ms, the election has lasted a long time.
+ */
+const longWaitMs = 5000;
+
+/** Maximum number of peers that are tracked, which limits the memory used for a damaged log. */
+const maxPeers = 1000;
+
+/** Number of lines that are kept to detect duplicate logs. */
+const maxLines = 500;
+
+/** The kinds of log entry that a server writes at level INFO, and that a log at level WARN therefore lacks. */
+const infoLevelKinds: ReadonlySet<string> = new Set(["state", "phase", "notification", "start"]);
+
+/** The summary of one server's log. Its size does not grow with the log. */
+export class ServerLog {
+  readonly sid: number;
+  readonly stream: number;
+  readonly first: Evidence;
+  last: Evidence;
+  /** The time of the last line of any kind, in ms since 1970. */
+  until: number;
+  start: Evidence | undefined;
+  /** Whether the log contains the start of an election, when a server connects to all peers. */
+  hasElectionStart = false;
+  exit: Evidence | undefined;
+  /** A log line that shows, in its thread name, that the server has no open client port. */
+  noClientPortLine: Evidence | undefined;
+  /** Whether the log includes INFO or DEBUG lines. Without them, an event may have happened without being logged. */
+  hasInfoLines = true;
+  /** Whether the log has the INFO lines that show the server's state. Otherwise the state is inferred from warnings. */
+  logsState = false;
+  /** Whether the server runs ZooKeeper 3.6 or later, judging by the format of its "Notification" lines. */
+  isAtLeast36 = false;
+  /** Whether lines are missing in the middle of the log. */
+  hasGaps = false;
+  /** Whether the end of the log is missing, so that the server may have done more after the last line. */
+  isEndMissing = false;
+  /** Whether the log looks like grep output, because all of its messages contain the same word. */
+  isGrepOutput = false;
+  /**
+   * Whether the log shows "Exception when following the leader" or a similar message, but omits the exception itself.
+   */
+  lacksCause = false;
+  /** The name of the container or pod, if the file mixes several. */
+  name: string | undefined;
+  /** Whether the log ends while the server is starting, before it opens any port. */
+  isStarting = false;
+  /** The number of lines in the log, or undefined if the log is too long to be counted. */
+  length: number | undefined;
+  /** The last error in the log, and the errors logged just before it. */
+  lastErrors: readonly LastError[] = [];
+  errors: readonly LastError[] = [];
+  state: PeerState | undefined;
+  /** When the server last found a leader or became one, in ms since 1970. */
+  leaderFoundMs = Number.NEGATIVE_INFINITY;
+  /** Whether the server was an observer when it last had a leader. */
+  observes = false;
+  /** The current LOOKING period, or undefined if the server is not LOOKING. */
+  looking: LookingPeriod | undefined;
+  /** The election round of the server's own last vote. Rounds begin at 1 again after a restart. */
+  round: number | undefined;
+  /** The peerEpoch in the server's own last vote, or undefined if the log has no such vote. */
+  votedEpoch: number | undefined;
+  /** The longest finished period in which the server was LOOKING. */
+  longestLooking: LookingPeriod | undefined;
+  /**
+   * The current leader according to a leading or following peer. This server receives such reports while it is LOOKING.
+   */
+  reportedLeader: number | undefined;
+  /**
+   * The peers that already had a leader during this server's last election. Maps each peer's id to its leader and
+   * round.
+   */
+  peersWithLeader: LookingPeriod["peersWithLeader"] = new Map();
+  /** When the server last established a client session, in ms since 1970. */
+  lastSessionMs = Number.NEGATIVE_INFINITY;
+  readonly heard = new Map<number, Heard>();
+  /** The election address of the server and of its peers, as `host:port`, by id. */
+  readonly hosts = new Map<number, string>();
+  readonly unreachable = new Map<number, Unreachable>();
+  /**
+   * When the server last received a vote from an unknown sender, in ms since 1970. The sender is unknown if the log
+   * line is cut off.
+   */
+  heardUnknownMs = Number.NEGATIVE_INFINITY;
+  /** The address of the last failed connection attempt to each peer. */
+  readonly lastFailedAddresses = new Map<number, { readonly address: string; readonly evidence: Evidence }>();
+  /** For each peer, how often the connection broke since this server last heard from the peer. */
+  readonly broken = new Map<number, Occurrence>();
+  readonly roles: RoleTracker;
+  readonly stalls = new StallTracker();
+  readonly tls = new TlsTracker();
+  readonly uptime = new UptimeTracker();
+  /** The number of recognized log entries. */
+  records = 0;
+  readonly lines = new Set<string>();
+  readonly #peers = new Set<number>();
+  readonly #dialledPeers = new ContactedPeerTracker();
+  /** For each peer, the election connections that this server closed while the log had not yet shown any state. */
+  readonly #dropped = new Map<number, Occurrence>();
+  /**
+   * The server's new state, if only "Notification" lines show it so far. `ms` is the time of the first of those lines.
+   */
+  #inferred: { readonly state: PeerState; readonly ms: number } | undefined;
+  /** Whether the log has lines that contain only a state, such as "LOOKING". */
+  #hasStates = false;
+  /** Whether the server has logged LOOKING, but not yet "New election". */
+  #hasLoggedLooking = false;
+
+  /** @param before the previous log of the same server, as when logs are rotated */
+  constructor(record: LogRecord, before?: ServerLog) {
+    this.sid = record.sid;
+    const isContinued = before !== undefined && record.entry.kind !== "start" && !before.exit;
+    this.roles = new RoleTracker(record.sid, isContinued ? before.roles : undefined);
+    if (isContinued) {
+      this.state = before.state;
+      this.observes = before.observes;
+      this.#hasStates = before.#hasStates;
+      this.looking = before.looking;
+      this.reportedLeader = before.reportedLeader;
+      before.looking = undefined;
+    }
+    this.stream = record.stream;
+    this.first = evidenceOf(record);
+    this.last = this.first;
+    this.until = record.ms;
+  }
+
+  /** Adds the information from the last lines of the log, such as the last errors. */
+  addTailSummary(signs: TailSummary): void {
+    const { ms, isGrepOutput, lastStartMs } = signs;
+    this.isStarting = signs.isStarting;
+    this.lastSessionMs = signs.lastSessionMs;
+    this.hasElectionStart ||= signs.hasStartBanner;
+    this.name = signs.name;
+    // If the log was rotated, its last file may be short although the whole log is long.
+    const isRolled = this.first.file !== this.last.file;
+    this.length = isRolled ? undefined : signs.length;
+    this.until = Math.max(this.until, ms);
+    this.hasInfoLines = signs.hasInfoLines || this.logsState;
+    this.lastErrors = signs.lastErrors;
+    this.errors = signs.errors;
+    // "Notification" lines showed a new state, but the log ends before a line such as "FOLLOWING". Accept that state.
+    if (this.#inferred && this.#inferred.state !== "LOOKING") this.#stopLooking(this.#inferred.state);
+    const said = [this.start?.ms, this.looking?.since.ms, this.leaderFoundMs];
+    if (this.state && said.every((at) => lastStartMs > (at ?? Number.NEGATIVE_INFINITY)))
+      this.#recordRestart(lastStartMs);
+    this.isGrepOutput = isGrepOutput && !isRolled;
+  }
+
+  /**
+   * Marks a log that looks like grep output as incomplete, because the lines about a new leader may have been filtered
+   * out. Does nothing if the log shows a real problem: a long election or a failed connection.
+   */
+  markAsFiltered(): void {
+    const { longestWaitMs = longWaitMs } = this.looking ?? {};
+    this.hasGaps ||= longestWaitMs < longWaitMs && this.unreachable.size === 0;
+  }
+
+  /** Handles a log that ends just after a new process started, before that process logged a state. */
+  #recordRestart(ms: number): void {
+    this.isStarting = true;
+    this.roles.endTerm(ms);
+    this.#stopLooking(undefined);
+  }
+
+  add(record: LogRecord): void {
+    const { entry } = record;
+    const evidence = evidenceOf(record);
+    this.uptime.add(record);
+    this.last = evidence;
+    this.until = Math.max(this.until, record.ms);
+    if ((entry as ThreadAwareEntry).isClosed) this.noClientPortLine ??= evidence;
+    if (entry.kind === "left" && record.cause === undefined && entry.reason.startsWith("Exception when ")) {
+      this.lacksCause = true;
+    }
+    this.#keep(evidence);
+    this.#inferState(record, evidence);
+    this.#detectGaps(record);
+    this.#trackState(entry, evidence);
+    this.#trackConnections(record, evidence);
+    this.#dialledPeers.add(entry);
+    if (this.looking && !this.#inferred) this.looking.until = record.ms;
+    this.roles.add(record, evidence);
+    this.stalls.note(record);
+    this.tls.add(record, evidence);
+  }
+
+  /** Every peer that the log names as a member of this ensemble. */
+  get knownPeers(): ReadonlySet<number> {
+    return this.#peers;
+  }
+
+  /**
+   * The peers that seem to have been removed from the ensemble, because this server did not contact them in its current
+   * election.
+   */
+  get uncontactedPeers(): readonly number[] {
+    return this.looking ? this.#dialledPeers.findUncontacted(this.#peers, lookingDurationMs(this.looking)) : [];
+  }
+
+  /**
+   * Returns whether this log would show it if the peer `sid` stopped. That is so only if the two servers have had an
+   * election connection since the last reconfiguration.
+   */
+  wouldNoticeExit(sid: number): boolean {
+    return this.#dialledPeers.isConnectedTo(sid);
+  }
+
+  /** Counts a log entry, and stores the first `maxLines` entries so that a copy of this log can be detected. */
+  #keep({ at, text }: Evidence): void {
+    this.records++;
+    if (this.lines.size < maxLines) this.lines.add(`${at} ${text}`);
+  }
+
+  /**
+   * Detects a state change from the "my state" field of "Notification" lines. A line such as "FOLLOWING" should follow
+   * soon. If it does not, marks the log as incomplete.
+   */
+  #inferState({ entry, ms }: LogRecord, evidence: Evidence): void {
+    const inferred = this.#inferred;
+    if (inferred && ms - inferred.ms > stateLineDelayMs) {
+      this.hasGaps = true;
+      if (inferred.state === "LOOKING") this.#startLooking(evidence);
+      else this.#stopLooking(inferred.state);
+      this.#inferred = undefined;
+    }
+    if (entry.kind !== "notification") return;
+    const isLogged = this.state === undefined || entry.myState === this.state;
+    this.#inferred = isLogged ? undefined : (this.#inferred ?? { state: entry.myState, ms });
+  }
+
+  /**
+   * Detects missing log lines. The signs are a "New election" line without a LOOKING line before it, or a long silence
+   * during an election.
+   */
+  #detectGaps({ entry, ms }: LogRecord): void {
+    if (entry.kind === "look" && entry.zxid !== null && !this.#hasLoggedLooking && this.records > 1)
+      this.hasGaps = true;
+    if ((entry.kind === "notification" || entry.kind === "state") && this.looking?.heard.size) {
+      const { until, longestWaitMs, timeouts } = this.looking;
+      // Estimate how long the server could wait without logging. The timeout doubles each time it expires. If the log
+      // does not show the current timeout, assume the maximum.
+      const waitMs = timeouts || this.hasElectionStart ? 2 * longestWaitMs : defaultTiming.maxNotificationInterval;
+      if (ms - until > waitMs + maxExtraSilenceMs) this.hasGaps = true;
+    }
+    if (entry.kind === "state" || entry.kind === "look" || entry.kind === "start") {
+      this.#hasLoggedLooking = entry.kind === "state" && entry.state === "LOOKING";
+    }
+  }
+
+  #trackState(entry: Entry, evidence: Evidence): void {
+    this.logsState ||= infoLevelKinds.has(entry.kind);
+    switch (entry.kind) {
+      case "start":
+        this.hasElectionStart = true;
+        this.start = evidence;
+        this.exit = undefined;
+        this.unreachable.clear();
+        this.broken.clear();
+        this.#stopLooking(undefined);
+        break;
+      case "look":
+        // Without a zxid, this entry is just the line "LOOKING". The "state" case below handles that line.
+        if (entry.zxid === null) break;
+        this.hasElectionStart = true;
+        // If log lines are missing, forget earlier failed connections. The missing lines might show that they work
+        // again.
+        if (this.hasGaps) this.unreachable.clear();
+        this.#startLooking(evidence);
+        break;
+      case "timeout":
+        // The shortest timeout occurs only at the start of an election, when the server contacts all peers.
+        this.hasElectionStart ||= expiredTimeoutMs(entry.next) <= defaultTiming.minNotificationInterval;
+        // Only a LOOKING server logs a notification timeout, so the server has been LOOKING since that timeout began.
+        if (!this.looking) this.#startLooking({ ...evidence, ms: (evidence.ms ?? 0) - expiredTimeoutMs(entry.next) });
+        break;
+      case "phase":
+        // If the log has no lines such as "FOLLOWING", take the state from the "Peer state changed" lines.
+        if (!this.#hasStates && this.state !== entry.state) this.#changeState(entry.state, evidence);
+        break;
+      case "state":
+        this.#hasStates = true;
+        this.#inferred = undefined;
+        this.#changeState(entry.state, evidence);
+        break;
+      case "left":
+        this.state = undefined;
+        this.observes = entry.role === "OBSERVING";
+        // The server had a leader until now, so forget its earlier failed connections. A log at level WARN has no other
+        // sign that they recovered.
+        if (!this.logsState) this.unreachable.clear();
+        break;
+      case "exit":
+        this.exit = evidence;
+        break;
+    }
+  }
+
+  #changeState(state: PeerState, evidence: Evidence): void {
+    if (state === "LOOKING") this.#startLooking(evidence);
+    else {
+      this.#stopLooking(state);
+      this.leaderFoundMs = evidence.ms ?? this.leaderFoundMs;
+    }
+  }
+
+  #startLooking(evidence: Evidence): void {
+    // The log may start in the middle of an election. Connections that ended earlier in the log then belong to this
+    // election too.
+    const isFirst = this.state === undefined;
+    const before = isFirst ? [...this.broken] : [];
+    this.state = "LOOKING";
+    if (!this.looking) this.reportedLeader = undefined;
+    this.looking ??= {
+      since: evidence,
+      until: evidence.ms ?? 0,
+      heard: new Map(),
+      lastContactMs: new Map(),
+      longestSilences: new Map(),
+      dropped: new Map(isFirst ? this.#dropped : []),
+      lost: new Map(before.map(([peer, seen]) => [peer, { ...seen }])),
+      longestWaitMs: 0,
+      timeouts: undefined,
+      hasUnknownSender: false,
+      peersWithLeader: new Map(),
+      peersThatHadLeader: new Set(),
+      sentMs: undefined,
+      longestGapMs: 0,
+    };
+  }
+
+  #stopLooking(state: PeerState | undefined): void {
+    this.longestLooking = longerPeriod(this.longestLooking, this.looking);
+    this.peersWithLeader = this.looking?.peersWithLeader ?? this.peersWithLeader;
+    this.looking = undefined;
+    this.state = state;
+    if (state) this.observes = state === "OBSERVING";
+  }
+
+  #trackConnections({ entry, ms, cause = "" }: LogRecord, evidence: Evidence): void {
+    switch (entry.kind) {
+      case "notification":
+        this.isAtLeast36 ||= entry.release === "3.6.0";
+        // If the log has not shown a state yet, take it from the notification.
+        if (this.state === undefined && entry.myState === "LOOKING") this.#startLooking(evidence);
+        if (entry.from === this.sid) {
+          this.round = entry.vote.electionEpoch;
+          this.votedEpoch = entry.vote.peerEpoch;
+          if (this.looking) recordVoteSent(this.looking, ms);
+        }
+        if (!this.#isPeer(entry.from)) break;
+        this.#recordMessage(entry.from, ms, entry);
+        if (this.looking && entry.state !== "LOOKING") {
+          this.reportedLeader = entry.vote.leader ?? undefined;
+          this.looking.peersWithLeader.set(entry.from, { leader: entry.vote.leader, round: entry.vote.electionEpoch });
+          this.looking.peersThatHadLeader.add(entry.from);
+        } else this.looking?.peersWithLeader.delete(entry.from);
+        break;
+      case "learner":
+        this.#inferLeading();
+        if (this.#isPeer(entry.sid)) this.#recordMessage(entry.sid, ms);
+        break;
+      case "unreachable":
+        if (this.#isPeer(entry.to)) this.#recordFailedConnection(entry.to, entry.address, cause, evidence);
+        break;
+      case "broken":
+        if (entry.to === this.sid || (this.broken.size >= maxPeers && !this.broken.has(entry.to))) break;
+        // Only a lower id proves that the peer is a member, because this server opened that connection. Any program can
+        // connect to the election port and claim a higher id (QuorumCnxManager.handleConnection).
+        if (entry.to >= 0 && entry.to < this.sid) this.#isPeer(entry.to);
+        // "Socket closed" is not a failure. The server closed the connection itself, to reconnect or to reconfigure.
+        if (/Socket (?:is )?closed/.test(cause)) break;
+        for (const all of [this.broken, this.looking?.lost])
+          all?.set(entry.to, countOccurrence(all.get(entry.to), evidence));
+        break;
+      case "timeout":
+        if (!this.looking) break;
+        this.looking.longestWaitMs = Math.max(this.looking.longestWaitMs, expiredTimeoutMs(entry.next));
+        this.looking.timeouts = countOccurrence(this.looking.timeouts, evidence);
+        break;
+      case "failure":
+        if (entry.signature === "begins") {
+          this.hasElectionStart = true;
+          this.unreachable.clear();
+          this.broken.clear();
+        }
+        if (entry.signature === "in-office" && entry.args["state"] !== this.state) {
+          // "LEADER ELECTION TOOK" reveals a state change that the log did not show, so lines are missing.
+          this.hasGaps = true;
+          this.#stopLooking(entry.args["state"] as PeerState);
+        }
+        if (entry.signature === "half-notification")
+          this.#recordTruncatedVote(entry.args["named"] ?? entry.args["listed"], ms);
+        if (entry.signature === "no-secure-channel" && this.#isPeer(Number(entry.args["to"]))) {
+          this.#recordFailedConnection(
+            Number(entry.args["to"]),
+            entry.args["address"] ?? "",
+            cause || "SSLException",
+            evidence,
+          );
+        }
+        if (entry.signature === "smaller-id")
+          this.#recordDroppedConnection(Number(entry.args["sid"] ?? entry.args["to"]), evidence);
+        if (entry.signature === "learner-broken" || entry.signature === "learner-closed") this.#inferLeading();
+        if (entry.signature === "synchronised" && this.#isPeer(Number(entry.args["id"]))) {
+          this.#recordMessage(Number(entry.args["id"]), ms);
+        }
+        if (entry.signature === "listens") this.#recordAddress(this.sid, entry.args["address"] ?? "");
+        break;
+    }
+  }
+
+  /** Records a received vote whose log line is cut off. `from` is undefined if the sender's id was cut off too. */
+  #recordTruncatedVote(from: string | undefined, ms: number): void {
+    if (from !== undefined && this.#isPeer(Number(from))) this.#recordMessage(Number(from), ms);
+    if (from !== undefined) return;
+    this.heardUnknownMs = ms;
+    if (this.looking) this.looking.hasUnknownSender = true;
+  }
+
+  /** Sets the state to LEADING if it is still unknown. Call this for log lines that only a leader writes. */
+  #inferLeading(): void {
+    if (!this.looking) this.state ??= "LEADING";
+  }
+
+  /**
+   * Returns whether `sid` belongs to another server, and adds it to the known peers. Returns false for a new id once
+   * `maxPeers` is reached.
+   */
+  #isPeer(sid: number): boolean {
+    if (sid === this.sid || (this.#peers.size >= maxPeers && !this.#peers.has(sid))) return false;
+    this.#peers.add(sid);
+    return true;
+  }
+
+  #recordFailedConnection(peer: number, address: string, cause: string, evidence: Evidence): void {
+    const seen = countOccurrence(this.unreachable.get(peer)?.seen, evidence);
+    if (this.lastFailedAddresses.get(peer)?.address !== address) this.#recordAddress(peer, address);
+    this.lastFailedAddresses.set(peer, { address, evidence });
+    this.unreachable.set(peer, { seen, cause: classifyConnectError(cause, address), address });
+    this.looking?.lastContactMs.set(peer, evidence.ms ?? 0);
+  }
+
+  /** Records the address of a server, unless it is 0.0.0.0 or [::]. */
+  #recordAddress(sid: number, address: string): void {
+    const place = stripResolvedIp(address);
+    if (place !== "" && !isWildcard(stripPort(place))) this.hosts.set(sid, place);
+  }
+
+  #recordDroppedConnection(peer: number, evidence: Evidence): void {
+    if (!this.#isPeer(peer)) return;
+    const dropped = this.looking?.dropped ?? (this.state === undefined ? this.#dropped : undefined);
+    dropped?.set(peer, countOccurrence(dropped.get(peer), evidence));
+  }
+
+  #recordMessage(peer: number, ms: number, said?: Extract<Entry, { kind: "notification" }>): void {
+    const before = this.heard.get(peer);
+    const round = said?.vote.electionEpoch ?? before?.round ?? 0;
+    const isLooking = said ? said.state === "LOOKING" : (before?.isLooking ?? false);
+    // A peer starts each new election with a higher round. If it is LOOKING again without one, it must have restarted.
+    const hasRestarted =
+      before !== undefined && isLooking && (round < before.round || (round === before.round && !before.isLooking));
+    this.heard.set(peer, { first: before && !hasRestarted ? before.first : ms, last: ms, round, isLooking });
+    if (this.looking) recordVoteReceived(this.looking, peer, ms);
+    this.unreachable.delete(peer);
+    this.broken.delete(peer);
+    this.tls.clearPeer(peer);
+  }
+}
+
+/**
+ * Returns the notification timeout that just expired, in ms, given the next one. Each timeout is twice the previous
+ * one, up to the maximum.
+ */
+function expiredTimeoutMs(nextMs: number): number {
+  return nextMs === defaultTiming.maxNotificationInterval ? nextMs : nextMs / 2;
+}

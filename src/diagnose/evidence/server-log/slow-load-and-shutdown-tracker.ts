@@ -1,0 +1,58 @@
+/**
+ * Tracks two delays of a server: loading or saving its data, and starting an election after it stops leading or
+ * following.
+ */
+import type { LogRecord } from "../../../logs/model/log-record-types.ts";
+import type { Evidence } from "../../model/finding.ts";
+import { evidenceOf } from "../../model/repeated-log-message.ts";
+
+const pairMs = 1000;
+
+/** The kinds of log entry that show that a server is active again after it stopped leading or following. */
+const activityKinds: ReadonlySet<string> = new Set([
+  "start",
+  "state",
+  "timeout",
+  "notification",
+  "phase",
+  "sync",
+  "quorum",
+  "learner",
+]);
+
+interface Stall {
+  readonly from: Evidence;
+  readonly to: Evidence;
+  readonly ms: number;
+}
+
+/** Finds the longest delays in one server's log. */
+export class StallTracker {
+  /** The server's slowest load or save of its data. */
+  slowestDataAccess: Stall | undefined;
+  /** The longest time that the server took to start an election after it stopped leading or following. */
+  slowestShutdown: Stall | undefined;
+  #left: Evidence | undefined;
+
+  note(record: LogRecord): void {
+    const { entry, ms } = record;
+    const isSlow = entry.kind === "failure" && entry.signature === "slow-data";
+    const tookMs = entry.kind === "loaded" ? entry.tookMs : isSlow ? Number(entry.args["ms"]) : undefined;
+    if (tookMs !== undefined) {
+      const to = evidenceOf(record);
+      this.slowestDataAccess = longer(this.slowestDataAccess, { from: to, to, ms: tookMs });
+    }
+    // A server logs two lines when it stops leading or following. Keep the first.
+    if (entry.kind === "left" && !(ms - (this.#left?.ms ?? 0) < pairMs)) this.#left = evidenceOf(record);
+    const isBack = entry.kind === "look" || (entry.kind === "state" && entry.state === "LOOKING") || isSlow;
+    if (this.#left && isBack) {
+      const to = evidenceOf(record);
+      this.slowestShutdown = longer(this.slowestShutdown, { from: this.#left, to, ms: ms - (this.#left.ms ?? ms) });
+    }
+    if (isBack || activityKinds.has(entry.kind)) this.#left = undefined;
+  }
+}
+
+function longer(one: Stall | undefined, other: Stall): Stall {
+  return one && one.ms >= other.ms ? one : other;
+}

@@ -1,0 +1,313 @@
+/**
+ * Summarises the end of a log, such as its last timestamp and last errors. Also reads messages that the log parser does
+ * not know.
+ */
+
+import type { Pattern } from "../../../logs/model/log-record-types.ts";
+import { shortenLongRuns } from "../../../logs/model/truncate-very-long-words.ts";
+import { readLog } from "../../../logs/read/read-log.ts";
+import type { Zone } from "../../../logs/time/time-zone.ts";
+import { decodeBytes } from "../../../text/detect-encoding.ts";
+import type { Evidence } from "../../model/finding.ts";
+import { unknownSid } from "../../model/unknown-server-id.ts";
+
+/** Number of bytes that are kept from the end of a log. */
+const tailBytes = 32 << 10;
+
+/** Maximum time between two logged errors that are treated as one incident, in ms. */
+const burstGapMs = 1000;
+const maxBurstErrors = 20;
+const maxErrors = 200;
+
+/** An error near the end of a log. `reason` is the innermost exception in its stack trace. */
+export interface LastError {
+  readonly said: Evidence;
+  readonly reason: string | null;
+  /** Whether the error comes from ZooKeeper rather than from another program that writes to the same log. */
+  readonly isFromZooKeeper: boolean;
+}
+
+/**
+ * Matches signs that ZooKeeper wrote a log line: a ZooKeeper package name, a ZooKeeper class with a line number, or
+ * `[myid:`.
+ */
+const zooKeeperMarker =
+  /org\.apache\.zookeeper|\bo\.a\.z\.|\[myid[:=]|\b(?:Quorum|Leader|Learner|Follower|Observer|File|ZooKeeper|ZK)\w*[@:]\d/;
+
+export function isZooKeeperLine(line: string): boolean {
+  return zooKeeperMarker.test(line);
+}
+
+export interface TailSummary {
+  /** The time of the last line, in ms since 1970. */
+  readonly ms: number;
+  /** Whether the log contains INFO, DEBUG or TRACE lines. */
+  readonly hasInfoLines: boolean;
+  /** Whether the log ends with a "Server environment:" line, which a server prints while starting. */
+  readonly isStarting: boolean;
+  /** When the server last started, in ms since 1970. This is the time of its "Reading configuration from" line. */
+  readonly lastStartMs: number;
+  /** The last error in the log, and the errors logged just before it. The earliest is closest to the cause. */
+  readonly lastErrors: readonly LastError[];
+  /** All errors in the last `tailBytes` bytes of the log. */
+  readonly errors: readonly LastError[];
+  /** The container or pod name from a line prefix such as "zoo1_1  | ", if there is one. */
+  readonly name: string | undefined;
+  /** The number of lines, or undefined if the log is long. */
+  readonly length: number | undefined;
+  /** Whether the log is preceded by the startup banner of zkServer.sh or a Docker image. */
+  readonly hasStartBanner: boolean;
+  /** When the server last established a client session, in ms since 1970. */
+  readonly lastSessionMs: number;
+  /** Whether the log looks like grep output, because all of its messages contain the same word. */
+  readonly isGrepOutput: boolean;
+}
+
+/** Remembers the last `tailBytes` bytes of a log while the log is being read. */
+export class TailBuffer {
+  #bytes = new Uint8Array(0);
+  #text: string | undefined;
+  /** The total number of bytes seen. */
+  #length = 0;
+
+  async *watch(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+    for await (const chunk of chunks) {
+      this.#add(chunk);
+      yield chunk;
+    }
+  }
+
+  #add(chunk: Uint8Array): void {
+    this.#length += chunk.length;
+    const end = chunk.subarray(-tailBytes);
+    this.#text = undefined;
+    const before = this.#bytes;
+    const length = Math.min(this.#length, tailBytes);
+    if (length > before.length) this.#bytes = new Uint8Array(length);
+    this.#bytes.set(before.subarray(before.length - (length - end.length)));
+    this.#bytes.set(end, length - end.length);
+  }
+
+  /** The end of the log, starting at a complete line. For a short log, this is the whole text. */
+  get text(): string {
+    if (this.#text === undefined) {
+      const text = shortenLongRuns(decodeBytes(this.#bytes));
+      this.#text = this.isWhole ? text : text.slice(text.indexOf("\n") + 1);
+    }
+    return this.#text;
+  }
+
+  /**
+   * The number of lines per container, if all containers in the log have equally many, as after `--tail=100`. Null if
+   * the numbers differ. Undefined if the log is longer than the buffer.
+   */
+  get linesPerContainer(): number | null | undefined {
+    if (!this.isWhole) return undefined;
+    const counts = new Map<string, number>();
+    for (const line of this.text.split("\n").filter(Boolean)) {
+      const prefix = prefixOf(line);
+      counts.set(prefix, (counts.get(prefix) ?? 0) + 1);
+    }
+    const [first, ...others] = new Set(counts.values());
+    return others.length === 0 ? (first ?? null) : null;
+  }
+
+  /** Whether the whole log fits in the buffer. */
+  get isWhole(): boolean {
+    return this.#length <= tailBytes;
+  }
+}
+
+/** Matches a server's message about a new client session (ZooKeeperServer.finishSessionInit). */
+const sessionEstablished = /\bEstablished session 0x[1-9a-f]/;
+
+/** Matches the first message of a starting server (QuorumPeerConfig.parse). */
+const startMessage = /^Reading configuration from: /;
+
+/** Returns the prefix that Docker Compose or kubectl adds to a line. */
+function prefixOf(line: string): string {
+  return /^(?:\[pod\/[^\]]*\]|[\w.-]+ +\|)/.exec(line)?.[0] ?? "";
+}
+
+/**
+ * Matches the banner that zkServer.sh, the Bitnami image or the Confluent image prints at startup, at any log level.
+ */
+const scriptStartMessage = /ZooKeeper JMX enabled by default|\*\* Starting ZooKeeper \*\*|===> Launching zookeeper/;
+
+/**
+ * Returns whether a start script's banner appears above a server's first log line. `first` is the number of that line.
+ */
+function hasStartBannerAbove(first: number, lines: readonly string[]): boolean {
+  const prefix = prefixOf(lines[first - 1] ?? "");
+  return lines.slice(0, first).some((line) => scriptStartMessage.test(line) && prefixOf(line) === prefix);
+}
+
+/** One server's log: the server id, and the last line that the log parser recognised. */
+interface KnownLog {
+  readonly sid: number;
+  readonly last: Evidence;
+}
+
+/** A log pattern that matches every line with a log level. */
+const anyLevelPattern: Pattern = {
+  words: ["INFO", "WARN", "ERROR", "DEBUG", "TRACE", "FATAL"],
+  parse: (text) => ({ kind: "failure", signature: "any", args: { text } }),
+};
+
+const anyLine = [anyLevelPattern];
+
+interface TailLine {
+  readonly sid: number;
+  readonly ms: number;
+  readonly at: string;
+  /** The line number within the buffered end of the log, starting at 1. */
+  readonly line: number;
+  readonly text: string;
+}
+
+/** Summarises the last lines of a log file. If several servers log to the file, returns one summary for each. */
+export async function summarizeTail<K extends KnownLog>(
+  file: string,
+  tail: TailBuffer,
+  zone: Zone,
+  logs: readonly K[],
+): Promise<{ readonly log: K; readonly signs: TailSummary }[]> {
+  const { text, isWhole } = tail;
+  const lines = text.split("\n");
+  const tailLines: TailLine[] = [];
+  let streams = 0;
+  const chunks = (async function* () {
+    yield new TextEncoder().encode(text);
+  })();
+  const reading = { patterns: anyLine, zone, unnamed: unknownSid, nextStream: () => streams++, warn: () => {} };
+  for await (const records of readLog({ file, chunks }, reading)) {
+    for (const { sid, ms, at, line, entry } of records) {
+      if (entry.kind === "failure") tailLines.push({ sid, ms, at, line, text: entry.args["text"] ?? "" });
+    }
+  }
+  return logs.flatMap((log) => {
+    const own = logs.length === 1 ? tailLines : tailLines.filter(({ sid }) => sid === log.sid);
+    // No line has a log level, which happens when the user copied only the messages.
+    if (own.length === 0)
+      return isWhole && logs.length === 1 ? [{ log, signs: summarizeBareMessages(log.last, lines) }] : [];
+    const offset = isWhole ? 0 : findLineOffset(log.last, lines);
+    // The time in `log.last` may have been corrected for clock skew. Find the same line here, to apply the same
+    // correction.
+    const known = own.findLast(({ line, at }) => at === log.last.at && line + (offset ?? 0) === log.last.line);
+    const aheadMs = known ? known.ms - (log.last.ms ?? known.ms) : 0;
+    const ms = own.reduce((latest, one) => Math.max(latest, one.ms), Number.NEGATIVE_INFINITY) - aheadMs;
+    const lastMs = (pattern: RegExp) =>
+      (own.findLast((one) => pattern.test(one.text))?.ms ?? Number.NEGATIVE_INFINITY) - aheadMs;
+    const hasInfoLines = own.some((one) => /\b(?:INFO|DEBUG|TRACE)\b/.test(headOf(one, lines)));
+    const all = offset === undefined ? [] : own.filter((one) => isError(one, lines));
+    const read = (errors: readonly TailLine[]) =>
+      errors.map((error) => readError(file, error, offset ?? 0, lines, aheadMs));
+    return [
+      {
+        log,
+        signs: {
+          ms,
+          hasInfoLines,
+          isStarting: /^Server environment:/.test(own.at(-1)?.text ?? ""),
+          lastStartMs: lastMs(startMessage),
+          lastErrors: read(lastBurst(all)),
+          errors: read(all.slice(-maxErrors)),
+          name: nameOf(log.last, offset, lines),
+          length: isWhole ? lengthOf(logs.length, lines, own) : undefined,
+          lastSessionMs: lastMs(sessionEstablished),
+          hasStartBanner: isWhole && hasStartBannerAbove(own[0]?.line ?? 0, lines),
+          isGrepOutput: haveCommonWord(own.map((one) => one.text)),
+        },
+      },
+    ];
+  });
+}
+
+/** Returns the last run of errors in which each error comes at most `burstGapMs` after the one before. */
+function lastBurst(errors: readonly TailLine[]): readonly TailLine[] {
+  const isBegin = ({ ms }: TailLine, at: number) => at === 0 || ms - (errors[at - 1]?.ms ?? ms) > burstGapMs;
+  const begin = errors.findLastIndex(isBegin);
+  return begin < 0 ? [] : errors.slice(Math.max(begin, errors.length - maxBurstErrors));
+}
+
+function summarizeBareMessages({ ms }: Evidence, lines: readonly string[]): TailSummary {
+  const length = lengthOf(1, lines, []);
+  return {
+    ms: ms ?? Number.NEGATIVE_INFINITY,
+    hasInfoLines: false,
+    isStarting: false,
+    lastStartMs: Number.NEGATIVE_INFINITY,
+    lastErrors: [],
+    errors: [],
+    name: undefined,
+    length,
+    hasStartBanner: false,
+    lastSessionMs: Number.NEGATIVE_INFINITY,
+    isGrepOutput: false,
+  };
+}
+
+/** Returns whether all messages share a word. Case and spaces are ignored, so "time out" matches "timeoutMs". */
+function haveCommonWord([first = "", ...others]: readonly string[]): boolean {
+  const rest = others.map((text) => text.replace(/ /g, "").toLowerCase());
+  const words = first.match(/[A-Z]?[a-z]{3,}|[A-Z]{4,}/g) ?? [];
+  return rest.length > 0 && words.some((word) => rest.every((text) => text.includes(word.toLowerCase())));
+}
+
+/** Returns the pod or container name from a line prefix such as "zoo1  | ". */
+function nameOf({ line }: Evidence, offset: number | undefined, lines: readonly string[]): string | undefined {
+  const whole = offset === undefined ? "" : (lines[line - offset - 1] ?? "");
+  const [, pod, container] = /^(?:\[pod\/([\w.-]+)\/|([\w.-]+) +\|)/.exec(whole) ?? [];
+  return pod ?? container;
+}
+
+/**
+ * Returns the number of lines that a server logged. If several servers share the file, it counts only lines with a log
+ * level.
+ */
+function lengthOf(servers: number, lines: readonly string[], own: readonly TailLine[]): number {
+  return servers === 1 ? lines.filter((line) => line !== "").length : own.length;
+}
+
+/** Returns the part of a log line before the message, which includes the log level. */
+function headOf({ line, text }: TailLine, lines: readonly string[]): string {
+  const whole = lines[line - 1] ?? "";
+  const at = text === "" ? -1 : whole.indexOf(text);
+  return at < 0 ? whole.slice(0, 200) : whole.slice(0, at);
+}
+
+/** Returns whether a line is an error. Excludes "Exiting JVM", which gives no reason. */
+function isError(one: TailLine, lines: readonly string[]): boolean {
+  return /\b(?:ERROR|FATAL)\b/.test(headOf(one, lines)) && !/^Exiting JVM with code/.test(one.text);
+}
+
+function readError(
+  file: string,
+  { line, at, ms, text }: TailLine,
+  offset: number,
+  lines: readonly string[],
+  aheadMs: number,
+): LastError {
+  let reason: string | null = null;
+  for (const below of lines.slice(line, line + 100)) {
+    if (/\b(?:INFO|WARN|ERROR|DEBUG)\b/.test(below)) break;
+    reason =
+      /(?<![\w$]\.?)((?:[\w$]+\.)+[\w$]*(?:Exception|Error)\b.*)$/.exec(
+        /^\s*at |\(\w+\.java/.test(below) ? "" : below,
+      )?.[1] ?? reason;
+  }
+  return {
+    said: { file, line: line + offset, at, ms: ms - aheadMs, text },
+    reason,
+    isFromZooKeeper: isZooKeeperLine(lines[line - 1] ?? ""),
+  };
+}
+
+/**
+ * Returns how many lines of the log come before `lines`, which are its last lines. Works by searching them for a line
+ * whose number is known.
+ */
+function findLineOffset({ line, at, text }: Evidence, lines: readonly string[]): number | undefined {
+  const here = lines.findLastIndex((one) => at !== null && one.includes(at) && one.includes(text.slice(0, 12)));
+  return here < 0 ? undefined : line - (here + 1);
+}

@@ -1,0 +1,100 @@
+/** Tracks the failed TLS handshakes in one log, with peers and with clients. */
+
+import type { LogRecord } from "../../../logs/model/log-record-types.ts";
+import { memoize } from "../../../logs/model/memoize.ts";
+import type { Evidence } from "../../model/finding.ts";
+import { countOccurrence, type Occurrence } from "../../model/repeated-log-message.ts";
+
+export interface Handshake {
+  /** The peer, or null for an incoming connection from an unknown sender. */
+  readonly peer: number | null;
+  readonly address: string;
+  readonly seen: Occurrence;
+  /** The text of the exception and of its causes. */
+  exceptionText: string;
+  /**
+   * Whether the handshake has just failed again, so that the next "Caused by" line should replace the old text in
+   * `exceptionText`.
+   */
+  awaitsNewCause: boolean;
+  /** The last "Caused by" line of the stack trace, if there is one. */
+  reason: Evidence | undefined;
+}
+
+/** Maximum number of failures that are tracked, which limits the memory used for a damaged log. */
+const maxEntries = 1000;
+const maxTextLength = 2000;
+
+const clientSignatures: ReadonlySet<string> = new Set(["netty-exception", "client-certificate"]);
+
+const mentionsTls = memoize((text) => /SSL|[Cc]ertificate|PKIX/.test(text));
+
+export class TlsTracker {
+  readonly #all = new Map<string, Handshake>();
+  /** Failures with clients, keyed by the text of the exception, because the log does not identify the client. */
+  readonly #clients = new Map<string, Handshake>();
+  /** The most recent failed handshake. Any "Caused by" lines that follow in the log are added to it. */
+  #last: Handshake | undefined;
+
+  get all(): readonly Handshake[] {
+    return [...this.#all.values()];
+  }
+
+  get clients(): readonly Handshake[] {
+    return [...this.#clients.values()];
+  }
+
+  add({ entry, cause = "" }: LogRecord, evidence: Evidence): void {
+    if (entry.kind === "failure" && entry.signature === "caused-by") {
+      this.#addCause(entry.args["cause"] ?? "", evidence);
+      return;
+    }
+    this.#last = undefined;
+    // Forget earlier failures at a restart, because the new process may have another certificate.
+    if (entry.kind === "start") this.#all.clear();
+    if (entry.kind !== "unreachable" && entry.kind !== "broken" && entry.kind !== "failure") return;
+    // The TLS exception may be part of the log message instead of a separate line.
+    const said = entry.kind === "failure" ? entry.args["text"] : entry.kind === "unreachable" ? entry.address : "";
+    if (!mentionsTls(cause) && !mentionsTls(said ?? "")) return;
+    const { text } = evidence;
+    if (entry.kind === "unreachable") this.#recordFailure(entry.to, entry.address, text, evidence);
+    else if (entry.kind === "broken") this.#recordFailure(entry.to, "", text, evidence);
+    else if (clientSignatures.has(entry.signature)) this.#recordFailure(null, "", text, evidence, this.#clients, text);
+    else if (entry.signature === "challenge") this.#recordFailure(null, "", text, evidence);
+    else if (entry.signature === "no-secure-channel")
+      this.#recordFailure(Number(entry.args["to"]), entry.args["address"] ?? "", text, evidence);
+  }
+
+  /**
+   * Forgets the failed handshakes with `peer`. Call this when a message from `peer` arrives, which proves that TLS
+   * works.
+   */
+  clearPeer(peer: number): void {
+    if (this.#all.size > 0) this.#all.delete(String(peer));
+  }
+
+  #recordFailure(
+    peer: number | null,
+    address: string,
+    exceptionText: string,
+    evidence: Evidence,
+    all = this.#all,
+    key = String(peer),
+  ): void {
+    const known = all.get(key);
+    const seen = countOccurrence(known?.seen, evidence);
+    this.#last = known ?? { peer, address, seen, exceptionText, awaitsNewCause: false, reason: undefined };
+    if (known) known.awaitsNewCause = true;
+    if (!known && all.size < maxEntries) all.set(key, this.#last);
+  }
+
+  #addCause(cause: string, evidence: Evidence): void {
+    const last = this.#last;
+    // Ignore "Caused by" lines that do not follow a TLS failure.
+    if (!last) return;
+    if (last.awaitsNewCause) [last.exceptionText, last.awaitsNewCause] = ["", false];
+    if (last.exceptionText.length > maxTextLength) return;
+    last.exceptionText += `\n${cause}`;
+    last.reason = evidence;
+  }
+}

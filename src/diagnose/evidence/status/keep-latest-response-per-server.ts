@@ -1,0 +1,88 @@
+/**
+ * Drops outdated responses to status commands such as `srvr`. A terminal session can show a server both before and
+ * after a restart.
+ */
+import { sidFromName } from "../../../logs/identity/server-id-from-file-or-host-name.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import type { StatusMode, StatusResponse } from "./status-response-type.ts";
+
+/** The status responses that do not say whether a server leads or follows. */
+const modesWithoutRole: ReadonlySet<StatusMode> = new Set(["alive", "refused"]);
+
+/**
+ * Returns the status responses that no later response makes outdated. If several servers share a host, also works out
+ * which one sent each response.
+ */
+export function selectLatestResponses(answers: readonly StatusResponse[]): StatusResponse[] {
+  const received = answers.filter(({ mode }) => mode !== "unreachable");
+  const current = new Map(
+    groupBy(received, ({ host }) => host)
+      .flatMap((group) => latestPerServer(group))
+      .map((answer) => [answer.evidence, answer]),
+  );
+  return answers.flatMap((answer, at) => {
+    if (answer.mode === "leader" && isDeposed(answer, at, answers)) return [];
+    if (answer.mode !== "unreachable") return current.get(answer.evidence) ?? [];
+    return answers.slice(at).some((later) => respondsLater(answer, later)) ? [] : [answer];
+  });
+}
+
+/** Returns whether a "Mode: leader" response is outdated, because a follower has since become the leader. */
+function isDeposed(answer: StatusResponse, at: number, answers: readonly StatusResponse[]): boolean {
+  return answers.slice(at).some((later, further) => {
+    if (later.mode !== "leader" || isSameServer(later, answer) || !isIdentified(later)) return false;
+    const before = answers.slice(0, at + further);
+    return before.some((one) => one.mode === "follower" && isSameServer(one, later));
+  });
+}
+
+function isSameServer(one: StatusResponse, other: StatusResponse): boolean {
+  return one.host === other.host && one.config === other.config;
+}
+
+/** Returns whether a response shows which server sent it, by a host name or by a path such as zk2/zoo.cfg. */
+function isIdentified({ host, config }: StatusResponse): boolean {
+  return host !== "" || sidFromName(config, false) !== undefined;
+}
+
+/**
+ * Returns whether the response `later` comes from the given host and port. A response on another port does not prove
+ * that this port is open.
+ */
+function respondsLater({ host, port }: StatusResponse, later: StatusResponse): boolean {
+  return host !== "" && later.host === host && later.port === port && later.mode !== "unreachable";
+}
+
+/**
+ * Returns the latest status responses of each server on one host. Servers are told apart by their configuration path or
+ * port.
+ */
+function latestPerServer(answers: readonly StatusResponse[]): StatusResponse[] {
+  const [keyOf] = [({ config }: StatusResponse) => config, ({ port }: StatusResponse) => String(port ?? "")].filter(
+    (placeOf) => new Set(answers.map(placeOf).filter(Boolean)).size > 1,
+  );
+  if (!keyOf) return dropOutdated(answers);
+  return groupBy(answers, keyOf).flatMap((group) =>
+    dropOutdated(group).map((answer) => identifyOnSharedHost(answer, keyOf(answer))),
+  );
+}
+
+/**
+ * Drops the status responses of one server that its latest response contradicts. Drops nothing if a sender is unknown,
+ * because the responses may then come from different servers.
+ */
+function dropOutdated(answers: readonly StatusResponse[]): StatusResponse[] {
+  if (!answers.every(isIdentified)) return [...answers];
+  const last = answers.findLast(({ mode }) => !modesWithoutRole.has(mode));
+  return answers.filter(({ mode }) => modesWithoutRole.has(mode) || mode === last?.mode);
+}
+
+/**
+ * Labels a response from a host that runs several servers. Takes the server id from the zoo.cfg path, and adds the port
+ * to the host name.
+ */
+function identifyOnSharedHost(answer: StatusResponse, place: string): StatusResponse {
+  const sid = sidFromName(answer.config, false);
+  const host = answer.host === "" || place === "" ? answer.host : `${answer.host}:${answer.port ?? place}`;
+  return { ...answer, sid, host };
+}

@@ -1,0 +1,76 @@
+/** Reads the beginning of a file without consuming it, so that the file can be classified before it is read. */
+import { shortenLongRuns } from "../../logs/model/truncate-very-long-words.ts";
+import { detectUtf16 } from "../../text/detect-encoding.ts";
+
+export interface FileHead {
+  /** The beginning of the file, decoded. */
+  readonly head: string;
+  /** All bytes of the file, including the beginning that `head` already contains. */
+  readonly rest: AsyncIterable<Uint8Array>;
+  /** Closes the file if the caller does not read `rest` to its end. */
+  readonly close: () => Promise<unknown>;
+}
+
+/** Minimum number of bytes that are read to classify a file. A pipe may need several reads to deliver them. */
+const headBytes = 1 << 16;
+
+/** Reads and decodes the beginning of a file. The caller can still read the whole file from the returned `rest`. */
+export async function readFileHead(chunks: AsyncIterable<Uint8Array>): Promise<FileHead> {
+  const iterator = chunks[Symbol.asyncIterator]();
+  const first: Uint8Array[] = [];
+  for (let bytes = 0; bytes < headBytes; ) {
+    const next = await iterator.next();
+    if (next.done) break;
+    bytes += next.value.length;
+    // A chunk is valid only until the next one is requested, so copy it.
+    first.push(bytes < headBytes ? new Uint8Array(next.value) : next.value);
+  }
+  const [begin] = first;
+  const close = async () => iterator.return?.();
+  if (!begin) return { head: "", rest: concatChunks([], iterator), close };
+  const decoder = decoderOf(begin);
+  const head = first.map((piece) => decoder.decode(piece, { stream: true })).join("");
+  return { head: shortenLongRuns(firstLines(head.slice(0, maxConfig))), rest: concatChunks(first, iterator), close };
+}
+
+/**
+ * Maximum number of lines that are used to detect a file's type. The limit saves time, because dozens of parsers scan
+ * each line.
+ */
+export const maxHeadLines = 30_000;
+
+function firstLines(text: string): string {
+  const lineEnd = /\r\n?|\n/g;
+  for (let count = 0; count < maxHeadLines; count++) if (!lineEnd.test(text)) return text;
+  return text.slice(0, lineEnd.lastIndex);
+}
+
+async function* concatChunks(
+  first: readonly Uint8Array[],
+  rest: AsyncIterator<Uint8Array>,
+): AsyncGenerator<Uint8Array> {
+  yield* first;
+  for (let next = await rest.next(); !next.done; next = await rest.next()) yield next.value;
+}
+
+/** Maximum length of a configuration, in characters. Reading stops after this. */
+export const maxConfig = 1 << 20;
+
+/**
+ * Returns a decoder for a file's encoding. The decoder keeps a byte order mark, because ZooKeeper does not skip it
+ * either.
+ */
+function decoderOf(head: Uint8Array) {
+  return new TextDecoder(detectUtf16(head) ?? "utf-8", { ignoreBOM: true });
+}
+
+export async function decodeAllText(chunks: AsyncIterable<Uint8Array>): Promise<string> {
+  let decoder: ReturnType<typeof decoderOf> | undefined;
+  let text = "";
+  for await (const chunk of chunks) {
+    decoder ??= decoderOf(chunk);
+    text += decoder.decode(chunk, { stream: true });
+    if (text.length > maxConfig) break;
+  }
+  return shortenLongRuns(text);
+}

@@ -1,0 +1,105 @@
+/** Findings about clients, and about other programs that connect to a server. */
+import type { ForeignProtocol } from "./connection-problems.ts";
+
+/** A client's log shows a problem (`trouble`) with the listed `servers`. */
+export interface ClientFinding {
+  readonly kind: "client-log";
+  readonly trouble: ClientTrouble;
+  readonly servers: readonly string[];
+  /** The protocol that the servers respond with, if it is not ZooKeeper's. Otherwise null. */
+  readonly speaks: ForeignProtocol | null;
+  /** Whether the client had a session. A session survives if the client reconnects in time. */
+  readonly hadSession: boolean;
+  /** How long the client paused, in ms. Present only for a pause. */
+  readonly pausedMs?: number;
+  /** The session timeout in ms. Present if a server's log shows that the session expired. */
+  readonly expiredMs?: number;
+}
+
+/**
+ * The problem that a client's log shows.
+ *
+ * Problems whose cause the log does not show:
+ * - `leaderless`: there is no leader
+ * - `refused`: the connection was refused
+ * - `unreached`: the connection was neither accepted nor refused
+ * - `closed`: the server closed the connection, as a server without a leader does
+ * - `silent`: the server did not respond
+ *
+ * Problems with a known cause:
+ * - `too-long`: a response exceeds jute.maxbuffer
+ * - `foreign`: the port belongs to another protocol
+ * - `unknown-user`: authentication failed
+ * - `forbidden`: an ACL denies the request
+ * - `too-new`: the request needs a newer server
+ * - `unresolved`: the server's name does not resolve
+ * - `paused`: the client itself paused
+ */
+export type ClientTrouble = "leaderless" | "refused" | "unreached" | "closed" | "silent" | "none" | ClientFault;
+
+const clientFaults = ["too-long", "foreign", "unknown-user", "forbidden", "too-new", "unresolved", "paused"] as const;
+
+export type ClientFault = (typeof clientFaults)[number];
+
+/** Returns whether the client's log alone shows the cause of this problem, as with a failed authentication. */
+export function isClientFault(trouble: ClientTrouble): trouble is ClientFault {
+  return clientFaults.some((one) => one === trouble);
+}
+
+/**
+ * A client cannot reach servers that are running. If the client uses the wrong ports, `listens` lists the correct ones.
+ * Otherwise `listens` is empty.
+ */
+export interface CutOffFinding {
+  readonly kind: "client-cut-off";
+  readonly trouble: ClientTrouble;
+  /** The server addresses that the client uses. */
+  readonly servers: readonly string[];
+  readonly listens: readonly number[];
+}
+
+/**
+ * A server rejects clients that have seen a newer zxid (`seen`) than the server has (`own`). Both values are from the
+ * first rejection.
+ */
+export interface AheadFinding {
+  readonly kind: "client-ahead";
+  readonly seen: string;
+  readonly own: string;
+  /**
+   * Present if `seen` is the first zxid of a newer epoch than the server's. The client has then talked to a newer
+   * leader.
+   */
+  readonly begun?: true;
+  /** Present if the server is standalone, and so never receives the data that the clients have seen. */
+  readonly alone?: true;
+  /** Present if the server started with empty data. */
+  readonly fresh?: true;
+}
+
+/**
+ * Log messages that look like errors, but are harmless:
+ * - `hang-up`: a client disconnected
+ * - `refusal`: a client's request was denied
+ * - `expiry`: the session of a disconnected client expired
+ * - `command`: a command arrived without a session
+ * - `early`: a peer had not started yet
+ * - `admin`: the AdminServer of an ensemble member did not start
+ */
+export type Harmless = "hang-up" | "refusal" | "expiry" | "command" | "early" | "admin";
+
+export interface HarmlessFinding {
+  readonly kind: "harmless";
+  readonly what: Harmless;
+}
+
+/**
+ * A port that receives connections without any data, typically from a health check. On the `client` port, such
+ * connections are noticed only if they cause a Netty exception.
+ */
+export type ProbedPort = "election" | "quorum" | "client";
+
+export interface ProbeFinding {
+  readonly kind: "probed";
+  readonly ports: readonly ProbedPort[];
+}

@@ -1,0 +1,262 @@
+import type { VariableProblem } from "../../../container-configs/docker-entrypoint-config.ts";
+import type { Scaled } from "../../../container-configs/servers-from-compose-file.ts";
+import type { QuorumState } from "./quorum-state.ts";
+
+/** Findings about zoo.cfg and container configurations. */
+export type ConfigFinding =
+  /** A server line is invalid. `keys` lists all such lines; `key` and `value` are from the first. */
+  | {
+      readonly kind: "bad-server-line";
+      readonly key: string;
+      readonly value: string;
+      readonly keys: readonly string[];
+      /** Whether the line has an IPv6 address without brackets. */
+      readonly bare: boolean;
+    }
+  /**
+   * The server misreads the names of the settings in `keys`, for example because of invisible characters. `read` is how
+   * the server reads the first name.
+   */
+  | { readonly kind: "misread-key"; readonly key: string; readonly keys: readonly string[]; readonly read: string }
+  /**
+   * The values of the settings in `keys` are invalid, or include extra text such as a comment. `read` is how the server
+   * reads the first value.
+   */
+  | {
+      readonly kind: "misread-value";
+      readonly key: string;
+      readonly keys: readonly string[];
+      readonly read: string;
+      readonly want: "number" | "switch" | "path" | "text" | "port";
+      /** True if the value is misread because a comment follows it on the same line. */
+      readonly comment: boolean;
+      /** Present if this ZooKeeper version treats the invalid value as false instead of rejecting it. */
+      readonly readAsFalse?: true;
+    }
+  /** A value, or a combination of settings, that ZooKeeper's parser rejects. `value` and `other` are "" if unused. */
+  | {
+      readonly kind: "refused-setting";
+      readonly problem: RefusedProblem;
+      readonly key: string;
+      readonly value: string;
+      /** The other side of the problem: a setting that `key` requires, or a value that conflicts with `value`. */
+      readonly other: string;
+    }
+  /**
+   * The servers have different values of tickTime. The servers in `sids` have the shortest tickTime, so they wait only
+   * `timeoutMs` for a ping from the leader.
+   */
+  | { readonly kind: "ticks-differ"; readonly tickMs: number; readonly otherTickMs: number; readonly timeoutMs: number }
+  /** The Docker image requires the environment variable `name`, but the variable is missing or invalid. */
+  | {
+      readonly kind: "bad-variable";
+      readonly name: string;
+      readonly problem: VariableProblem;
+      /** The environment variable that sets the server id in this Docker image. */
+      readonly id: string;
+      readonly containers: readonly string[];
+      /** The server addresses that the user probably meant to list. Empty if they cannot be determined. */
+      readonly addresses: readonly string[];
+    }
+  /** The file has Windows line endings, which zkServer.sh does not handle. */
+  | { readonly kind: "line-ends" }
+  /** zoo.cfg has both server lines and dynamicConfigFile, which is not allowed. */
+  | { readonly kind: "misplaced-line"; readonly key: string; readonly keys: readonly string[] }
+  /**
+   * Several server lines have the same id. `alone` is true if the file has no other id, so each server assumes that it
+   * is the only server.
+   */
+  | {
+      readonly kind: "id-twice";
+      readonly id: number;
+      readonly times: number;
+      readonly alone: boolean;
+      /** An unused id that one of the duplicate lines is probably meant to have. */
+      readonly free?: number;
+    }
+  /**
+   * Server lines have wrong host names. If `self` is true, the names refer to the local host. Otherwise the names match
+   * none of the containers in `known`.
+   */
+  | {
+      readonly kind: "no-such-host";
+      readonly ids: readonly number[];
+      readonly hosts: readonly string[];
+      readonly self: boolean;
+      /** Whether the servers run in containers. */
+      readonly contained: boolean;
+      readonly known: readonly string[];
+      /**
+       * Present if some containers cannot reach `hosts` because they share no Docker network. Lists those containers,
+       * whose server ids are in `ids`.
+       */
+      readonly isolated?: readonly string[];
+    }
+  /**
+   * The pods of a StatefulSet do not get the DNS names in `hosts`. `why` gives the reason:
+   * - `selector`: the Service selects other pods
+   * - `address`: the Service is not headless
+   * - `service`: the server lines and the StatefulSet name different Services
+   */
+  | {
+      readonly kind: "pods-unnamed";
+      readonly why: "selector" | "address" | "service";
+      readonly set: string;
+      readonly service: string;
+      /**
+       * The value that the pods should have, such as the labels that the Service selects. `has` is their actual value.
+       */
+      readonly wanted: string;
+      readonly has: string;
+      readonly ids: readonly number[];
+      readonly hosts: readonly string[];
+    }
+  /**
+   * Containers are meant to form an ensemble, but have no server list. `id` and `list` name the image's environment
+   * variables for the server id and the server list. Each is "" if the image has no such variable.
+   */
+  | {
+      readonly kind: "no-server-list";
+      readonly hosts: readonly string[];
+      readonly id: string;
+      readonly list: string;
+      /** Present if the containers are replicas of one service. */
+      readonly scaled?: Scaled;
+    }
+  /**
+   * A client container connects to a server container using the port published on the host. It should use the server's
+   * internal `port`.
+   */
+  | { readonly kind: "host-port"; readonly addresses: readonly string[]; readonly port: number }
+  /**
+   * A container sets the environment variable `name`, which belongs to a different Docker image. This container's image
+   * reads `wanted` instead.
+   */
+  | {
+      readonly kind: "ignored-variable";
+      readonly name: string;
+      readonly wanted: string;
+      /** Present if the container exits when the variable `wanted` is not set. */
+      readonly isRequired?: true;
+      /**
+       * Present if the user set one variable per server, but the image reads a single list. `names` lists those
+       * variables, and `places` their values, such as `zk1:2888:3888`. `id` names the variable for the server id.
+       */
+      readonly servers?: { readonly names: readonly string[]; readonly places: readonly string[]; readonly id: string };
+    }
+  | {
+      readonly kind: "members-differ";
+      readonly id: number;
+      /**
+       * The ids of all servers whose lines differ between the configuration files. The field `id` repeats the first
+       * one.
+       */
+      readonly ids: readonly number[];
+      /** How the server lists differ. The value "id" means that the files give the same server different ids. */
+      readonly how: "missing" | "role" | "address" | "id";
+      readonly files: readonly string[];
+      /** Present if the addresses differ only in their ports. */
+      readonly ports?: true;
+      /**
+       * The hosts that have different server ids in different files. `id` is the host's id in `files`, and `other` is
+       * its id in the remaining files.
+       */
+      readonly renamed?: readonly { readonly host: string; readonly id: number; readonly other: number }[];
+      /** The correct server line, as the other configuration files have it. Present only if it can be determined. */
+      readonly right?: string;
+      /**
+       * Present if the differing server lists cut some servers off. Shows whether the remaining servers still form a
+       * quorum.
+       */
+      readonly standing?: QuorumState;
+    }
+  /** The pods have an Istio sidecar, but quorumListenOnAllIPs is not set. */
+  | { readonly kind: "sidecar" }
+  /**
+   * Servers use an outdated member list. They connect to the ids in `strangers`, which no configuration lists. `how`
+   * gives the reason:
+   * - `unread`: the servers have not been restarted since the change
+   * - `handed-on`: the servers received the list from other servers
+   * - `dynamic`: the servers received the list by dynamic reconfiguration, as intended
+   */
+  | {
+      readonly kind: "old-list";
+      readonly how: "unread" | "handed-on" | "dynamic";
+      readonly strangers: readonly number[];
+      /** Whether the ensemble has a leader despite the old list. */
+      readonly isLed: boolean;
+    }
+  /**
+   * A port is used twice on one host. `lines` lists the servers that use the same number for their quorum and election
+   * ports.
+   */
+  | {
+      readonly kind: "port-collision";
+      readonly host: string;
+      readonly port: number;
+      readonly uses: readonly PortUse[];
+      readonly lines?: readonly number[];
+    }
+  | { readonly kind: "tiny-ensemble" | "even-ensemble"; readonly participants: number }
+  /**
+   * A server's `peerType` setting disagrees with its server line.
+   * - `observer-votes`: only `peerType` says observer, so the server still votes
+   * - `observer-untold`: only the server line says observer, which is harmless
+   */
+  | { readonly kind: "observer-votes" | "observer-untold" }
+  /**
+   * The voting servers in `ids` are in no `group.N` line. `weightsOnly` is present if the file sets weights but defines
+   * no groups.
+   */
+  | { readonly kind: "groupless"; readonly ids: readonly number[]; readonly weightsOnly?: true }
+  | { readonly kind: "weightless-group"; readonly group: number; readonly ids: readonly number[] }
+  /** tickTime is so short that followers disconnect after only `ms` without a message. */
+  | { readonly kind: "short-ticks"; readonly tickMs: number; readonly ms: number }
+  /**
+   * initLimit or syncLimit is so large that the user probably meant milliseconds instead of ticks. `ms` is the actual
+   * timeout that the setting `key` produces.
+   */
+  | {
+      readonly kind: "long-limit";
+      readonly key: string;
+      readonly keys: readonly string[];
+      readonly ticks: number;
+      readonly ms: number;
+    }
+  /** Several servers on one host use this dataDir. */
+  | { readonly kind: "shared-folder"; readonly folder: string }
+  /** Required settings are missing. `key` is the first of `keys`. */
+  | { readonly kind: "setting-missing"; readonly key: string; readonly keys: readonly string[] }
+  | { readonly kind: "commands-closed"; readonly allowed: readonly string[] };
+
+/** The purpose of a port. `id` is null if the server is unknown. */
+export interface PortUse {
+  readonly id: number | null;
+  readonly what: "client" | "quorum" | "election";
+}
+
+/**
+ * Why ZooKeeper rejects a setting:
+ * - `zero`, `port-range`, `peer-type`, `election-algorithm`: the value is not allowed
+ * - `needs`: the setting requires another one
+ * - `session-timeouts`: the minimum is above the maximum
+ * - `client-address`: the setting conflicts with the server's own line
+ * - `no-voter`, `one-voter`: there are too few voting servers
+ * - `several-addresses`: a server line has several addresses
+ * - `group-twice`, `group-member`: a server is in two groups, or a group has an id that is not a voting server
+ * - `no-data-dir`: dataDir is missing
+ */
+export type RefusedProblem =
+  | "zero"
+  | "port-range"
+  | "peer-type"
+  | "election-algorithm"
+  | "needs"
+  | "session-timeouts"
+  | "client-address"
+  | "no-voter"
+  | "one-voter"
+  | "several-addresses"
+  | "group-twice"
+  | "group-member"
+  | "no-data-dir";

@@ -1,0 +1,51 @@
+import type { ForeignProtocol } from "./connection-problems.ts";
+
+/** Findings about listening addresses and authentication. */
+export type ListenerOrAuthFinding =
+  /**
+   * A server listens for elections on an address that other hosts cannot reach, usually a loopback address.
+   * - `reached`: the addresses that its peers try, if the server does not listen on loopback
+   * - `unlisted`: the host's name resolves to loopback, but no server line in the input uses that name
+   */
+  | {
+      readonly kind: "loopback";
+      readonly addresses: readonly string[];
+      readonly reached?: readonly string[];
+      readonly unlisted?: true;
+    }
+  /** A server rejects connections that do not authenticate. `peer` is the rejected server, if known. */
+  | {
+      readonly kind: "sasl-refused";
+      readonly peer: number | null;
+      readonly addresses: readonly string[];
+      /** Whether the rejected server is an observer. Before 3.9.4, observers could skip authentication. */
+      readonly observes: boolean;
+      /**
+       * The rejected server's Kerberos principal, if it was rejected because no server line has the principal's host.
+       */
+      readonly principal: string | null;
+      /** The Java error message, if the peer tries to authenticate and fails. */
+      readonly reason: string | null;
+    }
+  /** A server's log ends before its first election, while the other logs continue. */
+  | { readonly kind: "start-unfinished"; readonly since: string }
+  /** Servers are configured for DIGEST-MD5, which FIPS mode does not allow. FIPS mode is the default from 3.9. */
+  | { readonly kind: "fips-digest" }
+  /** A server cannot authenticate to `peers`. `reason` is the Kerberos error message. */
+  | { readonly kind: "sasl-failed"; readonly peers: readonly number[]; readonly reason: string | null }
+  /**
+   * The servers in `with` set sslQuorum and the servers in `without` do not. The two groups cannot communicate, because
+   * portUnification is off.
+   */
+  | { readonly kind: "tls-differs"; readonly with: readonly number[]; readonly without: readonly number[] }
+  /** Connections to `peers` are accepted, but close before any vote arrives. */
+  | { readonly kind: "ends-at-once"; readonly peers: readonly number[] }
+  /** A packet is longer than jute.maxbuffer allows. `length` is in bytes. */
+  | { readonly kind: "too-long"; readonly length: number }
+  /** A program sends another protocol to a ZooKeeper port. `clients` has its addresses, if logged. */
+  | {
+      readonly kind: "other-protocol";
+      readonly speaks: ForeignProtocol;
+      readonly port: "client" | "quorum";
+      readonly clients: readonly string[];
+    };

@@ -1,0 +1,244 @@
+import type { Support } from "../../../trace/cluster/count-votes-toward-quorum.ts";
+import type { StateReason } from "../../../trace/format/events.ts";
+import type { ClientTls, ConnectCause } from "./connection-problems.ts";
+
+/** Findings about elections, synchronization and replication. */
+export type ReplicationFinding =
+  | {
+      readonly kind: "no-quorum";
+      readonly looking: readonly number[];
+      readonly missing: readonly { readonly sid: number; readonly why: MissingCause }[];
+      readonly support: Support;
+      readonly ms: number;
+      /**
+       * Missing servers that may still be running and have a quorum of their own. Empty if there are too few of them
+       * for a quorum.
+       */
+      readonly perhaps: readonly number[];
+      /**
+       * Running servers that cannot vote because they are not members, if there are any. `isStatic` is true if the
+       * member list comes only from zoo.cfg.
+       */
+      readonly voteless?: { readonly sids: readonly number[]; readonly isStatic: boolean };
+      /** Present if the input shows that the firewalls of the missing servers are off. */
+      readonly unwalled?: true;
+      /** The quorum and election ports of the missing servers, as far as the input shows them. */
+      readonly open?: readonly number[];
+      readonly pinged?: "all" | "none";
+    }
+  /**
+   * The ensemble has a leader, but one server has not joined it. That server is LOOKING, or wrongly believes that it
+   * leads.
+   */
+  | {
+      readonly kind: "left-out";
+      readonly leader: number | null;
+      readonly ms: number;
+      /** Why the server has not joined the leader, or null if that is unknown. */
+      readonly why: LeftOutCause | null;
+    }
+  /**
+   * A leader was elected, but too few followers synchronized with it. `synced` lists the servers that did synchronize,
+   * if logged.
+   */
+  | {
+      readonly kind: "never-synchronised";
+      readonly synced: readonly number[] | null;
+      readonly need: number;
+      /** Servers whose messages do not reach the leader. */
+      readonly deaf: readonly number[];
+      /** Followers that connected to the leader, but were still not synchronized when the leader last gave up. */
+      readonly late: readonly number[];
+      /** Present if voters switched to another candidate just as this leader was elected. */
+      readonly deserted?: { readonly by: readonly number[]; readonly to: number };
+    }
+  /** A leader that lost its quorum of followers. */
+  | {
+      readonly kind: "quorum-lost";
+      readonly synced: readonly number[] | null;
+      readonly need: number;
+      /** Whether the leader dropped followers that did not acknowledge a write in time. */
+      readonly late: boolean;
+    }
+  | {
+      readonly kind: "cannot-follow";
+      readonly leader: number | null;
+      /** The leader's quorum address, if it is unreachable and the log names it. Otherwise "". */
+      readonly address: string;
+      /** Present if the leader's host name resolves to different IP addresses on different servers. */
+      readonly elsewhere?: { readonly name: string; readonly address: string };
+      readonly cause: FollowCause;
+      /** Whether one of the followers has newer data than the leader. */
+      readonly newer: boolean;
+      /** Whether the configuration of an affected server has a server line with 0.0.0.0. */
+      readonly wildcard: boolean;
+      /** Whether all affected servers are observers. If so, the ensemble may still have a quorum. */
+      readonly observes: boolean;
+      readonly reason: string;
+      /**
+       * The servers that were elected one after another, if none of them could be reached. `ports` lists the ports that
+       * the followers tried.
+       */
+      readonly elected?: readonly number[];
+      readonly ports?: readonly number[];
+    }
+  /** The servers were split into groups, and each server received messages only from its own group. */
+  | {
+      readonly kind: "partition";
+      /** The leader when the partition began, or null if there was none yet. */
+      readonly leader: number | null;
+      readonly groups: readonly (readonly number[])[];
+      /**
+       * True if no side of the partition has enough servers for a quorum. False if one side has, or if that is unknown.
+       */
+      readonly halved: boolean;
+    }
+  /** A follower received nothing from its leader for syncLimit ticks. */
+  | {
+      readonly kind: "leader-silent";
+      readonly leader: number | null;
+      /** Present if only observers lost the leader, so that no election follows. */
+      readonly observed?: true;
+      /** Present if the leader's own log shows that it lost all followers at once. */
+      readonly alone?: true;
+      /** The value of syncLimit. Present if it is very low. */
+      readonly ticks?: number;
+    }
+  /**
+   * A leader received nothing from followers for syncLimit ticks. `followers` is empty if the log does not name them.
+   */
+  | {
+      readonly kind: "follower-silent";
+      readonly followers: readonly number[];
+      /** The addresses of the followers whose id is not logged. */
+      readonly hosts: readonly string[];
+      /** Whether the connections to several followers closed at about the same time. */
+      readonly ended: boolean;
+      /** Whether the followers timed out by not acknowledging writes. */
+      readonly late: boolean;
+      /** Present if the followers were still synchronizing. The timeout is then initLimit instead of syncLimit. */
+      readonly loading?: true;
+      /** Whether the followers received nothing from the leader either, which points to the network between them. */
+      readonly mutual: boolean;
+    }
+  /** A follower reconnects to the same leader repeatedly. */
+  | {
+      readonly kind: "follower-returns";
+      readonly follower: number;
+      /**
+       * The error with which the follower last disconnected, or "" if it logged none. Absent if only the leader's log
+       * shows the problem.
+       */
+      readonly reason?: string;
+    }
+  | {
+      readonly kind: "slow-disk";
+      readonly longestMs: number;
+      /** Set if a leader lost its quorum while the disk was slow. Gives that leader and the time. */
+      readonly lost: { readonly leader: number; readonly at: string } | null;
+    }
+  /** A server could not write its files. `problem` gives the reason; `full` is true if the disk is full. */
+  | {
+      readonly kind: "disk-failed";
+      readonly full: boolean;
+      readonly problem: DiskProblem;
+      readonly reason: string;
+      /** Whether the server keeps running and retrying, instead of exiting. */
+      readonly runs: boolean;
+    }
+  | { readonly kind: "ahead-of-leader"; readonly reason: string }
+  | {
+      readonly kind: "members-disagree";
+      readonly stranger: number;
+      readonly how: "sender" | "vote" | "target" | "leader";
+    }
+  /**
+   * A server follows a leader, but is not in the leader's member list. `isStatic` is true if the member lists come only
+   * from zoo.cfg files.
+   */
+  | {
+      readonly kind: "no-vote";
+      readonly leader: number;
+      readonly isStatic: boolean;
+      /** Present if the server runs as an observer. */
+      readonly observes?: true;
+    }
+  /** A server runs as an observer, but the leader counts it as a voter. */
+  | { readonly kind: "observer-counted"; readonly leader: number }
+  | {
+      readonly kind: "repeated-elections";
+      readonly elections: number;
+      readonly withinMs: number;
+      readonly triggers: readonly { readonly reason: StateReason; readonly times: number }[];
+      readonly slowDisks: readonly number[];
+    }
+  | { readonly kind: "zxid-rollover" | "voter-left" }
+  /**
+   * The server refuses four-letter commands such as `ruok`. `probed` is true if this makes a liveness probe fail and
+   * restart the server. `variable` is the container variable that allows the commands.
+   */
+  | {
+      readonly kind: "command-blocked";
+      readonly commands: readonly string[];
+      readonly probed: boolean;
+      readonly variable?: string;
+    }
+  /**
+   * Clients are rejected, by default because they do not authenticate. If `plain` is true, they do not use the required
+   * TLS. If `tls` is present, their TLS handshake fails.
+   */
+  | { readonly kind: "client-refused"; readonly plain: boolean; readonly tls?: ClientTls }
+  /** The clients at each of these addresses open more connections than `limit` (maxClientCnxns). */
+  | { readonly kind: "too-many-connections"; readonly clients: readonly string[]; readonly limit: number };
+
+/** Why a server has not joined an ensemble that has a leader. */
+export type LeftOutCause =
+  /**
+   * The server is waiting to send its vote again, which it will do in `asksInMs`. It sent its last vote before there
+   * was a leader.
+   */
+  | { readonly is: "waits"; readonly asksInMs: number }
+  /** The server has an old member list, and connects to servers that were removed. */
+  | { readonly is: "old-list"; readonly removed: readonly number[] }
+  /** The server believes that it is the leader. */
+  | { readonly is: "leads" }
+  /** The servers that support the leader report different election rounds (n.round in the logs). */
+  | { readonly is: "rounds"; readonly rounds: readonly { readonly sid: number; readonly round: number }[] }
+  /** The server hears from too few of the leader's supporters, so it cannot confirm that the leader has a quorum. */
+  | { readonly is: "few"; readonly followers: readonly number[]; readonly unheard: readonly number[] };
+
+/**
+ * Why a server takes no part in an election.
+ * - `local`: its address is a loopback address, so its peers connect to their own host and are refused
+ * - `mute`: it accepts a connection from a server with a lower id, but does not connect back
+ * - `unheard`: it is running and receives votes, but its own votes do not arrive
+ */
+export type MissingCause = ConnectCause | "unresolved" | "tls" | "exited" | "silent" | "local" | "mute" | "unheard";
+
+/**
+ * Why a follower gave up before it was synchronized.
+ * - `no-address`: the follower has no address for the leader
+ * - `closed`: the leader, or something in between, closed the connection
+ * - `gap`: transactions are missing from the data that the leader sent
+ */
+export type FollowCause =
+  | "read-timeout"
+  | "unreachable"
+  | "leader-older"
+  | "no-address"
+  | "unresolved"
+  | "closed"
+  | "too-long"
+  | "tls"
+  | "gap"
+  | "other";
+
+/**
+ * Why a server cannot use its files.
+ * - `sealed`: the files are in a read-only image or ConfigMap
+ * - `denied`: the server has no write permission
+ * - `unreadable`: the server has no read permission
+ * - `gone`: the data folder is missing
+ * - `relative`: the data folder has a relative path
+ */
+export type DiskProblem = "full" | "read-only" | "sealed" | "denied" | "unreadable" | "gone" | "relative" | "broken";

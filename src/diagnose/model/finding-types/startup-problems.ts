@@ -1,0 +1,245 @@
+import type { Setup } from "../../../container-configs/look-up-docker-image.ts";
+import type { Scaled } from "../../../container-configs/servers-from-compose-file.ts";
+import type { QuorumState } from "./quorum-state.ts";
+
+/** Findings about server ids and startup. */
+export type StartupFinding =
+  /**
+   * Servers have ids that are not in the server list. `ids` lists those ids, and `id` is the first. `setup` names the
+   * container variables that set the ids. `dynamic` is present if the list is changed by reconfiguration.
+   */
+  | {
+      readonly kind: "not-in-list";
+      readonly id: number;
+      readonly ids: readonly number[];
+      readonly listed: readonly number[];
+      readonly setup?: Setup;
+      readonly dynamic?: true;
+      /** Present if a reconfiguration was refused. The user may have been trying to add these servers. */
+      readonly refused?: true;
+      /**
+       * Present if a pod's start script computes the wrong id. The script gives the first pod the id `from`, but the
+       * pod's server line has `wanted`. `set` is the StatefulSet, which has `count` pods.
+       */
+      readonly pods?: {
+        readonly set: string;
+        readonly count: number;
+        readonly from: number;
+        readonly wanted: number;
+      };
+      /** Present if an older list, or the server's own log, shows that the server was a member before. */
+      readonly removed?: true;
+    }
+  /**
+   * Several servers have the same id. `how` names the evidence: two logs, two myid files, or a connection from a server
+   * with the same id.
+   */
+  | {
+      readonly kind: "duplicate-sid";
+      readonly how: "logs" | "files" | "connection";
+      readonly files: readonly string[];
+      /** Ids in the server list that no myid file has. */
+      readonly free: readonly number[];
+      readonly setup?: Setup;
+      /** Present if the servers are replicas of one service, and therefore all get the same id. */
+      readonly scaled?: Scaled;
+    }
+  /** A StatefulSet has `count` pods, but the server list needs `wanted`. */
+  | {
+      readonly kind: "scaled-down";
+      readonly set: string;
+      readonly namespace: string;
+      readonly count: number;
+      readonly wanted: number;
+      readonly missing: readonly number[];
+      readonly standing: QuorumState;
+    }
+  /** Some hosts have a myid that belongs to a different host. `wanted` is the id in the host's own server line. */
+  | {
+      readonly kind: "ids-moved";
+      readonly hosts: readonly { readonly host: string; readonly id: number; readonly wanted: number }[];
+    }
+  /** A server's configuration has the addresses of the servers in `peers` swapped. */
+  | { readonly kind: "addresses-exchanged"; readonly peers: readonly number[] }
+  /**
+   * A server runs with a different id than its myid file contains. The field `file` holds the id from that file. `host`
+   * is "" if unknown. `how` gives the reason:
+   * - `changed`: the file was changed after startup
+   * - `elsewhere`: the server read a different file
+   */
+  | {
+      readonly kind: "id-not-read";
+      readonly host: string;
+      readonly file: number;
+      readonly how: "changed" | "elsewhere" | "unknown";
+    }
+  /**
+   * The myid file is missing. The other fields give possible reasons:
+   * - `cut`: Java dropped the backslashes in dataDir
+   * - `swept`: dataDir is in a temporary folder that the system cleans up
+   * - `variable`: the Docker image takes the id from this variable, but writes myid to a different folder
+   */
+  | { readonly kind: "myid-missing"; readonly cut: boolean; readonly swept?: true; readonly variable?: string }
+  /**
+   * The myid file contains the text `found` instead of a number. In Kubernetes, the text may come from the pod field
+   * `field`, through the environment variable `variable`.
+   */
+  | { readonly kind: "myid-not-number"; readonly found: string; readonly variable?: string; readonly field?: string }
+  | { readonly kind: "invalid-config"; readonly reason: string; readonly problem: SettingProblem }
+  /**
+   * A server failed to start.
+   * - `program`: an unrelated program whose process id is in ZooKeeper's pid file
+   * - `unfit`: the container's `image` has no ZooKeeper at `path` (each is "" if unknown)
+   */
+  | {
+      readonly kind: "aborted";
+      readonly reason: string;
+      readonly problem: AbortProblem;
+      readonly program?: string;
+      readonly unfit?: { readonly image: string; readonly path: string };
+    }
+  | {
+      readonly kind: "cannot-bind";
+      readonly port: "election" | "quorum" | "admin" | "metrics" | "client";
+      readonly address: string;
+      readonly inUse: boolean;
+      /**
+       * Why the server cannot listen:
+       * - `foreign`: the address does not belong to this host
+       * - `denied`: the user may not use the port
+       * - `family`: the JVM or the host supports only IPv4
+       * - `unresolved`: the host name did not resolve at startup, and the server does not retry
+       */
+      readonly why: "in-use" | "foreign" | "unresolved" | "denied" | "family" | "other";
+      /** Present if the myid files seem to be swapped. For example, `zk1.log` was written by server 2. */
+      readonly swapped?: true;
+      /** Present if the server is already serving, and was started a second time. */
+      readonly serves?: true;
+      /**
+       * Present if the container does not set its server id, and so may be using another server's id. Names the
+       * environment variable to set.
+       */
+      readonly unset?: string;
+      /**
+       * Present if all servers are containers in one Compose file. `names` lists the containers. `list` and `id` name
+       * the variables for the server list and the server id.
+       */
+      readonly services?: { readonly names: readonly string[]; readonly list: string; readonly id: string };
+      /**
+       * Present if the containers run on different hosts, and each tries to listen on its host's address. `list` names
+       * the variable for the server list.
+       */
+      readonly apart?: { readonly list: string };
+      /** The name and id of the process that holds the port, if a list of listening ports shows it. */
+      readonly holder?: string;
+      /** The log file of a standalone server that holds the port. */
+      readonly loner?: string;
+    }
+  | {
+      readonly kind: "database";
+      readonly problem: DatabaseProblem;
+      readonly reason: string;
+      /** The leader at the end of the logs. The user can restore the damaged data from this server. */
+      readonly leader?: number;
+      /** Present if the server is standalone, so that no other server has its data. */
+      readonly alone?: true;
+      /** The names of the transaction logs that have 0 bytes. */
+      readonly empty?: readonly string[];
+    };
+
+/**
+ * Why a server failed to start:
+ *
+ * - `sources`: the source package was installed; `old-java`, `no-java`: Java is too old or missing
+ * - `jars`: jars are missing or from another version; `option`: the JVM rejects an option
+ * - `jaas`: the JAAS login failed; `kdc`: the Kerberos server does not respond
+ * - `cgroups`: Java does not support the host's cgroups; `cpu`: the image is for another CPU
+ * - `agent`: a Java agent cannot be loaded; `agent-port`: the port of JMX or an agent is in use
+ * - `shell`: the shell is not bash; `script`: the script is missing or has Windows line endings
+ * - `ordinal`: the pod name has no number; `own-name`: the host's own name does not resolve
+ * - `variable`: a required container variable is not set; `program`: a program that the script calls is missing
+ * - `netty`: TLS for clients needs Netty; `missing`: a folder is missing
+ * - `quotes`: a Windows script cannot handle a path with parentheses
+ * - `running`: the server seems to be running already; `output`: the reason is in the console output
+ * - `supervisor`: systemd gave up; `name-taken`: the container name is in use; `daemon`: Docker reports the reason
+ * - `arguments`: there are several arguments, so the first is read as a port
+ * - `large-id`: the id is too large for extended node types
+ * - `authority`: no CA certificate from the operator signed the server's certificate
+ */
+export type AbortProblem =
+  | (
+      | "sources"
+      | "old-java"
+      | "no-java"
+      | "jars"
+      | "jaas"
+      | "kdc"
+      | "cgroups"
+      | "option"
+      | "agent"
+      | "agent-port"
+      | "cpu"
+    )
+  | (
+      | "shell"
+      | "script"
+      | "ordinal"
+      | "running"
+      | "missing"
+      | "program"
+      | "netty"
+      | "variable"
+      | "quotes"
+      | "output"
+      | "daemon"
+      | "name-taken"
+      | "supervisor"
+      | "own-name"
+      | "authority"
+      | "large-id"
+      | "arguments"
+      | "other"
+    );
+
+/**
+ * Why a server rejects its configuration:
+ *
+ * - `client-port`: a server line ends with a client port, before 3.5
+ * - `addresses`: a server has several addresses, but multiAddress is off
+ * - `port`: a port is not a number, although the exception reports an unresolved address (QuorumPeer.QuorumServer)
+ * - `number`: another value is not a number; the exception has the value, but not its key
+ * - `no-file`: zoo.cfg is missing; `folder`: zoo.cfg is a folder; `unreadable`: the user may not read zoo.cfg
+ * - `template`: a template variable was not substituted; `service-link`: a Kubernetes Service variable replaced a port
+ * - `line`: a server line is invalid; `class`: a configured class is missing
+ * - `dynamic`: there are both server lines and dynamicConfigFile
+ * - `voters`: all servers, or all but one, are observers
+ * - `nobody`: there is no voting server, and standalone mode is disabled
+ */
+export type SettingProblem =
+  | (
+      | "client-port"
+      | "port"
+      | "number"
+      | "line"
+      | "no-file"
+      | "template"
+      | "addresses"
+      | "class"
+      | "folder"
+      | "unreadable"
+    )
+  | ("service-link" | "voters" | "nobody" | "dynamic" | "other");
+
+/** The kind of problem in a server's epoch files, snapshots or transaction logs. */
+export type DatabaseProblem =
+  /** `epoch-large`: the server starts, but the next epoch does not fit into a zxid. */
+  | "epoch-large"
+  | ("current-epoch" | "accepted-epoch" | "no-snapshot" | "cut-short" | "too-long" | "newer")
+  /** `mixed-up`: transaction logs are in dataDir, or snapshots are in dataLogDir. */
+  | ("mixed-up" | "other")
+  /**
+   * A damaged transaction log, snapshot or epoch file. `inconsistent` means that the log does not match the snapshot.
+   */
+  | ("log" | "snapshot" | "epoch-file" | "inconsistent")
+  /** `uncut`: the log cannot be truncated to match the leader. `gap`: transactions are missing from the log. */
+  | ("uncut" | "gap");

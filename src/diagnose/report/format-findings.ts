@@ -1,0 +1,53 @@
+import { escapeJsonForTerminal } from "../../errors/quote-value-in-error.ts";
+import { renderBlocks } from "../../render/choose-text-or-markdown.ts";
+import type { Style } from "../../render/output-style.ts";
+import type { Diagnosis, EnsembleDiagnosis } from "../model/diagnosis.ts";
+import type { Finding } from "../model/finding.ts";
+import { renderGithubAnnotations } from "./github-annotations.ts";
+import { buildDiagnosisBlocks } from "./render-report.ts";
+import { diagnoseMessagesOf } from "./translations.ts";
+
+type JsonForm<T> = Omit<T, "findings" | "explained"> & {
+  /** Whether the input shows that the ensemble is healthy. There may still be notes. */
+  readonly healthy: boolean;
+  /** All findings: causes first, then by severity, then by time. Findings that are only symptoms come last. */
+  readonly findings: readonly (Finding & {
+    /** Present if the finding is only a symptom of other findings, and needs no separate fix. */
+    readonly explained?: true;
+  })[];
+};
+
+/** The output of `diagnose --json`. */
+export interface DiagnosisDocument extends JsonForm<Omit<Diagnosis, "ensembles">> {
+  readonly type: "diagnosis";
+  readonly version: 1;
+  /**
+   * One diagnosis per ensemble, if the logs are from several ensembles. The other fields then combine these diagnoses.
+   */
+  readonly ensembles?: readonly JsonForm<EnsembleDiagnosis>[];
+}
+
+export type DiagnosisFormat = "text" | "markdown" | "json" | "github";
+
+export function formatDiagnosis(diagnosis: Diagnosis, format: DiagnosisFormat, style: () => Style): string {
+  if (format === "json") {
+    const { ensembles, ...all } = diagnosis;
+    const document: DiagnosisDocument = {
+      ...{ type: "diagnosis", version: 1, ...documentOf(all) },
+      ...(ensembles && { ensembles: ensembles.map(documentOf) }),
+    };
+    return `${escapeJsonForTerminal(JSON.stringify(document, undefined, 2))}\n`;
+  }
+  const look = style();
+  const words = diagnoseMessagesOf(look.messages.language);
+  if (format === "github") return renderGithubAnnotations(diagnosis, words);
+  const blocks = buildDiagnosisBlocks(diagnosis, words);
+  return renderBlocks(blocks, format, look);
+}
+
+/** Converts a diagnosis to its JSON form, in which symptoms are listed in `findings` and marked as `explained`. */
+function documentOf<T extends Omit<Diagnosis, "ensembles">>(diagnosis: T): JsonForm<T> {
+  const { explained, findings, ...rest } = diagnosis;
+  const all = [...findings, ...explained.map((one) => ({ ...one, explained: true as const }))];
+  return { healthy: diagnosis.verdict.kind === "healthy", ...rest, findings: all };
+}

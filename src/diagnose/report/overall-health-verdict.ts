@@ -1,0 +1,127 @@
+/** Decides whether the ensemble is healthy, has problems, or cannot be judged from the input. */
+
+import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
+import { findLeaderByOpenPort } from "../analysis/closed-ports-on-hosts.ts";
+import { type Facts, graceMs, hasNoServerEvidence } from "../ensemble-state/ensemble-state.ts";
+import { currentResponses, isServerGone, lastLogs } from "../ensemble-state/final-leader-and-followers.ts";
+import { hasOnlyServiceUnits, sourceFilesOf } from "../evidence/list-of-evidence-parsers.ts";
+import { maxFragmentLines } from "../evidence/server-log/detect-partial-log.ts";
+import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
+import type { TailBuffer } from "../evidence/server-log/summarize-end-of-log.ts";
+import type { Doubt, Leadership, Verdict } from "../model/diagnosis.ts";
+import type { Finding } from "../model/finding.ts";
+
+/**
+ * Decides whether the ensemble is healthy. Finding no problem is not enough: the input must also show a leader that
+ * still has a quorum. Input with only configurations needs no leader.
+ *
+ * @param quiet the server logs that have no election messages
+ */
+export function decideVerdict(
+  facts: Facts,
+  findings: readonly Finding[],
+  service: Leadership,
+  quiet: readonly TailBuffer[],
+): Verdict {
+  if (findings.some(({ severity }) => severity !== "note")) return { kind: "problems" };
+  const { logs, answers, tallies } = facts;
+  // Without server logs, a client's failure stays unexplained, even if the servers report that they are healthy now.
+  const hasClientProblem = facts.clients.some(({ trouble }) => trouble !== "none");
+  if (logs.length === 0 && (hasClientProblem || (facts.clients.length > 0 && answers.length === 0)))
+    return { kind: "undecided", doubt: { why: "client" } };
+  const hasNoServerOutput = logs.length + answers.length + quiet.length + facts.lives.length === 0;
+  const [supervised] = facts.supervised;
+  if (hasNoServerOutput && supervised) {
+    const serves = facts.supervised.some(({ event }) => event === "serves");
+    return { kind: "undecided", doubt: { why: "supervisor", by: supervised.by, serves } };
+  }
+  const hasOnlyUnitsAndConfigs = facts.configs.length > 0 && hasOnlyServiceUnits(facts.machines);
+  const shown = hasOnlyUnitsAndConfigs ? 0 : sourceFilesOf(facts.machines).size;
+  if (hasNoServerOutput && (shown + facts.kills.length > 0 || hasNoServerEvidence(facts)))
+    return { kind: "undecided", doubt: { why: "machines", leader: findLeaderByOpenPort(facts) } };
+  const hasData =
+    facts.epochs.length + facts.dataFiles.length > 0 || (facts.configs.length === 0 && facts.myids.length > 0);
+  if (hasNoServerOutput && hasData) return { kind: "undecided", doubt: { why: "data" } };
+  const isConfigured = hasNoServerOutput;
+  const isStandalone = tallies.of("stand-alone").length > 0 || answers.some(({ mode }) => mode === "standalone");
+  if (findings.some(({ kind }) => kind === "other-times")) return { kind: "undecided", doubt: { why: "times" } };
+  const isAnswered = logs.length > 0 && currentResponses(facts).length > 0;
+  if (!isAnswered && facts.isExcerpt) return { kind: "undecided", doubt: { why: "excerpt" } };
+  if (logs.length > 0 && logs.every(({ isStarting }) => isStarting))
+    return { kind: "undecided", doubt: { why: "starting" } };
+  // A server that is still LOOKING makes the verdict inconclusive, unless it is known to be down.
+  const isKnownDown = ({ sid, exit, until }: ServerLog) =>
+    isServerGone(sid, facts) && (exit !== undefined || facts.endMs - until >= graceMs);
+  const stillLooking = lastLogs(logs).filter(
+    (log) => log.looking && service.missing.includes(log.sid) && !isKnownDown(log),
+  );
+  if (service.isSeen && !isAnswered && stillLooking.length > 0)
+    return { kind: "undecided", doubt: { why: "joining", sids: sidsOf(stillLooking) } };
+  const awaited = findServersNotYetStarted(lastLogs(logs), service);
+  if (service.isSeen && !isAnswered && awaited.length > 0)
+    return { kind: "undecided", doubt: { why: "awaited", sids: awaited } };
+  // A server answers "leader" only while it has a quorum, so that response shows a healthy ensemble.
+  const hasLeaderResponse = (logs.length === 0 || isAnswered) && answers.some(({ mode }) => mode === "leader");
+  if (service.isSeen || hasLeaderResponse || isConfigured || isStandalone) return { kind: "healthy" };
+  if (quiet.length + facts.lives.length > 0 && logs.length === 0)
+    return { kind: "undecided", doubt: quietDoubt(quiet) };
+  return { kind: "undecided", doubt: doubtOf(facts, service) };
+}
+
+/**
+ * Returns the unreachable servers that may simply not have started yet. Returns an empty list unless every log was cut
+ * off soon after startup, as with `head`.
+ */
+function findServersNotYetStarted(current: readonly ServerLog[], { unlogged }: Leadership): readonly number[] {
+  const [length, ...lengths] = new Set(current.map((log) => log.length));
+  const isCut = current.length > 1 && lengths.length === 0 && length !== undefined && length <= maxFragmentLines;
+  if (!isCut || !current.every(({ start }) => start)) return [];
+  return unlogged.filter((sid) => current.some(({ unreachable }) => unreachable.has(sid)));
+}
+
+/** Matches the first output of QuorumPeerMain or zkServer.sh. */
+const startupOutput = /Reading configuration from: |JMX enabled by default/;
+
+/** Matches the warnings of log4j and SLF4J about a missing logging configuration. */
+const noLoggerWarning = /No appenders could be found for logger|SLF4J: (?:Failed to load class|No SLF4J providers)/;
+
+/** Matches the message that a client logs when it gets a session. */
+const sessionEstablished = /Session establishment complete on server /;
+
+function quietDoubt(quiet: readonly TailBuffer[]): Doubt {
+  if (quiet.some(({ text }) => noLoggerWarning.test(text))) return { why: "no-log" };
+  if (quiet.some(({ text }) => sessionEstablished.test(text))) return { why: "served" };
+  if (quiet.length > 0 && quiet.every(({ text }) => startupOutput.test(text))) return { why: "starting" };
+  const lines = new Set(quiet.map(({ linesPerContainer }) => linesPerContainer));
+  const [count] = lines;
+  const isFew =
+    quiet.length > 0 &&
+    quiet.every(({ linesPerContainer: each }) => each !== undefined && (each ?? 0) <= maxFragmentLines);
+  return isFew ? { why: "few-lines", lines: lines.size === 1 ? (count ?? null) : null } : { why: "no-states" };
+}
+
+function doubtOf({ logs }: Facts, { leader, following }: Leadership): Doubt {
+  if (logs.length === 0) return { why: "answers" };
+  if (leader !== null) return { why: "one-view", leader };
+  const current = lastLogs(logs);
+  // Find the logs that are too short to judge. They have only a few lines, and show neither the server's state nor its
+  // start.
+  const shortLogs = current.filter(
+    ({ state, start, length, hasInfoLines }) =>
+      state === undefined && !start && hasInfoLines && length !== undefined && length <= maxFragmentLines,
+  );
+  const [first] = shortLogs;
+  if (first && shortLogs.length === current.length) {
+    const isAlike = shortLogs.every(({ length }) => length === first.length);
+    return { why: "few-lines", lines: isAlike ? (first.length ?? null) : null };
+  }
+  const isNew = ({ state, roles, logsState }: ServerLog) =>
+    logsState && (state === "LEADING" || state === "FOLLOWING") && !roles.isSynchronised;
+  if (current.some((log) => log.looking !== undefined || isNew(log))) return { why: "election" };
+  if (current.every(({ start, state, exit }) => start && state === undefined && !exit)) return { why: "starting" };
+  if (following.length > 0) {
+    const [followed] = current.flatMap(({ sid, roles }) => (following.includes(sid) ? (roles.leader ?? []) : []));
+    return { why: "one-view", leader: followed ?? null };
+  }
+  return { why: "no-states" };
+}

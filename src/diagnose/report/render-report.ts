@@ -1,0 +1,199 @@
+import type { Block } from "../../render/document-element-types.ts";
+import { sanitize } from "../../text/strip-control-characters.ts";
+import { replaceIdsWithNames } from "../ensemble-state/server-display-names.ts";
+import type { Diagnosis } from "../model/diagnosis.ts";
+import type { Evidence, Finding } from "../model/finding.ts";
+import { unknownSid } from "../model/unknown-server-id.ts";
+import { rules } from "../rules/index.ts";
+import type { DiagnoseMessages } from "./en/index.ts";
+import { replaceSettingsWithVariables } from "./zoo-cfg-keys-to-env-variables.ts";
+
+/** Builds the headings and paragraphs of a report. If there are several ensembles, each gets a title. */
+export function buildDiagnosisBlocks(diagnosis: Diagnosis, words: DiagnoseMessages): Block[] {
+  const { ensembles } = diagnosis;
+  if (!ensembles) return ensembleBlocks(diagnosis, words);
+  return [
+    { kind: "line", text: words.ensembles(ensembles.map(({ name }) => sanitize(name))), tone: "strong" },
+    ...ensembles.flatMap((one): Block[] => [
+      { kind: "title", text: words.ensemble(sanitize(one.name)) },
+      ...ensembleBlocks(one, words),
+    ]),
+  ];
+}
+
+function ensembleBlocks(diagnosis: Diagnosis, words: DiagnoseMessages): Block[] {
+  const { findings, changes, variables } = diagnosis;
+  const problems = findings.filter(({ severity }) => severity !== "note");
+  const notes = findings.filter(({ severity }) => severity === "note");
+  const heading: Block[] = notes.length === 0 ? [] : [{ kind: "heading", text: words.notes }];
+  const blocks = [
+    ...doubtBlocks(diagnosis, words),
+    ...problems.flatMap((finding) => findingBlocks(finding, words, variables)),
+    ...heading,
+    ...notes.flatMap((finding) => findingBlocks(finding, words, variables)),
+    summaryBlock(diagnosis, problems.length, words),
+    ...uncheckedBlocks(diagnosis, words),
+    ...changeBlocks(changes, words),
+  ];
+  const names = sanitizeDeep(diagnosis.names);
+  return blocks.map((block) =>
+    "text" in block && !isQuoted(block) ? { ...block, text: replaceIdsWithNames(block.text, names) } : block,
+  );
+}
+
+function isQuoted(block: Block): boolean {
+  return block.kind === "entry" && block.whole === true;
+}
+
+/** Maximum number of leader changes to list. More changes are summarized in one line. */
+const maxChanges = 10;
+
+function changeBlocks(changes: Diagnosis["changes"], words: DiagnoseMessages): Block[] {
+  const [first, last] = [changes[0], changes.at(-1)];
+  if (!first || !last) return [];
+  const isOneDay = dayOf(first.at) === dayOf(last.at);
+  const when = (at: string) => (isOneDay ? timeOf(at) : sanitize(at).replace(/(\d{2}:\d{2}:\d{2}).*$/, "$1"));
+  if (changes.length <= maxChanges) {
+    return changes.map((change) => ({ kind: "entry", text: words.change(when(change.at), change) }));
+  }
+  const longest = Math.max(...changes.map(({ recoveryMs }) => recoveryMs ?? 0));
+  return [{ kind: "entry", text: words.changes(changes.length, when(first.at), when(last.at), longest) }];
+}
+
+/** Explains why the diagnosis is inconclusive, and which input the user should add. */
+function doubtBlocks({ verdict, service }: Diagnosis, words: DiagnoseMessages): Block[] {
+  if (verdict.kind !== "undecided") return [];
+  const { why, get } = words.doubt(sanitizeDeep(verdict.doubt), service);
+  return [
+    { kind: "heading", text: words.undecided(why) },
+    { kind: "entry", text: get },
+  ];
+}
+
+/** Builds the summary: the input that was checked, and the leader. */
+function summaryBlock(
+  { verdict, looked, service, findings }: Diagnosis,
+  problems: number,
+  words: DiagnoseMessages,
+): Block {
+  if (verdict.kind === "undecided") return { kind: "line", text: words.looked(null, looked), tone: "quiet" };
+  // The summary names the leader only if there are server logs, and no finding shows two leaders or a standalone
+  // server.
+  const isSeen =
+    looked.servers.length > 0 &&
+    findings.every(({ kind, past }) => kind !== "two-leaders" && (kind !== "stand-alone" || past));
+  const texts = [words.looked(problems, looked), ...(isSeen ? [words.service(service)] : [])];
+  return { kind: "line", text: texts.join(words.space), tone: problems === 0 ? "strong" : "quiet" };
+}
+
+function uncheckedBlocks({ unchecked }: Diagnosis, words: DiagnoseMessages): Block[] {
+  return unchecked ? [{ kind: "line", text: words.unchecked(sanitizeDeep(unchecked)), tone: "quiet" }] : [];
+}
+
+function findingBlocks(raw: Finding, words: DiagnoseMessages, variables: Diagnosis["variables"]): Block[] {
+  const finding = sanitizeDeep(raw);
+  const { what, effect, fix: rawFix } = describeFinding(finding, words);
+  const fix = replaceSettingsWithVariables(rawFix, variables);
+  const { evidence, first, last, count, sids, severity } = finding;
+  const lines = evidence.map((line): Block => ({ kind: "entry", text: lineText(line), whole: true }));
+  const namesFirst = rules.hasTag(finding, "ensemble-wide") || rules.hasTag(finding, "names-first-server");
+  const others = namesFirst ? sids.slice(1) : [];
+  const seen = first?.at && last?.at ? words.seen(...timesOf(first.at, last.at), count) : "";
+  const texts = [words.weight(severity, seen, others), words.effect(effect)];
+  const entries = texts.map((text): Block => ({ kind: "entry", text }));
+  return [{ kind: "heading", text: what }, ...lines, ...entries, ...words.fix(fix).split("\n").map(fixLineBlock)];
+}
+
+/**
+ * Converts one line of a finding's suggested fix to a block. A line such as "1. Stop the server" becomes a numbered
+ * list item.
+ */
+function fixLineBlock(line: string): Block {
+  const [, step, text = ""] = /^(\d+)\. (.*)$/.exec(line) ?? [];
+  return step ? { kind: "entry", step: Number(step), text } : { kind: "entry", text: line.trimEnd() };
+}
+
+/** Maximum length of a quoted line. */
+const maxQuoteLength = 160;
+/** When a quoted line is shortened, up to this many characters are kept of the exception at its end. */
+const maxExceptionLength = 110;
+
+function lineText({ file, line, text }: Evidence): string {
+  return `${file}:${line}  ${shortenQuote(text)}`.trimEnd();
+}
+
+/** Matches the package prefix of a Java class name. */
+const packagePrefix = /\b(?:[a-z][\w$]*\.){2,}(?=[A-Z])/g;
+
+const exception = /(?<![\w$.])[A-Z][\w$]*(?:Exception|Error)\b/g;
+
+/**
+ * Shortens a quoted line to about `maxQuoteLength` characters. If the line ends with an exception, cuts the middle so that the
+ * exception stays visible.
+ */
+function shortenQuote(text: string): string {
+  if (text.length <= maxQuoteLength) return text;
+  const plain = text.replace(packagePrefix, "");
+  if (plain.length <= maxQuoteLength) return plain;
+  const at = [...plain.matchAll(exception)].at(-1)?.index ?? 0;
+  const why = cutTo(maxExceptionLength, plain.slice(at));
+  const begin = plain.slice(0, Math.min(at, maxQuoteLength - why.length)).replace(/\s\S*$/, "");
+  return at + why.length <= maxQuoteLength ? cutTo(maxQuoteLength, plain) : `${begin} … ${why}`;
+}
+
+function cutTo(length: number, text: string): string {
+  return text.length <= length ? text : `${text.slice(0, length)}…`;
+}
+
+export function describeFinding(
+  finding: Finding,
+  { findings, nameless, past, over }: DiagnoseMessages,
+): Record<"what" | "effect" | "fix", string> {
+  // The cast is needed because TypeScript cannot tell that the messages for `finding.kind` accept this finding.
+  const kindMessages = findings[finding.kind] as Record<"what" | "effect" | "fix", (finding: Finding) => string>;
+  const one = finding.sids.length === 0 && finding.first !== null ? withPlaceholderSid(finding) : finding;
+  const say = (text: string, isFirst = false) => (one === finding ? text : nameless(text, isFirst));
+  if (finding.past) {
+    const what = past.what(say(kindMessages.what(one), true), "reason" in finding ? (finding.reason ?? "") : "");
+    const isFixed = rules.recoversBy(finding, "restarted") || rules.recoversBy(finding, "later-status");
+    return isFixed
+      ? { ...past, what }
+      : { what, effect: over.effect(one.sids), fix: over.fix(say(kindMessages.fix(one))) };
+  }
+  return {
+    what: say(kindMessages.what(one), true),
+    effect: say(kindMessages.effect(one)),
+    fix: say(kindMessages.fix(one)),
+  };
+}
+
+/**
+ * Returns a copy of the finding with a placeholder for its unknown server id. The report later prints "a server" for
+ * the placeholder.
+ */
+function withPlaceholderSid(finding: Finding): Finding {
+  const nobody = { sids: [unknownSid] };
+  return finding.kind === "no-quorum" ? { ...finding, ...nobody, looking: nobody.sids } : { ...finding, ...nobody };
+}
+
+/** Formats the start and end of a period. Leaves out the date if both are on the same day. */
+function timesOf(first: string, last: string): [string, string] {
+  const [from, to] = [dayOf(first), dayOf(last)];
+  return from === to ? [timeOf(first), timeOf(last)] : [sanitize(first), sanitize(last)];
+}
+
+function timeOf(at: string): string {
+  return /\d{2}:\d{2}:\d{2}/.exec(at)?.[0] ?? sanitize(at);
+}
+
+function dayOf(at: string): string {
+  return at.replace(/[T ]?\d{2}:\d{2}:\d{2}.*$/, "");
+}
+
+/** Returns a copy in which every string is safe to print in a terminal. The strings come from untrusted files. */
+export function sanitizeDeep<T>(value: T): T {
+  if (typeof value === "string") return sanitize(value) as T;
+  if (Array.isArray(value)) return value.map(sanitizeDeep) as T;
+  if (value === null || typeof value !== "object") return value;
+  return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, sanitizeDeep(inner)])) as T;
+}

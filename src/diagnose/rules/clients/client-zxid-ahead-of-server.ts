@@ -1,0 +1,70 @@
+import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
+import { counterOf, epochOf } from "../../../zxid.ts";
+import { maxLagMs } from "../../analysis/clients-unable-to-connect.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { type Facts, findingFromLogs } from "../../ensemble-state/ensemble-state.ts";
+import { isFragment } from "../../evidence/server-log/detect-partial-log.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
+
+export const clientAheadRule: Rule<"client-ahead"> = {
+  kind: "client-ahead",
+  summary: "Clients are rejected because they have seen newer data than the server has.",
+  severities: ["error"],
+  needs: ["server logs"],
+  basis: "observed",
+  check: findClientsAhead,
+};
+
+const zxidPair = /zxid (0x[0-9a-f]+) .* (0x[0-9a-f]+)/;
+
+function isOtherEpoch(text: string): boolean {
+  const [seen, own] = (zxidPair.exec(text) ?? []).slice(1).map((zxid) => epochOf(BigInt(zxid)));
+  return seen !== own;
+}
+
+/** Returns whether a server's message about a rejected client shows that the server has no data (zxid 0x0). */
+function hasNoData(text: string): boolean {
+  return /last zxid is 0x0\b/.test(text);
+}
+
+/**
+ * Returns whether the client's zxid and the server's zxid in a message both have epoch 0. Only standalone servers use
+ * that epoch.
+ */
+function areBothInEpochZero(text: string): boolean {
+  const both = (zxidPair.exec(text) ?? []).slice(1);
+  return !hasNoData(text) && both.length > 0 && both.every((zxid) => epochOf(BigInt(zxid)) === 0);
+}
+
+function findClientsAhead({ tallies, logs }: Facts): FindingOf<"client-ahead">[] {
+  const all = tallies.of("client-ahead");
+  const reported = all.filter(({ sid, first, last }) => {
+    // In a short log excerpt, report even one rejected client if its epoch differs from the server's. Normal lag is
+    // never a whole epoch.
+    const isEpochGapInExcerpt = logs.some((log) => log.sid === sid && isFragment(log)) && isOtherEpoch(first.text);
+    return (
+      isEpochGapInExcerpt ||
+      hasNoData(first.text) ||
+      areBothInEpochZero(first.text) ||
+      (last.ms ?? 0) - (first.ms ?? 0) >= maxLagMs
+    );
+  });
+  const [, seen, own] = zxidPair.exec(reported[0]?.first.text ?? "") ?? [];
+  if (seen === undefined || own === undefined) return [];
+  const [seenEpoch, ownEpoch] = [seen, own].map((zxid) => epochOf(BigInt(zxid))) as [number, number];
+  const hasSeenNewEpoch =
+    counterOf(BigInt(seen)) === 0 && seenEpoch > ownEpoch && !hasNoData(reported[0]?.first.text ?? "");
+  const isStandalone = reported.every(({ first }) => areBothInEpochZero(first.text));
+  // A server started with empty data if it wrote an empty snapshot and is still in epoch 0 or 1. Joining an existing
+  // ensemble would have raised its epoch.
+  const isFresh =
+    ownEpoch <= 1 &&
+    tallies
+      .of("snapshot")
+      .some(({ stream, args }) => args["zxid"] === "0x0" && reported.some((one) => one.stream === stream));
+  const why = {
+    ...(hasSeenNewEpoch && { begun: true as const }),
+    ...(isFresh ? { fresh: true as const } : isStandalone && { alone: true as const }),
+  };
+  return [findingFromLogs("error", sidsOf(reported), reported, { kind: "client-ahead", seen, own, ...why })];
+}

@@ -1,0 +1,26 @@
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { type Facts, findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
+
+export const hostPortRule: Rule<"host-port"> = {
+  kind: "host-port",
+  summary: "In a Compose file, a client connects to another container at a port of the host.",
+  severities: ["error"],
+  needs: ["containers"],
+  basis: "observed",
+  check: findHostPortUses,
+};
+
+/**
+ * Reports client containers that use a server's published host port. Between containers, only the container's own port
+ * works.
+ */
+function findHostPortUses({ containers }: Facts): FindingOf<"host-port">[] {
+  const all = containers.flatMap(({ wrongPortAddresses }) => wrongPortAddresses);
+  return groupBy(all, ({ port }) => String(port)).map((group) => {
+    const lines = group.map(({ evidence }) => evidence);
+    const addresses = [...new Set(group.map(({ address }) => address))];
+    return findingFromFiles("error", [], lines, { kind: "host-port", addresses, port: group[0].port });
+  });
+}

@@ -1,0 +1,37 @@
+import { findProfileByIdVariable } from "../../../container-configs/look-up-docker-image.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { type Facts, findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
+
+export const ignoredVariableRule: Rule<"ignored-variable"> = {
+  kind: "ignored-variable",
+  summary:
+    "The image does not read a variable that is set in a Compose file or in `docker run`. Examples: `ZOO_MY_ID` " +
+    "for Bitnami's image, which reads `ZOO_SERVER_ID`, or `ZOOKEEPER_SERVER_1` for an image that reads a single " +
+    "list.",
+  severities: ["error"],
+  needs: ["containers"],
+  basis: "observed",
+  check: findIgnoredVariables,
+};
+
+function findIgnoredVariables({ configs }: Facts): FindingOf<"ignored-variable">[] {
+  const all = configs.flatMap(({ ignored = [] }) => ignored);
+  return groupBy(all, ({ name, wanted, server }) => `${server?.id ?? name} ${wanted}`).map((group) => {
+    const [{ name, wanted, server }] = group;
+    const evidence = group.map((one) => one.evidence);
+    const servers = server && {
+      id: server.id,
+      names: [...new Set(group.map((one) => one.name))],
+      places: [...new Set(group.flatMap((one) => one.server?.place ?? []))],
+    };
+    return findingFromFiles("error", [], evidence, {
+      kind: "ignored-variable",
+      name,
+      wanted,
+      ...(servers && { servers }),
+      ...(findProfileByIdVariable(wanted)?.requiresIdAndPort && { isRequired: true }),
+    });
+  });
+}

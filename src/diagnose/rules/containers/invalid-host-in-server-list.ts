@@ -1,0 +1,131 @@
+import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import { checkEachConfig } from "../../analysis/config-checks.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { type Facts, findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
+import { type ConfigFile, findConfigOwner, isWildcard } from "../../evidence/config/zoo-cfg.ts";
+import type { Evidence } from "../../model/finding.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
+import { containerLocalAddress } from "../../parse/localhost-addresses.ts";
+
+export const noSuchHostRule: Rule<"no-such-host"> = {
+  kind: "no-such-host",
+  summary:
+    "A server line names a host that cannot be the other server. With Compose or `docker run`: a name that no " +
+    "container has, `localhost` or 0.0.0.0 (the container itself), a container on another network, or any name without `--network`. In any " +
+    "configuration: 0.0.0.0 for a server other than the one that reads it.",
+  severities: ["error"],
+  needs: ["zoo.cfg", "containers"],
+  basis: "observed",
+  check: (facts) => [
+    ...checkEachConfig(facts, (config, [owner]) => findWildcardPeers(config, owner)),
+    ...findWrongContainerHosts(facts),
+    ...findIsolatedContainers(facts),
+  ],
+  servers: { cutOff: ({ ids }) => ids },
+};
+
+/**
+ * Finds configurations that use 0.0.0.0 as the address of other servers. That works only if all servers run on one host
+ * with different ports.
+ */
+function findWildcardPeers(
+  { servers, neighbours, ignored }: ConfigFile,
+  owner: number | undefined,
+): FindingOf<"no-such-host">[] {
+  const all = [...servers.values()];
+  const wildcardLines = all.filter(({ endpoints }) => endpoints.every(({ host }) => isWildcard(host)));
+  const ports = new Set(wildcardLines.flatMap(({ endpoints }) => endpoints.map(({ electionPort }) => electionPort)));
+  const isOneHost = wildcardLines.length === all.length && ports.size === wildcardLines.length;
+  const others = wildcardLines.filter(({ id }) => id !== owner);
+  // Skip containers, which `findUnknownHosts` checks, and ensembles that run on one host.
+  if (neighbours !== undefined || ignored !== undefined || isOneHost || wildcardLines.length < 2) return [];
+  const ids = others.map(({ id }) => id);
+  const hosts = [...new Set(others.flatMap(({ endpoints }) => endpoints.map(({ host }) => host)))];
+  const evidence = others.map((one) => one.evidence);
+  const detail = { kind: "no-such-host", ids, hosts, self: true, contained: false, known: [] } as const;
+  return [findingFromFiles("error", owner === undefined ? [] : [owner], evidence, detail)];
+}
+
+interface WrongHost {
+  readonly id: number;
+  readonly host: string;
+  /** Whether the host is localhost or 0.0.0.0, which mean the container itself. */
+  readonly self: boolean;
+  readonly owner: number | undefined;
+  readonly known: readonly string[];
+  readonly evidence: Evidence;
+}
+
+/** Finds server lines whose host Docker cannot resolve, or resolves to the container itself. */
+function findWrongContainerHosts(facts: Facts): FindingOf<"no-such-host">[] {
+  const wrong = facts.configs.flatMap((config) => findUnknownHosts(config, facts));
+  return groupBy(wrong, ({ self }) => String(self)).map((group) => {
+    const ids = sortUnique(group.map(({ id }) => id));
+    const hosts = [...new Set(group.map(({ host }) => host))];
+    const [{ self, known }] = group;
+    const evidence = ids.flatMap((id) => group.find((one) => one.id === id)?.evidence ?? []);
+    const sids = sortUnique(group.flatMap(({ owner }) => owner ?? []));
+    return findingFromFiles("error", sids, evidence, {
+      kind: "no-such-host",
+      ids,
+      hosts,
+      self,
+      contained: true,
+      known,
+    });
+  });
+}
+
+function findUnknownHosts(config: ConfigFile, { myids, configs }: Facts): WrongHost[] {
+  const { neighbours } = config;
+  if (!neighbours) return [];
+  const known = neighbours === "untold" ? [] : neighbours;
+  const here = configs.filter((one) => one.origin === config.origin);
+  // If the file defines only some of the servers, an unknown host name may belong to a container in another file.
+  const areNamesUnknown = neighbours === "untold" || here.length < config.servers.size;
+  const owner = findConfigOwner(config, myids, configs);
+  // Accept IP addresses, qualified names and variables, because they cannot be checked against the container names.
+  const isKnown = (host: string) => areNamesUnknown || known.includes(host) || /[.:$]/.test(host);
+  return [...config.servers.values()].flatMap(({ id, endpoints, evidence }): WrongHost[] => {
+    const host = endpoints.map((one) => one.host).find((one) => containerLocalAddress.test(one) || !isKnown(one));
+    // A container may use a local address in its own server line. If the container's id is unknown, allow 0.0.0.0 in
+    // any line.
+    if (
+      host === undefined ||
+      (containerLocalAddress.test(host) && (id === owner || (owner === undefined && isWildcard(host))))
+    )
+      return [];
+    return [{ id, host, self: containerLocalAddress.test(host), owner, known, evidence }];
+  });
+}
+
+/**
+ * Reports containers that share no Docker network with the other servers. If the containers form two groups, only the
+ * smaller group is reported.
+ */
+function findIsolatedContainers({ configs, myids }: Facts): FindingOf<"no-such-host">[] {
+  const affected = configs.flatMap((config) => {
+    const { container, servers } = config;
+    const listed = [...servers.values()].flatMap(({ endpoints }) => endpoints.map(({ host }) => host));
+    const hosts = listed.filter((host) => container?.onOtherNetworks.includes(host));
+    return container && hosts.length > 0
+      ? [{ ...container, hosts, owner: findConfigOwner(config, myids, configs) }]
+      : [];
+  });
+  const [side] = groupBy(affected, ({ hosts }) => String(hosts)).sort(([a], [b]) => b.hosts.length - a.hosts.length);
+  if (!side) return [];
+  const ids = sortUnique(side.flatMap(({ owner }) => owner ?? []));
+  const evidence = side.map((one) => one.evidence);
+  const isolated = side.map(({ name }) => name);
+  const detail = {
+    kind: "no-such-host",
+    ids,
+    hosts: side[0].hosts,
+    self: false,
+    contained: true,
+    known: [],
+    isolated,
+  } as const;
+  return [findingFromFiles("error", ids, evidence, detail)];
+}

@@ -1,0 +1,52 @@
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { type Facts, findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
+
+export const badVariableRule: Rule<"bad-variable"> = {
+  kind: "bad-variable",
+  summary:
+    "A variable that the container's image requires is missing, or the server list is in another image's format.",
+  severities: ["error"],
+  needs: ["containers"],
+  basis: "observed",
+  tags: ["config-error", "config-line"],
+  recovery: ["later-status"],
+  check: findBadVariables,
+  explains: [
+    {
+      kinds: ["no-client-port"],
+      because: "The image takes the client port from a variable.",
+      when: (_effect, cause) => cause.problem === "no-client-port" || cause.problem === "bare-addresses",
+    },
+    {
+      kinds: ["stand-alone"],
+      because: "The image writes no server lines.",
+      when: (_effect, cause) => cause.problem === "bare-addresses",
+    },
+    {
+      kinds: ["bad-server-line"],
+      because: "The whole list is in the wrong format.",
+      when: (_effect, cause) => cause.problem === "list-format" || cause.problem === "bare-addresses",
+    },
+  ],
+};
+
+function findBadVariables({ containers }: Facts): FindingOf<"bad-variable">[] {
+  const all = containers.flatMap(({ name, setup, badVariables }) =>
+    badVariables.map((one) => ({ ...one, container: name, id: setup?.id ?? "" })),
+  );
+  return groupBy(all, ({ name, problem, id }) => `${name} ${problem} ${id}`).map((group) => {
+    const [{ name, problem, id, addresses }] = group;
+    const evidence = group.map((one) => one.evidence);
+    const names = group.map(({ container }) => container).filter(Boolean);
+    return findingFromFiles("error", [], evidence, {
+      kind: "bad-variable",
+      name,
+      problem,
+      id,
+      containers: names,
+      addresses,
+    });
+  });
+}

@@ -1,0 +1,34 @@
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { type Facts, findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
+
+export const noServerListRule: Rule<"no-server-list"> = {
+  kind: "no-server-list",
+  summary:
+    "Containers that should form an ensemble, or replicas of one service, have no server list (Compose, `docker " +
+    "run` or Kubernetes).",
+  severities: ["error"],
+  needs: ["containers"],
+  basis: "inferred",
+  check: findContainersWithoutList,
+};
+
+function findContainersWithoutList({ containers }: Facts): FindingOf<"no-server-list">[] {
+  const all = containers.flatMap(({ name, setup, missingServerList, scaled }) =>
+    setup && missingServerList ? [{ name, setup, unlisted: missingServerList, scaled }] : [],
+  );
+  return groupBy(all, ({ setup, scaled }) => `${setup.list} ${setup.id} ${scaled?.as} ${scaled?.name}`).map((group) => {
+    const [{ setup, scaled }] = group;
+    const lines = scaled ? [group[0].unlisted] : group.map(({ unlisted }) => unlisted);
+    const hosts = scaled ? [scaled.name] : group.map(({ name }) => name);
+    const detail = {
+      kind: "no-server-list",
+      hosts,
+      id: setup.id,
+      list: setup.list,
+      ...(scaled && { scaled }),
+    } as const;
+    return findingFromFiles("error", [], lines, detail);
+  });
+}

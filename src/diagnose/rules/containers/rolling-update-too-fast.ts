@@ -1,0 +1,29 @@
+import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { type Facts, findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
+import { determineLeadership } from "../../ensemble-state/final-leader-and-followers.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
+
+export const hastyUpdateRule: Rule<"hasty-update"> = {
+  kind: "hasty-update",
+  summary: "A rolling update stopped a server before the previous one was back, as `kubectl get pods -w` shows.",
+  severities: ["error"],
+  needs: ["containers"],
+  basis: "observed",
+  check: findHastyUpdate,
+  servers: { absent: ({ sids }) => sids },
+};
+
+/** Reports a rolling update that stopped servers too quickly, if the input shows that the ensemble has no leader. */
+function findHastyUpdate(facts: Facts): FindingOf<"hasty-update">[] {
+  const last = facts.hastyUpdates.at(-1);
+  const isHarmed =
+    facts.logs.some(({ looking }) => looking) || facts.answers.some(({ mode }) => mode === "not-serving");
+  if (!last || !isHarmed || determineLeadership(facts).isSeen) return [];
+  const { started, ended, age } = last;
+  const sids = sortUnique(new Set([started.sid, ended.sid].flatMap((sid) => sid ?? [])));
+  const evidence = facts.hastyUpdates.map((one) => one.evidence);
+  return [
+    findingFromFiles("error", sids, evidence, { kind: "hasty-update", started: started.name, ended: ended.name, age }),
+  ];
+}

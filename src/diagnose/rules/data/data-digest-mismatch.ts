@@ -1,0 +1,28 @@
+import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import { isSameServer } from "../../analysis/does-one-finding-cause-another.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { type Facts, findingFromLogs } from "../../ensemble-state/ensemble-state.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
+
+export const digestRule: Rule<"digest"> = {
+  kind: "digest",
+  summary: "The digest of a server's data does not match the leader's.",
+  severities: ["error"],
+  needs: ["server logs"],
+  basis: "observed",
+  check: findDigestMismatches,
+  causedBy: [
+    {
+      kind: "database",
+      because: "Transactions are missing from the server's log.",
+      when: (effect, cause) => isSameServer(effect, cause),
+    },
+  ],
+};
+
+function findDigestMismatches({ tallies }: Facts): FindingOf<"digest">[] {
+  return groupBy(tallies.of("digest"), ({ sid }) => String(sid)).map((group) =>
+    findingFromLogs("error", sidsOf(group), group, { kind: "digest" }),
+  );
+}

@@ -1,0 +1,33 @@
+import { hexZxid } from "../../../zxid.ts";
+import { sharesServer } from "../../analysis/root-causes-shared-by-rules.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../ensemble-state/ensemble-state.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
+
+export const divergedRule: Rule<"diverged"> = {
+  kind: "diverged",
+  summary: "A server still holds transactions that its leader told it to truncate.",
+  severities: ["error"],
+  needs: ["server logs"],
+  basis: "observed",
+  check: findUntruncatedData,
+  causedBy: [
+    {
+      kind: "overwritten",
+      because: "The remaining transactions may be all that is left of the overwritten data.",
+      when: sharesServer,
+    },
+  ],
+};
+
+/** Reports servers that kept transactions in a snapshot although the leader told them to discard those transactions. */
+function findUntruncatedData({ data }: Facts): FindingOf<"diverged">[] {
+  return [...data].flatMap(([sid, { remnant }]): FindingOf<"diverged">[] => {
+    if (!remnant) return [];
+    const { snapshot, cut } = remnant;
+    const detail = { kind: "diverged", snapshot: hexZxid(snapshot.zxid), truncated: hexZxid(cut.zxid) } as const;
+    return [
+      findingFromLogs("error", [sid], [singleOccurrence(snapshot.evidence), singleOccurrence(cut.evidence)], detail),
+    ];
+  });
+}

@@ -1,0 +1,16 @@
+import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { findingFromLogs } from "../../ensemble-state/ensemble-state.ts";
+
+export const otherEpochRule: Rule<"other-epoch"> = {
+  kind: "other-epoch",
+  summary: "A follower acknowledges a different epoch than its leader's.",
+  severities: ["error"],
+  needs: ["server logs"],
+  basis: "observed",
+  check: ({ tallies }) =>
+    groupBy(tallies.of("other-epoch"), ({ args }) => String(args["from"])).map((group) =>
+      findingFromLogs("error", sidsOf(group), group, { kind: "other-epoch", from: Number(group[0].args["from"]) }),
+    ),
+};

@@ -1,0 +1,69 @@
+import { daysFromCivil } from "../../../logs/time/time-zone.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../ensemble-state/ensemble-state.ts";
+import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
+import { isKnownSid } from "../../model/unknown-server-id.ts";
+
+export const otherTimesRule: Rule<"other-times"> = {
+  kind: "other-times",
+  summary: "Some logs have no period of time in common.",
+  severities: ["note"],
+  needs: ["server logs"],
+  basis: "observed",
+  check: findSeparatePeriods,
+};
+
+/**
+ * Two logs count as overlapping if the gap between them is at most this many ms. Idle servers log nothing, and clocks
+ * differ.
+ */
+const maxGapMs = 600_000;
+
+/**
+ * 1 January 2001, in ms since 1970. An earlier time means that the log has no dates, because the parser then assumes
+ * the year 2000.
+ */
+const firstDatedMs = daysFromCivil(2001, 1, 1) * 86_400_000;
+
+function groupByPeriod(logs: readonly ServerLog[]): ServerLog[][] {
+  const all: ServerLog[][] = [];
+  let endMs = Number.NEGATIVE_INFINITY;
+  for (const log of [...logs].sort((a, b) => (a.first.ms ?? 0) - (b.first.ms ?? 0))) {
+    if ((log.first.ms ?? 0) > endMs + maxGapMs) all.push([]);
+    all.at(-1)?.push(log);
+    endMs = Math.max(endMs, log.until);
+  }
+  return all;
+}
+
+/**
+ * Returns the last log of every server if two servers' logs do not overlap in time. Otherwise returns an empty list.
+ */
+function findNonOverlappingLogs({ logs }: Pick<Facts, "logs">): ServerLog[] {
+  // Skip logs without dates. Also skip logs with only warnings, because they can be silent for hours.
+  const dated = logs.filter(
+    ({ sid, first, hasInfoLines }) => isKnownSid(sid) && hasInfoLines && (first.ms ?? 0) > firstDatedMs,
+  );
+  const together = groupByPeriod(dated);
+  const last = groupBy(dated, ({ sid }) => String(sid)).map((group) => group.at(-1) ?? group[0]);
+  const meet = (a: number, b: number) =>
+    together.some((some) => [a, b].every((sid) => some.some((log) => log.sid === sid)));
+  return last.some((one) => last.some((other) => !meet(one.sid, other.sid))) ? last : [];
+}
+
+function findSeparatePeriods(facts: Facts): FindingOf<"other-times">[] {
+  const apart = findNonOverlappingLogs(facts).sort((a, b) => (a.first.ms ?? 0) - (b.first.ms ?? 0));
+  if (apart.length === 0) return [];
+  const spans = apart.map(({ sid, first, last }) => ({ sid, from: first.at ?? "", to: last.at ?? "" }));
+  const seen = apart.map(({ first }) => singleOccurrence(first));
+  return [
+    findingFromLogs(
+      "note",
+      apart.map(({ sid }) => sid),
+      seen,
+      { kind: "other-times", spans },
+    ),
+  ];
+}

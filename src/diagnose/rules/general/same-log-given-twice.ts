@@ -1,0 +1,20 @@
+import type { Rule } from "../../engine/rule-interface.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../ensemble-state/ensemble-state.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
+
+export const logCopyRule: Rule<"log-copy"> = {
+  kind: "log-copy",
+  summary: "A log repeats another one, and is skipped.",
+  severities: ["note"],
+  needs: ["server logs"],
+  basis: "observed",
+  check: findLogCopies,
+};
+
+function findLogCopies({ copies }: Facts): FindingOf<"log-copy">[] {
+  if (copies.length === 0) return [];
+  const sids = copies.map(({ copy }) => copy.sid);
+  const seen = copies.map(({ copy }) => singleOccurrence(copy.first));
+  const files = copies.map(({ copy, of }) => ({ file: copy.first.file, of: of.first.file }));
+  return [findingFromLogs("note", sids, seen, { kind: "log-copy", files })];
+}

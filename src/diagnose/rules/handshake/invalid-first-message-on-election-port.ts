@@ -1,0 +1,49 @@
+import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
+import { minDropped } from "../../analysis/peers-whose-votes-never-arrive.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { type Facts, findingFromLogs } from "../../ensemble-state/ensemble-state.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
+import { detectProtocol } from "../../parse/detect-non-zookeeper-traffic.ts";
+
+export const badGreetingRule: Rule<"bad-greeting"> = {
+  kind: "bad-greeting",
+  summary:
+    "The first bytes on the election port are not a greeting that the server understands, as with HTTP, TLS or SSH.",
+  severities: ["error", "warning"],
+  needs: ["server logs"],
+  basis: "observed",
+  rank: "link",
+  tags: ["link-broken"],
+  check: findBadGreetings,
+  causedBy: [
+    {
+      anyOf: ["tls-differs", "sasl-refused"],
+      because: "The other server starts with TLS, or without the required authentication.",
+    },
+    { kind: "tls", because: "The bytes are a TLS handshake.", when: (effect) => effect.speaks === "tls" },
+  ],
+};
+
+/** The version numbers with which an election connection begins (QuorumCnxManager.PROTOCOL_VERSION_V1 and V2). */
+const protocolVersions: ReadonlySet<string> = new Set(["-65536", "-65535"]);
+
+function findBadGreetings({ tallies, logs }: Facts): FindingOf<"bad-greeting">[] {
+  const sasl = new Set(tallies.of("sasl-refused").map(({ stream }) => stream));
+  const rejected = tallies.of("turned-away").filter(({ stream }) => !sasl.has(stream));
+  const isMany = rejected.reduce((sum, { count }) => sum + count, 0) >= minDropped;
+  // Up to 3.4.5, QuorumCnxManager.receiveConnection reads the protocol version as a server id.
+  const old = tallies.of("unknown-sid").filter(({ args }) => protocolVersions.has(args["to"] ?? ""));
+  const all = [...tallies.of("bad-greeting"), ...old, ...(isMany ? rejected : [])];
+  const [first] = all;
+  if (!first) return [];
+  const version = first.args["version"] ?? /protocol version (\S+)/.exec(first.cause)?.[1] ?? null;
+  const isAnyLooking = logs.some((log) => log.looking !== undefined);
+  // -65535 is QuorumCnxManager.PROTOCOL_VERSION_V2, which servers with multiAddress.enabled send.
+  const newer = version === "-65535" ? "newer" : detectProtocol(version ?? "", 8);
+  // Up to 3.5.6, QuorumCnxManager.InitialMessage.parse splits an IPv6 address at its colons.
+  const isOfIpv6 = all.some(({ args }) => /:.*:/.test(args["address"] ?? ""));
+  const speaks = isOfIpv6 ? "ipv6" : old.length > 0 ? "much-newer" : (newer ?? null);
+  return [
+    findingFromLogs(isAnyLooking ? "error" : "warning", sidsOf(all), all, { kind: "bad-greeting", version, speaks }),
+  ];
+}

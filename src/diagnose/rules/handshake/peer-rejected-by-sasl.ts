@@ -1,0 +1,71 @@
+import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
+import { isSaslError, kerberosReason } from "../../analysis/handshake-failures.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { type Facts, findingFromLogs } from "../../ensemble-state/ensemble-state.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
+import { isKnownSid } from "../../model/unknown-server-id.ts";
+import { exceptionMessageOf } from "../../parse/java-errors.ts";
+import { ipOf } from "../../parse/socket-address.ts";
+
+export const saslRefusedRule: Rule<"sasl-refused"> = {
+  kind: "sasl-refused",
+  summary:
+    "A server is rejected because it does not authenticate, its ticket or password is not accepted, or no server " +
+    "line has the host of its Kerberos principal.",
+  severities: ["error"],
+  needs: ["server logs"],
+  basis: "observed",
+  rank: "link",
+  tags: ["link-broken"],
+  check: findSaslRefusals,
+  servers: { involved: ({ sids, peer }) => (peer === null ? sids : [...sids, peer]) },
+};
+
+/**
+ * Reports servers that reject a peer's SASL authentication. The peer's id is inferred, because the log shows only its
+ * address.
+ */
+function findSaslRefusals(facts: Facts): FindingOf<"sasl-refused">[] {
+  const { tallies, logs, members } = facts;
+  const refused = tallies.of("sasl-refused");
+  if (refused.length === 0) return [];
+  const addresses = tallies.of("sasl-refused", "turned-away").flatMap(({ args }) => args["address"] ?? []);
+  const hosts = [...new Set(addresses.map(ipOf))];
+  const refusing = sidsOf(refused);
+  const misconfigured = findMisconfiguredServer(facts);
+  // A server that rejects its peers and is also rejected by them is itself misconfigured. The `sasl-failed` rule
+  // reports that instead.
+  const failed = tallies.of("sasl-failed").filter((one) => isSaslError(one) && one.sid === misconfigured);
+  if (failed.length > 1 && refusing.every((sid) => sid === misconfigured)) return [];
+  // Guess which server is being rejected: the only one that is LOOKING and rejects no other server.
+  const outside = logs.filter(({ sid, looking }) => looking !== undefined && !refusing.includes(sid));
+  const only = new Set(sidsOf(outside)).size === 1 ? (outside[0]?.sid ?? null) : null;
+  const peer = refusing.some((sid) => sid !== misconfigured) ? (misconfigured ?? only) : only;
+  const observes = peer !== null && members.has(peer) && !members.participants.includes(peer);
+  const unlistedPrincipals = tallies.of("sasl-stranger");
+  const principal = unlistedPrincipals[0]?.args["principal"] ?? null;
+  const tried = refused.map(({ cause }) => cause).find((cause) => /GSS|DIGEST-MD5/.test(cause));
+  const reason = tried === undefined ? null : (kerberosReason(tried) ?? exceptionMessageOf(tried));
+  const detail = { kind: "sasl-refused", peer, addresses: hosts, observes, principal, reason } as const;
+  // Quote only the logs of the other servers, not the log of the rejected server.
+  const refusalsByOthers = refused.filter(({ sid }) => sid !== peer);
+  return [findingFromLogs("error", sidsOf(refusalsByOthers), [...unlistedPrincipals, ...refusalsByOthers], detail)];
+}
+
+/**
+ * Returns the server whose SASL settings are probably wrong. That is the server involved in every failed
+ * authentication, or else the only LOOKING server.
+ */
+function findMisconfiguredServer({ tallies, logs }: Facts): number | undefined {
+  const pairs = tallies
+    .of("sasl-failed")
+    .filter(isSaslError)
+    .map(({ sid, args }) => [sid, Number(args["to"])]);
+  const inAll = [...new Set(pairs.flat())].filter(
+    (sid) => isKnownSid(sid) && pairs.every((pair) => pair.includes(sid)),
+  );
+  const looking = sidsOf(logs.filter((log) => log.looking !== undefined));
+  const isLed = logs.some(({ sid, state }) => state !== undefined && state !== "LOOKING" && !looking.includes(sid));
+  const [first, ...others] = inAll.length > 1 || pairs.length === 0 ? (isLed ? looking : []) : inAll;
+  return others.length === 0 ? first : undefined;
+}

@@ -1,0 +1,29 @@
+import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import { isSaslError, kerberosReason } from "../../analysis/handshake-failures.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { type Facts, findingFromLogs } from "../../ensemble-state/ensemble-state.ts";
+import { type FindingOf, peersOf, sidsAndPeers } from "../../model/finding-accessors.ts";
+
+export const saslFailedRule: Rule<"sasl-failed"> = {
+  kind: "sasl-failed",
+  summary: "A server tries to authenticate to others, and fails.",
+  severities: ["error"],
+  needs: ["server logs"],
+  basis: "observed",
+  rank: "link",
+  tags: ["link-broken"],
+  check: findFailedLogins,
+  servers: { involved: sidsAndPeers, absent: peersOf },
+  causedBy: [{ kind: "sasl-refused", because: "The other side logs why it refuses." }],
+};
+
+function findFailedLogins({ tallies }: Facts): FindingOf<"sasl-failed">[] {
+  // FIPS mode makes every DIGEST-MD5 login fail. The `fips-digest` rule reports that instead.
+  if (tallies.of("fips-digest").length > 0) return [];
+  return groupBy(tallies.of("sasl-failed").filter(isSaslError), ({ sid }) => String(sid)).map((group) => {
+    const peers = sortUnique(group.map(({ args }) => Number(args["to"])));
+    const reason = kerberosReason(group[0].cause);
+    return findingFromLogs("error", [group[0].sid], group, { kind: "sasl-failed", peers, reason });
+  });
+}

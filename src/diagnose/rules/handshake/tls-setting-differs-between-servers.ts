@@ -1,0 +1,36 @@
+import { ownersOf } from "../../analysis/config-checks.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { type Facts, findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
+import type { ConfigFile } from "../../evidence/config/zoo-cfg.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
+
+export const tlsDiffersRule: Rule<"tls-differs"> = {
+  kind: "tls-differs",
+  summary: "Only some servers have `sslQuorum`, and `portUnification` is off.",
+  severities: ["error"],
+  needs: ["zoo.cfg"],
+  basis: "observed",
+  tags: ["link-broken"],
+  check: findMixedTls,
+};
+
+/**
+ * Reports that some servers use TLS (`sslQuorum`) and others do not. That is fine if all TLS servers set
+ * `portUnification`.
+ */
+function findMixedTls(facts: Facts): FindingOf<"tls-differs">[] {
+  const whole = facts.configs.filter(({ settings }) => settings.has("dataDir"));
+  const isOn = ({ settings }: ConfigFile, key: string) => settings.get(key)?.value.toLowerCase() === "true";
+  const secure = whole.filter((config) => isOn(config, "sslQuorum"));
+  const plain = whole.filter((config) => !isOn(config, "sslQuorum"));
+  if (secure.length === 0 || plain.length === 0 || secure.every((config) => isOn(config, "portUnification"))) return [];
+  const of = (configs: readonly ConfigFile[]) =>
+    ownersOf(
+      configs.map(({ file }) => file),
+      facts,
+    );
+  const evidence = secure.flatMap(({ settings }) => settings.get("sslQuorum")?.evidence ?? []);
+  return [
+    findingFromFiles("error", of(secure), evidence, { kind: "tls-differs", with: of(secure), without: of(plain) }),
+  ];
+}

@@ -1,0 +1,26 @@
+import { hasWrongAddressFor } from "../../analysis/does-one-finding-cause-another.ts";
+import { classifyPacketLengths } from "../../analysis/handshake-failures.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { findingsOf } from "../../ensemble-state/cache-results-shared-by-rules.ts";
+import { includesAll } from "../../model/finding-accessors.ts";
+
+export const otherProtocolRule: Rule<"other-protocol"> = {
+  kind: "other-protocol",
+  summary: "Something speaks HTTP, TLS or SSH to the client port or the quorum port.",
+  severities: ["warning", "note"],
+  needs: ["server logs"],
+  basis: "observed",
+  check: (facts) => findingsOf("other-protocol", classifyPacketLengths, facts),
+  causedBy: [
+    {
+      kind: "members-differ",
+      because: "Some server lines have the wrong port.",
+      when: (effect, cause) => hasWrongAddressFor(cause.sids, effect.sids, cause),
+    },
+    {
+      anyOf: ["database", "aborted"],
+      because: "The server read the bytes from its own disk.",
+      when: (effect, cause) => includesAll(cause.sids, effect.sids),
+    },
+  ],
+};

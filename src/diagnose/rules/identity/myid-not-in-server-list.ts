@@ -1,0 +1,88 @@
+import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import { checkStatefulSets } from "../../analysis/pod-dns-name-mismatches.ts";
+import { containerSetup, fullTextOf, notInPeerList } from "../../analysis/startup-failures.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { findingsOf } from "../../ensemble-state/cache-results-shared-by-rules.ts";
+import { type Facts, findingFromFiles, findingFromLogs } from "../../ensemble-state/ensemble-state.ts";
+import { isDynamic } from "../../evidence/config/zoo-cfg.ts";
+import type { FailureCount } from "../../evidence/server-log/count-error-messages.ts";
+import type { Finding } from "../../model/finding.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
+
+export const notInListRule: Rule<"not-in-list"> = {
+  kind: "not-in-list",
+  summary: "A server's id is not in the server list.",
+  severities: ["error"],
+  needs: ["server logs", "myid", "containers"],
+  basis: "observed",
+  tags: ["process-down", "startup-complaint"],
+  recovery: ["restarted", "later-status", "closing-status"],
+  check: (facts) => [...findUnlistedIds(facts), ...findingsOf("not-in-list", checkStatefulSets, facts)],
+  causedBy: [
+    {
+      anyOf: ["id-twice", "members-differ", "misread-key", "bad-server-line"],
+      because: "The server's line exists, but is read under another id or not at all.",
+      when: (effect, cause) => isServerLineMisread(effect, cause),
+    },
+  ],
+};
+
+function findUnlistedIds(facts: Facts): FindingOf<"not-in-list">[] {
+  const { tallies, members, myids, configs, logs } = facts;
+  const isChanged = configs.some((config) => isDynamic(config) && config.servers.size > 0);
+  const isRefused = tallies.of("reconfig-refused").length > 0;
+  const kind = {
+    kind: "not-in-list",
+    ...(isChanged && { dynamic: true as const }),
+    ...(isRefused && { refused: true as const }),
+  } as const;
+  // A server may log the "not in the peer list" error twice: as a message and in the fatal exception. Count it once.
+  const fatalErrors = tallies.of("aborted").filter((tally) => notInPeerList.test(fullTextOf(tally)));
+  const messagesOnly = tallies
+    .of("not-in-list")
+    .filter(({ stream }) => !fatalErrors.some((other) => other.stream === stream));
+  // An id was valid before if an older server list has it, or if the server once led or followed with it.
+  const wasMember = (id: number) =>
+    facts.formerMembers.has(id) || logs.some((log) => log.sid === id && Number.isFinite(log.leaderFoundMs));
+  // Report all ids that were never in the server list as one finding.
+  const wasNeverListed = (id: number) => members.sids.length > 0 && !members.has(id) && !wasMember(id);
+  const keyOf = (tally: FailureCount) => (wasNeverListed(Number(idIn(tally))) ? "strangers" : idIn(tally));
+  const inLogs = groupBy([...fatalErrors, ...messagesOnly], keyOf).map((group) => {
+    const id = Number(idIn(group[0]));
+    const ids = sortUnique(new Set(group.map((tally) => Number(idIn(tally)))));
+    const listed = members.sids.filter((sid) => sid !== id);
+    const detail = { ...kind, id, ids, listed, ...(wasMember(id) && { removed: true as const }) };
+    return findingFromLogs("error", ids, group, { ...detail, ...containerSetup(facts, ids) });
+  });
+  // Skip a myid file if the server's log already shows the same error. Also skip it if the server is running, as it can
+  // be after a reconfiguration removed it.
+  const isCoveredByLog = (id: number) =>
+    inLogs.some((one) => one.ids.includes(id)) || logs.some(({ sid, state }) => sid === id && state);
+  const unlistedMyids = configs.some(({ servers }) => servers.size > 0)
+    ? myids.filter(({ id }) => id !== undefined && !members.has(id) && !isCoveredByLog(id))
+    : [];
+  const [first] = unlistedMyids;
+  if (!first) return inLogs;
+  const ids = sortUnique(unlistedMyids.flatMap(({ id }) => id ?? []));
+  const lines = unlistedMyids.map(({ evidence }) => evidence);
+  const detail = { ...kind, id: ids[0] ?? -1, ids, listed: members.sids, ...containerSetup(facts, ids) } as const;
+  return [...inLogs, findingFromFiles("error", ids, lines, detail)];
+}
+
+function idIn(tally: FailureCount): string {
+  return String(notInPeerList.exec(fullTextOf(tally))?.[1]);
+}
+
+/**
+ * Returns whether the finding `other` explains why these ids are not in the server list. For example, their server
+ * lines are invalid or have a duplicate id.
+ */
+function isServerLineMisread({ ids }: FindingOf<"not-in-list">, other: Finding): boolean {
+  if (other.kind === "id-twice")
+    return other.free === undefined ? ids.length < other.times : ids.every((id) => id === other.free);
+  if (other.kind === "members-differ")
+    return (other.how === "missing" || other.how === "id") && ids.every((id) => other.ids.includes(id));
+  const isOfLine = other.kind === "misread-key" || other.kind === "bad-server-line";
+  return isOfLine && ids.every((id) => other.keys.includes(`server.${id}`));
+}

@@ -1,0 +1,104 @@
+import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../ensemble-state/ensemble-state.ts";
+import { isWildcard } from "../../evidence/config/zoo-cfg.ts";
+import type { FailureCount } from "../../evidence/server-log/count-error-messages.ts";
+import { type FindingOf, includesAll } from "../../model/finding-accessors.ts";
+import { isKnownSid } from "../../model/unknown-server-id.ts";
+import { ipSocketAddress } from "../../parse/socket-address.ts";
+
+export const addressesExchangedRule: Rule<"addresses-exchanged"> = {
+  kind: "addresses-exchanged",
+  summary:
+    "A server has the addresses of two others swapped, according to the logs in which those say where they listen.",
+  severities: ["error"],
+  needs: ["server logs"],
+  basis: "observed",
+  check: findSwappedAddresses,
+  explains: [
+    {
+      kinds: [
+        "unreachable",
+        "one-way",
+        "left-out",
+        "no-quorum",
+        "never-synchronised",
+        "cannot-follow",
+        "leader-silent",
+        "follower-silent",
+        "quorum-lost",
+        "leader-lost",
+        "follower-returns",
+        "repeated-elections",
+        "not-serving",
+        "server-down",
+        "partition",
+        "ends-at-once",
+      ],
+      because: "Votes and connections go to the wrong server.",
+      when: (effect, cause) => includesAll([...cause.sids, ...cause.peers], effect.sids),
+    },
+  ],
+};
+
+interface SocketAddress {
+  readonly name: string;
+  readonly number: string;
+  readonly port: string;
+}
+
+interface Listener extends SocketAddress {
+  readonly sid: number;
+  readonly seen: FailureCount;
+}
+
+/**
+ * Parses a logged address into its host name, IP address and port. If it lists several addresses, the first is used.
+ */
+function parseSocketAddress(address: string): SocketAddress | undefined {
+  const [, name = "", number = "", port = ""] = ipSocketAddress.exec(address.split("|")[0] ?? "") ?? [];
+  return number === "" || isWildcard(number) ? undefined : { name, number, port };
+}
+
+/**
+ * Returns whether two addresses have the same IP address and port. If both have a host name, the names must match too,
+ * because IP addresses get reassigned.
+ */
+function isSameAddress(one: SocketAddress, other: SocketAddress): boolean {
+  if (one.name !== "" && other.name !== "" && one.name !== other.name) return false;
+  return one.number === other.number && one.port === other.port;
+}
+
+/** Reports servers that have two peers' addresses swapped, and so contact one peer at the address of the other. */
+function findSwappedAddresses({ logs, tallies }: Facts): FindingOf<"addresses-exchanged">[] {
+  const listeners = new Map<number, Listener>();
+  for (const seen of tallies.of("listens")) {
+    const place = parseSocketAddress(seen.args["address"] ?? "");
+    if (place && isKnownSid(seen.sid)) listeners.set(seen.sid, { ...place, sid: seen.sid, seen });
+  }
+  return logs.flatMap(({ sid, lastFailedAddresses }): FindingOf<"addresses-exchanged">[] => {
+    const wrong = [...lastFailedAddresses].flatMap(([peer, { address, evidence }]) => {
+      const place = parseSocketAddress(address);
+      const own = listeners.get(peer);
+      if (!place || (own && isSameAddress(place, own))) return [];
+      const at = [...listeners.values()].find(
+        (one) => one.sid !== peer && one.sid !== sid && isSameAddress(place, one),
+      );
+      return at ? [{ peer, at, own, evidence }] : [];
+    });
+    // Look for two peers whose addresses are swapped. A single wrong address may just be a reassigned IP address.
+    const pairs = wrong.filter(({ peer, at }) => wrong.some((other) => other.peer === at.sid && other.at.sid === peer));
+    // Without a log from both peers, a swap could be confused with one address being listed twice. So check that the
+    // other peer's address is wrong too.
+    const isElsewhere = (at: Listener) => {
+      const place = parseSocketAddress(lastFailedAddresses.get(at.sid)?.address ?? "");
+      return place !== undefined && !isSameAddress(place, at);
+    };
+    const halves = pairs.length > 0 ? pairs : wrong.filter(({ at, own }) => !own && isElsewhere(at));
+    const [first] = halves;
+    if (!first) return [];
+    const peers = sortUnique(new Set(halves.flatMap(({ peer, at }) => [peer, at.sid])));
+    const lines = halves.flatMap(({ evidence, at }) => [singleOccurrence(evidence), singleOccurrence(at.seen.first)]);
+    return [findingFromLogs("error", [sid], lines, { kind: "addresses-exchanged", peers })];
+  });
+}

@@ -1,0 +1,95 @@
+import { findTimestamps } from "../../../logs/time/parse-timestamp.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../ensemble-state/ensemble-state.ts";
+import { determineLeadership } from "../../ensemble-state/final-leader-and-followers.ts";
+import type { MyidFile } from "../../evidence/config/myid-file.ts";
+import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
+import type { Evidence } from "../../model/finding.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
+import { classifyBindError } from "../../parse/bind-errors.ts";
+
+export const idNotReadRule: Rule<"id-not-read"> = {
+  kind: "id-not-read",
+  summary:
+    "A server runs with a different id than its myid file has. It has not been restarted since the change, or it " +
+    "reads another file.",
+  severities: ["error", "note"],
+  needs: ["server logs", "myid"],
+  basis: "observed",
+  tags: ["process-down"],
+  check: findUnreadIds,
+};
+
+const halfYearMs = 183 * 86_400_000;
+
+/**
+ * Reports servers whose running id differs from the id in their myid file. A server reads that file only at startup.
+ */
+function findUnreadIds(facts: Facts): FindingOf<"id-not-read">[] {
+  const { myids, logs, myidTimes } = facts;
+  const given = myids.filter(({ id, setup }) => id !== undefined && !setup);
+  return given.flatMap((myid): FindingOf<"id-not-read">[] => {
+    const log = ownLogOf(myid, given.length, facts);
+    if (!log || log.sid < 0 || log.sid === myid.id || logs.some(({ sid }) => sid === myid.id)) return [];
+    const { id: file = -1, host = "", evidence } = myid;
+    const written = myidTimes.length === 1 ? myidTimes[0] : undefined;
+    const isLater = written && isWrittenAfter(written, log);
+    const isListed = isHostOf(host, file, facts);
+    const [foreign] = facts.tallies
+      .of("cannot-listen")
+      .filter(({ stream, cause }) => stream === log.stream && classifyBindError(cause) === "foreign");
+    // Decide whether the id in the myid file is the right one, rather than the id that the server runs with.
+    const isFileIdCorrect = isLater || isListed || foreign !== undefined;
+    const how = isLater === false ? "elsewhere" : isFileIdCorrect ? "changed" : "unknown";
+    const { isSeen, leader, following } = determineLeadership(facts);
+    const serves = isSeen && (leader === log.sid || following.includes(log.sid));
+    const severity = !serves && how !== "unknown" ? "error" : "note";
+    const lines = [log.start ?? log.first, evidence, ...(written && how !== "unknown" ? [written] : [])];
+    const seen = [...(foreign ? [foreign] : []), ...lines.map(singleOccurrence)];
+    return [findingFromLogs(severity, [log.sid], seen, { kind: "id-not-read", host, file, how })];
+  });
+}
+
+/**
+ * Returns the log of the server that owns a myid file, matching by host or folder. If the input has only one log and
+ * one myid file, they are assumed to match.
+ */
+function ownLogOf({ file, host = "" }: MyidFile, count: number, { logs, assumed }: Facts): ServerLog | undefined {
+  const known = logs.filter(({ sid, first }) => !assumed.some((one) => one.file === first.file && one.sid === sid));
+  const folder = /^(.+)[/\\](?:data[/\\])?myid$/.exec(file)?.[1];
+  const isNamed = ({ first, name = "" }: ServerLog) =>
+    host === ""
+      ? folder !== undefined && first.file.startsWith(`${folder}/`)
+      : `${first.file} ${name}`.split(/[^\w.-]+|(?<=\w)[.-](?=log|out|zoo)/).some((part) => part === host);
+  const named = known.filter(isNamed);
+  const [own = known[0], ...others] = named;
+  const isOnly = known.length === 1 && count === 1 && logs.length === 1;
+  return others.length === 0 && (named.length === 1 || isOnly) ? own : undefined;
+}
+
+/** Returns whether a server line `server.<id>` has this host. */
+function isHostOf(host: string, id: number, { configs }: Facts): boolean {
+  return (
+    host !== "" &&
+    configs.some(({ servers }) =>
+      servers.get(id)?.endpoints.some((one) => one.host === host || one.host.startsWith(`${host}.`)),
+    )
+  );
+}
+
+/**
+ * Returns whether a file was modified after the server started, according to a line of `ls -l` output. Returns
+ * undefined if that is unknown.
+ */
+function isWrittenAfter({ text }: Evidence, { start }: ServerLog): boolean | undefined {
+  const started = findTimestamps(start?.at ?? "")[0]?.stamp;
+  if (!started || started.yearless !== undefined) return undefined;
+  const year = /(?<!\d)(?:19|20)\d\d(?!\d)/.exec(started.at)?.[0] ?? "";
+  // `ls` omits the year for files that are less than half a year old.
+  const inYear = (one: number) =>
+    findTimestamps(text.replace(/\b([A-Z][a-z]{2}) +(\d{1,2}) (\d\d:\d\d)(?!:)/, `$1 $2 $3:59 ${one}`))[0]?.stamp;
+  const same = inYear(Number(year));
+  const isNext = same !== undefined && same.local - started.local > halfYearMs;
+  const stamp = isNext ? inYear(Number(year) - 1) : same;
+  return stamp && stamp.yearless === undefined ? stamp.local > started.local : undefined;
+}

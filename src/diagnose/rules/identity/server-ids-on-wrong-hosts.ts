@@ -1,0 +1,132 @@
+import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../ensemble-state/ensemble-state.ts";
+import { determineLeadership } from "../../ensemble-state/final-leader-and-followers.ts";
+import type { MyidFile } from "../../evidence/config/myid-file.ts";
+import type { FailureCount } from "../../evidence/server-log/count-error-messages.ts";
+import type { Evidence } from "../../model/finding.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
+import { isKnownSid } from "../../model/unknown-server-id.ts";
+import { classifyBindError } from "../../parse/bind-errors.ts";
+import { stripPort } from "../../parse/socket-address.ts";
+
+export const idsMovedRule: Rule<"ids-moved"> = {
+  kind: "ids-moved",
+  summary: "A server has the id of another host.",
+  severities: ["error"],
+  needs: ["server logs", "myid"],
+  basis: "observed",
+  tags: ["process-down"],
+  check: findMovedIds,
+};
+
+interface HostWithId {
+  readonly host: string;
+  readonly id: number;
+  readonly evidence: Evidence;
+}
+
+function findMovedIds(facts: Facts): FindingOf<"ids-moved">[] {
+  const { myids, tallies } = facts;
+  const logged = findInLogs(facts);
+  if (logged.length > 0) return logged;
+  if (determineLeadership(facts).isSeen) return [];
+  const foreign = tallies.of("cannot-listen").filter(({ cause }) => classifyBindError(cause) === "foreign");
+  const places = [
+    ...new Map(myids.flatMap((one) => placesOf(one, facts).map((place) => [place.host, place]))).values(),
+  ];
+  const moved = places.flatMap((place) => {
+    const wanted = idAt(place.host, facts) ?? (foreign.length > 0 ? idOfPod(place.host, places) : undefined);
+    return wanted === undefined || wanted === place.id ? [] : [{ ...place, wanted }];
+  });
+  // Other rules report an id that is duplicated or not in any server line.
+  const isListedAndUnique = ({ id }: HostWithId) =>
+    isListed(id, facts) && places.filter((one) => one.id === id).length === 1;
+  if (moved.length === 0 || !moved.every(isListedAndUnique)) return [];
+  const sids = sortUnique(new Set(moved.flatMap(({ id, wanted }) => [id, wanted])));
+  const seen = [...foreign, ...moved.map(({ evidence }) => singleOccurrence(evidence))];
+  const hosts = moved.map(({ host, id, wanted }) => ({ host, id, wanted }));
+  return [findingFromLogs("error", sids, seen, { kind: "ids-moved", hosts })];
+}
+
+function isListed(id: number, { configs }: Facts): boolean {
+  return configs.every(({ servers }) => servers.size === 0 || servers.has(id));
+}
+
+/** Finds servers that run on a different host than their server line names, for example after a machine was cloned. */
+function findInLogs(facts: Facts): FindingOf<"ids-moved">[] {
+  const { tallies, logs, misnamed } = facts;
+  const ms = ({ last }: FailureCount) => last.ms ?? 0;
+  const known = tallies
+    .of("host-name")
+    .filter(({ sid }) => isKnownSid(sid) && !misnamed.has(sid) && isListed(sid, facts));
+  const latest = groupBy(known, ({ args, stream }) => `${args["host"]} ${stream}`).map((group) =>
+    group.reduce((one, other) => (ms(other) >= ms(one) ? other : one)),
+  );
+  const moved = latest.flatMap((tally) => {
+    const { sid: id, stream, args, first } = tally;
+    const host = args["host"] ?? "";
+    const wanted = idAt(host, facts) ?? idFromLoggedAddresses(host, facts);
+    // Skip a host name that several servers log, because they may all run on one machine.
+    const isShared = latest.some((one) => one !== tally && one.args["host"] === host && one.sid !== id);
+    const serves = logs.some((log) => log.stream === stream && log.roles.isSynchronised);
+    const isTwice = latest.some((one) => one !== tally && one.sid === id);
+    if (wanted === undefined || wanted === id || isShared || (serves && !isTwice)) return [];
+    return [{ host, id, wanted, seen: singleOccurrence(first) }];
+  });
+  if (moved.length === 0) return [];
+  const hosts = moved.map(({ host, id, wanted }) => ({ host, id, wanted }));
+  const sids = sortUnique(new Set(hosts.flatMap(({ id, wanted }) => [id, wanted])));
+  const foreign = tallies.of("cannot-listen").filter(({ cause }) => classifyBindError(cause) === "foreign");
+  return [findingFromLogs("error", sids, [...moved.map(({ seen }) => seen), ...foreign], { kind: "ids-moved", hosts })];
+}
+
+/** Determines which host a myid file is from, using the shell prompt or the folder names in its path. */
+function placesOf({ file, host = "", id, evidence }: MyidFile, facts: Facts): HostWithId[] {
+  if (id === undefined) return [];
+  const hosts = host === "" ? file.split(/[/\\]/).slice(0, -1) : [host];
+  const known = hosts.filter((one) => host !== "" || idAt(one, facts) !== undefined).slice(-1);
+  return known.map((one) => ({ host: one, id, evidence }));
+}
+
+/**
+ * Returns the id in the server line for `host`, where `zk1` also matches `zk1.example.com`. Returns undefined if no id
+ * or several ids match.
+ */
+function idAt(host: string, { configs }: Facts): number | undefined {
+  const lines = configs.flatMap(({ servers }) => [...servers.values()]);
+  return idAmong(
+    lines.flatMap(({ id, endpoints }) => endpoints.map((one) => ({ id, host: one.host }))),
+    host,
+  );
+}
+
+/** Returns the server id of a host, taken from the peer addresses in the logs. */
+function idFromLoggedAddresses(host: string, { logs }: Facts): number | undefined {
+  return idAmong(
+    logs.flatMap((log) => [...log.hosts].map(([id, place]) => ({ id, host: stripPort(place) }))),
+    host,
+  );
+}
+
+function idAmong(all: readonly { readonly id: number; readonly host: string }[], host: string): number | undefined {
+  const isHost = (name: string) => name === host || (!/^[\d.]+$/.test(host) && name.startsWith(`${host}.`));
+  const ids = new Set(all.flatMap((one) => (isHost(one.host) ? [one.id] : [])));
+  return ids.size === 1 ? [...ids][0] : undefined;
+}
+
+/**
+ * Returns the usual server id of a pod: `zk-0` has id 1, `zk-1` has id 2, and so on. Returns undefined if the pods in
+ * `places` use a different set of ids.
+ */
+function idOfPod(host: string, places: readonly HostWithId[]): number | undefined {
+  const numbers = places.map((place) => numberOf(place.host));
+  const ids = new Set(places.map(({ id }) => id));
+  const isAll = places.length > 1 && numbers.includes(0) && numbers.every((number) => ids.has(number + 1));
+  return isAll ? numberOf(host) + 1 : undefined;
+}
+
+function numberOf(pod: string): number {
+  return Number(/-(\d{1,3})$/.exec(pod)?.[1] ?? Number.NaN);
+}

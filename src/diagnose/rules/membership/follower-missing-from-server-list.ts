@@ -1,0 +1,32 @@
+import { sharesServer } from "../../analysis/root-causes-shared-by-rules.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../ensemble-state/ensemble-state.ts";
+import { lastLogs } from "../../ensemble-state/final-leader-and-followers.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
+import { evidenceOf } from "../../model/repeated-log-message.ts";
+
+export const noVoteRule: Rule<"no-vote"> = {
+  kind: "no-vote",
+  summary:
+    "A server follows a leader that does not list it: it was removed, or has not been added yet. It is a note if " +
+    "members change by reconfiguration.",
+  severities: ["warning", "note"],
+  needs: ["server logs"],
+  basis: "observed",
+  check: findUnlistedFollowers,
+  causedBy: [
+    { kind: "reconfig-refused", because: "The request to add the server was refused." },
+    { anyOf: ["members-differ", "members-disagree"], because: "The server lists differ.", when: sharesServer },
+  ],
+};
+
+function findUnlistedFollowers({ lists, logs }: Facts): FindingOf<"no-vote">[] {
+  return lists.outsiders.flatMap(({ sid, version, record }): FindingOf<"no-vote">[] => {
+    const leader = logs.find(({ state, roles }) => state === "LEADING" && roles.connectedFollowers.has(sid));
+    if (!leader || version === null) return [];
+    const isStatic = version === 0n;
+    const observes = lastLogs(logs).some((log) => log.sid === sid && log.state === "OBSERVING");
+    const detail = { kind: "no-vote", leader: leader.sid, isStatic, ...(observes && { observes }) } as const;
+    return [findingFromLogs(isStatic ? "warning" : "note", [sid], [singleOccurrence(evidenceOf(record))], detail)];
+  });
+}

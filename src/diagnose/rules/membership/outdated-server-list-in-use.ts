@@ -1,0 +1,102 @@
+import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { type Facts, findingFromLogs, graceMs } from "../../ensemble-state/ensemble-state.ts";
+import { determineLeadership } from "../../ensemble-state/final-leader-and-followers.ts";
+import { findConfigOwner } from "../../evidence/config/zoo-cfg.ts";
+import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
+import { type FindingOf, includesAll } from "../../model/finding-accessors.ts";
+
+export const oldListRule: Rule<"old-list"> = {
+  kind: "old-list",
+  summary:
+    "Servers connect to others that are no longer in any zoo.cfg. They were not restarted after the change, or " +
+    "learned the old list from the rest (ZOOKEEPER-3829).",
+  severities: ["error", "warning"],
+  needs: ["server logs", "zoo.cfg"],
+  basis: "observed",
+  check: findOldLists,
+  explains: [
+    {
+      kinds: ["unreachable", "unresolved"],
+      because: "The peers were removed.",
+      when: (effect, cause) =>
+        "peers" in effect && effect.peers.length > 0 && includesAll(cause.strangers, effect.peers),
+    },
+    {
+      kinds: [
+        "one-way",
+        "quorum-lost",
+        "no-quorum",
+        "left-out",
+        "cannot-follow",
+        "never-synchronised",
+        "repeated-elections",
+        "leader-lost",
+        "not-serving",
+      ],
+      because: "The servers count on members that are gone for good.",
+      when: (_effect, cause) => !cause.isLed,
+    },
+  ],
+};
+
+/** Matches settings that show that a server runs 3.5 or later. Such servers pass their server list on to each other. */
+const settingsSince35 = /^(?:reconfigEnabled|standaloneEnabled|dynamicConfigFile|4lw\.commands\.whitelist|admin\.\w+)$/;
+
+/** A server that no configuration lists counts as removed only after it has been silent for this many ms. */
+const removedAfterMs = 600_000;
+
+interface Caller {
+  readonly log: ServerLog;
+  /** The peers that the server cannot reach, and that no configuration lists. */
+  readonly strangers: readonly number[];
+}
+
+function findServersContactingUnlistedPeers({ answers, configs, logs }: Facts): Caller[] {
+  const listed = new Set(configs.flatMap(({ servers }) => (servers.size > 1 ? [...servers.keys()] : [])));
+  const isThere = (peer: number, ms: number) =>
+    answers.some(({ sid }) => sid === peer) ||
+    logs.some(({ sid, until, heard }) => (sid === peer ? until : (heard.get(peer)?.last ?? 0)) > ms - removedAfterMs);
+  return logs.flatMap((log) => {
+    const called = [...log.unreachable].filter(
+      ([peer, { seen }]) => !listed.has(peer) && !isThere(peer, seen.last.ms ?? 0),
+    );
+    return listed.has(log.sid) && called.length > 0 ? [{ log, strangers: called.map(([peer]) => peer) }] : [];
+  });
+}
+
+/**
+ * Returns whether a server runs 3.5 or later and its own configuration is in the input. Such a server can get an
+ * outdated server list only from a peer.
+ */
+function hasReadConfig({ sid, isAtLeast36 }: ServerLog, { configs, myids }: Facts): boolean {
+  const lists = configs.filter(({ servers }) => servers.size > 1);
+  const isOwn = lists.some(
+    (config) => findConfigOwner(config, myids, configs) === sid || config.servers.size === lists.length,
+  );
+  return (
+    isOwn &&
+    (isAtLeast36 || configs.some(({ settings }) => [...settings.keys()].some((key) => settingsSince35.test(key))))
+  );
+}
+
+function findOldLists(facts: Facts): FindingOf<"old-list">[] {
+  const calling = findServersContactingUnlistedPeers(facts);
+  const isDynamic = facts.configs.some(({ settings }) => settings.get("reconfigEnabled")?.value === "true");
+  const isLed =
+    determineLeadership(facts).isSeen ||
+    facts.logs.some(({ state, roles }) => state === "FOLLOWING" && roles.isSynchronised);
+  const reported = calling.filter(({ log }) => log.start !== undefined && hasReadConfig(log, facts));
+  return [
+    { how: "unread", group: calling.filter(({ log }) => log.start === undefined) } as const,
+    { how: isDynamic ? "dynamic" : "handed-on", group: reported } as const,
+  ].flatMap(({ how, group }): FindingOf<"old-list">[] => {
+    const strangers = sortUnique(new Set(group.flatMap((one) => one.strangers)));
+    const seen = group.flatMap(({ log }) => strangers.flatMap((sid) => log.unreachable.get(sid)?.seen ?? []));
+    const times = seen.flatMap(({ first, last }) => [first.ms ?? 0, last.ms ?? 0]);
+    // Ignore a brief use of the old list, which is normal while a server starts.
+    if (seen.length === 0 || (how !== "unread" && Math.max(...times) - Math.min(...times) < graceMs)) return [];
+    const sids = sidsOf(group.map(({ log }) => log));
+    return [findingFromLogs(isLed ? "warning" : "error", sids, seen, { kind: "old-list", how, strangers, isLed })];
+  });
+}

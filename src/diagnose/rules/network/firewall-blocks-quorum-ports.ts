@@ -1,0 +1,106 @@
+import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { type Facts, findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
+import { closingResponses } from "../../ensemble-state/final-leader-and-followers.ts";
+import {
+  isHostServing,
+  isOneHost,
+  peerPorts,
+  serversOnHost,
+  unidentifiedHosts,
+} from "../../ensemble-state/map-hosts-to-servers.ts";
+import type { Firewall } from "../../evidence/hosts/firewalls.ts";
+import type { Unreachable } from "../../evidence/server-log/server-log-summary.ts";
+import type { Evidence } from "../../model/finding.ts";
+import { type FindingOf, peersOf } from "../../model/finding-accessors.ts";
+
+export const firewalledRule: Rule<"firewalled"> = {
+  kind: "firewalled",
+  summary: "A firewall is on, and does not open the quorum or election port. It is a warning if no log shows any harm.",
+  severities: ["error", "warning"],
+  needs: ["host output"],
+  // If the input does not show the firewall's rules, the firewall is only the likeliest cause of the failed
+  // connections.
+  basis: ({ ports }) => (ports.length > 0 ? "observed" : "inferred"),
+  rank: "link",
+  tags: ["seen-from-outside"],
+  recovery: ["closing-status"],
+  check: findBlockingFirewalls,
+  servers: { absent: peersOf },
+};
+
+interface Blocked {
+  readonly wall: Firewall;
+  readonly sids: readonly number[];
+  readonly ports: readonly number[];
+  /** The servers whose connections to this host fail. */
+  readonly callers: readonly number[];
+  /** All peers that the `callers` cannot reach because of a timeout or a missing route. */
+  readonly peers: readonly number[];
+  readonly evidence: readonly Evidence[];
+}
+
+function findBlockingFirewalls(facts: Facts): FindingOf<"firewalled">[] {
+  if (isOneHost(facts)) return [];
+  const blocked = facts.machines.firewalls.flatMap((wall) => checkFirewall(wall, facts) ?? []);
+  return groupBy(blocked, ({ wall, ports, callers }) => `${wall.by} ${ports} ${callers.length > 0}`).map((group) => {
+    const [{ wall, ports }] = group;
+    const sids = sortUnique(new Set(group.flatMap((one) => one.sids)));
+    const callers = sortUnique(new Set(group.flatMap((one) => one.callers)));
+    const peers = sortUnique(new Set(group.flatMap((one) => one.peers)));
+    const evidence = [...group.map((one) => one.wall.evidence), ...group.flatMap((one) => one.evidence)];
+    const isHarmful = callers.length > 0 || facts.answers.some(({ mode }) => mode === "not-serving");
+    return findingFromFiles(isHarmful ? "error" : "warning", sids, evidence, {
+      kind: "firewalled",
+      by: wall.by,
+      hosts: unidentifiedHosts(group.map((one) => ({ host: one.wall.host, sids: one.sids }))),
+      ports,
+      open: peerPorts(sids, facts),
+      callers,
+      peers,
+      standing: facts.members.standing(peers),
+    });
+  });
+}
+
+/** Returns the ports and servers that a firewall blocks, or undefined if the input does not show that it blocks any. */
+function checkFirewall(wall: Firewall, facts: Facts): Blocked | undefined {
+  const sids = serversOnHost(wall.host, facts);
+  // If the servers work after the firewall was stopped, the firewall was the cause.
+  const isFixedByStopping = wall.wasStopped && closingResponses(facts).length > 0;
+  if (!wall.isOn || (!isFixedByStopping && (wall.isGuessed || isHostServing(wall.host, sids, facts)))) return undefined;
+  const all = peerPorts(sids, facts);
+  const ports = all.filter((port) => wall.isPortOpen(port) === false);
+  const isUnknown = all.every((port) => wall.isPortOpen(port) === undefined);
+  const failing = facts.logs.flatMap((log) =>
+    [...log.unreachable].map(([peer, one]) => ({ caller: log.sid, peer, ...one })),
+  );
+  const cannotReachLeader = facts.logs.flatMap(({ sid, roles }) => {
+    const failed = roles.failedFollows.get("unreachable");
+    const isThere =
+      sids.includes(failed?.leader ?? -1) || (wall.host !== "" && failed?.reason.includes(` ${wall.host}/`));
+    return failed && isThere ? [{ caller: sid, seen: failed.seen }] : [];
+  });
+  // If elections work but followers cannot reach the leader on this host, only the quorum port is blocked.
+  if (cannotReachLeader.length > 0 && ports.length > 0 && !failing.some(({ peer }) => sids.includes(peer))) {
+    const callers = sortUnique(new Set(cannotReachLeader.map(({ caller }) => caller)));
+    return { wall, sids, ports, callers, peers: [], evidence: cannotReachLeader.map(({ seen }) => seen.first) };
+  }
+  // If it is unknown which host the firewall is on, it could be blocking the connections to any peer.
+  const failed = failing.filter(({ peer }) => (wall.host === "" ? true : sids.includes(peer)));
+  // A firewall causes timeouts and "no route to host". "Connection refused" usually means that the firewall let the
+  // connection through.
+  const looksBlocked = ({ cause }: Pick<Unreachable, "cause">) => cause === "timeout" || cause === "no-route";
+  if (failed.some(looksBlocked) && (ports.length > 0 || isUnknown)) {
+    const callers = new Set(failed.filter(looksBlocked).map(({ caller }) => caller));
+    const off = facts.machines.firewalls.filter(({ isOn }) => !isOn).flatMap(({ host }) => serversOnHost(host, facts));
+    const alike = failing.filter((one) => looksBlocked(one) && callers.has(one.caller) && !off.includes(one.peer));
+    const evidence = failed.filter(looksBlocked).map(({ seen }) => seen.first);
+    return { wall, sids, ports, callers: [...callers], peers: alike.map(({ peer }) => peer), evidence };
+  }
+  const isHeard = facts.logs.some(({ heard }) => sids.some((sid) => heard.has(sid)));
+  if (ports.length === 0 || wall.wasStopped || isHeard || (failed.length > 0 && wall.by !== "iptables"))
+    return undefined;
+  return { wall, sids, ports, callers: [], peers: [], evidence: [] };
+}

@@ -1,0 +1,25 @@
+import { findLeaderLosses } from "../../analysis/lost-contact-with-leader.ts";
+import { findSilentPeers } from "../../analysis/peers-whose-votes-never-arrive.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { findingsOf } from "../../ensemble-state/cache-results-shared-by-rules.ts";
+
+export const partitionRule: Rule<"partition"> = {
+  kind: "partition",
+  summary: "The network split, and each side kept some of the servers.",
+  severities: ["error", "warning"],
+  needs: ["server logs"],
+  basis: "inferred",
+  needsWholeLog: true,
+  rank: "symptom",
+  check: (facts) => [
+    ...findingsOf("partition", findSilentPeers, facts),
+    ...findingsOf("partition", findLeaderLosses, facts),
+  ],
+  causedBy: [
+    {
+      kind: "partition",
+      because: "The leader's log shows the same partition.",
+      when: (effect, cause) => effect.leader === null && cause.leader !== null,
+    },
+  ],
+};

@@ -1,0 +1,65 @@
+import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import { hasWrongAddressFor } from "../../analysis/does-one-finding-cause-another.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { type Facts, findingFromLogs, graceMs } from "../../ensemble-state/ensemble-state.ts";
+import { isFragment } from "../../evidence/server-log/detect-partial-log.ts";
+import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
+import { lookingDurationMs } from "../../evidence/server-log/time-in-looking-state.ts";
+import { type FindingOf, includesAny, peersOf, sidsAndPeers } from "../../model/finding-accessors.ts";
+import type { Occurrence } from "../../model/repeated-log-message.ts";
+
+export const endsAtOnceRule: Rule<"ends-at-once"> = {
+  kind: "ends-at-once",
+  summary: "Connections are accepted and then closed before a vote arrives, as with a proxy or a sidecar.",
+  severities: ["error"],
+  needs: ["server logs"],
+  basis: "inferred",
+  rank: "link",
+  tags: ["link-broken"],
+  check: findClosedConnections,
+  servers: { involved: sidsAndPeers, absent: peersOf },
+  causedBy: [
+    {
+      kind: "members-differ",
+      because: "The server connects to the wrong address.",
+      when: (effect, cause) => hasWrongAddressFor(effect.sids, effect.peers, cause),
+    },
+    {
+      kind: "bad-greeting",
+      because: "The peers log why they close the connection.",
+      when: (effect, cause) => includesAny(cause.sids, effect.peers),
+    },
+    {
+      anyOf: ["sasl-refused", "duplicate-sid", "tls-differs", "process-down"],
+      because: "The peers reject the connection, or are not running.",
+      when: (effect, cause, context) => context.involves(cause, effect.peers),
+    },
+  ],
+};
+
+/** A peer is reported if at least this many connections to it close before any vote arrives. */
+const minClosed = 3;
+
+/** Reports peers whose election connections keep closing before a vote arrives. A proxy is probably accepting them. */
+function findClosedConnections({ logs, members }: Facts): FindingOf<"ends-at-once">[] {
+  const lost = logs
+    .flatMap((log) => closedAtOnce(log).map(([peer, seen]) => ({ log, peer, seen })))
+    .filter(({ peer }) => members.has(peer));
+  return groupBy(lost, ({ log }) => String(log.sid)).map((group) =>
+    findingFromLogs(
+      "error",
+      [group[0].log.sid],
+      group.map(({ seen }) => seen),
+      { kind: "ends-at-once", peers: sortUnique(group.map(({ peer }) => peer)) },
+    ),
+  );
+}
+
+function closedAtOnce(log: ServerLog): [number, Occurrence][] {
+  const { looking } = log;
+  if (!looking) return [];
+  // In a short log excerpt, report even one closed connection if the server has been LOOKING for a long time.
+  const minCount = isFragment(log) && lookingDurationMs(looking) >= graceMs ? 1 : minClosed;
+  return [...looking.lost].filter(([peer, { count }]) => count >= minCount && !looking.heard.has(peer));
+}

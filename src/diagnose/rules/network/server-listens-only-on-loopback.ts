@@ -1,0 +1,133 @@
+import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
+import { checkListeningPorts } from "../../analysis/closed-ports-on-hosts.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { findingsOf } from "../../ensemble-state/cache-results-shared-by-rules.ts";
+import {
+  type Facts,
+  findingFromFiles,
+  findingFromLogs,
+  graceMs,
+  hasNoServerEvidence,
+} from "../../ensemble-state/ensemble-state.ts";
+import { determineLeadership } from "../../ensemble-state/final-leader-and-followers.ts";
+import { isHostServing, serversOnHost } from "../../ensemble-state/map-hosts-to-servers.ts";
+import { type ConfigServer, findConfigOwner } from "../../evidence/config/zoo-cfg.ts";
+import type { ServerLog, Unreachable } from "../../evidence/server-log/server-log-summary.ts";
+import { longerPeriod, lookingDurationMs } from "../../evidence/server-log/time-in-looking-state.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
+import { isKnownSid, unknownSid } from "../../model/unknown-server-id.ts";
+import { mayBeRefused } from "../../parse/java-errors.ts";
+import { loopbackPattern } from "../../parse/localhost-addresses.ts";
+
+export const loopbackRule: Rule<"loopback"> = {
+  kind: "loopback",
+  summary: "A server listens for elections on 127.0.0.1 or 127.0.1.1, and the others are on other hosts.",
+  severities: ["error", "warning"],
+  needs: ["server logs", "zoo.cfg", "host output"],
+  basis: ({ unlisted }) => (unlisted ? "inferred" : "observed"),
+  rank: "link",
+  tags: ["link-broken", "server-trait"],
+  check: (facts) => [
+    ...findInLogs(facts),
+    ...findInEtcHosts(facts),
+    ...findInServerLines(facts),
+    ...findingsOf("loopback", checkListeningPorts, facts),
+  ],
+};
+
+/** Finds servers that listen only on a loopback address, although the ensemble seems to span several hosts. */
+function findInLogs({ tallies, logs }: Facts): FindingOf<"loopback">[] {
+  const local = tallies.of("listens").filter(({ args }) => loopbackPattern.test(args["address"] ?? ""));
+  const isAway = ({ address, cause }: Unreachable) => cause !== "unresolved" && !loopbackPattern.test(address);
+  const isElsewhere = (peer: number) =>
+    logs.some(({ unreachable }) => [...unreachable].some(([to, one]) => to === peer && isAway(one)));
+  const reported = local.filter(({ sid }) => {
+    const own = logs.filter((log) => log.sid === sid);
+    const others = own.flatMap(({ unreachable }) => [...unreachable.values()]);
+    return isElsewhere(sid) || others.some(isAway) || (own.length === logs.length && own.some(hearsNobody));
+  });
+  if (reported.length === 0) return [];
+  const addresses = [...new Set(reported.map(({ args }) => String(args["address"])))];
+  return [findingFromLogs("error", sidsOf(reported), reported, { kind: "loopback", addresses })];
+}
+
+/**
+ * Finds hosts whose /etc/hosts maps their own name to a loopback address. A server that listens on that name is
+ * unreachable from other hosts.
+ */
+function findInEtcHosts(facts: Facts): FindingOf<"loopback">[] {
+  const { ownNames, configs, answers } = facts;
+  if (hasNoServerEvidence(facts) && ownNames.length > 0) {
+    const evidence = ownNames.map((one) => one.evidence);
+    const addresses = ownNames.map(({ name, address }) => `${name}/${address}`);
+    return [findingFromFiles("warning", [], evidence, { kind: "loopback", addresses, unlisted: true })];
+  }
+  const isListed = configs.some(({ servers }) => servers.size > 0);
+  const reported = ownNames.flatMap((own) => {
+    if (!isListed) return own.hasSimilarHosts && seemsUnreachable(own.name, facts) ? [{ ...own, sid: unknownSid }] : [];
+    const config = configs.find(({ servers }) =>
+      [...servers.values()].some(({ endpoints }) => isAt(endpoints, own.name)),
+    );
+    const servers = [...(config?.servers.values() ?? [])];
+    const server = servers.find(({ endpoints }) => isAt(endpoints, own.name));
+    const isAlone = servers.every(({ endpoints }) => isAt(endpoints, own.name));
+    const isOpen = config?.settings.get("quorumListenOnAllIPs")?.value === "true";
+    const serves = answers.some(({ sid, mode }) => sid === server?.id && (mode === "leader" || mode === "follower"));
+    return !server || isAlone || isOpen || serves ? [] : [{ ...own, sid: server.id }];
+  });
+  if (reported.length === 0) return [];
+  const evidence = reported.map((one) => one.evidence);
+  const addresses = reported.map(({ name, address }) => `${name}/${address}`);
+  return [findingFromFiles("error", sidsOf(reported).filter(isKnownSid), evidence, { kind: "loopback", addresses })];
+}
+
+/**
+ * Returns whether the server on `host` may be unreachable. That requires a sign of trouble in the ensemble, such as a
+ * refused connection.
+ */
+function seemsUnreachable(host: string, facts: Facts): boolean {
+  const { logs, answers } = facts;
+  const isShut = logs.some(({ unreachable }) =>
+    [...unreachable.values()].some(({ cause, address }) => mayBeRefused(cause) && !loopbackPattern.test(address)),
+  );
+  return (
+    (isShut || answers.some(({ mode }) => mode === "not-serving")) &&
+    !isHostServing(host, serversOnHost(host, facts), facts)
+  );
+}
+
+/** Finds servers whose own server line has a loopback address, while the other server lines name other hosts. */
+function findInServerLines(facts: Facts): FindingOf<"loopback">[] {
+  const { configs, myids } = facts;
+  const { isSeen, leader, following } = determineLeadership(facts);
+  const reported = configs.flatMap((config) => {
+    const owner = findConfigOwner(config, myids, configs);
+    const own = owner === undefined ? undefined : config.servers.get(owner);
+    const others = [...config.servers.values()].filter(({ id }) => id !== owner);
+    const isHere = (one: ConfigServer) => one.endpoints.every(({ host }) => loopbackPattern.test(`${host}:`));
+    const isOpen = config.settings.get("quorumListenOnAllIPs")?.value === "true" || config.neighbours !== undefined;
+    if (!own || isOpen || others.length === 0 || !isHere(own) || others.some(isHere)) return [];
+    // Skip a server that works despite its loopback address. The server with the highest id can, because it opens all
+    // election connections itself.
+    if (isSeen && (own.id === leader || following.includes(own.id))) return [];
+    return [own];
+  });
+  if (reported.length === 0) return [];
+  const evidence = reported.map((one) => one.evidence);
+  const places = reported.flatMap(({ endpoints }) =>
+    endpoints.map(({ host, electionPort }) => `${host}:${electionPort}`),
+  );
+  const sids = sortUnique(new Set(reported.map(({ id }) => id)));
+  return [findingFromFiles("error", sids, evidence, { kind: "loopback", addresses: [...new Set(places)] })];
+}
+
+function isAt(endpoints: readonly { readonly host: string }[], name: string): boolean {
+  return endpoints.some(({ host }) => host === name);
+}
+
+/** Returns whether a server is LOOKING for a long time and receives no votes, although it logs no connection errors. */
+function hearsNobody({ sid, looking, longestLooking, unreachable }: ServerLog): boolean {
+  const long = longerPeriod(longestLooking, looking);
+  const isAlone = long !== undefined && [...long.heard.keys()].every((peer) => peer === sid);
+  return isAlone && lookingDurationMs(long) >= graceMs && unreachable.size === 0;
+}

@@ -1,0 +1,94 @@
+import { checkEachConfig } from "../../analysis/config-checks.ts";
+import {
+  hasWrongAddressFor,
+  isSameServer,
+  isSuspectedWildcard,
+} from "../../analysis/does-one-finding-cause-another.ts";
+import { findSilentPeers } from "../../analysis/peers-whose-votes-never-arrive.ts";
+import { hasLostVoteThread } from "../../analysis/root-causes-shared-by-rules.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { findingsOf } from "../../ensemble-state/cache-results-shared-by-rules.ts";
+import { findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
+import { type ConfigFile, isWildcard } from "../../evidence/config/zoo-cfg.ts";
+import { type FindingOf, peersOf, sidsAndPeers } from "../../model/finding-accessors.ts";
+
+export const wildcardAddressRule: Rule<"wildcard-address"> = {
+  kind: "wildcard-address",
+  summary:
+    "A server has 0.0.0.0 as its own election address, so servers with larger ids cannot connect back (3.5.0 to " +
+    "3.5.7, and 3.6.0). It is a note if nothing shows any harm.",
+  severities: ["error", "warning", "note"],
+  needs: ["server logs", "zoo.cfg"],
+  basis: ({ proven }) => (proven ? "observed" : "inferred"),
+  rank: "link",
+  tags: ["link-broken"],
+  fileGroup: "ensemble",
+  check: (facts) => [
+    ...findingsOf("wildcard-address", findSilentPeers, facts),
+    ...checkEachConfig(facts, checkOwnAddress),
+  ],
+  servers: { involved: sidsAndPeers, cutOff: peersOf },
+  causedBy: [
+    {
+      kind: "unreachable",
+      because: "The peers connect back to an old address.",
+      when: (effect, cause) => isSuspectedWildcard(effect) && cause.uncalled !== undefined,
+    },
+    {
+      kind: "ended",
+      because: "The peers lost a thread that handles votes, and never connect back.",
+      when: (_effect, cause) => hasLostVoteThread(cause),
+      forAll: (effect) => effect.peers,
+    },
+    {
+      kind: "members-differ",
+      because: "The peers have the wrong address for this server.",
+      when: (effect, cause) => effect.peers.length > 0 && hasWrongAddressFor(effect.peers, effect.sids, cause),
+    },
+    {
+      kind: "unreachable",
+      because: "The peers connect back to the wrong port.",
+      when: (effect, cause) => cause.port !== undefined && effect.sids.every((sid) => sid === cause.peer),
+    },
+    {
+      kind: "wildcard-address",
+      because: "A log shows the harm that the configured address does.",
+      when: (effect, cause) => effect.peer === null && (cause.peer !== null || isSameServer(effect, cause)),
+    },
+    {
+      kind: "cannot-follow",
+      because: "A log shows that followers cannot use the address.",
+      when: (effect, cause) => effect.peer === null && cause.wildcard,
+    },
+    {
+      anyOf: ["sasl-refused", "duplicate-sid", "ends-at-once", "tls-differs"],
+      because: "The peers do not connect back for another reason.",
+      when: (effect, cause, context) => effect.peer !== null && context.involves(cause, effect.sids),
+    },
+  ],
+};
+
+function checkOwnAddress({ servers, image }: ConfigFile, sids: readonly number[]): FindingOf<"wildcard-address">[] {
+  const own = sids[0] === undefined ? undefined : servers.get(sids[0]);
+  if (!own?.endpoints.every(({ host }) => isWildcard(host))) return [];
+  const affected = image && affectedVersions.test(image.version) ? [image.evidence] : [];
+  if (image && affected.length === 0 && !floatingTags.test(image.version)) return [];
+  const severity = affected.length > 0 && servers.size > 1 ? "warning" : "note";
+  return [
+    findingFromFiles(severity, sids, [own.evidence, ...affected], {
+      kind: "wildcard-address",
+      peer: null,
+      peers: [],
+      proven: true,
+    }),
+  ];
+}
+
+/**
+ * Matches the ZooKeeper versions that send 0.0.0.0 to their peers if their own server line has that address
+ * (ZOOKEEPER-2164).
+ */
+const affectedVersions = /^3\.(?:5\.[0-7]|6\.0)$/;
+
+/** Matches the image tags "3.5" and "3.6", which may point to a version with the 0.0.0.0 bug (ZOOKEEPER-2164). */
+const floatingTags = /^3\.[56]$/;

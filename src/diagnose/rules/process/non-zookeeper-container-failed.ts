@@ -1,0 +1,21 @@
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { type Facts, findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
+import { exceptionMessageOf } from "../../parse/java-errors.ts";
+
+export const neighbourRule: Rule<"neighbour"> = {
+  kind: "neighbour",
+  summary: "In the output of several containers, a program other than ZooKeeper ended for a reason of its own.",
+  severities: ["warning"],
+  needs: ["host output"],
+  basis: "observed",
+  check: findEndedPrograms,
+};
+
+function findEndedPrograms(facts: Facts): FindingOf<"neighbour">[] {
+  const ends = facts.neighbours.filter(({ endedContainer }) => endedContainer);
+  return groupBy(ends, ({ name }) => name).map(([{ name, evidence }]) =>
+    findingFromFiles("warning", [], [evidence], { kind: "neighbour", name, reason: exceptionMessageOf(evidence.text) }),
+  );
+}

@@ -1,0 +1,63 @@
+import { isSameServer } from "../../analysis/does-one-finding-cause-another.ts";
+import { classifyExits } from "../../analysis/process-exits.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { findingsOf } from "../../ensemble-state/cache-results-shared-by-rules.ts";
+import { type Facts, findingFromLogs } from "../../ensemble-state/ensemble-state.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
+
+export const endedRule: Rule<"ended"> = {
+  kind: "ended",
+  summary:
+    "A server, or one of its threads, ended for a reason that no other rule covers. The finding quotes the last " +
+    "error and its cause.",
+  severities: ["error", "warning"],
+  needs: ["server logs"],
+  basis: "observed",
+  tags: ["process-down", "blocks-leading", "ensemble-wide"],
+  check: (facts) => [...findingsOf("ended", classifyExits, facts), ...findLeadersWithoutProcessor(facts)],
+  causedBy: [
+    {
+      anyOf: "all",
+      errorsOnly: true,
+      because: "The dead thread's exception is not logged, and another line of the same server shows the fault.",
+      when: (effect, cause, context) =>
+        effect.thread &&
+        effect.reason === null &&
+        cause.kind !== "ended" &&
+        !context.hasTag(cause, "symptom-only") &&
+        isSameServer(effect, cause),
+    },
+    {
+      kind: "open-files",
+      because: "The server reached its limit of open files.",
+      when: (effect, cause, context) =>
+        /Too many open files/.test(`${effect.reason} ${effect.said}`) && context.involves(cause, effect.sids),
+    },
+  ],
+};
+
+/** After a normal shutdown, a leader starts an election or exits within this many ms. */
+const shutdownMs = 10_000;
+
+/** Finds leaders that keep leading after an exception ended the thread that processes requests. */
+function findLeadersWithoutProcessor({ tallies, logs }: Facts): FindingOf<"ended">[] {
+  const thrown = tallies.of("peer-exception");
+  return tallies.of("requests-end").flatMap(({ sid, last: { ms } }) => {
+    const end = ms ?? 0;
+    const why = thrown.find((one) => one.sid === sid && Math.abs((one.last.ms ?? 0) - end) < 1000);
+    const isLeading = logs.some(
+      ({ sid: own, state, roles, until }) =>
+        own === sid &&
+        state === "LEADING" &&
+        roles.isSynchronised &&
+        (roles.terms.at(-1)?.from.ms ?? end) < end &&
+        until - end > shutdownMs,
+    );
+    if (!why || !isLeading) return [];
+    const said = why.last.text;
+    const reason = why.cause || null;
+    return [
+      findingFromLogs("error", [sid], [why], { kind: "ended", code: null, said, reason, thread: true, flaw: "bug" }),
+    ];
+  });
+}

@@ -1,0 +1,125 @@
+import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import { isBlockedByRefusedReconfig } from "../../analysis/does-one-finding-cause-another.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { type Facts, findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
+import { determineLeadership } from "../../ensemble-state/final-leader-and-followers.ts";
+import { workloadOf } from "../../evidence/pasted-text/container-and-pod-names.ts";
+import type { SystemKill } from "../../evidence/processes/processes-killed-by-system.ts";
+import { type FindingOf, includesAll } from "../../model/finding-accessors.ts";
+import type { Killer, PodEnsemble } from "../../model/finding-types/process-problems.ts";
+import { isKnownSid } from "../../model/unknown-server-id.ts";
+
+export const killedRule: Rule<"killed"> = {
+  kind: "killed",
+  summary:
+    "Kubernetes, Docker, systemd or the kernel ended a server (out of memory, a liveness probe, SIGKILL), or Java " +
+    "crashed, as in an image for another CPU. Also a pod that restarts repeatedly (`CrashLoopBackOff`) or never " +
+    "ran: no node accepts it, its image cannot be pulled, its volume cannot be mounted, or its command is " +
+    "missing.",
+  severities: ["error", "warning", "note"],
+  needs: ["host output", "containers"],
+  basis: "observed",
+  tags: ["process-down"],
+  check: findKills,
+  // If the process exited by itself, the exit is only a symptom of some other fault.
+  rank: ({ by }) => (by === "itself" ? "symptom" : "server"),
+  causedBy: [
+    {
+      kind: "reconfig-refused",
+      because: "The pod exits when its request to join is refused.",
+      when: (effect, cause) => effect.by === "itself" && isBlockedByRefusedReconfig(effect.sids, cause),
+    },
+    {
+      kind: "killed",
+      because: "The input shows what ended the process that keeps restarting.",
+      when: (effect, cause) => effect.by === "itself" && cause.by !== "itself" && includesAll(cause.sids, effect.sids),
+    },
+    {
+      anyOf: ["process-down"],
+      errorsOnly: true,
+      because: "The server's log or its start script shows why it crashed.",
+      when: (effect, cause) =>
+        ["crashed", "uncalled", "emulated"].includes(effect.by) &&
+        cause.kind !== "killed" &&
+        cause.kind !== "stand-alone",
+    },
+    {
+      anyOf: "all",
+      errorsOnly: true,
+      because: "A server with another fault fails its probes or exits.",
+      when: (effect, cause, context) =>
+        ["probe", "itself", "stopped"].includes(effect.by) &&
+        cause.kind !== "killed" &&
+        !context.hasTag(cause, "symptom-only"),
+    },
+  ],
+};
+
+/** These kinds of kill are downgraded to a warning if the container is running again. */
+const transientKillers: ReadonlySet<Killer> = new Set(["memory", "signal"]);
+
+/** Returns one finding for each reason why servers were stopped, such as a memory limit or a failed probe. */
+function findKills(facts: Facts): FindingOf<"killed">[] {
+  const { kills, logs, answers } = facts;
+  const { isSeen } = determineLeadership(facts);
+  const isBack = ({ by, name }: SystemKill) =>
+    transientKillers.has(by) && name !== "" && answers.some(({ host, mode }) => host === name && mode === "running");
+  const reported = kills.map((kill) => {
+    // If the kill message names no server, assume that it is about the server whose output is in the same file.
+    const { file } = kill.evidence;
+    const own = kill.name === "" ? logs.filter(({ first }) => first.file === file) : [];
+    const listed =
+      kill.name === "" ? kills.filter(({ by, evidence }) => by === "itself" && evidence.file === file) : [];
+    const [{ sid = kill.sid } = {}, ...others] = own.length > 0 ? own : listed;
+    return { ...kill, sid: others.length === 0 && sid !== undefined && isKnownSid(sid) ? sid : undefined };
+  });
+  const isCrashed = reported.some(({ by }) => by === "crashed");
+  const isEmulated = reported.some(({ by, evidence }) => by === "emulated" || /^qemu/.test(evidence.text));
+  const causeOf = ({ by }: SystemKill) => (by === "crashed" && isEmulated ? "emulated" : by);
+  // `kubectl describe` shows only one pod. Find the same pod in `kubectl get pods` output, which also shows the other
+  // pods.
+  const podOf = ({ pod, name }: SystemKill) => pod ?? reported.find((other) => other.pod?.name === name)?.pod;
+  const placeOf = (kill: SystemKill) => {
+    const pod = podOf(kill);
+    return pod?.ensemble ? `${pod.namespace}/${workloadOf(pod.name)}` : "";
+  };
+  return groupBy(reported, (kill) => `${causeOf(kill)} ${isBack(kill)} ${placeOf(kill)}`).map((group) => {
+    const by = causeOf(group[0]);
+    const restarts = Math.max(...group.map((kill) => kill.restarts ?? 0));
+    const sids = sortUnique(new Set(group.flatMap(({ sid }) => sid ?? [])));
+    const hasLastMessage = by === "itself" || by === "uncalled";
+    const evidence = group.flatMap((kill) => [...(hasLastMessage && kill.said ? [kill.said] : []), kill.evidence]);
+    const codes = new Set(by === "itself" ? group.map((kill) => kill.code) : []);
+    const [code = null] = codes.size === 1 ? codes : [];
+    // An image for another CPU usually works, just slowly. So it gets only a note, unless Java crashed.
+    const severity = by === "emulated" && !isCrashed ? "note" : isBack(group[0]) ? "warning" : "error";
+    const [unit, ...others] = new Set(group.map((kill) => kill.unit));
+    return findingFromFiles(severity, sids, evidence, {
+      kind: "killed",
+      by,
+      restarts: restarts === 0 ? null : restarts,
+      code,
+      ...(unit !== undefined && others.length === 0 && { unit }),
+      pod: firstPodName(group),
+      // Leave out the pod counts if the logs show a leader with a quorum, because the pod list may be from another
+      // time.
+      ensemble: isSeen ? null : countReadyPods(podOf(group[0]), facts),
+    });
+  });
+}
+
+/**
+ * Returns how many pods of an ensemble are ready. The total is the number of listed pods or of configured voters,
+ * whichever is larger.
+ */
+function countReadyPods(pod: SystemKill["pod"], { configs, members }: Facts): PodEnsemble | null {
+  const ensemble = pod?.ensemble;
+  const voters = configs.some(({ servers }) => servers.size > 0) ? members.participants.length : 0;
+  return ensemble ? { ...ensemble, of: Math.max(ensemble.of, voters) } : null;
+}
+
+function firstPodName(kills: readonly SystemKill[]): string | null {
+  const pod = kills.find((kill) => kill.pod)?.pod;
+  return pod ? `${pod.name}${pod.namespace === "" ? "" : ` -n ${pod.namespace}`}` : null;
+}

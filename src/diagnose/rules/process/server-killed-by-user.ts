@@ -1,0 +1,21 @@
+import type { Rule } from "../../engine/rule-interface.ts";
+import { type Facts, findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
+import { determineLeadership } from "../../ensemble-state/final-leader-and-followers.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
+
+export const killedByHandRule: Rule<"killed-by-hand"> = {
+  kind: "killed-by-hand",
+  summary: "Someone killed a server in the terminal session, for example to free its port, and did not start it again.",
+  severities: ["error", "warning"],
+  needs: ["host output"],
+  basis: "observed",
+  tags: ["process-down"],
+  check: findManualKills,
+};
+
+function findManualKills(facts: Facts): FindingOf<"killed-by-hand">[] {
+  const severity = determineLeadership(facts).isSeen ? "warning" : "error";
+  return facts.manualKills.map(({ sid, pid, port, evidence }) =>
+    findingFromFiles(severity, sid === undefined ? [] : [sid], [evidence], { kind: "killed-by-hand", pid, port }),
+  );
+}

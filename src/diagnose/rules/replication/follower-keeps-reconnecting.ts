@@ -1,0 +1,68 @@
+import type { Rule } from "../../engine/rule-interface.ts";
+import { findingFromLogs, partitionWindowMs } from "../../ensemble-state/ensemble-state.ts";
+import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
+import { exceptionMessageOf } from "../../parse/java-errors.ts";
+
+export const followerReturnsRule: Rule<"follower-returns"> = {
+  kind: "follower-returns",
+  summary:
+    "A follower joins the same leader five times within an hour, or its own log shows it leaving at once three " +
+    "times.",
+  severities: ["error", "warning"],
+  needs: ["server logs"],
+  basis: "observed",
+  rank: "symptom",
+  check: ({ logs }) => findRejoiningFollowers(logs),
+  causedBy: [
+    {
+      anyOf: "all",
+      because: "The follower has a fault of its own.",
+      when: (effect, cause) => cause.sids.includes(effect.follower),
+    },
+    {
+      kind: "follower-silent",
+      because: "The leader keeps dropping the follower.",
+      when: (effect, cause) => cause.followers.includes(effect.follower),
+    },
+  ],
+};
+
+/** A follower is reported if it joins and immediately leaves the same leader at least this many times. */
+const minRejoins = 3;
+
+/**
+ * Reports followers that reconnect repeatedly. Uses the follower's log, or the leader's log if the follower's is
+ * missing.
+ */
+function findRejoiningFollowers(logs: readonly ServerLog[]): FindingOf<"follower-returns">[] {
+  return [...logs.flatMap(findInFollowerLog), ...findInLeaderLogs(logs)];
+}
+
+function findInFollowerLog({
+  sid,
+  state,
+  leaderFoundMs,
+  until,
+  roles: { briefFollows },
+}: ServerLog): FindingOf<"follower-returns">[] {
+  const stays = state !== undefined && state !== "LOOKING" && until - leaderFoundMs > partitionWindowMs;
+  if (!briefFollows || briefFollows.seen.count < minRejoins || stays) return [];
+  const reason = /^Exception when /.test(briefFollows.reason) ? "" : exceptionMessageOf(briefFollows.reason);
+  return [
+    findingFromLogs("error", [briefFollows.leader], [briefFollows.seen], {
+      kind: "follower-returns",
+      follower: sid,
+      reason,
+    }),
+  ];
+}
+
+function findInLeaderLogs(logs: readonly ServerLog[]): FindingOf<"follower-returns">[] {
+  const isLogged = (follower: number) => logs.some(({ sid }) => sid === follower);
+  return logs.flatMap(({ sid, roles }) =>
+    [...roles.reconnectingFollowers].flatMap(([follower, seen]) =>
+      isLogged(follower) ? [] : [findingFromLogs("warning", [sid], [seen], { kind: "follower-returns", follower })],
+    ),
+  );
+}

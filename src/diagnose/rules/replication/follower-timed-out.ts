@@ -1,0 +1,67 @@
+import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { findingFromLogs, partitionWindowMs } from "../../ensemble-state/ensemble-state.ts";
+import { isFragment } from "../../evidence/server-log/detect-partial-log.ts";
+import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
+import { type FindingOf, includesAny } from "../../model/finding-accessors.ts";
+import type { Occurrence } from "../../model/repeated-log-message.ts";
+
+export const followerSilentRule: Rule<"follower-silent"> = {
+  kind: "follower-silent",
+  summary: "A follower paused, was cut off, or did not acknowledge writes, while its leader kept its quorum.",
+  severities: ["error", "warning"],
+  needs: ["server logs"],
+  basis: "observed",
+  rank: "symptom",
+  check: ({ logs }) => logs.flatMap((log) => findSilentFollowers(log, logs)),
+  causedBy: [
+    {
+      anyOf: ["paused", "slow-disk"],
+      because: "The follower was paused, or waited for its disk.",
+      when: (effect, cause) => effect.followers.length === 0 || includesAny(cause.sids, effect.followers),
+    },
+  ],
+};
+
+/**
+ * Reports the followers that timed out, according to their leader's log. Reports nothing if the leader had no quorum
+ * left, because other rules cover that.
+ */
+function findSilentFollowers(log: ServerLog, logs: readonly ServerLog[]): FindingOf<"follower-silent">[] {
+  const { sid, roles } = log;
+  const { followerTimeouts, quorumLost, neverSynchronised, droppedFollowers } = roles;
+  // A closed connection is weak evidence that a follower failed. Use it only if the whole input is one short log
+  // excerpt.
+  const ended = isFragment(log) && logs.length === 1 ? droppedFollowers.lostTogether : new Map<string, Occurrence>();
+  const [closed] = ended.values();
+  const nobody = new Set<number>();
+  const silent = followerTimeouts ?? (closed && { ...closed, followers: nobody, loading: nobody, late: false });
+  if (!silent || quorumLost || neverSynchronised) return [];
+  const hosts = [...new Set([...droppedFollowers.timedOutHosts, ...ended.keys()])];
+  const known = hosts.flatMap((host) => roles.learnerAt(host) ?? []);
+  const followers = sortUnique(new Set([...silent.followers, ...known]));
+  const timedOutOnLeader = (follower: number) =>
+    logs.some(({ sid: other, roles: { leaderTimeouts } }) => {
+      const isSame = other === follower && leaderTimeouts?.leader === sid;
+      return isSame && Math.abs((leaderTimeouts.last.ms ?? 0) - (silent.last.ms ?? 0)) < partitionWindowMs;
+    });
+  // Returns whether a follower's own log shows that it finished synchronizing.
+  const isSynchronised = (follower: number) =>
+    logs.some(({ sid: other, roles: own }) => other === follower && own.isSynchronised);
+  const unidentifiedHosts = hosts.filter((host) => roles.learnerAt(host) === undefined);
+  const isLoading =
+    unidentifiedHosts.length === 0 && followers.every((one) => silent.loading.has(one) && !isSynchronised(one));
+  const others = [...ended.values()].filter(({ first }) => first.line !== silent.first.line);
+  const stillFails = isLoading && logs.some((other) => followers.includes(other.sid) && other.roles.failures > 0);
+  return [
+    findingFromLogs(stillFails ? "error" : "warning", [sid], [silent, ...others], {
+      kind: "follower-silent",
+      followers,
+      hosts: unidentifiedHosts,
+      ended: closed !== undefined,
+      late: silent.late,
+      ...(isLoading && followers.length > 0 && { loading: true as const }),
+      mutual: followers.length > 0 && followers.every(timedOutOnLeader),
+    }),
+  ];
+}

@@ -1,0 +1,37 @@
+import { checkEachConfig } from "../../analysis/config-checks.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
+import type { ConfigFile } from "../../evidence/config/zoo-cfg.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
+
+export const longLimitRule: Rule<"long-limit"> = {
+  kind: "long-limit",
+  summary: "`initLimit` or `syncLimit` is set as if it were in milliseconds.",
+  severities: ["warning"],
+  needs: ["zoo.cfg"],
+  basis: "observed",
+  fileGroup: "values",
+  check: (facts) => checkEachConfig(facts, checkLimits),
+};
+
+/** A timeout of this many ms or more from initLimit or syncLimit is assumed to be a mistake. */
+const maxLimitMs = 1_800_000;
+
+const defaultTickMs = 3000;
+
+/** Reports a very large initLimit or syncLimit. The user probably meant milliseconds, but both settings count ticks. */
+function checkLimits({ settings, isPartial }: ConfigFile, sids: readonly number[]): FindingOf<"long-limit">[] {
+  if (isPartial && !settings.has("tickTime")) return [];
+  const tickMs = Number(settings.get("tickTime")?.value ?? defaultTickMs);
+  const long = ["initLimit", "syncLimit"].flatMap((key) => {
+    const limit = settings.get(key);
+    const ms = Number(limit?.value) * tickMs;
+    return limit && ms >= maxLimitMs ? [{ key, ticks: Number(limit.value), ms, evidence: limit.evidence }] : [];
+  });
+  const [first] = long;
+  if (!first) return [];
+  const { key, ticks, ms } = first;
+  const lines = long.map(({ evidence }) => evidence);
+  const keys = long.map((one) => one.key);
+  return [findingFromFiles("warning", sids, lines, { kind: "long-limit", key, keys, ticks, ms })];
+}

@@ -1,0 +1,33 @@
+import { checkEachConfig } from "../../analysis/config-checks.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
+import type { ConfigFile } from "../../evidence/config/zoo-cfg.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
+
+export const shortTicksRule: Rule<"short-ticks"> = {
+  kind: "short-ticks",
+  summary: "`tickTime` is set as if it were in seconds.",
+  severities: ["error"],
+  needs: ["zoo.cfg"],
+  basis: "observed",
+  fileGroup: "values",
+  check: (facts) => checkEachConfig(facts, checkTickTime),
+  explains: [
+    {
+      kinds: ["leader-silent", "follower-silent", "quorum-lost", "never-synchronised", "repeated-elections"],
+      because: "The leader and its followers disconnect after a very short silence.",
+    },
+  ],
+};
+
+/** The shortest workable value of tickTime × syncLimit, in ms. */
+const minSyncMs = 500;
+
+/** Reports a tickTime that is so short that it was probably meant as seconds instead of ms. */
+function checkTickTime({ settings, servers }: ConfigFile, sids: readonly number[]): FindingOf<"short-ticks">[] {
+  const tick = settings.get("tickTime");
+  const [tickMs, ticks] = [Number(tick?.value), Number(settings.get("syncLimit")?.value)];
+  // Skip a value of 0, which the `refused-setting` rule reports.
+  if (!tick || servers.size < 2 || !(tickMs * ticks > 0 && tickMs * ticks < minSyncMs)) return [];
+  return [findingFromFiles("error", sids, [tick.evidence], { kind: "short-ticks", tickMs, ms: tickMs * ticks })];
+}

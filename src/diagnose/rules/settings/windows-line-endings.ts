@@ -1,0 +1,25 @@
+import type { Rule } from "../../engine/rule-interface.ts";
+import { type Facts, findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
+import { determineLeadership } from "../../ensemble-state/final-leader-and-followers.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
+
+export const lineEndsRule: Rule<"line-ends"> = {
+  kind: "line-ends",
+  summary: "A configuration has Windows line endings, which `zkServer.sh` treats as part of each value.",
+  severities: ["warning", "note"],
+  needs: ["zoo.cfg", "host output"],
+  basis: "observed",
+  check: findWindowsLineEndings,
+};
+
+function findWindowsLineEndings(facts: Facts): FindingOf<"line-ends">[] {
+  const { configs, strayFolders, isFromWindows } = facts;
+  // Ignore Windows line endings if the logs have them too. All files were then probably converted when the user copied
+  // them.
+  const lines = isFromWindows ? [] : configs.flatMap(({ crlfLine }) => crlfLine ?? []);
+  const evidence = [...strayFolders, ...lines];
+  if (evidence.length === 0) return [];
+  // Report only a note if the ensemble works and the line endings have not ended up in a folder name.
+  const severity = strayFolders.length === 0 && determineLeadership(facts).isSeen ? "note" : "warning";
+  return [findingFromFiles(severity, [], evidence, { kind: "line-ends" })];
+}

@@ -1,0 +1,24 @@
+import { classifyExits } from "../../analysis/process-exits.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { findingsOf } from "../../ensemble-state/cache-results-shared-by-rules.ts";
+import { includesAny } from "../../model/finding-accessors.ts";
+
+export const abortedRule: Rule<"aborted"> = {
+  kind: "aborted",
+  summary: "A server does not start because of Java, its options, an agent, a script or systemd.",
+  severities: ["error", "warning"],
+  needs: ["server logs", "host output"],
+  basis: "observed",
+  tags: ["process-down", "ensemble-wide", "startup-complaint"],
+  recovery: ["restarted", "later-status", "closing-status"],
+  check: (facts) => findingsOf("aborted", classifyExits, facts),
+  causedBy: [
+    {
+      kind: "bad-server-line",
+      because: "ZooKeeper 3.4 fails this way on a server line without ports.",
+      when: (effect, cause) =>
+        /out of bounds|ArrayIndexOutOfBounds/.test(effect.reason) &&
+        (cause.sids.length === 0 || includesAny(cause.sids, effect.sids)),
+    },
+  ],
+};

@@ -1,0 +1,40 @@
+import { findServersReportedAbsent } from "../../analysis/servers-reported-as-down.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { type Facts, findingFromLogs, graceMs, singleOccurrence } from "../../ensemble-state/ensemble-state.ts";
+import { lastLogs } from "../../ensemble-state/final-leader-and-followers.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
+
+export const startUnfinishedRule: Rule<"start-unfinished"> = {
+  kind: "start-unfinished",
+  summary: "A server's log ends during startup, while the other logs continue.",
+  severities: ["warning"],
+  needs: ["server logs"],
+  basis: "inferred",
+  stage: "dependent",
+  check: (facts, earlier) => findUnfinishedStarts(facts, findServersReportedAbsent(earlier)),
+};
+
+/**
+ * Reports servers whose log ends during startup.
+ *
+ * @param reported servers to skip, because another finding already reports them as absent
+ */
+function findUnfinishedStarts(facts: Facts, reported: ReadonlySet<number>): FindingOf<"start-unfinished">[] {
+  const current = lastLogs(facts.logs);
+  // If every log ends during startup, the logs were simply collected at that point.
+  if (current.every(({ state, exit }) => state === undefined && !exit)) return [];
+  // If all logs cover only a few seconds, one of them may seem to end early just because the clocks differ.
+  if (current.every(({ first, until }) => until - (first.ms ?? until) < graceMs)) return [];
+  // If all logs have the same number of lines, they were cut off, for example with `head`.
+  const [length, ...lengths] = new Set(current.map((log) => log.length));
+  if (current.length > 1 && length !== undefined && lengths.length === 0) return [];
+  return current.flatMap(
+    ({ sid, start, state, exit, until, last, hasInfoLines, isEndMissing }): FindingOf<"start-unfinished">[] => {
+      if (!start?.at || state !== undefined || exit || !hasInfoLines || isEndMissing || reported.has(sid)) return [];
+      if (facts.endMs - until < graceMs) return [];
+      const seen =
+        last.line === start.line ? [singleOccurrence(start)] : [singleOccurrence(start), singleOccurrence(last)];
+      return [findingFromLogs("warning", [sid], seen, { kind: "start-unfinished", since: start.at })];
+    },
+  );
+}

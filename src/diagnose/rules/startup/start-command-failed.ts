@@ -1,0 +1,19 @@
+import type { Rule } from "../../engine/rule-interface.ts";
+import { type Facts, findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
+
+export const notStartedRule: Rule<"not-started"> = {
+  kind: "not-started",
+  summary: "A start command started nothing: the script printed its usage, or Windows could not run the program.",
+  severities: ["error"],
+  needs: ["host output"],
+  basis: "observed",
+  check: findFailedStartCommand,
+};
+
+/** Reports the last failed start command. Earlier failures are ignored, because the user has usually corrected them. */
+function findFailedStartCommand(facts: Facts): FindingOf<"not-started">[] {
+  return facts.failedStarts
+    .slice(-1)
+    .map(({ evidence, ...detail }) => findingFromFiles("error", [], [evidence], { kind: "not-started", ...detail }));
+}

@@ -1,0 +1,51 @@
+import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { type Facts, findingFromLogs } from "../../ensemble-state/ensemble-state.ts";
+import { areAllNotes, type FindingOf } from "../../model/finding-accessors.ts";
+import type { ProbedPort } from "../../model/finding-types/client-problems.ts";
+import type { Occurrence } from "../../model/repeated-log-message.ts";
+
+export const probedRule: Rule<"probed"> = {
+  kind: "probed",
+  summary: "Health checks connect to the quorum or election port and hang up. It is reported only if nothing is wrong.",
+  severities: ["note"],
+  needs: ["server logs"],
+  basis: "inferred",
+  stage: "late",
+  // Mention health checks only if there is no real problem, so that the note does not distract the user.
+  check: (facts, { all }) => (areAllNotes(all) ? findProbes(facts) : []),
+};
+
+/** At least this many empty connections indicate a health check. Fewer may come from a user or a starting server. */
+const minProbes = 3;
+
+interface Probed extends Occurrence {
+  readonly sid: number;
+  readonly port: ProbedPort;
+}
+
+function findProbes({ tallies, logs }: Facts): FindingOf<"probed">[] {
+  const hangsUp = ({ cause }: { readonly cause: string }) => /EOFException|Connection reset/.test(cause);
+  const elections = tallies.of("challenge").filter(hangsUp);
+  const clients = tallies.of("netty-exception").filter(({ cause }) => /NullPointerException/.test(cause));
+  // A connection to the quorum port may be a health check or a follower. In a log at level WARN, only a stack trace can
+  // rule out a follower.
+  const quorums = logs.flatMap(({ sid, roles: { unidentifiedConnections }, logsState }) =>
+    unidentifiedConnections && (logsState || unidentifiedConnections.areSure)
+      ? [{ ...unidentifiedConnections, sid }]
+      : [],
+  );
+  const at = (port: ProbedPort, seen: readonly (Occurrence & { sid: number })[]): Probed[] =>
+    seen.map((one) => ({ ...one, port }));
+  const all = [...at("election", elections), ...at("quorum", quorums), ...at("client", clients)];
+  const frequent = groupBy(all, ({ port, sid }) => `${port} ${sid}`).filter(
+    // On the client port, report even a single probe, because it causes a NullPointerException that worries users.
+    (group) => group[0].port === "client" || group.reduce((sum, { count }) => sum + count, 0) >= minProbes,
+  );
+  const isOfClients = ({ port }: Probed) => port === "client";
+  return groupBy(frequent.flat(), (one) => String(isOfClients(one))).map((group) => {
+    const ports = [...new Set(group.map(({ port }) => port))];
+    return findingFromLogs("note", sidsOf(group), group, { kind: "probed", ports });
+  });
+}

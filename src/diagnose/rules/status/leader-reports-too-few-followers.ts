@@ -1,0 +1,30 @@
+import { responsesInMode } from "../../analysis/interpret-status-responses.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
+import type { Members } from "../../ensemble-state/membership.ts";
+import type { StatusResponse } from "../../evidence/status/status-response-type.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
+
+export const followersMissingRule: Rule<"followers-missing"> = {
+  kind: "followers-missing",
+  summary: "A leader reports fewer synchronized followers than there are other voting servers.",
+  severities: ["warning"],
+  needs: ["status output"],
+  basis: "observed",
+  rank: "symptom",
+  tags: ["symptom-only"],
+  check: (facts) => responsesInMode("leader", facts).flatMap((response) => checkFollowerCount(response, facts.members)),
+  causedBy: [{ anyOf: "all", because: "Any other problem says more than the number of followers." }],
+};
+
+function checkFollowerCount(
+  { sid, host, synced, voters, evidence }: StatusResponse,
+  members: Members,
+): FindingOf<"followers-missing">[] {
+  const all = voters ?? members.participants.length;
+  if (synced === null || synced >= all - 1) return [];
+  const sids = sid === undefined ? [] : [sid];
+  return [
+    findingFromFiles("warning", sids, [evidence], { kind: "followers-missing", host, synced, voters: all } as const),
+  ];
+}

@@ -1,0 +1,26 @@
+import { checkEachConfig } from "../../analysis/config-checks.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
+import type { ConfigFile } from "../../evidence/config/zoo-cfg.ts";
+import { type FindingOf, includesAny } from "../../model/finding-accessors.ts";
+
+export const commandsClosedRule: Rule<"commands-closed"> = {
+  kind: "commands-closed",
+  summary: "The whitelist lists neither `mntr` nor `srvr`. `mntr` is then refused; `srvr` is always allowed.",
+  severities: ["note"],
+  needs: ["zoo.cfg"],
+  basis: "observed",
+  fileGroup: "ensemble",
+  check: (facts) => checkEachConfig(facts, checkWhitelist),
+};
+
+function checkWhitelist({ settings }: ConfigFile, sids: readonly number[]): FindingOf<"commands-closed">[] {
+  const whitelist = settings.get("4lw.commands.whitelist");
+  if (!whitelist) return [];
+  const allowed = whitelist.value
+    .split(",")
+    .map((word) => word.trim())
+    .filter(Boolean);
+  if (includesAny(allowed, ["*", "srvr", "mntr"])) return [];
+  return [findingFromFiles("note", sids, [whitelist.evidence], { kind: "commands-closed", allowed })];
+}

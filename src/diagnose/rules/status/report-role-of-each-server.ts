@@ -1,0 +1,57 @@
+import { findingFromResponses } from "../../analysis/interpret-status-responses.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import type { Facts } from "../../ensemble-state/ensemble-state.ts";
+import {
+  currentResponses,
+  determineLeadership,
+  responsesOfServingPeers,
+} from "../../ensemble-state/final-leader-and-followers.ts";
+import type { StatusMode } from "../../evidence/status/status-response-type.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
+
+export const answerRule: Rule<"answer"> = {
+  kind: "answer",
+  summary: "What a server reports about itself.",
+  severities: ["note"],
+  needs: ["status output"],
+  basis: "observed",
+  check: summarizeResponses,
+};
+
+/** Status responses that this rule skips. They show no role, or another rule reports them. */
+const skippedModes: readonly StatusMode[] = [
+  "not-serving",
+  "refused",
+  "unreachable",
+  "running",
+  "unready",
+  "standalone",
+];
+
+function summarizeResponses(facts: Facts): FindingOf<"answer">[] {
+  const { answers: all } = facts;
+  const saysMore = (host: string) => all.some((other) => other.mode !== "alive" && other.host === host);
+  const responses = all.filter(
+    ({ mode, host }) => !skippedModes.includes(mode) && (mode !== "alive" || !saysMore(host)),
+  );
+  if (responses.length === 0 || !addsToLogs(facts)) return [];
+  const answers = responses.map(({ sid = null, host, mode, zxid, leader, isMute }) => ({
+    sid,
+    host,
+    mode,
+    zxid,
+    leader,
+    ...(isMute && { mute: true as const }),
+  }));
+  return [findingFromResponses("note", responses, { kind: "answer", answers })];
+}
+
+/** Returns whether the status responses are worth showing, because the logs alone do not show the leader. */
+function addsToLogs(facts: Facts): boolean {
+  if (facts.logs.length === 0) return true;
+  // Do not count the responses that a `left-out` finding already quotes.
+  return (
+    currentResponses(facts).length > responsesOfServingPeers(facts).length &&
+    !determineLeadership({ ...facts, answers: [] }).isSeen
+  );
+}

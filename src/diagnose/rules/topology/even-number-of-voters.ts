@@ -1,0 +1,15 @@
+import { checkEachConfig, checkEnsembleSize } from "../../analysis/config-checks.ts";
+import { ensembleSizeCauses } from "../../analysis/root-causes-shared-by-rules.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { ofKind } from "../../model/finding-accessors.ts";
+
+export const evenEnsembleRule: Rule<"even-ensemble"> = {
+  kind: "even-ensemble",
+  summary: "The ensemble has an even number of voting servers, which tolerates no more failures than one server fewer.",
+  severities: ["warning"],
+  needs: ["zoo.cfg"],
+  basis: "observed",
+  fileGroup: "ensemble",
+  check: (facts) => ofKind("even-ensemble", checkEachConfig(facts, checkEnsembleSize)),
+  causedBy: ensembleSizeCauses,
+};

@@ -1,0 +1,51 @@
+import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import { settingsByHost } from "../../analysis/config-checks.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { type Facts, findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
+import type { ConfigFile } from "../../evidence/config/zoo-cfg.ts";
+import type { FindingOf } from "../../model/finding-accessors.ts";
+
+export const sharedFolderRule: Rule<"shared-folder"> = {
+  kind: "shared-folder",
+  summary: "Two servers on one host have the same `dataDir`.",
+  severities: ["error"],
+  needs: ["zoo.cfg"],
+  basis: "observed",
+  check: findSharedDataDirs,
+  causedBy: [
+    {
+      kind: "port-collision",
+      because: "If the ports are the same too, the host name is what is wrong.",
+      when: (_effect, cause) => cause.host !== "localhost",
+    },
+    {
+      kind: "members-differ",
+      because: "One of the files has the wrong host.",
+      when: (_effect, cause) => cause.how === "address",
+    },
+  ],
+};
+
+/** Finds servers on one host that share a dataDir, and therefore also a myid file. */
+function findSharedDataDirs(facts: Facts): FindingOf<"shared-folder">[] {
+  // Skip containers, which have their own file systems, and relative paths, which depend on the working directory.
+  const own = settingsByHost("dataDir", facts).filter(
+    ({ config, value }) => config.ignored === undefined && /^(?:\/|[a-z]:)/i.test(value),
+  );
+  return groupBy(own, ({ host, value }) => `${host} ${value.replace(/\/+$/, "")}`).flatMap(
+    (group): FindingOf<"shared-folder">[] => {
+      const owners = sortUnique(group.flatMap(({ owner }) => owner ?? []));
+      const evidence = group.map((one) => one.evidence);
+      // The user may pass the same zoo.cfg twice. If a file's server id is unknown, use its client port to spot such a
+      // copy.
+      const portOf = ({ settings }: ConfigFile) => settings.get("clientPort")?.value;
+      const known = new Set(group.flatMap(({ owner, config }) => (owner === undefined ? [] : portOf(config))));
+      const others = group.filter(({ owner, config }) => owner === undefined && !known.has(portOf(config)));
+      const servers = new Set(others.map(({ config }) => portOf(config)));
+      return owners.length + servers.size < 2
+        ? []
+        : [findingFromFiles("error", owners, evidence, { kind: "shared-folder", folder: group[0].value })];
+    },
+  );
+}

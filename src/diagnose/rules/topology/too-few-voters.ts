@@ -1,0 +1,15 @@
+import { checkEachConfig, checkEnsembleSize } from "../../analysis/config-checks.ts";
+import { ensembleSizeCauses } from "../../analysis/root-causes-shared-by-rules.ts";
+import type { Rule } from "../../engine/rule-interface.ts";
+import { ofKind } from "../../model/finding-accessors.ts";
+
+export const tinyEnsembleRule: Rule<"tiny-ensemble"> = {
+  kind: "tiny-ensemble",
+  summary: "The ensemble has fewer than three voting servers.",
+  severities: ["warning"],
+  needs: ["zoo.cfg"],
+  basis: "observed",
+  fileGroup: "ensemble",
+  check: (facts) => ofKind("tiny-ensemble", checkEachConfig(facts, checkEnsembleSize)),
+  causedBy: ensembleSizeCauses,
+};

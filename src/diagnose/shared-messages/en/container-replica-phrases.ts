@@ -1,0 +1,29 @@
+/** English phrases for replicas: several containers that start from one definition. */
+
+import type { Setup } from "../../../container-configs/look-up-docker-image.ts";
+import type { Scaled } from "../../../container-configs/servers-from-compose-file.ts";
+import { formatImageServerList } from "../language-independent/format-container-settings.ts";
+
+export function copiesOf({ as, name }: Scaled): string {
+  return `${as === "service" ? "containers" : "pods"} of ${name}`;
+}
+
+/**
+ * Returns instructions for giving each replica its own server id, using the environment variables of the Docker image.
+ */
+export function oneByOne({ as, name }: Scaled, { id, list: variable }: Pick<Setup, "id" | "list">): string {
+  if (id === "")
+    return `This image can only run a standalone server. Use an image that supports ensembles, such as zookeeper:3.9. ${oneByOne({ as, name }, { id: "ZOO_MY_ID", list: "ZOO_SERVERS" })}`;
+  if (as === "service") {
+    const names = [1, 2, 3].map((at) => `${name}${at}`);
+    return `Define one service per server, each with its own ${id}. Give all services the same ${variable}: ${formatImageServerList(id, names)}.`;
+  }
+  const set =
+    as === "Deployment"
+      ? "Replace the Deployment with a StatefulSet, which numbers its pods, and add a headless Service. "
+      : "";
+  return `${set}In the start command, derive the id from the pod name (export ${id}=$((\${HOSTNAME##*-}+1))). In ${variable}, list the pods by their names under the headless Service: ${formatImageServerList(
+    id,
+    [0, 1, 2].map((at) => `${name}-${at}.SERVICE`),
+  )}.`;
+}

@@ -1,0 +1,241 @@
+/**
+ * The procedures that move or remove a server's data. Fixes use these and do not word their own.
+ * `test/real/procedures` performs each of them on real servers, word for word: run `npm run test:real` after a change.
+ */
+
+import { list, pluralForm, servers } from "../../../locales/en/grammar.ts";
+import { findNewFiles, numberSteps, type Overwritten } from "../language-independent/data-recovery-steps.ts";
+
+/** How the steps name a server's data folders. They always name both, because a server with only one does not start. */
+const folders = "version-2 folders (in dataDir, and in dataLogDir if that is set)";
+
+const askMode = "echo srvr | nc HOST 2181";
+
+/** Names the servers of a finding: "S1", "S1 and zk3", or "the affected server" if the input does not identify any. */
+export function nameServers(sids: readonly number[], hosts: readonly string[] = []): string {
+  return list([...(sids.length > 0 ? [servers(sids)] : []), ...hosts]) || "the affected server";
+}
+
+/** How to restart several servers without losing the quorum. */
+export const oneAtATime = "one at a time (while there is a leader, wait for each server to rejoin)";
+
+/** Returns a clause that restarts servers which may be part of a working quorum. */
+export function restart(sids: readonly number[]): string {
+  const name = nameServers(sids);
+  return sids.length > 1
+    ? `restart ${name} ${oneAtATime}`
+    : `restart ${name} (if ${name} is serving, first check that the others are a quorum)`;
+}
+
+/**
+ * Returns the steps to replace the data of servers with the leader's data, while the ensemble keeps serving.
+ *
+ * @param change a step to take while the server is stopped
+ */
+export function resyncFromLeader(
+  sids: readonly number[],
+  { hosts = [] as readonly string[], change = "" } = {},
+): string {
+  const isSeveral = sids.length + hosts.length > 1;
+  const all = nameServers(sids, hosts);
+  const name = isSeveral ? "that server" : all;
+  return `Replace the data of ${all} with the leader's data${isSeveral ? ", one server at a time" : ""}:${numberSteps([
+    `Check that the other servers have a leader, and are a quorum without ${name} (${askMode}). If not, do not continue: ${name} may hold the only copy of some writes.`,
+    `Stop ${name}.`,
+    `On ${name}, copy the ${folders} to a safe place.`,
+    change,
+    `On ${name}, remove those version-2 folders. Keep the myid file.`,
+    `Start ${name}, and wait until ${name} answers srvr with a Mode line.`,
+  ])}`;
+}
+
+/**
+ * Returns the steps that give every server the data of one server.
+ *
+ * All other servers must be emptied, because a leader compares only zxids (`LearnerHandler.syncFollower`) and would treat a
+ * different history as its own. Only a bare quorum starts first, so that the empty servers cannot elect one of themselves.
+ *
+ * @param source the server whose data is kept, or a step that tells the user how to choose the source server
+ * @param change a step to take while all servers are stopped
+ */
+export function rebuildFrom(source: number | string, change = ""): string {
+  const name = typeof source === "number" ? `S${source}` : "the source server";
+  return numberSteps([
+    typeof source === "string" ? source : "",
+    "Stop the clients, then stop all servers.",
+    `On every server, copy the ${folders} to a safe place.`,
+    change,
+    `On all servers other than ${name}, remove those version-2 folders. Keep the myid files.`,
+    `Start ${name}, then only as many other voting servers as make a quorum with ${name}: one more in an ensemble of three, two more in an ensemble of five.`,
+    `Wait until ${name} answers with Mode: leader (${askMode}). Check with zkCli.sh that your data is there.`,
+    "Start the remaining servers, then the clients.",
+  ]);
+}
+
+/** Returns the steps to join servers that have different histories. `change` is the correction of their configuration. */
+export function joinServers(change: string): string {
+  return `ZooKeeper cannot merge the data of several servers. Build the ensemble from one server's data:${rebuildFrom(
+    "Choose the server whose data you want to keep. This is the source server.",
+    `${change} Do not start any server yet.`,
+  )}`;
+}
+
+/** Adds the joining procedure to a configuration fix, for servers that may or may not have run already. */
+export function joinIfUsed(fix: string): string {
+  return `${fix}\nIf the servers already hold data, do not just restart with that change. ${joinServers("Change the configuration as described above.")}`;
+}
+
+/** Returns the steps to rebuild the ensemble from data that only a backup, or a server that the logs do not show, still has. */
+export function restoreLostData(): string {
+  return `Restore the data as follows. Writes made since the loss will remain only in the copies:${rebuildFrom(
+    "Look for the lost data on another server, on an old disk or in a backup. If there is no such copy, do not continue. The source server is the server with the newest copy, or any voting server if you use a disk or backup.",
+    "If you use a disk or backup, replace the version-2 folders of the source server with the folders from there.",
+  )}`;
+}
+
+/** Returns the steps to rebuild the ensemble from the files that a server wrote before a leader overwrote its data. */
+export function rescueOverwritten(finding: Overwritten): string {
+  const [sid = 0] = finding.sids;
+  const files = findNewFiles(finding);
+  const which =
+    "above" in files
+      ? `whose hexadecimal suffix is greater than ${files.above}`
+      : `last modified at or after ${files.since ?? "the synchronization quoted above"} (log time)`;
+  const steps = rebuildFrom(
+    sid,
+    `On S${sid}, remove from those folders every snapshot.* and log.* file ${which}. Keep all other files. If no snapshot.* or log.* file would remain, do not continue: you need a backup.`,
+  );
+  const mixed =
+    "above" in files
+      ? ""
+      : `\nIf S${sid} was not restarted before that time, one log.* file may hold both old and new writes. Read the copy of that file with zkTxnLogToolkit.sh.`;
+  return `Act now: the older files of S${sid} hold the data until they are purged. Writes made since the loss will remain only in the copies.${steps}${mixed}`;
+}
+
+/** Returns the steps for changing single files in a server's data folders. */
+function changeFiles(sids: readonly number[], change: string): string {
+  const name = nameServers(sids);
+  return numberSteps([
+    `Stop ${name}, if still running.`,
+    `On ${name}, copy the ${folders} to a safe place.`,
+    change,
+    `Start ${name}.`,
+  ]);
+}
+
+/** Returns the steps to remove transaction logs of 0 bytes. Without `files`, the user must find the file. */
+export function removeEmptyLogs(sids: readonly number[], files?: readonly string[]): string {
+  const name = nameServers(sids);
+  return files
+    ? `${list(files)} ${pluralForm(files, "has", "have")} 0 bytes, so nothing is lost:${changeFiles(sids, `On ${name}, remove only ${list(files)} from version-2, and make room on the disk.`)}`
+    : `Remove the empty file:${changeFiles(sids, `On ${name}, remove only the empty log.* file from version-2.`)}`;
+}
+
+/** Returns the steps to move snapshots to dataDir and transaction logs to dataLogDir. */
+export function sortDataFiles(sids: readonly number[]): string {
+  return `Put each file into the right folder:${changeFiles(sids, `On ${nameServers(sids)}, move log.* to the version-2 folder in dataLogDir, and snapshot.* to the one in dataDir. If all files are in dataDir, you can remove dataLogDir from zoo.cfg instead.`)}`;
+}
+
+/** Returns the steps to load a transaction log that has a gap, with a release that does not check for gaps. */
+export function loadLogWithGap(sids: readonly number[]): string {
+  return `Releases up to 3.9.3 read such a log to its end and write a new snapshot. The missing transactions stay lost.${changeFiles(sids, `Switch ${nameServers(sids)} to 3.9.3, or to its previous version, for one start.`)}`;
+}
+
+/** Returns the steps to restore a standalone server, which has no peer to copy data from. */
+export function restoreFromBackup(sids: readonly number[], { isLogDamaged }: { isLogDamaged: boolean }): string {
+  const name = nameServers(sids);
+  const withoutBackup = isLogDamaged
+    ? "Without a backup, remove only the last log.* file: what was written to that file since the last snapshot is lost (nothing, if the file has 0 bytes)."
+    : `Without a backup, ${name} can only start with empty folders, and all data is lost.`;
+  return `No other server has this data, so restore a backup:${changeFiles(sids, `Replace the version-2 folders of ${name} with those of an earlier backup. ${withoutBackup}`)}`;
+}
+
+/** The last steps of a procedure that may leave several servers empty. Like `rebuildFrom`, they start a bare quorum first. */
+const startEmptyServersLast = [
+  "Start every server that has data, if not running. Then start only as many of the empty servers as are needed for a quorum: more could elect a leader without the data.",
+  `Wait until there is a leader (${askMode}), then start the remaining servers.`,
+];
+
+/** Returns the steps to move a dataDir out of a folder that the system cleans up. */
+export function moveDataDir(sids: readonly number[]): string {
+  const name = nameServers(sids);
+  return numberSteps([
+    `Set dataDir of ${name}, and dataLogDir if that is set, to new folders that are not cleaned up. Keep the old folders.`,
+    `If the old dataDir still has a version-2 folder, copy the ${folders} from the old folders into the new ones.`,
+    "Write the server's id into the file myid in the new dataDir.",
+    ...startEmptyServersLast,
+  ]);
+}
+
+/** Returns the steps to give separate folders to servers that share a dataDir. */
+export function separateDataDirs(sids: readonly number[], folder: string): string {
+  const names = sids.length < 2 ? "the servers that share the folder" : servers(sids);
+  return numberSteps([
+    `Stop ${names}.`,
+    `Copy ${folder} to a safe place.`,
+    `Give ${names} a new dataDir each (and a new dataLogDir, if that is set), with its own myid file.`,
+    `If the data is not needed, or if the other servers have a leader (${askMode}), start ${names}. You are done.`,
+    `Copy the ${folders} from the old folders into the new folders of ${sids.length < 2 ? "one server" : `S${sids[0]}`} only.`,
+    ...startEmptyServersLast,
+  ]);
+}
+
+/** Returns the steps to replace a standalone server that holds the client port of a member. `log` identifies the standalone server. */
+export function replaceStandalone(sids: readonly number[], log: string): string {
+  const name = nameServers(sids);
+  return `What clients wrote to the standalone server is not in the ensemble.${numberSteps([
+    `Stop the standalone server (its log is ${log}).`,
+    `On the standalone server, copy the ${folders} to a safe place.`,
+    `If ${name} uses other folders, start ${name}. You are done.`,
+  ])}\nContinue only if the two servers share their folders. ${resyncFromLeader(sids)}`;
+}
+
+/** Returns the steps to force an election, which the server with the newest data wins. */
+export function electNewestData(leaders: readonly number[]): string {
+  return numberSteps([
+    `On every server, copy the ${folders} to a safe place.`,
+    `With all servers up, restart ${nameServers(leaders)}, so that the server with the newest data is elected.`,
+  ]);
+}
+
+/**
+ * Returns the steps to create the empty databases of a new ensemble that has `db.autocreate=false`.
+ *
+ * They do not use zkServer-initialize.sh. That script creates the file `initialize` in dataDir, but the server looks for
+ * it in dataLogDir (`FileTxnSnapLog.restore`).
+ */
+export function initializeEnsemble(): string {
+  return numberSteps([
+    "Stop all servers.",
+    `On every server, copy the ${folders} to a safe place.`,
+    "On every server, remove all files from those version-2 folders.",
+    "On every server, create an empty file named initialize in dataLogDir, or in dataDir if dataLogDir is not set. This allows one start with an empty database.",
+    "Start all servers.",
+  ]);
+}
+
+/** Returns the steps to free the name of a container. Its data may be inside the container, and not in a volume. */
+export function replaceContainer(): string {
+  return numberSteps([
+    "Copy dataDir and dataLogDir from the container to a safe place (docker cp).",
+    "Remove the container (docker rm). Create the new container without starting it (docker create).",
+    "Unless the new container mounts the same data, copy both folders into it (docker cp). The user that runs ZooKeeper must own them.",
+    "Start the new container (docker start).",
+  ]);
+}
+
+/**
+ * Returns the steps to free disk space. They forbid deleting files by hand, because even a log that starts before the
+ * oldest snapshot can hold the newest writes.
+ */
+export function freeDiskSpace(sids: readonly number[], hosts: readonly string[] = []): string {
+  const name = nameServers(sids, hosts);
+  return `Add disk space on ${name} (df -h; df -i for inodes). Do not delete files in version-2 by hand: even the oldest log.* file may be needed. To free space there:${numberSteps(
+    [
+      `On ${name}, copy the ${folders} to another disk.`,
+      `On ${name}, run zkCleanup.sh -n 3. This keeps three snapshots and the logs that they need.`,
+      "Set autopurge.purgeInterval=1 in zoo.cfg, so that old files are purged every hour.",
+      `Start ${name}, if not running.`,
+    ],
+  )}`;
+}

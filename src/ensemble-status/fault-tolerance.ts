@@ -1,0 +1,43 @@
+/** Computes how many more voters may fail before the ensemble loses its quorum. */
+import { majorityOf } from "../trace/cluster/count-votes-toward-quorum.ts";
+import { type EnsembleView, hasUnsyncedFollowers, isHierarchical } from "./merge-server-reports.ts";
+import { isVoter, type Member } from "./parse-ensemble-members.ts";
+import type { QuorumStatus } from "./status-json-types.ts";
+
+/** Returns how many voters are serving and how many more may fail. The ensemble must have a leader. */
+export function assessQuorum(view: EnsembleView): QuorumStatus {
+  const { leader, followers, membership, voters, votersNotAsked } = view;
+  // The leader's own follower count can be too high: it includes a paused follower for syncLimit ticks. So limit it to
+  // the followers that answered plus the voters that were not queried.
+  const possible = followers.length + votersNotAsked;
+  const isKnown = votersNotAsked === 0 || leader?.synced !== undefined;
+  const serving = isKnown ? 1 + Math.min(possible, leader?.synced ?? possible) : null;
+  const spare = isHierarchical(view) ? countSpareInGroups(view) : (serving ?? 0) - majorityOf(voters);
+  const assumes = view.areVotersAssumed ? "members" : (membership?.votersOnly ?? true) ? "majority" : null;
+  return { voters, serving, mayFail: spare >= 0 ? spare : null, assumes };
+}
+
+/** Returns how many more voters may fail in an ensemble with `group.N` lines, or -1 if it is unclear who is serving. */
+function countSpareInGroups(view: EnsembleView): number {
+  const { leader, followers, membership, unmatched, votersNotAsked } = view;
+  if (!membership || !unmatched || votersNotAsked > 0 || hasUnsyncedFollowers(view)) return -1;
+  const serving = new Set([leader, ...followers].map((report) => report?.sid));
+  return countFailuresToLoseQuorum(membership.members.filter(isVoter), (sid) => serving.has(sid)) - 1;
+}
+
+/**
+ * Counts how many servers must fail, in the worst case, to break a quorum that uses groups and weights
+ * (QuorumHierarchical.containsQuorum).
+ */
+export function countFailuresToLoseQuorum(voters: readonly Member[], isUp: (sid: number) => boolean): number {
+  const sum = (numbers: readonly number[]) => numbers.reduce((total, number) => total + number, 0);
+  const weightsOf = (members: readonly Member[]) => members.map(({ weight = 1 }) => weight);
+  const failuresByGroup = [...new Set(voters.map(({ group }) => group))].flatMap((id) => {
+    const group = voters.filter((voter) => voter.group === id);
+    const total = sum(weightsOf(group));
+    const up = weightsOf(group.filter(({ sid }) => isUp(sid))).sort((a, b) => b - a);
+    return total > 0 ? up.filter((_, failed) => 2 * sum(up.slice(failed)) > total).length : [];
+  });
+  const groupsToLose = failuresByGroup.length - majorityOf(failuresByGroup.length) + 1;
+  return sum(failuresByGroup.sort((a, b) => a - b).slice(0, groupsToLose));
+}

@@ -1,0 +1,85 @@
+/** Predicts the next leader by simulating a crash of the current one. */
+import { InputError } from "../errors/input-error.ts";
+import { normalize } from "../scenario/normalize/normalize.ts";
+import { simulate } from "../zookeeper/simulation/simulate.ts";
+import { isEpochStart } from "../zxid.ts";
+import { type Snapshot, takeSnapshot, toScenarioData } from "./ensemble-to-scenario.ts";
+import { areSidsKnown, type EnsembleView, hasUnsyncedFollowers } from "./merge-server-reports.ts";
+import { isVoter } from "./parse-ensemble-members.ts";
+import type { Doubt, Prediction } from "./status-json-types.ts";
+
+export function predictNextLeader(view: EnsembleView): Prediction {
+  const snapshot = takeSnapshot(view);
+  const winner = snapshot && simulateCrash(snapshot);
+  const doubts = findDoubts(view);
+  const noWinner = { address: null, sid: null, candidates: [], decidedBy: null, doubts };
+  if (!snapshot || winner === undefined) return { outcome: "unknown", ...noWinner };
+  const elected = snapshot.servers.find(({ sid }) => sid === winner);
+  // Uncertain zxids and sids only affect who wins. Leave these doubts out if there is no quorum, because nobody wins.
+  const quorumDoubts = doubts.filter((doubt) => doubt !== "writes" && doubt !== "sids");
+  if (!elected) return { outcome: "no-quorum", ...noWinner, doubts: quorumDoubts };
+
+  const best = snapshot.servers.filter(
+    (server) =>
+      isVoter(server) &&
+      server.weight !== 0 &&
+      !server.isDown &&
+      server.sid !== snapshot.leader &&
+      server.zxid === elected.zxid,
+  );
+  const candidates = best.flatMap(({ report }) => report?.target.address ?? []);
+  const decidedBy = best.length > 1 ? "sid" : "zxid";
+  if (decidedBy === "sid" && !snapshot.hasRealSids) return { outcome: "tie", ...noWinner, candidates, decidedBy };
+  return {
+    outcome: "elected",
+    address: elected.report?.target.address ?? null,
+    sid: snapshot.hasRealSids ? elected.sid : null,
+    candidates,
+    decidedBy,
+    doubts: doubts.filter((doubt) => doubt !== "sids"),
+  };
+}
+
+/** Returns the sid of the next leader, null if none is elected, or undefined if the servers reported an invalid ensemble. */
+function simulateCrash(snapshot: Snapshot): number | null | undefined {
+  // Leave out the servers' timeout settings. They do not matter, because the followers notice a crash at once.
+  const { timing, ...scenario } = toScenarioData(snapshot);
+  const data = { ...scenario, until: "elected", steps: [{ fail: [snapshot.leader] }] };
+  try {
+    return simulate(normalize({ data, faults: [], place: () => ({}) }, {})).leader;
+  } catch (error) {
+    if (error instanceof InputError) return undefined;
+    throw error;
+  }
+}
+
+function findDoubts(view: EnsembleView): Doubt[] {
+  const { reports, leader, followers, voters, votersNotAsked } = view;
+  const notServing = voters - 1 - followers.length - votersNotAsked;
+  // A voter that is not serving may still be alive and vote. Assume that it is down only if the leader's follower count
+  // confirms this, and no server answered "not serving" or "read-only".
+  const areConfirmedDown =
+    leader?.synced === followers.length &&
+    !reports.some(({ state }) => state === "NOT_SERVING" || state === "READ_ONLY");
+  const doubts: Record<Doubt, boolean> = {
+    writes: mayBeWriting(view),
+    sids: !areSidsKnown(view),
+    members: view.areVotersAssumed,
+    "not-asked": votersNotAsked > 0,
+    "not-serving": notServing > 0 && !areConfirmedDown,
+    unsynced: hasUnsyncedFollowers(view),
+  };
+  return (Object.keys(doubts) as Doubt[]).filter((doubt) => doubts[doubt]);
+}
+
+/**
+ * Returns whether a write may be in progress. If so, a server may vote with a newer zxid (the last one logged) than it
+ * reported (the last one processed).
+ */
+function mayBeWriting({ leader, followers }: EnsembleView): boolean {
+  const zxid = leader?.zxid ?? 0n;
+  // A follower whose zxid differs from the leader's suggests a write in progress. Exception: until the first write
+  // after an election, an older zxid is normal.
+  const differs = (own = 0n) => (isEpochStart(zxid) ? own > zxid : own !== zxid);
+  return leader?.isBusy === true || followers.some((follower) => follower.isBusy || differs(follower.zxid));
+}

@@ -1,0 +1,154 @@
+/** The result of `status`. The comments here become the descriptions in `zk-elect schema status`. */
+import type { RequestFailure } from "./network-client-interface.ts";
+
+/**
+ * A server's state. NOT_SERVING: it runs but serves no clients, as during an election. NO_ANSWER: it accepted the
+ * connection and sent nothing. UNREACHABLE: no connection was made.
+ */
+export type ServerState =
+  | ("LEADING" | "FOLLOWING" | "OBSERVING" | "STANDALONE" | "READ_ONLY")
+  | ("NOT_SERVING" | "NO_ANSWER" | "UNREACHABLE");
+
+/** The reason why a server's response could not be read. */
+export interface ResponseError {
+  /**
+   * The kind of failure. "http": the AdminServer's HTTP status was not 200. "refused": the `srvr` command is not in the
+   * server's whitelist.
+   */
+  readonly kind: RequestFailure | "http" | "refused";
+  /** A system error code, an HTTP status, or the start of a malformed response. */
+  readonly detail: string | null;
+}
+
+export interface ServerStatus {
+  /** The address as host:port, or the URL of the AdminServer without credentials. */
+  readonly address: string;
+  readonly sid: number | null;
+  /** The server's state. Null if the address answered, but the response could not be read. */
+  readonly state: ServerState | null;
+  /** The last zxid that the server has processed, as "0x…". Its transaction log may already have newer ones. */
+  readonly zxid: string | null;
+  readonly error: ResponseError | null;
+}
+
+export interface QuorumStatus {
+  /** The number of voting members. */
+  readonly voters: number;
+  /** The number of voters that serve clients, including the leader. Null if that is not known. */
+  readonly serving: number | null;
+  /**
+   * How many more voters may fail without losing the quorum, in the worst case. Null if that is not known, or if no
+   * quorum was seen.
+   */
+  readonly mayFail: number | null;
+  /**
+   * What had to be assumed to count the quorum. "majority": any majority of the voters is a quorum. "members": also,
+   * the given addresses are the whole ensemble. Null if a configuration was read, so nothing was assumed.
+   */
+  readonly assumes: "majority" | "members" | null;
+}
+
+/**
+ * A reason why the predicted leader may be wrong. "writes": writes may be in progress. "sids": the sids are unknown.
+ * "members": the member list is unknown. "not-asked": some voters were not queried. "not-serving": a voter that seems
+ * down may still vote. "unsynced": the leader reports too few synchronized followers.
+ */
+export type Doubt = "writes" | "sids" | "members" | "not-asked" | "not-serving" | "unsynced";
+
+/** The simulated result of a crash of the leader. Timing can change the result of a real election. */
+export interface Prediction {
+  /**
+   * The predicted result. "tie" means that several servers have the highest zxid. The highest sid would win, but the
+   * sids are unknown.
+   */
+  readonly outcome: "elected" | "tie" | "no-quorum" | "unknown";
+  /** The address of the next leader. Null unless a server is elected and its address was given. */
+  readonly address: string | null;
+  readonly sid: number | null;
+  /** The addresses of the followers that could win, because they have the highest zxid. */
+  readonly candidates: readonly string[];
+  /** Whether the predicted leader beats the runner-up by a higher zxid or by a higher sid. */
+  readonly decidedBy: "zxid" | "sid" | null;
+  readonly doubts: readonly Doubt[];
+}
+
+/** An observation about the whole ensemble, such as several servers claiming to be the leader. */
+export type StatusNote =
+  /** Several addresses answer as the leader. */
+  | { readonly kind: "several-leaders"; readonly addresses: readonly string[] }
+  /** These servers run standalone, although they were expected to be part of an ensemble. */
+  | { readonly kind: "standalone"; readonly addresses: readonly string[] }
+  /** These servers have a later epoch than the leader, or name another leader. */
+  | { readonly kind: "other-leader"; readonly addresses: readonly string[] }
+  /** The servers report different members. */
+  | { readonly kind: "members-differ" }
+  /** Some followers are not synchronized. `synced` is the leader's count, and `followers` is the expected count. */
+  | { readonly kind: "followers-missing"; readonly synced: number; readonly followers: number }
+  /** A server's role, or the number of voters, differs from what the ensemble's member list says. */
+  | { readonly kind: "members-mismatch" }
+  /** Several addresses report the same sid. */
+  | { readonly kind: "duplicate-sid"; readonly addresses: readonly string[] }
+  /** The followers' leader was not queried or did not answer. `sid` is the leader's sid according to the followers. */
+  | { readonly kind: "leader-not-seen"; readonly sid: number | null }
+  /** At least `count` ensemble members were not queried, because their addresses were not given. */
+  | { readonly kind: "not-asked"; readonly count: number }
+  /**
+   * Some servers are serving but did not report their sid. `refused` is true if a server does not allow the `conf`
+   * command.
+   */
+  | { readonly kind: "no-sids"; readonly refused: boolean }
+  /** Nothing has been written since the election, so it is normal that a follower's zxid is lower than the leader's. */
+  | { readonly kind: "new-epoch" }
+  /** After a network partition, servers may report outdated roles for up to `ms` (syncLimit times tickTime). */
+  | { readonly kind: "partition-delay"; readonly ms: number | null }
+  /** Every server accepted the connection but sent nothing. The ports may expect TLS. */
+  | { readonly kind: "maybe-tls" };
+
+/** How long the ensemble had no leader, as a minimum and a maximum. A shorter polling interval narrows the range. */
+export interface LeaderGap {
+  readonly minMs: number;
+  /** The upper bound on the time without a leader, in ms. Null if there was already no leader when watching began. */
+  readonly maxMs: number | null;
+}
+
+export type StatusChange =
+  | {
+      readonly kind: "state";
+      readonly address: string;
+      readonly from: ServerState | null;
+      readonly to: ServerState | null;
+    }
+  /**
+   * A leader was elected, possibly the same server again. `gap` is the time without a leader, or null if there were
+   * several leaders just before.
+   */
+  | { readonly kind: "leader"; readonly gap: LeaderGap | null }
+  | { readonly kind: "no-leader" | "several-leaders" };
+
+export interface StatusDocument {
+  readonly type: "status";
+  readonly version: 1;
+  /**
+   * The overall health of the ensemble. "healthy" (exit code 0): all queried servers serve under one leader, or a
+   * single server runs standalone. "problems" gives exit code 1, and "undecided" gives exit code 4.
+   */
+  readonly verdict: "healthy" | "problems" | "undecided";
+  /** The address of the leader. Null unless exactly one address answers as the leader. */
+  readonly leader: string | null;
+  /** The leader's epoch. */
+  readonly epoch: number | null;
+  /** The servers in the order in which they were given. */
+  readonly servers: readonly ServerStatus[];
+  /**
+   * How many voters are serving and how many may fail. Null if there is no leader, if the responses conflict, or if
+   * only one server is known.
+   */
+  readonly quorum: QuorumStatus | null;
+  /** The server that would be elected if the leader crashed now. Null whenever `quorum` is null. */
+  readonly next: Prediction | null;
+  readonly notes: readonly StatusNote[];
+  /** With --watch: the local time of this update, such as 2026-11-22T09:54:13+08:00. */
+  readonly at?: string;
+  /** With --watch: the changes since the previous update. Empty in the first update. */
+  readonly changes?: readonly StatusChange[];
+}

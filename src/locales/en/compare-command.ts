@@ -1,0 +1,161 @@
+import type { Group, NarratedDifference } from "../../compare/protocol-difference-types.ts";
+import type { Row, Runs } from "../../compare/results-per-protocol.ts";
+import type { Support } from "../../trace/cluster/count-votes-toward-quorum.ts";
+import { splitWriteOutcomes } from "../message-helpers/group-protocols-by-lost-writes.ts";
+import { groupByWatchPattern } from "../message-helpers/group-protocols-by-znode-watching.ts";
+import { list, plural, pluralForm } from "./grammar.ts";
+
+/** One message function per kind of difference. The type ensures that every language covers every kind. */
+type DifferenceMessages = {
+  readonly [K in NarratedDifference["kind"]]: (difference: Extract<NarratedDifference, { kind: K }>) => string;
+};
+
+const fates = {
+  kept: "kept",
+  lost: "lost",
+  split: "partly kept",
+  open: "not decided yet",
+};
+
+/** Formats groups of protocols, for example "kept with raft and zookeeper, lost with curator". */
+function formatProtocolGroups<T>(groups: readonly Group<T>[], text: (is: T) => string): string {
+  return groups.map(({ protocols, is }) => `${text(is)} with ${list(protocols)}`).join(", ");
+}
+
+function shortText({ unit, have, need, of: total }: Support): string {
+  const what = unit === "groups" ? "groups have a majority within the group" : "servers are up";
+  return `${have} of ${total} ${what}, and ${need} are needed`;
+}
+
+const difference: DifferenceMessages = {
+  nobody: ({ without, short, split, elsewhere }) => {
+    const why = short ? shortText(short) : split && "no side of the split network has a majority";
+    const text = `${list(without)} ${pluralForm(without, "has", "have")} no leader${why ? `: ${why}` : ""}.`;
+    if (!short || elsewhere.length === 0) return text;
+    return elsewhere.length === 1
+      ? `${text} ${list(elsewhere)} does have a leader. It uses an external ZooKeeper, so it needs no majority of these servers.`
+      : `${text} ${list(elsewhere)} do have a leader. They use an external ZooKeeper, so they need no majority of these servers.`;
+  },
+  sessions: ({ waiting: { protocols } }) =>
+    `${list(protocols)} ${protocols.length === 1 ? "waits" : "wait"} for the failed server's ZooKeeper session to expire (see the sessionTimeout setting).`,
+  two: ({ unguarded, refused, both }) =>
+    [
+      ...(refused.length > 0 ? [`With ${list(refused)}, the other servers reject the old leader.`] : []),
+      ...(unguarded.length > 0
+        ? [
+            `With ${list(unguarded)}, an old leader can still write to other systems, so those systems must reject its writes (fencing).`,
+          ]
+        : []),
+      ...(both.length > 0
+        ? [`With ${list(both)}, both masters keep working if minimum_master_nodes is less than a majority.`]
+        : []),
+    ].join(" "),
+  writes: ({ fates: groups }) => {
+    const { uncommitted, committed } = splitWriteOutcomes(groups);
+    return [
+      ...(uncommitted.length > 0
+        ? [
+            `Writes that were not committed when the leader failed are ${formatProtocolGroups(uncommitted, (fate) => fates[fate])}.`,
+          ]
+        : []),
+      ...(committed.length > 0 ? [`Committed writes are lost with ${list(committed)}.`] : []),
+    ].join(" ");
+  },
+  chance: ({ protocols }) =>
+    `The leader varies from run to run with ${list(protocols.map(({ protocol }) => protocol))}: see the counts below.`,
+  watches: ({ groups }) => {
+    const [herding, queueing] = groupByWatchPattern(groups);
+    return `With ${list(herding)}, all servers watch one znode, and all wake up when it is deleted (herd effect). With ${list(queueing)}, each server watches only the znode of the server before it in the queue.`;
+  },
+};
+
+/** The English messages of `compare`. The other languages have the same keys. */
+export const en = {
+  columns: {
+    protocol: "protocol",
+    leader: "leader",
+    eligible: "could win",
+    without: "no leader",
+    service: "no service",
+    two: "2 leaders",
+    write: "write",
+    messages: "messages",
+    watches: "watches",
+    attempts: "tries",
+    decides: "Who is elected",
+    runs: "runs",
+    /** Heading of the histogram's bucket column. */
+    histogram: "ms without a leader",
+  },
+  /** The legend below the protocol comparison table, keyed by column. */
+  meaning: {
+    without: "time in which no server believed it was the leader",
+    service: "time after a failure in which no leader could do its work",
+    two: "time in which more than one server believed it was the leader",
+    /** Explains a dash in the "could win" column. */
+    eligible: '"-" means that the leader was not replaced',
+    write: "writes that were not committed when the leader failed",
+    /** Explains special values in the "write" column. */
+    writes: {
+      none: '"-" means that there were no such writes',
+      outside: '"elsewhere" means that the protocol only elects and stores no writes',
+    },
+  },
+  /** The legend for table cells that read "to step N". */
+  ofSteps: (steps: readonly number[]) =>
+    `"To step ${steps.join(", ")}" means that the period lasted until that step of the scenario.`,
+  /** Says which of several runs the tables show. */
+  ofSeed: (seed: number) => `The two tables show the run with seed ${seed}.`,
+  /** Explains a leader that is shown in brackets. */
+  believing: "In brackets: a server that wrongly believes it is still the leader.",
+  /**
+   * A note that is shown if Raft runs with its default timeout. Readers might otherwise take the simulated times for
+   * those of etcd.
+   */
+  paperTimeout:
+    "The Raft times above use the election timeout of the Raft paper, 150 to 300 ms. etcd waits 1000 to 2000 ms by default. To use etcd's timeout, add:",
+  nobody: "none",
+  nothing: "-",
+  toTheEnd: "to the end",
+  never: "never",
+  /** Cell text for a period that lasted until the given step (numbered from 1). */
+  toStep: (step: number) => `to step ${step}`,
+  attempts: (count: number, unit: NonNullable<Row["attempts"]>["unit"]) => plural(count, unit),
+  write: {
+    kept: "kept",
+    lost: "lost",
+    split: "split",
+    "committed-lost": "committed, lost",
+    open: "open",
+    none: "-",
+    outside: "elsewhere",
+  } satisfies Record<Row["write"], string>,
+  /** ZooKeeper's election rule. */
+  zookeeper: "the server with the highest epoch, then zxid, then sid (ZooKeeper 3.4 to 3.9)",
+
+  differences: "What differs",
+  /** Says which of several runs the listed differences come from. */
+  withSeed: (seed: number) => `with seed ${seed}`,
+  difference,
+
+  runs: (count: number, first: number, last: number) =>
+    count === 1 ? `1 run, seed ${first}` : `${count} runs, seeds ${first} to ${last}`,
+  medianAndWorst: "median / worst, times in ms",
+  single: (protocols: readonly string[]) => `There is no randomness in ${list(protocols)}, so one run is enough.`,
+  /** Reports protocols that use randomness but gave the same result in every run. */
+  alike: (protocols: readonly string[]) =>
+    `Randomness has no effect on ${list(protocols)}: every run has the same leader and the same time without a leader.`,
+  /** Lists the number of runs that each leader won. */
+  led: (leaders: Runs["leaders"]) =>
+    leaders.map(({ leader, runs }) => `${leader === null ? "no leader" : `leader S${leader}`}: ${runs}`).join(", "),
+  /** Lists the number of runs with each outcome for uncommitted writes. */
+  became: (writes: Runs["writes"]): string =>
+    `write: ${writes.map(({ write, runs }) => `${en.write[write]} ${runs}`).join(", ")}`,
+
+  /** The progress line shown while a protocol's runs are simulated. */
+  running: (protocol: string, done: number, total: number) => `${protocol}: ${done} of ${total} runs`,
+  leftOut: (protocol: string, why: string) => `note: ${protocol} does not support this scenario and is skipped: ${why}`,
+};
+
+/** The `compare` messages that every language must provide. */
+export type CompareMessages = typeof en;

@@ -1,0 +1,456 @@
+import type { Support } from "../../trace/cluster/count-votes-toward-quorum.ts";
+import type { StateReason, StepAction } from "../../trace/format/events.ts";
+import type { Outage } from "../../trace/trackers/outages.ts";
+import { extractNumbers, formatCrashPoint, parseWriteStep } from "../message-helpers/describe-scenario-steps.ts";
+import { formatSpan, type Span } from "../message-helpers/format-numbers.ts";
+import { serverLabel } from "../message-helpers/format-server-lists.ts";
+import { parseLinkNames } from "../message-helpers/network-link-names.ts";
+import { type CandidateCount, isOneVoteEach } from "../message-helpers/vote-count-types.ts";
+import {
+  capitalize,
+  duration,
+  explainUnknownQuorum,
+  formatSupport,
+  list,
+  plural,
+  pluralForm,
+  shortServers,
+} from "./grammar.ts";
+import { formatLinks, formatNetwork } from "./network-links.ts";
+import { en as service } from "./write-outage-durations.ts";
+
+const writes = (count: number) => plural(count, "write");
+const them = (count: number) => pluralForm(count, "it", "them");
+
+/** A group of writes that a message mentions. `text` lists their zxids, such as "9 and 10". */
+interface Written {
+  readonly text: string;
+  readonly count: number;
+}
+
+/**
+ * The kind of zxids in a group of votes. `writes`: zxids of real writes. `nothing`: all are 0. `epoch`: they only mark
+ * the start of an epoch.
+ */
+type Held = "writes" | "nothing" | "epoch";
+
+/** The field in which one vote beats another. */
+export type BetterBy = "peerEpoch" | "zxid" | "sid";
+
+/** The reason why a server did not become the leader, although it was the previous leader or had a better vote. */
+export type PassedOverReason =
+  /**
+   * The server's situation when the leader was elected:
+   * - `late`: it had not started.
+   * - `back`: it was down.
+   * - `led`: it was a former leader and was down.
+   * - `early`: it had voted while the winner was still FOLLOWING.
+   * - `leading`: it was LEADING itself.
+   * - `uncounted`: the winner did not count its vote for another reason.
+   * - `weightless`: it had weight 0.
+   */
+  | { readonly kind: "late" | "back" | "led" | "early" | "leading" | "uncounted" | "weightless" }
+  | { readonly kind: "slow"; readonly latency: Span }
+  /** A network partition isolated the server. `side` is the number of votes on its side of the partition. */
+  | { readonly kind: "cut-off"; readonly side: Support };
+
+const staysLeader = "A leader stays until it fails or loses its majority.";
+
+function passedOverText(leader: number, why: PassedOverReason): string {
+  switch (why.kind) {
+    case "late":
+      return `It started after S${leader} was elected, so its own vote changes nothing. ${staysLeader}`;
+    case "back":
+    case "led":
+      return `It came back after S${leader} was elected, so its own vote changes nothing. ${staysLeader}`;
+    case "early":
+      return `Its vote came too early, while S${leader} was still FOLLOWING. S${leader} was then elected without counting that vote.`;
+    case "leading":
+      return `It was still LEADING and waiting for followers, so it did not vote when S${leader} was elected.`;
+    case "uncounted":
+      return `S${leader} already had a majority, and decided without counting that server's vote.`;
+    case "weightless":
+      return "Its weight is 0, and a server with weight 0 cannot lead.";
+    case "slow":
+      return `Its vote takes ${formatSpan(why.latency, " to ")} ms to reach S${leader}, and S${leader} decided without it.`;
+    case "cut-off":
+      return `It was cut off: its side of the network has only ${formatSupport(why.side)}${why.side.unit === "votes" ? " votes" : ""}.`;
+  }
+}
+
+/** Why clients may have been told that lost writes succeeded. */
+interface Doubt {
+  /** The servers that had the lost writes: a quorum, an observer, or most of the members that had any data. */
+  readonly why: "quorum" | "observer" | "members";
+  readonly empty: readonly number[];
+  /** True if no disk was wiped. Only an earlier ZooKeeper bug can then have led to the scenario's initial state. */
+  readonly isOddStart: boolean;
+}
+
+function doubtText({ why, empty, isOddStart }: Doubt, count: number): string {
+  const theWrites = pluralForm(count, "the write", "the writes");
+  switch (why) {
+    case "observer":
+      return `An observer gets only committed writes, so clients were told that ${theWrites} succeeded. A real ensemble cannot reach this initial state.`;
+    case "quorum":
+      return `A quorum had ${theWrites}, so clients may have been told that ${pluralForm(count, "it", "they")} succeeded.${isOddStart ? " A real ensemble reaches this initial state only through a bug such as ZOOKEEPER-4643." : ""}`;
+    case "members":
+      return `${shortServers(empty)} had no data. If ${pluralForm(empty, "it is a new member", "they are new members")}, the old members had committed ${theWrites} and reported success to clients.`;
+  }
+}
+
+const write = ({ text, count }: Written) => `write${pluralForm(count, "", "s")} ${text}`;
+
+const moments = {
+  "epoch-accepted": ", new epoch accepted",
+  "transactions-written": ", data written",
+  "epoch-written": ", epoch written",
+  acknowledged: ", just synchronized",
+};
+
+/** A group of servers that repeatedly choose the same leader and then give up on it. */
+interface VainChoice {
+  readonly sids: readonly number[];
+  readonly leader: number | undefined;
+  readonly reason: StateReason;
+  /** True if the chosen leader can reach too few servers to be elected. */
+  readonly isCutOff: boolean;
+}
+
+function vainText({ sids, leader, reason, isCutOff }: VainChoice): string {
+  const who = shortServers(sids);
+  if (leader === undefined) return `${who} ${pluralForm(sids, "looks", "look")} for a leader again`;
+  if (sids.includes(leader)) return `${who} ${pluralForm(sids, "is", "are")} elected, but too few servers follow`;
+  const startsAgain = `${pluralForm(sids, "starts", "start")} a new election`;
+  if (reason !== "leader-unreachable") {
+    return `${who} ${pluralForm(sids, "follows", "follow")} S${leader}, ${pluralForm(sids, "loses", "lose")} that leader, and ${startsAgain}`;
+  }
+  const why = isCutOff ? `S${leader} itself receives too few votes` : `S${leader} does not respond as a leader`;
+  return `${who} ${pluralForm(sids, "counts", "count")} enough votes for S${leader}, but ${why}, so ${who} ${startsAgain}`;
+}
+
+/**
+ * Returns the row label for a scenario step, such as "S3 fails". `leader` is the server that receives the step's
+ * writes.
+ */
+function stepText(action: StepAction, leader: number | undefined): string {
+  const { start, fail, at, restart, pause, resume, wipe, partition, cut, heal, wait, write } = action;
+  const act = (value: unknown, one: string, many: string) =>
+    `${shortServers(extractNumbers(value))} ${pluralForm(extractNumbers(value), one, many)}`;
+  if (start) return act(start, "starts", "start");
+  if (fail) return `${act(fail, "fails", "fail")}${formatCrashPoint(at, moments)}`;
+  if (restart) return act(restart, "is back", "are back");
+  if (pause) return act(pause, "pauses", "pause");
+  if (resume) return act(resume, "continues", "continue");
+  if (wipe)
+    return `${shortServers(extractNumbers(wipe))} ${pluralForm(extractNumbers(wipe), "gets an empty disk", "get empty disks")}`;
+  if (cut) return `messages ${formatLinks(parseLinkNames(cut))} stop`;
+  if (heal) return "the network heals";
+  if (wait !== undefined) return `${Number(wait)} ms pass`;
+  if (write !== undefined) {
+    const { count, reach } = parseWriteStep(write);
+    if (!reach || leader === undefined) return writes(count);
+    return `${writes(count)}, on ${shortServers([leader, ...reach])}${reach.length === 0 ? " alone" : ""}`;
+  }
+  return Array.isArray(partition) ? "the network splits" : "a step";
+}
+
+/** The English messages of the election table. */
+export const en = {
+  server: (sid: number) => `S${sid}`,
+  /** The heading of a column that several servers share. */
+  columns: (sids: readonly number[]) => serverLabel(sids),
+  /**
+   * The text in a server's table cell for each state. For a ZooKeeper election, the table shows FOLLOWING, OBSERVING
+   * and LEADING instead of `follows`, `observes` and `leads`.
+   */
+  holding: {
+    follows: "follows",
+    observes: "observes",
+    leads: "LEADS",
+    off: "off",
+    stopped: "stopped",
+    down: "down",
+    paused: "paused",
+    silent: "silent",
+    unknown: "unknown",
+  },
+  itself: "itself",
+  votesHeading: "votes",
+  /** Formats the votes per candidate, such as "S2: 3, S1: 1". `counts` is sorted with the highest count first. */
+  count: (counts: readonly CandidateCount[], maxCandidates: number, check: string) => {
+    if (isOneVoteEach(counts)) return "1 each";
+    const texts = counts.slice(0, maxCandidates).map(({ vote, have, unit, isEnough }) => {
+      return `S${vote.leader}: ${unit === "groups" ? plural(have, "group") : have}${isEnough ? ` ${check}` : ""}`;
+    });
+    return `${texts.join(", ")}${counts.length > maxCandidates ? " …" : ""}`;
+  },
+
+  /** The number of votes for the leader, on an arrow in a picture. */
+  votes: ({ have, of: total, unit, guessed }: Support) =>
+    guessed ? plural(have, "vote") : `${have} of ${total} ${unit}`,
+  /** A two-line label for the time in which servers wait for a better vote before they decide. */
+  waited: (ms: number): readonly string[] => [`${duration(ms)} pass:`, "no better vote comes"],
+
+  /** The legend that explains the filled shapes in a picture of the election. */
+  filled: {
+    leader: "Solid blue: the leader at the end.",
+    comparison: "Solid orange: the comparison won by the smallest margin.",
+  },
+
+  // Labels for the rows of the election table.
+  first: "at first",
+  step: stepText,
+  /**
+   * Extends a row label to say that servers join the leader. `same` is true if the label already names these servers.
+   */
+  joins: (text: string, sids: readonly number[], same: boolean) =>
+    `${text}${same ? "," : `: ${shortServers(sids)}`} ${pluralForm(sids, "joins", "join")}`,
+  /**
+   * Labels the row in which servers become LOOKING. Shows the time of day `at` for real logs, and otherwise the delay.
+   */
+  looking: (afterMs: number, at: string | undefined) => at ?? `${duration(afterMs)} later`,
+  /** The row label for servers that cannot follow the leader because their epoch or data is newer. */
+  ahead: (sids: readonly number[]) => `${shortServers(sids)} ${pluralForm(sids, "is", "are")} ahead of the leader`,
+  /** The label of a single row that summarizes a whole step and its election. */
+  wins: (text: string, leader: number) => `${text}: S${leader} wins`,
+  moreSteps: (from: number, to: number) =>
+    from === to ? `step ${from} is hidden; use --full` : `steps ${from} to ${to} are hidden; use --full`,
+  /** A note in a sequence diagram that has too many messages to draw. */
+  someMessages: (drawn: number, total: number) => `${drawn} of ${total} messages are drawn (use --full to draw all)`,
+  /** Labels a round of votes. `anewIn` is set if servers move to a newer election epoch in this round. */
+  round: (round: number, anewIn?: number) => `round ${round}${anewIn === undefined ? "" : `, election ${anewIn}`}`,
+  elected: (leader: number) => `S${leader} is elected`,
+  withFirstRound: (label: string) => `${label}, round 1`,
+  firstVotes: (sids: readonly number[]) => `${shortServers(sids)} ${pluralForm(sids, "votes", "vote")} too`,
+  giveUp: (time: string, sids: readonly number[]) =>
+    `${time}: ${shortServers(sids)} ${pluralForm(sids, "gives", "give")} up`,
+  goDown: (time: string, sids: readonly number[]) =>
+    `${time}: ${shortServers(sids)} ${pluralForm(sids, "stops", "stop")}`,
+  /** Labels the row in which servers accept a leader. `isJoin` is true if the leader was elected without them. */
+  joined: (sids: readonly number[], leader: number | undefined, isJoin: boolean) => {
+    if (leader === undefined) return `${shortServers(sids)} decide`;
+    const verb = isJoin ? pluralForm(sids, "joins", "join") : pluralForm(sids, "chooses", "choose");
+    return `${shortServers(sids)} ${verb} S${leader}`;
+  },
+  nobody: "nobody is elected",
+  noNewLeader: "no new leader",
+  /** The row label for logs that end in the middle of an election. */
+  logsEnd: "the logs end",
+  /** The row label which says that the preceding rows repeat at a fixed interval. */
+  again: (ms: number) => `again every ${duration(ms)}`,
+  lastWrite: "last zxid",
+  epoch: "epoch",
+  /** The legend for the abbreviations that narrow cells use for votes and states. */
+  shortCells: (parts: readonly string[]) => `In the cells below, ${parts.join("; ")}.`,
+  shortVote: (leader: number) => `"S${leader}" means a vote for S${leader}`,
+  shortFollower: (arrow: string, leader: number) => `"${arrow}S${leader}" means FOLLOWING S${leader}`,
+  shortStates: "other states are abbreviated",
+  sides: (sides: readonly (readonly number[])[]) =>
+    `the network splits: ${sides.map((side) => serverLabel(side)).join(" | ")}`,
+
+  // Messages that are printed above the election table.
+  headline: (subject: string | undefined, outcome: string) =>
+    subject === undefined
+      ? `${capitalize(outcome)}.`
+      : `${subject.replace(/[.:]\s*$/, "")}${/[?!]$/.test(subject) ? ` ${capitalize(outcome)}` : `: ${outcome}`}.`,
+  subject: capitalize,
+  sentences: (texts: readonly string[]) => texts.join(" "),
+  failsWithLeader: (leader: number, others: readonly number[]) =>
+    others.length === 0 ? `Leader S${leader} fails` : `Leader S${leader} fails together with ${shortServers(others)}`,
+  /** Describes the server start or restart that caused an election in real logs. */
+  startsUp: (sids: readonly number[], again: boolean) =>
+    `${shortServers(sids)} ${again ? pluralForm(sids, "restarts", "restart") : pluralForm(sids, "starts", "start")}`,
+  /**
+   * Describes how the leader was lost before an election. `how` is "down" if the logs do not show whether the leader
+   * crashed or was stopped.
+   */
+  leaderLeaves: (leader: number, how: "exits" | "down" | "silent" | "gives-up") =>
+    `Leader S${leader} ${{ exits: "stops", down: "goes down", silent: "falls silent", "gives-up": "gives up" }[how]}`,
+  leaderDeserted: (leader: number) => `Leader S${leader} loses its majority`,
+  nothingHappens: (leader: number) =>
+    `This scenario has no election. ${staysLeader} To see an election, add --fail ${leader}`,
+  leaderOutcome: {
+    stays: (leader: number) => `S${leader} stays the leader`,
+    is: (leader: number) => `S${leader} is the leader`,
+    becomes: (leader: number) => `S${leader} becomes the leader`,
+    "becomes-again": (leader: number) => `S${leader} is elected again`,
+    "becomes-and-stays": (leader: number) => `S${leader} becomes and stays the leader`,
+    last: (leader: number) => `S${leader} leads in the end`,
+    "without-majority": (leader: number) => `S${leader} is LEADING, but no majority follows it`,
+  },
+  severalLeaders: (sids: readonly number[]) => `${shortServers(sids)} are LEADING at the same time`,
+  noLeaderOutcome: {
+    none: "there is no leader",
+    deserted: "no leader has a majority",
+    open: "the logs end before a leader is elected",
+    unknown: "the logs do not show who the leader is",
+  },
+  /** The row label that lists the ensemble's members after a reconfiguration. */
+  members: (at: string | undefined, sids: readonly number[]) =>
+    `${at === undefined ? "" : `${at}: `}members now ${shortServers(sids)}`,
+  /**
+   * States how many votes are needed after a reconfiguration. `voters` are the voting servers of the new configuration.
+   */
+  neededSince: (voters: readonly number[], { need }: Support) =>
+    `After the membership change, ${pluralForm(voters, "the only voter is", "the voters are")} ${shortServers(voters)}, so ${need} vote${pluralForm(need, " is", "s are")} needed.`,
+  /** Reports servers that are running but are not in the ensemble's server list. */
+  strangers: (sids: readonly number[]) =>
+    `${shortServers(sids)} ${pluralForm(sids, "is not a member and has", "are not members and have")} no vote.`,
+  /**
+   * States how many servers there are and how many votes a leader needs. `groups` lists the servers of each group if
+   * the quorum is hierarchical.
+   */
+  needed: (
+    voters: number,
+    { observers, weightless }: { readonly observers: number; readonly weightless: readonly number[] },
+    { need, unit, of: total, guessed }: Support,
+    groups: readonly (readonly number[])[],
+  ) => {
+    const who = plural(voters, "server");
+    if (guessed) return explainUnknownQuorum(voters, guessed);
+    const aside = [
+      observers > 0 ? `, and ${plural(observers, "observer")} without a vote` : "",
+      weightless.length > 0 ? `, and ${shortServers(weightless)} with weight 0 (cannot lead, vote not counted)` : "",
+    ].join("");
+    if (unit === "groups") {
+      const which = groups.map((sids) => serverLabel(sids)).join(" | ");
+      return `${who} in ${plural(total, "group")} (${which})${aside}. A leader must win ${pluralForm(need, "this group", `${need} groups`)}. Winning a group takes more than half of its weight.`;
+    }
+    return `${who}${aside}, so ${need} vote${pluralForm(need, " is", "s are")} needed.`;
+  },
+  vote: (vote: string, leader: number, zxid: string, epoch: number | undefined) =>
+    `${vote} is a vote for S${leader}, whose zxid is ${zxid}${epoch === undefined ? "" : ` and whose epoch is ${epoch}`}.`,
+  split: (epoch: bigint, counter: bigint) =>
+    counter === 0n
+      ? `${epoch}:0 marks the start of epoch ${epoch}; it is not a write.`
+      : epoch === 0n
+        ? `0:${counter} is write ${counter}. The number before the colon rises with each new leader.`
+        : `${epoch}:${counter} is write ${counter} of epoch ${epoch}; each new leader begins an epoch.`,
+  rule: "The higher epoch wins, then the higher zxid (last write), then the higher sid.",
+  notServing: (isLog: boolean): string =>
+    isLog
+      ? "(LEADING) marks an elected server that the logs do not show serving clients."
+      : "(LEADING) marks an elected server that is not serving clients yet.",
+  unknownState: '"unknown" means that the logs do not show the state of that server.',
+
+  /** Describes the scenario's slow and cut network links. Returns "" if there are none. */
+  network: formatNetwork,
+  chosenDelays: "The message delays in this run were chosen by zk-elect check.",
+
+  // Messages that are printed below the election table.
+  /** Explains why servers changed their votes. `numbers` is the deciding comparison, such as "8 > 7". */
+  reason: (
+    rule: BetterBy | "restart",
+    sids: readonly number[],
+    to: number | undefined,
+    numbers: string | undefined,
+  ) => {
+    const why = {
+      peerEpoch: "higher epoch",
+      zxid: "higher zxid",
+      sid: "same zxid, higher sid",
+      restart: "voting began again in a newer election",
+    }[rule];
+    const changed = `${shortServers(sids)} changed ${pluralForm(sids, "its vote", "their votes")}`;
+    return `${changed}${to === undefined ? "" : ` to S${to}`}: ${why}${numbers === undefined ? "" : ` (${numbers})`}`;
+  },
+  /** A one-line summary for a run in which all vote changes, in all elections, had the same reason. */
+  always: (rule: BetterBy | "restart", held: Held) =>
+    ({
+      peerEpoch: "Votes always changed to a server with a higher epoch",
+      zxid: "Votes always changed to a server with a higher zxid",
+      sid: `Votes always changed to a higher sid, because the zxids were ${held === "nothing" ? "all 0" : "equal"}`,
+      restart: "Each vote changed because voting began again in a newer election",
+    })[rule],
+  overlap: (sids: readonly number[], ms: number, isOver: boolean) =>
+    isOver
+      ? `${shortServers(sids)} were LEADING at the same time for ${duration(ms)}.`
+      : `${shortServers(sids)} are LEADING at the same time.`,
+  /**
+   * Explains why two LEADING servers cannot both commit. For real logs, adds the condition that all servers have the
+   * same server list.
+   */
+  overlapMeaning: (isLog: boolean) =>
+    `${isLog ? "If their server lists are the same, only" : "Only"} one of them can have a majority and commit writes. A leader without a majority gives up after initLimit or syncLimit.`,
+  lateVotes: (sids: readonly number[], leader: number, isPast: boolean) =>
+    `The ${pluralForm(sids, "vote", "votes")} of ${shortServers(sids)} ${isPast ? "changed" : pluralForm(sids, "changes", "change")} nothing, because S${leader} ${isPast ? "was" : "is"} already the leader.`,
+  passedOver: (sid: number, leader: number, by: BetterBy | undefined, why: PassedOverReason) => {
+    const question =
+      why.kind === "led" || by === undefined
+        ? `Why does S${sid} not lead again?`
+        : `Why not S${sid}, whose ${by === "peerEpoch" ? "epoch" : by} is higher?`;
+    return `${question} ${passedOverText(leader, why)}`;
+  },
+  and: (texts: readonly string[]) => list(texts),
+  range: (from: string, to: string) => `${from} to ${to}`,
+  sends: (leader: number, sids: readonly number[], { text, count }: Written, snapshot: boolean) =>
+    `S${leader} sent ${shortServers(sids)} ${snapshot ? "a snapshot with " : ""}the ${pluralForm(count, "write", "writes")} that ${pluralForm(sids, "it was", "they were")} missing (zxid ${text}).`,
+  /**
+   * Summarizes what the leader sent to several followers. `most` is the largest number of writes that any of them was
+   * missing.
+   */
+  sendsAll: (leader: number, sids: readonly number[], most: number) =>
+    `S${leader} sent ${shortServers(sids)} the writes that they were missing (at most ${most} per server).`,
+  /**
+   * Explains that servers joined a newer election. Also says that the election number does not decide the winner,
+   * because it is often confused with the leader's epoch.
+   */
+  newerElection: (sids: readonly number[], epoch: number, there: number | undefined) =>
+    `${there === undefined ? "Another server" : `S${there}`} was already in election ${epoch}, so ${shortServers(sids)} voted again in that election. The election number (electionEpoch, or n.round in logs) does not decide who wins.`,
+  /** Describes a step in which the same failed election repeats forever. */
+  repeats: (ms: number, choices: readonly VainChoice[]) =>
+    `This repeats forever, every ${duration(ms)}: ${choices.map(vainText).join("; ")}.`,
+  fromSnapshot: (zxid: string, sids: readonly number[], leader: number) =>
+    `No write has zxid ${zxid}. ${shortServers(sids)} got this zxid from a snapshot when ${pluralForm(sids, "it", "they")} joined S${leader}.`,
+  /**
+   * Explains that one write in `epoch` would have made all zxids equal. `wins` is the server that would then have won.
+   */
+  afterAnyWrite: (epoch: number, wins: number, isSame: boolean) =>
+    `If a client had written anything in epoch ${epoch}, all zxids would be equal, and S${wins} would ${isSame ? "still " : ""}win by its higher sid.`,
+  deleted: (written: Written, sids: readonly number[], doubt: Doubt | undefined) => {
+    const deletes = `${shortServers(sids)} ${pluralForm(sids, "deletes", "delete")} ${write(written)}`;
+    return doubt
+      ? `${deletes}. ${doubtText(doubt, written.count)}`
+      : `${deletes}: no other server ever had ${them(written.count)}, and no client was told that ${pluralForm(written.count, "it", "they")} succeeded.`;
+  },
+  /** Reports writes that TRUNC removed from a server's log but not from its data tree (ZOOKEEPER-1549). */
+  staysInTree: (written: Written, sids: readonly number[]) =>
+    `${shortServers(sids)} ${pluralForm(sids, "removes", "remove")} ${write(written)} from ${pluralForm(sids, "its log", "their logs")}. But the last snapshot still contains ${pluralForm(written.count, "that write", "those writes")}, so clients that read from ${shortServers(sids)} keep seeing ${them(written.count)} (ZOOKEEPER-1549).`,
+  /** Reports a server that fails the epoch check at startup, in QuorumPeer.loadDataBase. */
+  cannotStart: (sid: number, zxid: string) =>
+    `S${sid} does not start: the epoch in its currentEpoch file is lower than the epoch of its last write (zxid ${zxid}). It exits at once and does not vote.`,
+  /**
+   * Reports truncated writes that reappear, because they stayed in the leader's data tree and are sent in a snapshot.
+   */
+  comesBack: (written: Written, leader: number, sids: readonly number[]) =>
+    `Uncommitted ${write(written)} ${pluralForm(written.count, "comes", "come")} back. S${leader} still had ${them(written.count)} in its data, and sends a snapshot of this data to ${shortServers(sids)}.`,
+  lost: (written: Written, sids: readonly number[], doubt: Doubt | undefined) => {
+    const lost = `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} lost: only ${shortServers(sids)} had ${them(written.count)}`;
+    return doubt
+      ? `${lost}. ${doubtText(doubt, written.count)}`
+      : `${lost}, and no client was told that ${pluralForm(written.count, "it", "they")} succeeded.`;
+  },
+  /** Reports committed writes that are lost because a server with a newer epoch but older data won. */
+  undone: (written: Written, leader: number, left: readonly number[]) =>
+    `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} lost, though clients were told that ${pluralForm(written.count, "it", "they")} succeeded.${left.length > 0 ? ` Only ${shortServers(left)} still ${pluralForm(left, "has", "have")} ${them(written.count)}.` : ""} S${leader} won without ${them(written.count)}, because epochs are compared before zxids. Up to ZooKeeper 3.8.4 and 3.9.1, this can happen if a server crashes after it saves a new epoch but before it saves the data (ZOOKEEPER-4643).`,
+  survived: (written: Written, leader: number, sids: readonly number[]) =>
+    `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} not lost: ${shortServers(sids)} had already logged ${them(written.count)}, including the new leader, S${leader}.`,
+  open: (written: Written, sids: readonly number[]) =>
+    `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} not committed: only ${shortServers(sids)} ${pluralForm(sids, "has", "have")} ${them(written.count)}, and no client has been told that ${pluralForm(written.count, "it", "they")} succeeded.`,
+  /** Reports committed writes that are lost because the disks of the servers in `wiped` were erased. */
+  committedLost: (written: Written, wiped: readonly number[]) =>
+    `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} lost, though clients were told that ${pluralForm(written.count, "it", "they")} succeeded. ${shortServers(wiped)} had ${them(written.count)}, but ${pluralForm(wiped, "its disk was", "their disks were")} erased.`,
+  kept: "Every write that reached a majority is kept.",
+  ends: (text: string) => `${capitalize(text)}.`,
+  expected: (leader: number | null) =>
+    leader === null ? "No leader was expected." : `The expected leader was S${leader}.`,
+  noService: (outages: readonly Outage[]) => `${capitalize(service.noService(outages))}.`,
+  /**
+   * The last sentence below an election table that shows a single step. Printed if the ensemble is not serving clients.
+   */
+  noServiceNow: "Clients cannot write now.",
+  noServiceAnyMore: "From then on clients cannot write.",
+};
+
+export type BoardMessages = typeof en;

@@ -1,0 +1,135 @@
+import type { LogWarning } from "../../logs/model/log-record-types.ts";
+import { formatZoneDifference } from "../message-helpers/format-numbers.ts";
+import { plural, pluralForm, servers } from "./grammar.ts";
+
+/** What a server did in a replayed election, formatted for printing: it voted, it decided, or it did nothing. */
+export type FormattedAction =
+  | { readonly kind: "vote"; readonly vote: string; readonly election: number }
+  | { readonly kind: "decide"; readonly state: string; readonly leader: number | null }
+  | { readonly kind: "none" };
+
+const repeatCount = (count: number) => (count > 1 ? ` (${count} times in this log)` : "");
+
+/** The warning kinds that are printed as "note". They describe how a log was read, and do not indicate a defect. */
+export const informationalWarningKinds: ReadonlySet<LogWarning["kind"]> = new Set([
+  "guessed",
+  "no-time",
+  "repeated",
+  "excerpt",
+  "older-config",
+]);
+
+const warnings: Record<LogWarning["kind"], (...args: readonly (string | number)[]) => string> = {
+  "half-line": (count) =>
+    Number(count) > 1
+      ? `${count} lines in this log are truncated, so some information may be missing`
+      : "an incomplete line was skipped; the log may be truncated or still being written",
+  "long-line": (count) => `a line is longer than 64 KiB; only its beginning was read${repeatCount(Number(count))}`,
+  "not-utf8": (count) => `not valid UTF-8; invalid bytes are shown as question marks${repeatCount(Number(count))}`,
+  "clock-backwards": (ms) => `the clock goes back by ${ms} ms here; the order of the lines is kept`,
+  "no-server": (count) =>
+    `skipped ${plural(Number(count), "line")}, because it is unknown which server wrote this log; put the server's id in the file name, such as zookeeper-1.log`,
+  "voted-server": (sid) =>
+    `assumed to be the log of S${sid}, because the first vote in it is from S${sid}. A server normally receives its own vote first`,
+  "assumed-server": (sid, name) =>
+    name === undefined
+      ? `lines are assumed to be from S${sid}, based only on the text above them`
+      : `assumed to be the log of S${sid}, based only on the name (${name})`,
+  "same-server": (sid, other) => `this log and ${other} both claim to be from S${sid} at the same time`,
+  "unknown-notification": (count) =>
+    `skipped a notification in an unknown format${repeatCount(Number(count))}; please report it`,
+  guessed: (at) =>
+    `unknown log layout; lines are recognized by ZooKeeper's message text${at === undefined ? "" : `, and "${at}" is assumed to be a timestamp`}`,
+  "no-time": () => "the lines have no timestamps; they are read in file order",
+  repeated: () => "from here on, the log repeats earlier lines; each repeated line is used only once",
+  excerpt: () => "this log looks filtered, for example by grep; missing events are treated as unknown",
+  nothing: () => "contains nothing about elections",
+  "broken-archive": () => "the compressed file is damaged or truncated; only the intact part was read",
+  "older-config": (count) =>
+    Number(count) > 1
+      ? `skipped ${count} configurations in this archive, because the configurations outside the archive are probably newer; to read the skipped ones, pass the archive as an argument`
+      : "skipped the configuration in this archive, because the configuration outside the archive is probably newer; to read the skipped one, pass the archive as an argument",
+};
+
+/** English messages for reading logs, listing elections and `trace --replay`. */
+export const en = {
+  warning: ({ kind, args }: Pick<LogWarning, "kind" | "args">) =>
+    `${informationalWarningKinds.has(kind) ? "note" : "warning"}: ${warnings[kind](...args)}`,
+  skew: (sid: number, ms: number, other: number) => {
+    const zones = formatZoneDifference(ms);
+    const what =
+      zones === undefined
+        ? `the clock of S${sid} is ${Math.abs(ms)} ms ${ms > 0 ? "ahead of" : "behind"} that of S${other}`
+        : `the timestamps of S${sid} are ${zones} ${ms > 0 ? "later" : "earlier"} than those of S${other}, because the time zones differ`;
+    return `note: ${what}; the logs are merged so that each cause comes before its effect`;
+  },
+  inferred: (sids: readonly number[]) =>
+    `note: members inferred from the logs: ${servers(sids)}; pass --config for the exact list`,
+  /** Reports servers that appear to have weight 0: their votes are better, but no other server adopts them. */
+  weightless: (sids: readonly number[]) =>
+    `note: ${servers(sids)} had a better vote, but no other server adopted it. This suggests that zoo.cfg defines groups and gives ${servers(sids)} weight 0. Pass zoo.cfg with --config so that quorums are counted correctly`,
+  /** Says how many more files have the same warning, such as "3 more files: …". */
+  moreFiles: (count: number, text: string) => `${plural(count, "more file", "more files")}: ${text}`,
+  configured: (file: string) => `note: members read from ${file}`,
+  /** Reports conflicting configurations. `folder` is undefined if the files were named individually. */
+  differ: (folder: string | undefined) =>
+    `note: the configurations${folder === undefined ? "" : ` in ${folder}`} list different members; run zk-elect diagnose for details`,
+  /**
+   * Reports standalone servers. `sids` is empty if their ids are unknown. `place` is the `file:line` of the evidence.
+   */
+  alone: (sids: readonly number[], place: string) => {
+    const [first, second] = sids;
+    const who =
+      first === undefined ? "the server runs" : `${servers(sids)} ${second === undefined ? "runs" : "each run"}`;
+    return `${who} standalone (${place}). zoo.cfg has no server.N lines, so there is no ensemble and no election. Add the same server.N lines on every server`;
+  },
+  noElection: "note: these logs contain no votes, so there is no election to show",
+  diverged: (count: number) =>
+    `note: ${plural(count, "line")} ${pluralForm(count, "disagrees", "disagree")} with the election algorithm; use --replay for details`,
+  picked: (shown: number, total: number) =>
+    `note: showing ${shown} of ${plural(total, "election")}; use --list to list them, or --all to show them all`,
+  /** Reports that only the last of several elections is explained. */
+  last: (total: number) =>
+    `note: showing the last of ${total} elections. To list them, run "zk-elect trace … --list". To explain another one, run "zk-elect trace … --election N | zk-elect explain"`,
+  reading: (megabytes: number) => `reading: ${megabytes} MB`,
+
+  columns: { number: "#", when: "when", looking: "LOOKING", outcome: "outcome", took: "took" },
+  elected: (leader: number, supporters: readonly number[]) =>
+    `S${leader} elected${supporters.length === 0 ? "" : `, counted ${servers(supporters)}`}`,
+  joined: (sids: readonly number[], leader: number) =>
+    `${servers(sids)} ${pluralForm(sids, "joins", "join")} leader S${leader}`,
+  severalLead: (leaders: readonly number[]) => `${servers(leaders)} lead at the same time!`,
+  handedOver: (leader: number) => `S${leader} leads after a membership change`,
+  unknownLeader: (sids: readonly number[]) =>
+    `${servers(sids)} ${pluralForm(sids, "follows", "follow")} an unknown leader`,
+  none: "no leader",
+  alike: (count: number) => `${new Intl.NumberFormat("en").format(count)} more like this`,
+  goesOn: "in progress",
+  between: ", ",
+  why: (sids: readonly number[], because: string) => `${servers(sids)}${because && ` (${because})`}`,
+  seconds: (text: string) => `${text} s`,
+
+  agrees: (elections: number, notifications: number, votes: number, decisions: number) =>
+    `The protocol agrees with the logs: ${plural(elections, "election")}, ${plural(notifications, "notification")} received, ${plural(votes, "vote")} cast and ${plural(decisions, "decision")}, all as expected.`,
+  disagrees: (count: number) => `The protocol disagrees with the logs in ${plural(count, "place")}:`,
+  unknown: (count: number) =>
+    `${plural(count, "place")} in the logs cannot be checked. Either the votes that a server received are missing, or its member list after a membership change is unknown.`,
+  divergence: (sid: number, expected: FormattedAction, found: FormattedAction) =>
+    `S${sid} ${formatAction(found, "does")}; the protocol ${expected.kind === "none" ? "does not expect this" : `expects it to ${formatAction(expected, "to")}`}`,
+  because: (line: string) => `last received before this: ${line}`,
+};
+
+function formatAction(text: FormattedAction, form: "does" | "to"): string {
+  const s = form === "does" ? "s" : "";
+  switch (text.kind) {
+    case "vote":
+      return `vote${s} ${text.vote} in election epoch ${text.election}`;
+    case "decide":
+      return `become${s} ${text.state}${text.leader === null ? "" : `, leader S${text.leader}`}`;
+    case "none":
+      return form === "does" ? "stays LOOKING" : "do nothing";
+  }
+}
+
+/** The log messages that every language must define. */
+export type LogMessages = typeof en;

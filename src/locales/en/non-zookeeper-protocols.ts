@@ -1,0 +1,82 @@
+import { formatThousands } from "../message-helpers/format-numbers.ts";
+import { formatPartitionSide } from "../message-helpers/format-server-lists.ts";
+import { capitalize, list, plural, pluralForm, serverList, servers, shortServers, spellOutCount } from "./grammar.ts";
+import type { ServersByState } from "./vote-tables.ts";
+
+const takes = (sids: readonly number[], office: string) =>
+  sids.length === 1
+    ? `${servers(sids)} considers itself the ${office}`
+    : `${servers(sids)} consider themselves the ${office}`;
+
+/** English messages shared by the tables and explanations of all protocols except ZooKeeper's own. */
+export const en = {
+  /** The default term for the elected server. */
+  leader: "leader",
+  servers: (count: number) => plural(count, "server"),
+  /** Names the initial leader. `office` is the protocol's term for it: leader, controller or master. */
+  inOffice: (office: string, sid: number) => `S${sid} is the ${office} at the start`,
+  /** Describes the final state. `others` are the other servers that also consider themselves leader. */
+  end: (office: string, leader: number | null, others: readonly number[], states: ServersByState) => {
+    const one = leader === null ? `there is no ${office}` : `S${leader} is the ${office}`;
+    const too = others.length === 0 ? "" : `; ${takes(others, office)}${leader === null ? "" : ", too"}`;
+    return `In the end ${one}${too}: ${states.map(({ state, sids }) => `${state} ${serverList(sids)}`).join("; ")}.`;
+  },
+  /** States which servers are leaders at the point where a truncated trace ends. */
+  atCut: (office: string, leading: readonly number[]) => {
+    const [one, ...more] = leading;
+    const who = one === undefined ? `there is no ${office}` : `S${one} is the ${office}`;
+    return `Where the incomplete trace ends, ${more.length > 0 ? takes(leading, office) : who}.`;
+  },
+  /** A note for the heading of the last step in a truncated trace. */
+  upToCut: (at: string | undefined) => (at === undefined ? "until the trace ends" : `${at}, until the trace ends`),
+  /** Heading of the notes on how current releases differ and on what the simulation omits. */
+  today: "In today's releases",
+  /** Cites the trace lines that prove a sentence. */
+  lines: (lines: readonly string[]) =>
+    `line${lines.length === 1 && !lines[0]?.includes("-") ? "" : "s"} ${list(lines)}`,
+  /** Abbreviates a long list of trace line numbers, such as "12 lines from 5 to 40". */
+  manyLines: (count: number, first: number, last: number) => `${count} lines from ${first} to ${last}`,
+};
+
+/** The shared protocol messages that every language must provide. */
+export type ProtocolMessages = typeof en;
+
+/**
+ * English messages of the election table, shared by all protocols except ZooKeeper's own. `office` is the protocol's
+ * term for the elected server: leader, controller or master.
+ */
+export const protocolBoard = {
+  /** Cell text for a running server that has no leader. */
+  waits: "waits",
+  cutOff: "cut off",
+  /** Row label for a network partition, listing its sides. */
+  split: (sides: readonly (readonly number[])[]) => `split ${sides.map(formatPartitionSide).join(" | ")}`,
+  elected: (sids: readonly number[]) => `${shortServers(sids)} ${pluralForm(sids, "is", "are")} elected`,
+  stepsDown: (sids: readonly number[]) => `${shortServers(sids)} ${pluralForm(sids, "steps", "step")} down`,
+  stillLeads: (sids: readonly number[]) => `${shortServers(sids)} still ${pluralForm(sids, "leads", "lead")}`,
+
+  failsInOffice: (office: string, leader: number, others: readonly number[]) =>
+    `${capitalize(office)} S${leader} fails${others.length === 0 ? "" : ` together with ${shortServers(others)}`}`,
+  becomes: (office: string, sid: number) => `S${sid} becomes the ${office}`,
+  stays: (office: string, sid: number) => `S${sid} stays the ${office}`,
+  isInTheEnd: (office: string, sid: number) => `S${sid} is the ${office} in the end`,
+  nobody: (office: string) => `there is no ${office}`,
+  several: (office: string, sids: readonly number[]) =>
+    `there are ${spellOutCount(sids.length)} ${office}s at once, ${shortServers(sids)}`,
+
+  /**
+   * Reports that several servers were leaders at once. `ms` is the duration, or undefined if the overlap lasts until
+   * the run ends.
+   */
+  overlap: (office: string, sids: readonly number[], ms: number | undefined) =>
+    `${shortServers(sids)} ${ms === undefined ? "are" : "were"} ${office}s at the same time ${ms === undefined ? "until the run ends" : `for ${formatThousands(ms)} ms`}.`,
+  /** Reports the time without a leader. `times` holds the duration of each period, in ms. */
+  vacancy: (office: string, times: readonly number[]) => {
+    const [first = 0] = times;
+    if (times.length === 1) return `No ${office} for ${formatThousands(first)} ms.`;
+    return `There were ${times.length} periods with no ${office}, lasting ${formatThousands(times.reduce((sum, ms) => sum + ms, 0))} ms in total.`;
+  },
+  vacantFromThen: (office: string) => `There is no ${office} for the rest of the run.`,
+};
+
+export type ProtocolBoardMessages = typeof protocolBoard;

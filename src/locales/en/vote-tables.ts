@@ -1,0 +1,265 @@
+import type { Support } from "../../trace/cluster/count-votes-toward-quorum.ts";
+import type { ServerState, StateReason, StepAction } from "../../trace/format/events.ts";
+import {
+  type CrashPointMessages,
+  extractNumbers,
+  formatCrashPoint,
+  formatStepCommand,
+  parseWriteStep,
+} from "../message-helpers/describe-scenario-steps.ts";
+import type { Span } from "../message-helpers/format-numbers.ts";
+import { formatServerRanges } from "../message-helpers/format-server-lists.ts";
+import { parseLinkNames } from "../message-helpers/network-link-names.ts";
+import {
+  capitalize,
+  formatNeededSupport,
+  formatSupport,
+  plural,
+  pluralForm,
+  servers,
+  span,
+  spellOutCount,
+} from "./grammar.ts";
+import { formatLinks } from "./network-links.ts";
+
+/** Servers grouped by their state, with each group in sid order. */
+export type ServersByState = readonly { readonly state: ServerState; readonly sids: readonly number[] }[];
+
+/**
+ * Servers grouped by the state that they change to. `leader` is set if the message should say which leader the group
+ * follows.
+ */
+export type StateTransitions = readonly {
+  readonly state: ServerState;
+  readonly sids: readonly number[];
+  readonly leader?: number;
+}[];
+
+const are = (sids: readonly number[], verb: string) => `${servers(sids)} ${pluralForm(sids, "is", "are")} ${verb}`;
+
+/** Builds a clause with the right verb form: "S3 fails", "S1 and S2 fail". */
+function does(sids: unknown, verb: string): string {
+  const those = extractNumbers(sids);
+  return `${servers(those)} ${verb}${pluralForm(those, "s", "")}`;
+}
+
+/** Describes the leader's support: "all five vote for it, 3 were enough", "3 of 5 vote for it". */
+function votedText(voted: Support, { need }: Support): string {
+  if (voted.unit === "groups") return `${formatSupport(voted)} vote for it`;
+  const who = voted.have === voted.of && voted.of > 2 ? `all ${spellOutCount(voted.of)}` : formatSupport(voted);
+  return `${who} ${pluralForm(voted.have, "votes", "vote")} for it${voted.have > need ? `, ${need} were enough` : ""}`;
+}
+
+/** Returns phrases that say when the servers crashed, one for each possible crash point within the previous step. */
+function crashPointMessages(sids: readonly number[]): CrashPointMessages {
+  const have = ` as soon as ${pluralForm(sids, "it has", "they have")}`;
+  return {
+    "epoch-accepted": `${have} written acceptedEpoch`,
+    "transactions-written": `${have} written the received transactions`,
+    "epoch-written": `${have} written currentEpoch`,
+    acknowledged: `${have} acknowledged NEWLEADER`,
+  };
+}
+
+/** Describes a step's action as a clause without a full stop. */
+function stepText(action: StepAction): string {
+  if (action.start) return does(action.start, "start");
+  if (action.fail)
+    return `${does(action.fail, "fail")}${formatCrashPoint(action.at, crashPointMessages(extractNumbers(action.fail)))}`;
+  if (action.restart) return does(action.restart, "restart");
+  if (action.pause) return does(action.pause, "pause");
+  if (action.resume) return does(action.resume, "resume");
+  if (action.wipe) return `${does(action.wipe, "get")} an empty disk`;
+  if (action.cut) return `messages ${formatLinks(parseLinkNames(action.cut))} stop`;
+  if (action.heal) return "the network recovers";
+  if (action.write !== undefined) return writeText(action.write);
+  if (action.wait !== undefined) return `${Number(action.wait)} ms pass`;
+  if (Array.isArray(action.partition)) {
+    return `the network splits: ${action.partition.map((group) => formatServerRanges(extractNumbers(group), " to ").join(", ")).join(" | ")}`;
+  }
+  if (action.command) return `command ${formatStepCommand(action.command)}`;
+  return "a step";
+}
+
+function writeText(write: unknown): string {
+  const { count, reach } = parseWriteStep(write);
+  const text = `${plural(count, "transaction is", "transactions are")} written`;
+  if (!reach) return text;
+  const them = count === 1 ? "it" : "them";
+  if (reach.length === 0) return `${text}, but only the leader has ${them} before the next step`;
+  return `${text}, but only ${servers(reach)} ${pluralForm(reach, "receives", "receive")} ${them} before the next step`;
+}
+
+const stateReasons: Record<StateReason, string> = {
+  start: "started",
+  restart: "restarted",
+  crash: "crashed",
+  "leader-lost": "leader lost",
+  "leader-silent": "leader silent",
+  "leader-unreachable": "leader unreachable",
+  "quorum-lost": "lost its quorum",
+  "quorum-never": "never had a quorum",
+  "sync-timeout": "not synchronized in time",
+  "leader-behind": "ahead of its leader",
+  "epoch-behind": "epoch older than its last zxid",
+  "zxid-rollover": "no zxid left in its epoch",
+  elected: "elected",
+  joined: "joined",
+  left: "gave up",
+  reconfigured: "members changed",
+  exited: "exited",
+  heard: "as reported",
+};
+
+/** English messages for the round-by-round tables of `simulate --messages`. */
+export const en = {
+  columns: {
+    server: "server",
+    servers: "servers",
+    held: "before",
+    votes: "votes",
+    received: "received",
+    holds: "after",
+    /** The heading of a single column that shows the votes both before and after a round. */
+    heldAndHolds: "before, after",
+    tally: "counted",
+    best: "best vote received",
+  },
+
+  /** Joins sentences into a paragraph. */
+  sentences: (texts: readonly string[]) => texts.join(" "),
+  legend: (parts: readonly string[]) => `${capitalize(parts.join("; "))}.`,
+  /** Formats a labelled group of servers with optional reasons: "LOOKING: S1 and S2 (started)". */
+  group: (label: string, sids: readonly number[], why: readonly string[]) =>
+    `${label}: ${servers(sids)}${why.length === 0 ? "" : ` (${why.join(", ")})`}`,
+
+  amount: formatSupport,
+  ensemble: (voters: number, observers: number, support: Support) =>
+    `${plural(voters, "server", "servers")}${observers > 0 ? ` and ${plural(observers, "observer", "observers")}` : ""}, quorum: ${formatNeededSupport(support)}`,
+  inOffice: (leader: number) => `S${leader} is the leader at the start`,
+  step: (number: number, of: number, action: StepAction) =>
+    of === 1 ? capitalize(stepText(action)) : `Step ${number} of ${of}: ${stepText(action)}`,
+  later: (ms: number) => `After ${ms} ms`,
+  at: (ms: number) => `at ${ms} ms`,
+  /** Formats "election epoch 2". If `also` is not empty, it is added in brackets as another name for the term. */
+  election: (epoch: number, also = "") => `election epoch ${epoch}${also && ` (${also})`}`,
+  looking: "LOOKING",
+  /**
+   * Formats the reason for a state change and its delay. Returns "" if neither is known.
+   *
+   * @param detail the reason as a log states it
+   */
+  because: (reason: StateReason, afterMs: Span, detail = "") => {
+    const why =
+      reason === "left" && detail === "" ? [] : [`${stateReasons[reason] ?? reason}${detail && `: ${detail}`}`];
+    return [...why, ...(afterMs[1] > 0 ? [`after ${span(afterMs)} ms`] : [])].join(", ");
+  },
+  stillLooking: "still LOOKING",
+  down: "down",
+  notStarted: "not started",
+  quorum: (support: Support) => `quorum: ${formatNeededSupport(support)}`,
+
+  notation: {
+    votes: (epochShown: boolean): string =>
+      epochShown ? "Votes are (sid, zxid, eN), where N is the peerEpoch" : "Votes are (sid, zxid)",
+    everyEpoch: (epoch: number) => `every epoch is ${epoch}`,
+    splitZxid: "a zxid is written as epoch:counter",
+    shortZxid: "zxids are written without their epoch, as in most tutorials",
+    changed: "a * marks changed votes",
+  },
+
+  round: (round: number) => `Round ${round}`,
+  ownVotes: "each votes for itself",
+  votesArrive: "servers compare votes by epoch, then zxid, then sid",
+  counting: "The votes are counted",
+  /** The heading of the table for a server that joins an existing leader. */
+  answers: "Answers and older votes",
+  noChange: "no vote changes",
+  noChangeLate: "no vote changes; a server stops counting once it has a quorum",
+
+  wins: (sign: string) => `wins, ${sign}`,
+  loses: (sign: string) => `loses, ${sign}`,
+  agrees: "agrees",
+  /** Marks an agreeing vote that arrived after its receiver already had a quorum. */
+  agreesLate: "agrees late",
+  /**
+   * Marks a vote as outdated: its sender has found a leader since sending it. `said` describes how the vote compared
+   * with the receiver's.
+   */
+  old: (said: string) => `old, ${said}`,
+  oldVotes: '"old" marks a vote sent before its sender found a leader',
+  weightless: "loses, weight 0",
+  rule: { peerEpoch: "epoch", zxid: "zxid", sid: "sid" },
+  newerElection: (epoch: number, comparison: string) => `newer election epoch ${epoch}; ${comparison}`,
+  olderElection: (epoch: number) => `older election epoch ${epoch}, answered`,
+  ignored: {
+    observer: "ignored",
+    member: "ignored, not a voting member",
+    "zxid-unknown": "ignored, zxid unknown",
+  },
+  reports: (state: ServerState, leader: number | null, otherEpoch: number | undefined) =>
+    `${state}${state === "LEADING" ? "" : ` ${leader === null ? "nobody" : `S${leader}`}`}${otherEpoch === undefined ? "" : `, epoch ${otherEpoch}`}`,
+  observer: "observer, answered",
+  first: "wins, the first vote",
+  noVote: "none",
+  /** Shown instead of a vote count when the server learned the leader from other servers' answers. */
+  answersInstead: "answers instead",
+  quorumReached: "quorum",
+  /** Formats a vote count with the servers that were counted: "2 of 5: S1,S4". */
+  counted: (amount: string, servers: string) => `${amount}: ${servers}`,
+  ownVoteEach: "its own",
+  nothingBetter: "nothing better",
+  told: (leader: number) => `S${leader} leads`,
+
+  triedAgain: (sids: readonly number[], from: number, to: number) =>
+    `${servers(sids)} received no new votes for ${from === to ? `${from} ms` : `${from} to ${to} ms`} and tried again.`,
+  finalized: (ms: number) => `${ms} ms pass without a better vote.`,
+  become: (becoming: StateTransitions) =>
+    `${becoming.map(({ state, sids, leader }) => are(sids, leader === undefined ? state : `${state} S${leader}`)).join("; ")}.`,
+  joins: (sids: readonly number[], leader: number, reporters: readonly number[]) =>
+    `${servers(sids)} ${pluralForm(sids, "joins", "join")} leader S${leader}, based on the ${pluralForm(reporters, "answer", "answers")} of ${servers(reporters)}.`,
+  established: (epoch: number) => `Epoch ${epoch} begins: a quorum follows the leader.`,
+  commit: (count: number, leader: number, zxid: string, on: readonly number[]) =>
+    `Leader S${leader} commits ${plural(count, "transaction", "transactions")}, up to zxid ${zxid}, on ${servers(on)}.`,
+  nothingCommitted: "There is no active leader, so nothing is written.",
+  nothingHappens: "No server starts an election.",
+  decideOn: (sids: readonly number[], leader: number, state: ServerState) =>
+    `${servers(sids)} ${pluralForm(sids, "decides", "decide")} on S${leader} as the leader, but S${leader} is ${state === "DOWN" ? "down" : state}.`,
+  /**
+   * Summarizes an election that has a winner. `voted` counts all votes for the leader. `support` counts only those that
+   * the leader had received when it decided.
+   */
+  leads: (
+    leader: number,
+    election: number | undefined,
+    support: Support,
+    voted: Support,
+    rounds: number,
+    ms: number,
+  ) => {
+    const where = election === undefined ? "" : ` in election epoch ${election}`;
+    return `S${leader} leads${where}: ${votedText(voted, support)}. It took ${plural(rounds, "round", "rounds")} and ${ms} ms.`;
+  },
+  follows: (sids: readonly number[], leader: number, reporters: readonly number[]) =>
+    `${servers(sids)} ${pluralForm(sids, "joins", "join")} leader S${leader}, based on the ${pluralForm(reporters, "answer", "answers")} of ${servers(reporters)}. There is no new election.`,
+  undecided: (sids: readonly number[] | undefined, vote: string, support: Support, ms: number) =>
+    `${sids ? `${servers(sids)} ${pluralForm(sids, "finds", "find")} no leader` : `No leader after ${ms} ms`}: the vote ${vote} has the support of ${formatSupport(support)}, but needs ${formatNeededSupport(support)}.`,
+  pending: (vote: string, support: Support, ms: number, waitMs: number) =>
+    `No decision yet after ${ms} ms. The vote ${vote} has a quorum (${formatSupport(support)}), but the ${waitMs} ms wait for a better vote is not over.`,
+  noLeader: (sids: readonly number[]) => `No leader: ${servers(sids)} ${pluralForm(sids, "is", "are")} LOOKING.`,
+  turnedAway: (sid: number, accepted: number, leader: number, epoch: number) =>
+    `S${sid} has already accepted epoch ${accepted}, but leader S${leader} is in the older epoch ${epoch}. S${leader} will therefore keep rejecting S${sid}.`,
+  end: (leader: number | null, byState: ServersByState) =>
+    `In the end ${leader === null ? "nobody leads" : `S${leader} leads`}: ${byState
+      .map(({ state, sids }) => `${state} ${servers(sids)}`)
+      .join("; ")}.`,
+  /** Reports a livelock: a step that repeats the same cycle and never settles. */
+  repeats: (ms: number) => `Without intervention, this repeats forever, once every ${ms} ms.`,
+  expected: (met: boolean, leader: number | null, found: number | null) => {
+    const wanted = leader === null ? "no leader" : `leader S${leader}`;
+    return met ? `As expected: ${wanted}.` : `Expected ${wanted}, found ${found === null ? "none" : `S${found}`}.`;
+  },
+};
+
+/** The table messages that every language must define. */
+export type TableCatalog = typeof en;

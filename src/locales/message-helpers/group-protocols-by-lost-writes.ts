@@ -1,0 +1,15 @@
+import type { Difference, Group } from "../../compare/protocol-difference-types.ts";
+
+type Fate = Extract<Difference, { kind: "writes" }>["fates"][number]["is"];
+
+/**
+ * Separates the protocols that lose committed writes (`committed`) from the rest (`uncommitted`). The rest stay grouped
+ * by what they do with uncommitted writes.
+ */
+export function splitWriteOutcomes(groups: readonly Group<Fate>[]) {
+  const uncommitted = groups.filter(
+    (group): group is Group<Exclude<Fate, "committed-lost">> => group.is !== "committed-lost",
+  );
+  const committed = groups.flatMap(({ is, protocols }) => (is === "committed-lost" ? protocols : []));
+  return { uncommitted, committed };
+}

@@ -1,0 +1,98 @@
+import type { Outage } from "../../trace/trackers/outages.ts";
+import { extractNumbers } from "./describe-scenario-steps.ts";
+import { formatThousands } from "./format-numbers.ts";
+
+/** The timeout after which followers abandon a silent leader: syncLimit ticks of tickTime ms. */
+export interface SyncTimeout {
+  readonly syncLimit: number;
+  readonly tickTime: number;
+}
+
+/**
+ * The texts for the phases of an outage, such as detecting the failure and voting. Each function takes the phase's
+ * duration in ms, already formatted.
+ */
+export interface OutagePhaseMessages {
+  readonly noticed: (ms: string, patience: string) => string;
+  readonly tooFew: (ms: string) => string;
+  readonly vain: (ms: string) => string;
+  readonly votes: (ms: string) => string;
+  readonly wait: (ms: string) => string;
+  readonly serving: (ms: string, leader: number) => string;
+}
+
+/** A summary of the outages that ended only when the scenario brought servers back or repaired the network. */
+export interface RevivedOutages {
+  /** The servers that came back and so ended the outage. Empty if there were several outages. */
+  readonly sids: readonly number[];
+  /** True if every outage ended because servers came back, and none because the network was repaired. */
+  readonly endedByServers: boolean;
+  /** The longest time from a repair until clients were served again. It is in ms, formatted for printing. */
+  readonly ms: string;
+  readonly times: number;
+  readonly areAllEqual: boolean;
+}
+
+/**
+ * Splits outages by how they ended. In `timed` outages, the ensemble recovered by itself. In `revived` outages, the
+ * scenario had to bring servers back or repair the network.
+ */
+export function splitOutages(outages: readonly Outage[]) {
+  return { timed: outages.filter(({ revival }) => !revival), revived: summarizeRevivedOutages(outages) };
+}
+
+function summarizeRevivedOutages(outages: readonly Outage[]): RevivedOutages | undefined {
+  const all = outages.flatMap(({ revival }) => revival ?? []);
+  const [first, second] = all;
+  if (!first) return undefined;
+  const broughtBack = all.map(({ action: { start, restart, resume } }) => extractNumbers(start ?? restart ?? resume));
+  return {
+    sids: second ? [] : broughtBack.flat(),
+    endedByServers: broughtBack.every((sids) => sids.length > 0),
+    ms: formatThousands(Math.max(...all.map(({ ms }) => ms))),
+    times: all.length,
+    areAllEqual: all.every(({ ms }) => ms === first.ms),
+  };
+}
+
+export interface OutageTotal {
+  /**
+   * The outages' total duration, or the duration of one if all were equal (`areAllEqual`). In ms, formatted for printing.
+   */
+  readonly ms: string;
+  readonly times: number;
+  readonly areAllEqual: boolean;
+  /** True if `ms` is only a minimum, because a failure was noticed through a timeout and began at an unknown time. */
+  readonly isLowerBound: boolean;
+}
+
+export function sumOutages(outages: readonly Outage[]): OutageTotal {
+  const [first = 0, ...others] = outages.map(({ ms }) => ms);
+  const areAllEqual = others.every((ms) => ms === first);
+  return {
+    ms: formatThousands(areAllEqual ? first : others.reduce((sum, ms) => sum + ms, first)),
+    times: outages.length,
+    areAllEqual,
+    isLowerBound: outages.some(
+      ({ reason, noticedMs }) => noticedMs === 0 && (reason === "leader-silent" || reason === "quorum-lost"),
+    ),
+  };
+}
+
+/** Describes the phases of an outage in order, omitting those that took no time. */
+export function formatOutagePhases(
+  outage: Outage,
+  timeout: SyncTimeout | undefined,
+  messages: OutagePhaseMessages,
+): string[] {
+  const limit = timeout ? `syncLimit ${timeout.syncLimit} × tickTime ${timeout.tickTime}` : "";
+  const parts: [number, (ms: string) => string][] = [
+    [outage.noticedMs, (ms) => messages.noticed(ms, limit)],
+    [outage.tooFewMs, messages.tooFew],
+    [outage.vainMs, messages.vain],
+    [outage.votesMs, messages.votes],
+    [outage.waitMs, messages.wait],
+    [outage.servingMs, (ms) => messages.serving(ms, outage.leader)],
+  ];
+  return parts.flatMap(([ms, text]) => (ms > 0 ? [text(formatThousands(ms))] : []));
+}

@@ -1,0 +1,32 @@
+import { formatSpan } from "../message-helpers/format-numbers.ts";
+import { type LinkName, parseNetworkLinks, type SlowLinks } from "../message-helpers/network-link-names.ts";
+import { list } from "./grammar.ts";
+
+/** Describes a network link: 「S1 到 S2」, 「S1 与 S2 之间」. */
+export function linkText({ from, to, both }: LinkName): string {
+  if (both && from !== undefined && to !== undefined) return `S${from} 与 S${to} 之间`;
+  if (both) return `S${from ?? to} 收发`;
+  if (from === undefined) return `发往 S${to}`;
+  return to === undefined ? `S${from} 发出` : `S${from} 到 S${to}`;
+}
+
+/** Maximum number of links to list by name. Longer lists are only counted. */
+const maxNamedLinks = 4;
+
+/** Lists or counts links. A final digit gets a trailing space, because Chinese text follows. */
+export function linksText(links: readonly LinkName[]): string {
+  return links.length > maxNamedLinks ? `${links.length} 条链路上` : list(links.map(linkText)).replace(/\d$/, "$& ");
+}
+
+function slowText({ links, latency, loss }: SlowLinks): string {
+  const takes = latency && `需要 ${formatSpan(latency, " 至 ")} ms`;
+  const gets = loss === undefined ? undefined : `丢失的概率为 ${loss}`;
+  return `${linksText(links)}的消息${[takes, gets].filter((text) => text !== undefined).join("，")}`;
+}
+
+/** Describes a scenario's slow, lossy and cut links in sentences. Returns "" if there are none. */
+export function networkText(network: unknown): string {
+  const { slow, cut } = parseNetworkLinks(network);
+  const texts = [...slow.map(slowText), ...(cut.length > 0 ? [`${linksText(cut)}的消息无法送达`] : [])];
+  return texts.map((text) => `${text}。`).join("");
+}

@@ -1,0 +1,67 @@
+import type { NoticeMessages } from "../en/warnings-and-notes.ts";
+import { list, servers, serversInOrder } from "./grammar.ts";
+
+/** Simplified Chinese notes and hints, which the CLI prints besides a command's result. */
+export const zhCN: NoticeMessages = {
+  next: {
+    why: (leader, rival) => {
+      if (leader === null) return "为什么没有选出 Leader";
+      return rival === undefined ? `为什么是 S${leader}` : `为什么是 S${leader}，而不是 S${rival}`;
+    },
+    messages: (votes) => (votes ? "发送过的每一张选票" : "发送过的每一条消息"),
+    fromFlags: "用选项写出同一个例子，便于修改",
+    whyNot: (sid) => `S${sid} 差在哪里`,
+    whatIf: (sid) => `假如 S${sid} 在线`,
+    term: "查询术语，例如 recvset",
+    full: "每一次比较",
+    picture: "同一次选举，画成表",
+  },
+  play: (row, of) => `第 ${row}/${of} 行（回车：下一行，数字：跳到该行，q：结束）`,
+  continue: "（回车：继续，q：结束）",
+  afterTrace: `
+  zk-elect explain …       用文字说明为什么
+  zk-elect trace … --list  日志里的所有选举
+  zk-elect diagnose …      哪里有问题，如何解决
+  zk-elect trace … --json  供其他程序读取的 trace
+`,
+  readAs: (command) => `注意：读作 ${command}`,
+  votesAs: (vote, order) => `注意：${vote} 按 ${order} 读取；如果不是这样，请在选票上方按顺序写出各项名称`,
+  unread: (columns) => `注意：没有使用 ${columns.join("、")}`,
+  lettered: (names, sids) =>
+    `注意：${list(names)} 在这里是 ${list(sids.map((sid) => `S${sid}`))}；选票相同时，编号大者胜出`,
+  unsimulated: (settings) =>
+    `注意：忽略 ${list(settings)}：它${settings.length > 1 ? "们" : ""}开启的功能不在模拟范围内`,
+  ignored: (protocols, what) => `注意：${list(protocols)} 会忽略 ${list(what)}`,
+  beginWith: "从这里开始：",
+  observersAlone: (sid) =>
+    `注意：真实的 S${sid} 按此配置无法启动：只有一个参与者时不能配置观察者，除非 standaloneEnabled=false`,
+  assumedZxid: (sids, zxid) => `注意：没有给出 ${serversInOrder(sids)} 最后的 zxid；按其他服务器中最大的 ${zxid} 处理`,
+  aheadOfLeader: (sids, leader, by) =>
+    `注意：${serversInOrder(sids)} 的${by === "epoch" ? " epoch " : "写入"}比 Leader S${leader} 还新；正常运行的集群不会这样，因为跟随者的数据都来自 Leader`,
+  leftOut: (sids, of) =>
+    `注意：表中有 ${sids.length} 台服务器，按整个集群处理；如果集群共有 ${of} 台，其余已宕机，请加上 --servers ${of} --start ${sids.join("+")}`,
+  serverOfExample: (sids) =>
+    `注意：--server ${sids.join(",")} 只显示示例中的 ${serversInOrder(sids)}；要定义自己的集群，请用 --servers`,
+  silentPipe: (seconds) => `注意：标准输入 ${seconds} 秒内没有内容，不再等待；要一直等待，请把名称写成 -`,
+  bareHex: (zxid) => `注意：zxid ${zxid} 按十进制读取；如果是十六进制（例如来自日志文件名），请写成 0x${zxid}`,
+  failWithoutLeader: (sids) =>
+    `注意：在 --fail 之前，所有服务器会先选出 Leader，zxid 因此变得相同；要跳过这次选举，请改用 --down ${sids.join(",")}，或加上 --leader SID`,
+  startsTogether: (sids) =>
+    `注意：一个 start 步骤让它们同时启动；要依次启动，请每台写一个步骤，或用 --start ${sids.join(",")}`,
+  pods: {
+    inOrder: (sids) =>
+      `注意：Pod 依次启动（podManagementPolicy: OrderedReady），并假定没有 Leader 时也能就绪；要同时启动，请用 --start ${sids.join("+")}`,
+    firstAlone: (sids) =>
+      `注意：只有 S${sids[0]} 启动：其余 Pod 要等它就绪（podManagementPolicy: OrderedReady），而它的探针要求已有 Leader，这需要过半；podManagementPolicy: Parallel 会让它们同时启动，在这里用 --start ${sids.join("+")}`,
+    joining: (sids) =>
+      `注意：Operator 先让 S${sids[0]} 单独组成集群，其余再加入；要同时启动，请用 --start ${sids.join("+")}`,
+  },
+  off: (sids) => `注意：${servers(sids)} 在服务器列表里，但文件没有启动对应的容器`,
+  elsewhere: (sids, others) =>
+    `注意：文件里没有 ${servers(sids)} 的容器，按运行在别处处理；如果没有运行，请用 --start ${others.join("+")}`,
+  sidsAsEpochs: ({ text, sid, counter }, counters) =>
+    `注意：${text} 表示 epoch ${sid} 的第 ${counter} 次写入；如果想说 S${sid} 的 zxid 是 ${counter}，请用 --zxid ${counters.join(",")}`,
+  gap: (sid, line) => `注意：trace 在第 ${line} 行之前缺少几行（S${sid} 的变化）；以下内容可能有误`,
+  votesMissing: (votes, of) => `注意：trace 缺少几行，收到的 ${of} 张选票只剩 ${votes} 张；以下内容可能有误`,
+  runAgain: (line) => `trace 在第 ${line} 行之后中断；按开头记录的场景从头运行到底`,
+};

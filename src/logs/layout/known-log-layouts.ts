@@ -1,0 +1,229 @@
+/** Splits a log line into prefix, timestamp, thread and message, for every known layout. */
+
+import type { Line } from "../model/parsed-line.ts";
+import { translateOsMessages } from "../os-messages/translate-chinese-os-errors.ts";
+import { completeTimestamp, msOfDay, parseZoneOffset, type Timestamp } from "../time/parse-timestamp.ts";
+import { daysFromCivil } from "../time/time-zone.ts";
+import { parseDefaultLayout } from "./default-log-layout.ts";
+
+const escapes =
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: what must not reach a terminal is just what is sought
+  /\x1b\[[0-?]*[ -/]*[@-~]|\x9b[0-?]*[ -/]*[@-~]|\x1b\][^\x07\x1b]*(?:\x07|\x1b\\)?|\x1b[ -/]*[0-~]/g;
+
+/**
+ * Removes escape sequences, control characters and invisible or direction-changing characters from a line. Also
+ * translates operating system messages into English.
+ */
+export function sanitizeLine(text: string): string {
+  if (isPrintableAscii(text)) return text;
+  const shown = text
+    .replace(escapes, "")
+    .replace(/\t/g, " ")
+    .replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, "");
+  return /[^\0-\x7f]/.test(shown) ? translateOsMessages(shown) : shown;
+}
+
+/** Returns "zk1" for a docker compose line such as "zk1 | …". Undefined if there is no prefix, or the line has JSON. */
+export function composePrefixOf(text: string): string | undefined {
+  const name = matchAt(compose, text, 0)?.[1];
+  return name === undefined || text.includes('{"') ? undefined : name;
+}
+
+/** Checks for printable ASCII. This runs for every line, and a loop is faster than a regular expression. */
+function isPrintableAscii(text: string): boolean {
+  for (let at = 0; at < text.length; at++) {
+    const code = text.charCodeAt(at);
+    if (code < 0x20 || code > 0x7e) return false;
+  }
+  return true;
+}
+
+/** Matches the prefix that docker compose or Swarm puts before each log line, such as "zk1 | ". */
+const compose = /([\w.@-]+) +\| ?/y;
+const pod = /\[pod\/([\w.-]+)\/[\w.-]+\] ?/y;
+const syslog =
+  /(?:<\d+>)?([A-Z][a-z]{2}) +(\d{1,2}) (\d\d):(\d\d):(\d\d)(?:\.(\d{1,9}))? (\S+) [^\s:[\]]+(?:\[\d+\])?: ?/y;
+const syslogTag = / (\S+) [\w./-]+\[\d+\]: ?/y;
+const date =
+  /\[?((\d{4})[-/](\d\d)[-/](\d\d)[ T](\d\d):(\d\d):(\d\d)(?:[.,](\d{1,9}))?(?: ?(Z|UTC|GMT|[+-]\d\d(?::?\d\d)?)(?![\w-]))?)\]? ?/y;
+/** Matches text such as "stdout F ", which containerd and CRI-O add to each line (F: full line, P: partial line). */
+const cri = /(?:stdout|stderr) [FP](?::\S*)? /y;
+/** Matches a timestamp without a year. */
+const monthDay = /\[?((\d\d)[-/](\d\d)[ T](\d\d):(\d\d):(\d\d)(?:[.,](\d{1,9}))?)\]? /y;
+
+/** Matches the start of logback's default layout: the time of day, followed by the thread. */
+const timeOnly = /((\d\d):(\d\d):(\d\d)\.(\d{3})) (?=\[)/y;
+
+const levels = "(?:TRACE|DEBUG|INFO|WARN|WARNING|ERROR|FATAL)";
+/** Matches Apache's layout, "[myid:1] - INFO  [thread:Class@line] - message", and Debian's, which has no id. */
+const apacheLayout = new RegExp(
+  ` *(?:\\[myid[:=](\\d*)\\] )?- ${levels} +\\[(.*?)(?::[\\w.$]+@[\\d?]+)?\\](?:\\[[^\\]]*\\])? - `,
+  "y",
+);
+/** Matches "INFO message (class) [thread]" (Confluent, Strimzi) and "[thread] INFO class - message" (logback). */
+const levelFirstLayout = new RegExp(` *(?:\\[myid[:=](\\d*)\\])?[ -]*(?:\\[(.*?)\\] +)?\\[?${levels}\\]?:? +`, "y");
+const threadFirst = /\[(.*?)\] +/y;
+/**
+ * Matches a Java class name before a log message, such as "o.a.z.QuorumPeer - ". A plain word such as "Notification: "
+ * does not match, except for a few known classes.
+ */
+const classFirst =
+  /(?![A-Z]+ )((?:[\w$]+\.)+[A-Z][\w$]*|[A-Z][a-z\d_$]*[A-Z][\w$]*|Leader|Learner|Follower|Observer)(?<!Exception|Error)(?::\d+)?(?: -|:) /y;
+const classLast = / \(((?:[\w$]+\.)*[A-Z][\w$]*)(?::\d+)?\)(?: \[(.*)\])?$/;
+/** Some logs put the class and thread at the end of a line. For speed, only this many final characters are searched. */
+const maxTrailingClassLength = 1000;
+const threadId = /\[myid=(\d+)\]/;
+
+/**
+ * Parses a log line. If it has no known layout, as in a stack trace, the whole line becomes the message.
+ *
+ * @param text a line that has been passed through {@link sanitizeLine}
+ */
+export function parseLine(text: string): Line {
+  return parseDefaultLayout(text) ?? parseAnyLayout(text);
+}
+
+function parseAnyLayout(text: string): Line {
+  const { at, prefix, isPod, stamp } = parsePrefixes(text);
+  const head = stamp ? parseHeader(text, at) : undefined;
+  const { thread, message } = head ?? { thread: "", message: text.slice(at).trimEnd() };
+  const myid = head?.myid ? parseSid(head.myid) : sidOfThread(thread);
+  return {
+    prefix,
+    pod: isPod,
+    stamp,
+    myid,
+    thread,
+    message,
+    headed: head !== undefined,
+    certain: head?.certain === true,
+  };
+}
+
+/** Returns the sid in a thread name such as "QuorumPeer[myid=1]". */
+export function sidOfThread(thread: string): number | undefined {
+  const id = threadId.exec(thread)?.[1];
+  return id === undefined ? undefined : parseSid(id);
+}
+
+/** Parses a logged sid. Returns undefined unless it is a safe integer. */
+export function parseSid(digits: string): number | undefined {
+  const sid = Number(digits);
+  return Number.isSafeInteger(sid) ? sid : undefined;
+}
+
+/**
+ * Parses the container, pod or host name and the timestamps at the start of a log line. If both ZooKeeper and a log
+ * forwarder such as syslog wrote a timestamp, ZooKeeper's is used.
+ */
+function parsePrefixes(text: string): { at: number; prefix: string; isPod: boolean; stamp: Timestamp | undefined } {
+  let [at, prefix, isPod] = [0, "", false];
+  let stamp: Timestamp | undefined;
+  for (;;) {
+    const own = matchAt(date, text, at);
+    if (own) {
+      at += own[0].length;
+      stamp = completeTimestamp(stampOf(own), stamp);
+      at += matchAt(cri, text, at)?.[0].length ?? 0;
+      const tag = prefix === "" && stamp.offset !== undefined ? matchAt(syslogTag, text, at - 1) : undefined;
+      if (tag) [at, prefix] = [at - 1 + tag[0].length, tag[1] as string];
+      continue;
+    }
+    const short = stamp ? undefined : matchAt(monthDay, text, at);
+    if (short) {
+      at += short[0].length;
+      stamp = monthDayStamp(short);
+      continue;
+    }
+    const time = matchAt(timeOnly, text, at);
+    if (time) {
+      at += time[0].length;
+      const ofDay = { local: msOfDay(...time.slice(2)), offset: undefined, yearless: "time", tickMs: 1 } as const;
+      stamp = completeTimestamp({ at: time[1] as string, ...ofDay }, stamp);
+      return { at, prefix, isPod, stamp };
+    }
+    if (prefix !== "") return { at, prefix, isPod, stamp };
+    const forwarded = matchAt(syslog, text, at);
+    const named = forwarded ?? matchAt(pod, text, at) ?? (at === 0 ? matchAt(compose, text, at) : undefined);
+    if (!named) return { at, prefix, isPod, stamp };
+    at += named[0].length;
+    if (forwarded) {
+      stamp = yearlessStamp(forwarded);
+      prefix = forwarded[7] as string;
+    } else {
+      prefix = named[1] as string;
+      isPod = named[0].startsWith("[pod/");
+    }
+  }
+}
+
+/**
+ * Parses the thread, server id and message that follow a log line's timestamp. Returns undefined for an unknown layout.
+ */
+function parseHeader(
+  text: string,
+  from: number,
+): { thread: string; myid: string | undefined; message: string; certain: boolean } | undefined {
+  const standard = matchAt(apacheLayout, text, from);
+  if (standard) {
+    return {
+      myid: standard[1],
+      thread: standard[2] as string,
+      message: text.slice(from + standard[0].length).trimEnd(),
+      certain: true,
+    };
+  }
+  const head = matchAt(levelFirstLayout, text, from);
+  if (!head) return undefined;
+  let at = from + head[0].length;
+  let thread = head[2];
+  const before = matchAt(threadFirst, text, at);
+  if (before) {
+    at += before[0].length;
+    thread = before[1];
+  }
+  const named = matchAt(classFirst, text, at);
+  const message = text.slice(at + (named?.[0].length ?? 0)).trimEnd();
+  const after = named ? undefined : classLast.exec(message.slice(-maxTrailingClassLength));
+  return {
+    myid: head[1],
+    thread: after?.[2] ?? thread ?? named?.[1] ?? after?.[1] ?? "",
+    message: after ? message.slice(0, -after[0].length) : message,
+    certain: named !== undefined || after != null,
+  };
+}
+
+function matchAt(pattern: RegExp, text: string, at: number): RegExpExecArray | undefined {
+  pattern.lastIndex = at;
+  return pattern.exec(text) ?? undefined;
+}
+
+function stampOf(match: RegExpExecArray): Timestamp {
+  const [, at, year, month, day, hour, minute, second, fraction, zone] = match;
+  const days = daysFromCivil(Number(year), Number(month), Number(day));
+  const local = days * 86_400_000 + msOfDay(hour, minute, second, fraction);
+  const offset = zone === undefined ? undefined : parseZoneOffset(zone);
+  return { at: at as string, local, offset, yearless: undefined, tickMs: fraction === undefined ? 1000 : 1 };
+}
+
+const months = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
+
+function yearlessStamp([, name, day, ...time]: RegExpExecArray): Timestamp {
+  const [hour, minute, second] = time;
+  const month = months.indexOf(name as string) + 1 || 1;
+  return withoutYear(`${name} ${day} ${hour}:${minute}:${second}`, month, Number(day), time);
+}
+
+function monthDayStamp([, at, month, day, ...time]: RegExpExecArray): Timestamp {
+  return withoutYear(at as string, Number(month), Number(day), time);
+}
+
+/**
+ * Builds a timestamp from a date that has no year, such as syslog's "Nov 22 09:54:13".
+ *
+ * @param time the hour, minute, second and fraction of a second
+ */
+function withoutYear(at: string, month: number, day: number, time: readonly (string | undefined)[]): Timestamp {
+  const local = daysFromCivil(0, month, day) * 86_400_000 + msOfDay(...time);
+  return { at, local, offset: undefined, yearless: month, tickMs: time[3] === undefined ? 1000 : 1 };
+}

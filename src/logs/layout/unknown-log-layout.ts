@@ -1,0 +1,305 @@
+/**
+ * Parses lines in an unknown layout. ZooKeeper's messages are the same in every layout, so the message is found by its
+ * text. The time, server and thread are then taken from the text around it.
+ */
+
+import type { Entry, Pattern } from "../model/log-record-types.ts";
+import type { Line } from "../model/parsed-line.ts";
+import { translateGlibcMessages } from "../os-messages/translate-glibc-errors.ts";
+import { completeTimestamp, findTimestamps } from "../time/parse-timestamp.ts";
+import { parseSid } from "./known-log-layouts.ts";
+
+/** How many characters before and after a log message are searched for its time, thread and server. */
+const maxContextLength = 2000;
+/** The maximum length of a class or thread name. */
+const maxNameLength = 200;
+/** If a line's layout is unknown, the parser guesses where the message starts. It tries at most this many positions. */
+const maxStarts = 16;
+const maxEnds = 48;
+
+/** Matches a search command such as grep that was copied along with its output. */
+const searchCommand = /(?:^|[\s|$#>])(?:[ez]?grep|rg|findstr|Select-String) +\S/;
+
+/** Matches text such as `echo "`. A ZooKeeper message after such text is part of a shell script, not of a log. */
+const printCommand = /(?:^|[\s;&({"'])(?:echo|printf) +(?:(?:-[neE]+|>&2) +)*(?:"[^"]*|'[^']*|[^"'|;&>]*)$/;
+
+/**
+ * A known ZooKeeper message found in a log line with an unknown layout. `entry` is undefined if the line only reveals
+ * the server's id.
+ */
+export interface FoundMessage {
+  readonly line: Line;
+  readonly entry: Entry | undefined;
+  /** The exception that follows the message on the same line. */
+  readonly cause: string | undefined;
+}
+
+interface Hit {
+  readonly at: number;
+  readonly pattern: Pattern | undefined;
+}
+
+/** Finds known ZooKeeper messages anywhere in a log line by their keywords, without knowing the line's layout. */
+export class MessageFinder {
+  readonly #patterns: readonly Pattern[];
+  readonly #idKeywords: readonly string[];
+
+  /** Creates a finder for the messages in `patterns`. `idKeywords` are keywords of log lines that only show a server id. */
+  constructor(patterns: readonly Pattern[], idKeywords: readonly string[]) {
+    this.#patterns = patterns;
+    this.#idKeywords = idKeywords;
+  }
+
+  /**
+   * Returns the known ZooKeeper message in a log line, or undefined if there is none.
+   *
+   * @param text a sanitized line
+   * @param thread the thread name. If it is given, `text` must start with the message, without the time and level.
+   */
+  find(text: string, patterns: readonly Pattern[], thread?: string): FoundMessage | undefined {
+    // Skip a pasted command such as `grep LOOKING`, which looks like a message but is not one.
+    if (thread === undefined ? searchCommand.test(text) : patterns.length === 0) return undefined;
+    let first = Number.POSITIVE_INFINITY;
+    let [longest, longestEnd]: [FoundMessage | undefined, number] = [undefined, 0];
+    for (const { at, pattern } of this.#hits(text, patterns)) {
+      if (thread === undefined && printCommand.test(text.slice(0, at))) continue;
+      if (!pattern) return thread === undefined ? parseIdOnlyLine(text, at) : undefined;
+      for (const from of thread === undefined ? startsBefore(text, at) : [0]) {
+        const { end = 0, ...found } = messageFrom(text, from, pattern, thread) ?? {};
+        // One message can be a prefix of another, so the longest match wins.
+        if (!("entry" in found) || end <= longestEnd) continue;
+        // "LOOKING" and `server.N=` also occur inside sentences and lists. Accept them as a message only directly after
+        // a log header, such as a level or thread.
+        const { kind } = found.entry;
+        if ((kind === "state" || kind === "member") && (first < at || !endsLikeHeader(text.slice(0, from)))) continue;
+        [longest, longestEnd] = [found, end];
+        break;
+      }
+      if (longestEnd === text.length) return longest;
+      first = Math.min(first, at);
+    }
+    return longest;
+  }
+
+  /** Checks whether the text contains a search keyword of any known ZooKeeper message. */
+  hasKeyword(text: string): boolean {
+    for (const { pattern } of this.#hits(text, this.#patterns)) return pattern !== undefined;
+    return false;
+  }
+
+  /** Yields the position of each keyword of a known log message in `text`, in the order of `patterns`. */
+  *#hits(text: string, patterns: readonly Pattern[]): Generator<Hit> {
+    let isKnown = false;
+    for (const pattern of patterns) {
+      for (const word of pattern.words) {
+        const at = findKeyword(word, text);
+        if (at < 0 || at >= maxContextLength) continue;
+        isKnown = true;
+        // Skip any spaces or punctuation at the start of the keyword, because they are not part of the message.
+        yield { at: at + Math.max(0, word.search(/\w/)), pattern };
+      }
+    }
+    for (const word of isKnown ? [] : this.#idKeywords) {
+      const at = text.indexOf(word);
+      if (at >= 0 && at < maxContextLength) yield { at, pattern: undefined };
+    }
+  }
+}
+
+/**
+ * Returns the position of a keyword, or -1. A keyword that ends in a line break matches only at the end of the line.
+ */
+function findKeyword(word: string, text: string): number {
+  if (word.charCodeAt(word.length - 1) >= 0x20) return text.indexOf(word);
+  return text.endsWith(word.slice(0, -1)) ? text.length - word.length + 1 : -1;
+}
+
+function parseIdOnlyLine(text: string, at: number): FoundMessage {
+  return { line: lineAround(text, at, text.length), entry: undefined, cause: undefined };
+}
+
+/**
+ * Yields the offsets at which a log message may start: first its keyword at `at`, then each word before the keyword.
+ */
+function* startsBefore(text: string, at: number): Generator<number> {
+  yield at;
+  let count = 1;
+  for (let from = at - 1; from >= 0 && count < maxStarts && at - from < maxContextLength; from--) {
+    const next = text[from + 1] as string;
+    // Check whether a word ends at this character. The hyphen in a name such as docker-entrypoint.sh does not end a
+    // word.
+    const isWordEnd =
+      /[\s"'`|>:\])]/.test(text[from] as string) ||
+      (text[from] === "-" && !/[a-z]/.test(text[from - 1] ?? "")) ||
+      (text[from] === "*" && next !== "*");
+    const isWordStart = isWordEnd && /[^\s-]/.test(next);
+    if (isWordStart && from + 1 < at) {
+      yield from + 1;
+      count++;
+    }
+    if (from === 0 && !isWordStart) yield 0;
+  }
+}
+
+/** Matches text that may come right after a log message, such as a class name, a timestamp, a quote or an exception. */
+const afterMessage =
+  /\s+(?=\d{4}-\d\d-\d\d[T ]\d\d:)|\s+[([{]|\s{2,}|["'`<|,;)\]}]|\\[nrtu]|\s*(?=(?:javax?|org|com|io|sun|jdk)\.[\w.$]*(?:Exception|Error)\b)|\s+(?=[\w.-]+=)/g;
+
+/** Matches the class and thread that some layouts put at the end of a line. */
+const trailingClass = /(?<! ) +\((?:[\w$]+\.)*[A-Z][\w$]*(?::\d+)?\)(?: \[.*\])?$/;
+
+function messageFrom(
+  text: string,
+  from: number,
+  pattern: Pattern,
+  thread = threadIn(text.slice(Math.max(0, from - maxContextLength), from)) ?? "",
+): (FoundMessage & { readonly entry: Entry; readonly end: number }) | undefined {
+  const whole = text.slice(from).trimEnd();
+  for (const end of endsOf(whole)) {
+    const entry = pattern.parse(whole.slice(0, end).trimEnd(), thread);
+    const to = from + end;
+    if (entry) return { line: lineAround(text, from, to), entry, cause: findException(whole.slice(end)), end: to };
+  }
+  return undefined;
+}
+
+/** Yields the offsets at which the message at the start of `text` may end, beginning with the end of the line. */
+function* endsOf(text: string): Generator<number> {
+  yield text.length - (trailingClass.exec(text.slice(-maxContextLength))?.[0].length ?? 0);
+  const ends = [...text.slice(0, maxContextLength).matchAll(afterMessage)]
+    .map(({ index }) => index)
+    .filter((end) => end > 0);
+  yield* ends.slice(0, maxEnds).reverse();
+}
+
+const level = "(?:TRACE|DEBUG|INFO|WARN|WARNING|ERROR|FATAL|SEVERE|NOTICE)";
+const levels = new RegExp(`\\b${level}\\b`, "i");
+const onlyLevel = new RegExp(`^\\W*${level}\\W*$`, "i");
+/** Matches a Java class name with an optional line number, such as `org.apache.Foo` or `QuorumPeer@1200`. */
+const classes =
+  /(?:\b(?:[a-z][\w-]*\.)+[A-Z][\w$]*|\b(?=\w*[a-z])[A-Z]\w*[A-Z][\w$]*|\b(?:Leader|Learner|Listener|Follower|Observer|Login)\b)(?:\.java)?(?:[@:]\d+)?/;
+const onlyClass = new RegExp(`^${classes.source}:?$`);
+
+/**
+ * Returns true if `before` ends with something that usually precedes a log message, such as a level, class or bracket.
+ */
+function endsLikeHeader(before: string): boolean {
+  const [secondLast = "", last = ""] = before.slice(-maxNameLength).trimEnd().split(/\s+/).slice(-2);
+  if (
+    last === "" ||
+    /[\])|>"'»›\-–—}]:?$|\b(?:msg|message|log|text)=$|\[myid=\d+\]\S*$/i.test(last) ||
+    /^\d*:?$/.test(last)
+  )
+    return true;
+  // Accept a last word such as `zk1:INFO`, `QuorumPeer` or `pod=zk-0`.
+  const own = last.slice(last.lastIndexOf(":", last.length - 2) + 1).replace(/:$/, "");
+  if (onlyLevel.test(own) || onlyClass.test(own) || /^[\w.-]+=\S+$/.test(last)) return true;
+  // Also accept a class name followed by a method name, such as `QuorumPeer run`.
+  return onlyClass.test(secondLast) && /^[a-z]\w*$/.test(last);
+}
+
+/**
+ * Parses a log line whose message is between `from` and `to`. The time, thread and server come from the text around it.
+ */
+function lineAround(text: string, from: number, to: number): Line {
+  const before = text.slice(Math.max(0, from - maxContextLength), from);
+  const after = text.slice(to, to + maxContextLength);
+  const stamps = findTimestamps(before);
+  const stampsAfter = stamps.length > 0 ? [] : findTimestamps(after);
+  const stamp = [...stamps, ...stampsAfter]
+    .map((placed) => placed.stamp)
+    .reduce((outer, own) => completeTimestamp(own, outer), undefined as Line["stamp"]);
+  const thread = threadIn(before) ?? threadIn(after) ?? "";
+  const id = /\bmyid["' ]*[:=]["' ]*(\d{1,16})\b/i.exec(before) ?? /\bmyid["' ]*[:=]["' ]*(\d{1,16})\b/i.exec(after);
+  return {
+    prefix: nameIn(blankOutTimestamps(before, stamps), stamps[0]?.from ?? 0),
+    pod: /\bpod\b|\bk8s\b|kubernetes/i.test(before),
+    stamp,
+    myid: id ? parseSid(id[1] as string) : undefined,
+    thread,
+    message: text.slice(from, to).trimEnd(),
+    headed: levels.test(before),
+    certain: true,
+  };
+}
+
+function blankOutTimestamps(text: string, stamps: readonly { readonly from: number; readonly to: number }[]): string {
+  let rest = text;
+  for (const { from, to } of stamps) rest = rest.slice(0, from) + " ".repeat(to - from) + rest.slice(to);
+  return rest;
+}
+
+/** Returns the thread name in `text`, which is usually in square brackets. Falls back to a class name. */
+function threadIn(text: string): string | undefined {
+  const bracketed = [...groupsIn(text)].filter((group) => !/^\W*$|^\s*[\d:.,\s/-]+$/.test(group) && !isLabel(group));
+  const thread = bracketed.find((group) => /myid=/.test(group)) ?? bracketed.at(-1);
+  const findBare = () => (text.includes("[myid=") ? /[^\s"'=]*\[myid=\d+\][^\s"']*/.exec(text)?.[0] : undefined);
+  const found = thread ?? findBare() ?? classes.exec(text)?.[0];
+  return found?.trim().replace(/:[\w.$]+[@:][\d?]+$/, "");
+}
+
+/** Checks whether text in square brackets is a log level, a server id or a pod name, and so is not a thread name. */
+function isLabel(group: string): boolean {
+  return /^\s*(?:myid[:=]\d*|pod\/.*)\s*$/i.test(group) || onlyLevel.test(group);
+}
+
+/** Yields the contents of each top-level pair of square brackets. */
+function* groupsIn(text: string): Generator<string> {
+  let [depth, start] = [0, 0];
+  for (let at = 0; at < text.length; at++) {
+    if (text[at] === "[" && depth++ === 0) start = at + 1;
+    else if (text[at] === "]" && depth > 0 && --depth === 0) yield text.slice(start, at);
+  }
+}
+
+/** A server name taken from the start of a log line has at most this many words. */
+const maxNameWords = 4;
+
+/** Words that often precede a message but do not identify a server. */
+const commonWords =
+  /^(?:stdout|stderr|main|java|caused|by|suppressed|exception|error|in|log|msg|message|level|trace|debug|info|warn|warning|error|fatal|time|timestamp|ts|logger|thread|app|utc|gmt|[a-z]?[ecmpj][sde]?t|mon|tue|wed|thu|fri|sat|sun|[周星期]*[一二三四五六日]|f|p|n|v\d+)$/i;
+
+/**
+ * Extracts the server, container or file name from the start of a log line.
+ *
+ * @param text the text before the message, with its timestamps replaced by spaces
+ * @param timestampOffset the offset of the first timestamp. `[zk1]` is a server name before the timestamp, and a thread after it.
+ */
+function nameIn(text: string, timestampOffset: number): string {
+  // Without a timestamp after it, a word in brackets could be a thread. Then accept only a name that ends in a digit.
+  const inBrackets = timestampOffset > 0 ? /^\s*\[([a-z][\w.@-]*)\]/i : /^\s*\[([a-z][\w.@-]*\d)\]/i;
+  const named =
+    /\bpod\/([\w.-]+)/.exec(text) ?? inBrackets.exec(timestampOffset > 0 ? text.slice(0, timestampOffset) : text);
+  if (named?.[1] && !onlyLevel.test(named[1]) && !onlyClass.test(named[1])) return named[1];
+  const outer = text.slice(0, endOfName(text)).replace(/\b(?:Caused by|Suppressed): *$/, " ");
+  const words = outer
+    .split(/[\s|>»›│"'`,;=<{}()]+/)
+    .map((word) => word.replace(/\[\d+\]:?$/, "").replace(/:\d*:?$|-\d+-$/, ""));
+  const names = words.filter(
+    (word) =>
+      /^[\p{L}\d/.][\w.@/\\-]*$/u.test(word) && /\p{L}/u.test(word) && !commonWords.test(word) && !onlyClass.test(word),
+  );
+  return names.slice(0, maxNameWords).join(" ");
+}
+
+/**
+ * Returns the offset of the first log level, bracket or class name in a log line. A server or container name can only
+ * come before that offset.
+ */
+function endOfName(text: string): number {
+  const at = text.search(/\[(?!\d+\])|\b(?:TRACE|DEBUG|INFO|WARN|WARNING|ERROR|FATAL|SEVERE)\b/);
+  const named = text.search(classes);
+  return Math.min(at < 0 ? text.length : at, named < 0 ? text.length : named);
+}
+
+const exceptions =
+  /(?:^|[\s|:,=+>"\])])(?:Caused by: )?((?:[a-z_][\w$]*\.)+(?:[A-Z][\w$]*?)?(?:Exception|Error)\b(?:: [^"\\]*)?)/;
+
+/** Returns the class name and message of a Java exception in `text`, or undefined if there is none. */
+export function findException(text: string): string | undefined {
+  const exception = exceptions
+    .exec(text.slice(0, maxContextLength))?.[1]
+    ?.replace(/\s*at (?:[\w$/@-]+\.)+[\w$<>]+\(.*$/, "")
+    .trim();
+  return exception === undefined ? undefined : translateGlibcMessages(exception);
+}

@@ -1,0 +1,137 @@
+import type { TraceServer } from "../../trace/format/events.ts";
+import type { LogRecord } from "../model/log-record-types.ts";
+
+/** A member of the ensemble, with the properties that affect elections. */
+export type Member = Pick<TraceServer, "sid" | "role" | "weight" | "group" | "member"> & {
+  /** True if this member is known only from log messages, so the member list may be incomplete. */
+  readonly inferred: boolean;
+};
+
+/** The kinds of log message that only a member of the ensemble writes. A non-member stops during startup. */
+const memberOnlyKinds: ReadonlySet<LogRecord["entry"]["kind"]> = new Set([
+  "look",
+  "notification",
+  "timeout",
+  "state",
+  "phase",
+  "sync",
+  "quorum",
+  "left",
+  "broken",
+  "unreachable",
+] as const);
+
+const stateRevealingKinds: ReadonlySet<LogRecord["entry"]["kind"]> = new Set([
+  "look",
+  "notification",
+  "state",
+  "phase",
+  "quorum",
+  "left",
+  "exit",
+] as const);
+
+/** Within this many ms, a starting server has tried to connect to every peer. The connection timeout is 5 s. */
+const connectMs = 6000;
+
+/** Collects the members of an ensemble from a configuration, or else from the logs. */
+export class Members {
+  readonly #configured: ReadonlyMap<number, Member>;
+  readonly #fromLoggedConfig = new Map<number, Member>();
+  readonly #provenMembers = new Set<number>();
+  readonly #observers = new Set<number>();
+  /** The servers whose host refused a connection, which means that the machine is up but the server is not. */
+  readonly refused = new Set<number>();
+  /** The servers from which a vote was received, according to the logs. */
+  readonly heard = new Set<number>();
+  /** The servers whose own logs are available. */
+  readonly logged = new Set<number>();
+  /** The servers whose own logs reveal their state. */
+  readonly #withLoggedState = new Set<number>();
+  /** The time of each server's last start, in ms since 1970. */
+  readonly #started = new Map<number, number>();
+  /**
+   * True if the logs mention every member. That is certain once a server has started and had time to contact all peers.
+   */
+  #mentionsAllMembers = false;
+
+  constructor(configured: readonly Omit<Member, "inferred">[]) {
+    this.#configured = new Map(configured.map((member) => [member.sid, { ...member, inferred: false }]));
+  }
+
+  note({ sid, entry, ms, cause = "" }: LogRecord): void {
+    this.logged.add(sid);
+    if (entry.kind === "start") this.#started.set(sid, ms);
+    this.#mentionsAllMembers ||= ms - (this.#started.get(sid) ?? ms) > connectMs;
+    if (memberOnlyKinds.has(entry.kind)) this.#provenMembers.add(sid);
+    if (stateRevealingKinds.has(entry.kind)) this.#withLoggedState.add(sid);
+    switch (entry.kind) {
+      case "notification":
+        this.#provenMembers.add(entry.from);
+        this.heard.add(entry.from);
+        if (entry.vote.leader !== null) this.#provenMembers.add(entry.vote.leader);
+        if (entry.state === "OBSERVING") this.#observers.add(entry.from);
+        break;
+      case "state":
+      case "phase":
+        if (entry.state === "OBSERVING") this.#observers.add(sid);
+        break;
+      case "broken":
+        this.#provenMembers.add(entry.to);
+        break;
+      case "failure":
+        // The log message "Have smaller server identifier" names a peer that this server connected to, which must be a
+        // member.
+        if (entry.signature === "smaller-id") this.#provenMembers.add(Number(entry.args["sid"] ?? entry.args["to"]));
+        break;
+      case "unreachable":
+        this.#provenMembers.add(entry.to);
+        if (/refused/i.test(cause)) this.refused.add(entry.to);
+        break;
+      case "sending":
+        this.#provenMembers.add(entry.to);
+        break;
+      case "quorum":
+        for (const member of entry.sids) this.#provenMembers.add(member);
+        break;
+      case "learner":
+        if (entry.role !== null) this.#provenMembers.add(entry.sid);
+        if (entry.role === "observer") this.#observers.add(entry.sid);
+        break;
+      case "member": {
+        const role = /:observer\b/.test(entry.value) ? "observer" : "participant";
+        this.#fromLoggedConfig.set(entry.sid, { sid: entry.sid, role, inferred: false });
+        break;
+      }
+    }
+  }
+
+  /** Checks whether the server's state is known from its own log, its notifications or a refused connection. */
+  isKnown(sid: number): boolean {
+    return this.#withLoggedState.has(sid) || this.heard.has(sid) || this.refused.has(sid);
+  }
+
+  get hasAny(): boolean {
+    return this.#provenMembers.size > 0;
+  }
+
+  /**
+   * Returns the members in sid order. Without a configuration, every server that the logs mention is a member.
+   *
+   * @param weightless the sids of the servers to mark as having weight 0
+   */
+  list(weightless: ReadonlySet<number>): Member[] {
+    if (this.#configured.size > 0) return sorted([...this.#configured.values()]);
+    const members = new Map(this.#fromLoggedConfig);
+    // Prefer the servers that are proven members. If there are none, assume that every server with a log is a member.
+    for (const sid of this.#provenMembers.size > 0 ? this.#provenMembers : this.logged) {
+      const role = this.#observers.has(sid) ? "observer" : "participant";
+      if (!members.has(sid)) members.set(sid, { sid, role, inferred: !this.#mentionsAllMembers });
+    }
+    return sorted([...members.values()].map((one) => (weightless.has(one.sid) ? { ...one, weight: 0 } : one)));
+  }
+}
+
+function sorted(members: Member[]): Member[] {
+  return members.sort((a, b) => a.sid - b.sid);
+}

@@ -1,0 +1,54 @@
+/**
+ * Detects servers that stop after a reconfiguration. A reconfiguration closes all election connections until the next
+ * election, so only the leader notices when a server stops.
+ */
+
+import type { LogRecord } from "../model/log-record-types.ts";
+import type { OrderedRecord } from "../timeline/sort-by-time.ts";
+
+/**
+ * A disconnected server counts as stopped only if the logs continue for this many ms. Otherwise the whole ensemble may
+ * just be shutting down.
+ */
+export const minSurvivalMs = 3000;
+
+/**
+ * Drops "closing socket to learner" records that come before the first reconfiguration. They only help to detect
+ * servers that stop after a reconfiguration.
+ */
+export async function* filterDepartureRecords(batches: AsyncGenerator<LogRecord[]>): AsyncGenerator<LogRecord[]> {
+  let hasReconfigured = false;
+  for await (const records of batches) {
+    yield records.filter((record) => {
+      hasReconfigured ||= record.entry.kind === "reconfigured";
+      return hasReconfigured || closedLearnerOf(record) === undefined;
+    });
+  }
+}
+
+/**
+ * Finds the followers and observers that stopped: the leader closed their connection, and their process never appears
+ * again. Returns their sids, keyed by the leader's log record.
+ */
+export function findDepartures(records: readonly OrderedRecord[]): Map<LogRecord, number> {
+  const endMs = records.at(-1)?.ms ?? 0;
+  const found = new Map<LogRecord, number>();
+  /**
+   * For each sid, whether the same process is still active later in the logs. The loop below reads the logs backwards.
+   */
+  const isActiveLater = new Map<number, boolean>();
+  for (const { record, ms } of records.toReversed()) {
+    const { sid, entry } = record;
+    const closedSid = closedLearnerOf(record);
+    if (closedSid !== undefined && !isActiveLater.get(closedSid) && endMs - ms >= minSurvivalMs)
+      found.set(record, closedSid);
+    isActiveLater.set(sid, entry.kind !== "start");
+    if (entry.kind === "notification") isActiveLater.set(entry.from, true);
+    if (entry.kind === "learner") isActiveLater.set(entry.sid, true);
+  }
+  return found;
+}
+
+function closedLearnerOf({ entry }: LogRecord): number | undefined {
+  return entry.kind === "failure" && entry.signature === "learner-closed" ? Number(entry.args["id"]) : undefined;
+}

@@ -1,0 +1,226 @@
+/** Parses the election messages of ZooKeeper 3.4 to 3.9. */
+import type { PeerState } from "../../trace/format/events.ts";
+import { parseSid } from "../layout/known-log-layouts.ts";
+import type { Entry, Pattern } from "../model/log-record-types.ts";
+import {
+  parseCountedVote,
+  parseJavaLong,
+  parseNotification,
+  parseProposal,
+  parseSending,
+} from "./vote-notifications.ts";
+
+/**
+ * Search keywords for log messages that are just a state, such as LOOKING.
+ *
+ * Longer keywords are faster to find, so each includes the character before the state, such as a colour code's "m".
+ * ":LOOKING" also appears inside notifications, so it counts only at the end of a line.
+ */
+const stateWords = ["LOOKING", "FOLLOWING", "LEADING", "OBSERVING"].flatMap((state) => [
+  ...[" ", "m", "\t", "\n", '"', "=", "|", "]"].map((before) => `${before}${state}`),
+  ...["\n", "\r"].map((end) => `:${state}${end}`),
+]);
+
+/** The patterns for the log messages of a normal election and synchronization. */
+export const electionPatterns: readonly Pattern[] = [
+  { words: ["Notification: "], parse: (message) => parseNotification(message) ?? parseSending(message) },
+  { words: ["Updating proposal: "], parse: parseProposal },
+  { words: ["Adding vote: "], parse: parseCountedVote },
+  { words: ["New election. My id"], parse: parseNewElection },
+  { words: ["Notification time out: "], parse: parseTimeout },
+  { words: ["estarting leader election", "Restarting Leader Election"], parse: parseReconfigured },
+  { words: stateWords, parse: parseState },
+  { words: ["Peer state changed: "], parse: parsePhase },
+  { words: ["Starting quorum peer"], parse: parseStart },
+  { words: ["Getting a diff", "Getting a snapshot", "Truncating log to get"], parse: parseSync },
+  { words: ["Have quorum of supporters"], parse: parseQuorum },
+  { words: [", highest zxid is 0x"], parse: parseLoaded },
+  {
+    words: [
+      "Shutdown called",
+      "shutdown called",
+      "shutdown Follower",
+      "shutdown Observer",
+      "shutdown Leader! reason: ",
+      "Exception when following the leader",
+      "Exception when observing the leader",
+    ],
+    parse: parseLeft,
+  },
+  { words: ["Exiting JVM with code", "Exiting normally", "QuorumPeer main thread exited"], parse: parseExit },
+  { words: ["Connection broken for id"], parse: parseBroken },
+  { words: ["Cannot open channel to"], parse: parseUnreachable },
+  { words: ["Follower sid: ", "Synchronizing with Learner sid: "], parse: parseLearner },
+  { words: Array.from({ length: 10 }, (_, digit) => `server.${digit}`), parse: parseMember },
+  { words: ["NotificationInterval"], parse: parseInterval },
+];
+
+const long = "(0x[0-9a-f]{1,16}|-?\\d{1,19})";
+
+/**
+ * Matches "New election. My id = …" (FastLeaderElection.lookForLeader). Up to 3.5 there are two spaces before the id,
+ * and 3.4.0 is worded differently.
+ */
+const newElectionMessage = new RegExp(`^New election\\. My id = {1,2}\\d{1,19}, [pP]roposed zxid ?= ?${long}$`);
+
+function parseNewElection(message: string): Entry | undefined {
+  const match = newElectionMessage.exec(message);
+  return match ? { kind: "look", zxid: parseJavaLong(match[1]) } : undefined;
+}
+
+/**
+ * Parses the "Restarting Leader Election" messages that a server logs at a reconfiguration, since 3.5. They come from
+ * QuorumPeer.restartLeaderElection, QuorumPeer.createElectionAlgorithm and WorkerReceiver.run.
+ */
+function parseReconfigured(message: string): Entry | undefined {
+  const matches = /^(?:Clobbering already-set QuorumCnxManager \()?restarting leader election(?:\?\))?$/i.test(message);
+  return matches ? { kind: "reconfigured" } : undefined;
+}
+
+/** Parses "Notification time out: 400" (FastLeaderElection.lookForLeader). Since 3.8, the message ends in "ms". */
+function parseTimeout(message: string): Entry | undefined {
+  const match = /^Notification time out: (\d{1,10})(?: ms)?$/.exec(message);
+  return match ? { kind: "timeout", next: Number(match[1]) } : undefined;
+}
+
+/** Parses a message that is just a state, such as "LOOKING" (QuorumPeer.run). */
+function parseState(message: string): Entry | undefined {
+  const isState = /^(?:LOOKING|FOLLOWING|LEADING|OBSERVING)$/.test(message);
+  return isState ? { kind: "state", state: message as PeerState } : undefined;
+}
+
+const phase =
+  /^Peer state changed: (looking|following|leading|observing)(?: - (discovery|synchronization|broadcast))?(?: - (diff|snap|trunc))?$/;
+
+/** Parses "Peer state changed: …" (QuorumPeer.getDetailedPeerState). */
+function parsePhase(message: string): Entry | undefined {
+  const match = phase.exec(message);
+  if (!match) return undefined;
+  return {
+    kind: "phase",
+    state: (match[1] as string).toUpperCase() as PeerState,
+    phase: (match[2] as "discovery" | "synchronization" | "broadcast" | undefined) ?? null,
+    mode: (match[3]?.toUpperCase() as "DIFF" | "SNAP" | "TRUNC" | undefined) ?? null,
+  };
+}
+
+/**
+ * Parses "Starting quorum peer" (QuorumPeerMain.runFromConfig), which includes the myid since 3.5.5. Ignores the
+ * identical DEBUG message of the QuorumPeer thread.
+ */
+function parseStart(message: string, thread: string): Entry | undefined {
+  if (!/^Starting quorum peer(?:, myid=\d+)?$/.test(message)) return undefined;
+  return /^QuorumPeer\b|\bQuorumPeer$/.test(thread) ? undefined : { kind: "start" };
+}
+
+/** The messages of Learner.syncWithLeader for each synchronization mode. */
+const syncMessages: readonly { mode: "DIFF" | "SNAP" | "TRUNC"; text: RegExp }[] = [
+  { mode: "DIFF", text: new RegExp(`^Getting a diff from the leader ${long}$`) },
+  { mode: "SNAP", text: new RegExp(`^Getting a snapshot from leader(?: ${long})?$`) },
+  { mode: "TRUNC", text: new RegExp(`^Truncating log to get in sync with the leader ${long}$`) },
+];
+
+function parseSync(message: string): Entry | undefined {
+  for (const { mode, text } of syncMessages) {
+    const match = text.exec(message);
+    if (match) return { kind: "sync", mode, zxid: match[1] === undefined ? null : parseJavaLong(match[1]) };
+  }
+  return undefined;
+}
+
+/**
+ * Matches a new leader's "Have quorum of supporters" (Leader.startZkServer). Since 3.4.6, it lists their sids. During a
+ * reconfiguration, it has one list per configuration.
+ */
+const supporters = new RegExp(
+  `^Have quorum of supporters(?:, sids: \\[([\\d\\s,[\\]]*)\\])?; starting up and setting last processed zxid: ${long}$`,
+);
+
+function parseQuorum(message: string): Entry | undefined {
+  const match = supporters.exec(message);
+  if (!match) return undefined;
+  const sids = new Set((match[1]?.match(/\d{1,16}/g) ?? []).map(Number));
+  return { kind: "quorum", sids: [...sids].sort((a, b) => a - b), zxid: parseJavaLong(match[2]) };
+}
+
+/** The time to load a snapshot is recorded only if it is at least this many ms. */
+const slowLoadMs = 10_000;
+
+/** Parses "Snapshot loaded in … ms, highest zxid is …" (ZKDatabase.loadDataBase, since 3.6). */
+function parseLoaded(message: string): Entry | undefined {
+  const match = /^Snapshot loaded in (\d+) ms, highest zxid is (0x[0-9a-f]{1,16}), digest is -?\d+$/.exec(message);
+  if (!match) return undefined;
+  const tookMs = Number(match[1]);
+  return { kind: "loaded", zxid: parseJavaLong(match[2]), ...(tookMs >= slowLoadMs && { tookMs }) };
+}
+
+/**
+ * The messages that a server logs when it stops leading, following or observing. Up to 3.5, these messages are logged
+ * as exceptions.
+ */
+const roleEndMessages: readonly { role: "FOLLOWING" | "OBSERVING" | "LEADING"; text: RegExp }[] = [
+  { role: "FOLLOWING", text: /^(?:java\.lang\.Exception: )?shutdown Follower()$/ },
+  { role: "OBSERVING", text: /^(?:java\.lang\.Exception: )?shutdown Observer()$/ },
+  { role: "LEADING", text: /^Shutdown called\. For the reason (.*)$/ },
+  { role: "LEADING", text: /^java\.lang\.Exception: shutdown Leader! reason: (.*)$/ },
+  { role: "FOLLOWING", text: /^(Exception when following the leader)$/ },
+  { role: "OBSERVING", text: /^(Exception when observing the leader)$/ },
+];
+
+function parseLeft(message: string): Entry | undefined {
+  for (const { role, text } of roleEndMessages) {
+    const match = text.exec(message);
+    if (match) return { kind: "left", role, reason: match[1] ?? "" };
+  }
+  return undefined;
+}
+
+/** Parses the exit messages of ServiceUtils.requestSystemExit (since 3.6), QuorumPeer.run and QuorumPeerMain.main. */
+function parseExit(message: string): Entry | undefined {
+  const match = /^(?:Exiting JVM with code (\d{1,3})|Exiting normally|QuorumPeer main thread exited)$/.exec(message);
+  return match ? { kind: "exit", code: match[1] === undefined ? null : Number(match[1]) } : undefined;
+}
+
+/** Parses "Connection broken for id …" (QuorumCnxManager.RecvWorker.run). */
+function parseBroken(message: string): Entry | undefined {
+  const match = /^Connection broken for id (\d{1,16}), my id = (\d+)(?:, error = ?)?$/.exec(message);
+  // Skip the message if the peer has the same id as this server. The `own-id` failure pattern handles that case.
+  const to = match && match[1] !== match[2] ? parseSid(match[1] as string) : undefined;
+  return to === undefined ? undefined : { kind: "broken", to };
+}
+
+/** Parses "Cannot open channel to …" (QuorumCnxManager.initiateConnection, or connectOne up to 3.5). */
+function parseUnreachable(message: string): Entry | undefined {
+  const match = /^Cannot open channel to (\d{1,16}) at election address ([^\s"]+)"?$/.exec(message);
+  const to = match ? parseSid(match[1] as string) : undefined;
+  return match && to !== undefined ? { kind: "unreachable", to, address: match[2] as string } : undefined;
+}
+
+/** Matches the leader's messages about a connecting learner (LearnerHandler.run and syncFollower). */
+const learner =
+  /^(?:Follower sid: (\d{1,16}) (?:: info : (.*)|not in the current config ([0-9a-f]{1,16}))|Synchronizing with (?:Learner|Follower) sid: (\d{1,16}) .*)$/;
+
+function parseLearner(message: string): Entry | undefined {
+  const match = learner.exec(message);
+  const sid = match ? parseSid((match[1] ?? match[4]) as string) : undefined;
+  if (!match || sid === undefined) return undefined;
+  const role = /:(participant|observer)\b/.exec(match[2] ?? "")?.[1] as "participant" | "observer" | undefined;
+  const unlisted = match[3] === undefined ? undefined : BigInt(`0x${match[3]}`);
+  return { kind: "learner", sid, role: role ?? null, ...(unlisted !== undefined && { unlisted }) };
+}
+
+/** Parses a `server.N=…` configuration line printed by a start script or a reconfiguration. */
+function parseMember(message: string): Entry | undefined {
+  const match = /^server\.(\d{1,16})\s*=\s*(\S+)\s*$/.exec(message);
+  const sid = match ? parseSid(match[1] as string) : undefined;
+  return match && sid !== undefined ? { kind: "member", sid, value: match[2] as string } : undefined;
+}
+
+/**
+ * Parses the minimum or maximum notification interval, which FastLeaderElection logs since 3.6. Since 3.8, the message
+ * has spaces around "=" and ends in "ms".
+ */
+function parseInterval(message: string): Entry | undefined {
+  const match = /^zookeeper\.fastleader\.(min|max)NotificationInterval ?= ?(\d{1,10})(?: ms)?$/.exec(message);
+  return match ? { kind: "interval", which: match[1] as "min" | "max", ms: Number(match[2]) } : undefined;
+}

@@ -1,0 +1,35 @@
+/**
+ * Matches logged errors whose effect lasts until the server restarts. They are reported even if they were logged long
+ * ago. This tool knows no specific fix for them.
+ */
+
+import type { Pattern } from "../model/log-record-types.ts";
+import { defineFailure } from "./define-log-pattern.ts";
+
+// The first words of each error message. The ZooKeeper classes that log them are, in order: SecretUtils, X509Util,
+// ZKConfig; MetricsProviderBootstrap; NIOServerCnxnFactory, NettyServerCnxnFactory; ZooKeeperServer; FileTxnSnapLog;
+// CommitProcessor; SaslServerCallbackHandler, SecurityUtils; ServiceUtils.
+const texts = [
+  ...[
+    "Exception occurred when reading secret from file",
+    "Error parsing config property",
+    "Error while configuration from",
+  ],
+  "Cannot boot MetricsProvider",
+  ...[
+    "Selector failed to open",
+    "Error reconfiguring client port",
+    "X509 Auth provider not found",
+    "Auth provider not found",
+  ],
+  ...["Error updating DB", "Unable to truncate Txn log"],
+  ...["Unexpected exception causing CommitProcessor to exit", "Exception thrown by downstream processor"],
+  ...["Failed to set name based on Kerberos", "server principal name/hostname determination error"],
+  "Fatal error, JVM should exit with code",
+];
+
+export const persistentErrorPattern: Pattern = defineFailure(
+  "lasting-error",
+  texts,
+  new RegExp(`^(?:${texts.join("|")})`),
+);

@@ -1,0 +1,37 @@
+import { fileHeadingKeywords, idKeywords } from "../identity/which-server-wrote-line.ts";
+import type { Pattern } from "../model/log-record-types.ts";
+import type { FoundLine } from "../scan/line-scanner.ts";
+import { KeywordIndex } from "../scan/map-keywords-to-log-patterns.ts";
+import { LineReader } from "./line-parser.ts";
+import { LineCache } from "./parsed-line-cache.ts";
+
+/**
+ * The lookup tables and caches used to parse log lines. They depend only on the message patterns, so all logs can share
+ * them.
+ */
+export interface LineParser {
+  readonly lines: LineReader;
+  readonly patterns: KeywordIndex;
+  /** The cache of parsed log lines. It returns undefined unless given one log line of printable ASCII. */
+  readonly cache: LineCache;
+}
+
+const parsers = new WeakMap<readonly Pattern[], LineParser>();
+
+/** Returns the parser for a list of patterns, and builds it on first use. */
+export function lineParserFor(all: readonly Pattern[]): LineParser {
+  const parser = parsers.get(all) ?? buildParser(all);
+  parsers.set(all, parser);
+  return parser;
+}
+
+function buildParser(all: readonly Pattern[]): LineParser {
+  const lines = new LineReader(all, idKeywords);
+  const patterns = new KeywordIndex(all, [...idKeywords, ...fileHeadingKeywords]);
+  const readPlain = (found: FoundLine) => {
+    if (!found.isPlain()) return undefined;
+    const text = found.text();
+    return lines.splitJoinedLines(text).length > 1 ? undefined : lines.read(text, patterns.of(found.words));
+  };
+  return { lines, patterns, cache: new LineCache(readPlain) };
+}

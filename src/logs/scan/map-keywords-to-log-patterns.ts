@@ -1,0 +1,60 @@
+import type { Pattern } from "../model/log-record-types.ts";
+
+/** If a log line has more keywords than this, all message patterns are tried on it. */
+const maxWords = 8;
+const maxTrieNodes = 1000;
+
+/**
+ * A cache entry for one combination of keywords. `patterns` can match a line that has those keywords. `next` leads to
+ * the combinations with one more keyword.
+ */
+interface TrieNode {
+  readonly numbers: ReadonlySet<number>;
+  readonly patterns: readonly Pattern[];
+  readonly next: Map<number, TrieNode>;
+}
+
+/**
+ * Finds the message patterns that can match a log line, based on the line's keywords. This usually leaves one or two of
+ * about a hundred patterns.
+ */
+export class KeywordIndex {
+  /** All keywords to search for in a log. */
+  readonly words: readonly string[];
+  readonly #patterns: readonly Pattern[];
+  readonly #root: TrieNode = { numbers: new Set(), patterns: [], next: new Map() };
+  #nodeCount = 0;
+
+  /** @param extraKeywords extra search keywords that belong to no message pattern */
+  constructor(patterns: readonly Pattern[], extraKeywords: readonly string[]) {
+    this.#patterns = patterns;
+    this.words = [...new Set([...patterns.flatMap((pattern) => pattern.words), ...extraKeywords])];
+  }
+
+  /**
+   * Returns the patterns that use any of the given keywords. The patterns keep their order of priority.
+   *
+   * @param found the keywords in a log line, as indexes into `words`
+   */
+  of(found: readonly number[]): readonly Pattern[] {
+    if (found.length > maxWords) return this.#patterns;
+    let node = this.#root;
+    for (const word of found) {
+      const next = node.next.get(word) ?? this.#addChild(node, word);
+      if (!next) return this.#patterns;
+      node = next;
+    }
+    return node.patterns;
+  }
+
+  #addChild(node: TrieNode, word: number): TrieNode | undefined {
+    if (this.#nodeCount === maxTrieNodes) return undefined;
+    this.#nodeCount++;
+    const numbers = new Set([...node.numbers, word]);
+    const words = new Set([...numbers].map((number) => this.words[number]));
+    const patterns = this.#patterns.filter((pattern) => pattern.words.some((each) => words.has(each)));
+    const next = { numbers, patterns, next: new Map() };
+    node.next.set(word, next);
+    return next;
+  }
+}

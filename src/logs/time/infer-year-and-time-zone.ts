@@ -1,0 +1,56 @@
+import type { Timestamp } from "./parse-timestamp.ts";
+import { daysFromCivil, offsetOf, type Zone } from "./time-zone.ts";
+
+const dayMs = 86_400_000;
+/**
+ * In a log without dates, a jump back by more than this many ms starts a new day. It exceeds one hour, because daylight
+ * saving time also sets clocks back.
+ */
+const newDayJumpMs = 2 * 3_600_000;
+
+/** Converts the timestamps of one server's log to UTC, supplying the year, date and time zone if they are missing. */
+export class YearAndZoneResolver {
+  private readonly zone: Zone;
+  private year: number;
+  private month = 0;
+  /** For a log without dates: the number of midnights passed so far. `time` is the last time of day seen. */
+  private days = 0;
+  private time = 0;
+
+  /** @param year the year of the log's first line, used if the timestamps have no year */
+  constructor(zone: Zone, year: number) {
+    this.zone = zone;
+    this.year = year;
+  }
+
+  /**
+   * Converts a timestamp to ms since 1970 (UTC). Pass the timestamps in line order, because a missing date is inferred
+   * from the earlier ones.
+   */
+  ms(stamp: Timestamp): number {
+    const local = this.localOf(stamp);
+    return local - (stamp.offset ?? offsetOf(this.zone, local));
+  }
+
+  private localOf(stamp: Timestamp): number {
+    if (stamp.yearless === undefined) return stamp.local;
+    return stamp.yearless === "time" ? this.onDay(stamp.local) : this.inYear(stamp, stamp.yearless);
+  }
+
+  /** Assigns a date to a time of day. A large backward jump starts the next day. */
+  private onDay(time: number): number {
+    const first = daysFromCivil(this.year, 1, 1);
+    // A slow thread can log 23:59:59 after another thread has logged 00:00:00. That line belongs to the previous day.
+    if (this.days > 0 && time - this.time > dayMs - newDayJumpMs) return (first + this.days - 1) * dayMs + time;
+    if (this.time - time > newDayJumpMs) this.days++;
+    this.time = time;
+    return (first + this.days) * dayMs + time;
+  }
+
+  /** Assigns a year to a date. A backward jump of more than six months starts the next year. */
+  private inYear(stamp: Timestamp, month: number): number {
+    if (this.month - month > 6) this.year++;
+    this.month = month;
+    return stamp.local + (daysFromCivil(this.year, month, 1) - daysFromCivil(0, month, 1)) * 86_400_000;
+  }
+}

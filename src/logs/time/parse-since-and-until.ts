@@ -1,0 +1,49 @@
+import { daysFromCivil, offsetOf, type Zone } from "./time-zone.ts";
+
+const dayMs = 86_400_000;
+const timeArgumentPattern =
+  /^(?:(\d{4})-(\d\d)-(\d\d)(?:[ T]|$))?(?:(\d\d):(\d\d)(?::(\d\d)(?:[.,](\d{1,3}))?)?)?(Z|[+-]\d\d:?\d\d)?$/;
+
+/** A time given by the user: either a date and time, or only a time of day. */
+export interface TimeArgument {
+  /** The time in ms since 1970 (UTC), or undefined if only a time of day was given. */
+  readonly ms: number | undefined;
+  /** The time in ms since midnight, in the time zone of the logs. */
+  readonly ofDay: number;
+}
+
+/**
+ * Parses a time such as "2026-11-22 09:54:13,058", "2026-11-22", "2026-11-22T09:54Z" or "09:54".
+ *
+ * @param zone the time zone to use if the text has none
+ * @returns undefined if the text is not a valid time
+ */
+export function parseTimeArgument(text: string, zone: Zone): TimeArgument | undefined {
+  const match = timeArgumentPattern.exec(text);
+  const [, year, month, day, hour, minute, second, fraction, zoneText] = match ?? [];
+  if (!match || (year === undefined && hour === undefined)) return undefined;
+  const isTime = Number(hour ?? 0) < 24 && Number(minute ?? 0) < 60 && Number(second ?? 0) < 60;
+  const isDay =
+    year === undefined || (Number(month) >= 1 && Number(month) <= 12 && Number(day) >= 1 && Number(day) <= 31);
+  if (!isTime || !isDay) return undefined;
+  const minutes = Number(hour ?? 0) * 60 + Number(minute ?? 0);
+  const ofDay = minutes * 60_000 + Number(second ?? 0) * 1000 + Number((fraction ?? "0").padEnd(3, "0"));
+  if (year === undefined) return zoneText === undefined ? { ms: undefined, ofDay } : undefined;
+  const local = daysFromCivil(Number(year), Number(month), Number(day)) * dayMs + ofDay;
+  return { ms: local - (zoneText === undefined ? offsetOf(zone, local) : readOffset(zoneText)), ofDay };
+}
+
+/** Checks whether `ms` is before `moment`. If `moment` has no date, only the time of day is compared. */
+export function isBefore(ms: number, moment: TimeArgument, zone: Zone): boolean {
+  if (moment.ms !== undefined) return ms < moment.ms;
+  // Convert the UTC time to local time. `offsetOf` expects a local time as its argument, but the UTC time is close
+  // enough.
+  const local = ms + offsetOf(zone, ms);
+  return ((local % dayMs) + dayMs) % dayMs < moment.ofDay;
+}
+
+function readOffset(text: string): number {
+  const [, sign, hours, minutes] = /^([+-])(\d\d):?(\d\d)$/.exec(text) ?? [];
+  if (sign === undefined) return 0;
+  return (Number(hours) * 60 + Number(minutes)) * 60_000 * (sign === "-" ? -1 : 1);
+}

@@ -1,0 +1,183 @@
+/** Parses the timestamp formats of logs and log forwarders. */
+import { dateOf, daysFromCivil, timeOfDay } from "./time-zone.ts";
+
+export interface Timestamp {
+  /** The timestamp as written in the line. */
+  readonly at: string;
+  /**
+   * The local time in ms since 1970. A missing year counts as year 0. Without a date, this is the ms since midnight.
+   */
+  readonly local: number;
+  /** The time zone offset in ms east of UTC, or undefined if the timestamp has none. */
+  readonly offset: number | undefined;
+  /**
+   * Shows what the timestamp lacks:
+   * - undefined: it has a full date
+   * - a month (1 to 12): it has no year
+   * - "time": it has no date at all
+   */
+  readonly yearless: number | "time" | undefined;
+  /** The timestamp's resolution in ms: 1, or 1000 for whole seconds. */
+  readonly tickMs: number;
+}
+
+const dayMs = 86_400_000;
+const monthNames = "jan feb mar apr may jun jul aug sep oct nov dec".split(" ");
+
+const month = "(?<name>Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)[a-z]*\\.?";
+const time =
+  "(?<h>\\d{1,2}):(?<m>\\d\\d):(?<s>\\d\\d)(?:(?:[.,]|:(?=\\d{1,9}(?![\\d:])))(?<f>\\d{1,9})(?!\\d))?(?:[ \\u202f](?<half>[AP]M)\\b)?";
+const zone = "(?: ?(?<zone>Z|UTC|GMT|[+-]\\d\\d(?::?\\d\\d)?)(?![\\w:-]))?";
+const between = "(?:[ T_:]|, | @ | at )+";
+
+/**
+ * The patterns for all timestamp formats, most specific first. Their named groups are:
+ * - `y`, `M`, `d`: year, month and day; `name`: the month's name
+ * - `a`, `b`: day and month, in unknown order
+ * - `h`, `m`, `s`, `f`: hour, minute, second and fraction; `half`: AM or PM
+ */
+const forms: readonly RegExp[] = [
+  `(?<![\\d.])(?<y>\\d{4})([-/.])(?<M>\\d{1,2})\\2(?<d>\\d{1,2})${between}${time}${zone}`,
+  `(?<!\\d)(?<y>\\d{4})年(?<M>\\d{1,2})月(?<d>\\d{1,2})日 ?${time}${zone}`,
+  `(?<!\\d)(?<d>\\d{1,2})[-/ .]${month}[-/ .](?<y>\\d{4})${between}${time}${zone}`,
+  `\\b${month} +(?<d>\\d{1,2}),? (?<y>\\d{4})${between}${time}${zone}`,
+  `\\b${month} +(?<d>\\d{1,2}) ${time}(?: [A-Z]{3,4})? (?<y>\\d{4})(?!\\d)`,
+  `(?<![\\d.])(?<a>\\d{1,2})([-/.])(?<b>\\d{1,2})\\2(?<y>\\d{4})${between}${time}${zone}`,
+  `(?<![\\d.])(?<y>\\d\\d)([-/])(?<M>\\d\\d)\\2(?<d>\\d\\d)${between}${time}${zone}`,
+  `(?<!\\d)(?<y>\\d{4})(?<M>\\d\\d)(?<d>\\d\\d)[T_ -]?(?<h>\\d\\d):?(?<m>\\d\\d):?(?<s>\\d\\d)(?:[.,]?(?<f>\\d{1,9}))?${zone}(?!\\d)`,
+  `\\b${month} +(?<d>\\d{1,2}) ${time}`,
+  `(?<!\\d)(?<M>\\d{1,2})月 *(?<d>\\d{1,2})日? ${time}`,
+  `(?<![\\d.])(?<M>\\d\\d)[-/](?<d>\\d\\d)[ T]${time}`,
+  `(?<![\\d:.])${time}`,
+].map((form) => new RegExp(form, "gi"));
+
+/** Matches a Unix timestamp in seconds, ms, µs or ns, from 2001 to 2033. */
+const epoch = /(?<![\w.:-])(1\d{9})(?:[.,](\d{1,9})|(\d{3}|\d{6}|\d{9}))?(?![\w.:-])/g;
+/**
+ * Matches a TAI64N timestamp, as daemontools writes it. It has 16 hexadecimal digits for the seconds (plus 2^62), and 8
+ * for the nanoseconds.
+ */
+const tai = /@4([0-9a-f]{15})([0-9a-f]{8})\b/g;
+
+/** A timestamp and its position in the text. */
+export interface LocatedTimestamp {
+  readonly from: number;
+  readonly to: number;
+  readonly stamp: Timestamp;
+}
+
+/** Returns all timestamps in the text, in order. */
+export function findTimestamps(text: string): LocatedTimestamp[] {
+  const found: LocatedTimestamp[] = [];
+  const add = (match: RegExpExecArray, stamp: Timestamp | undefined) => {
+    const [from, to] = [match.index, match.index + match[0].length];
+    if (stamp && !found.some((other) => from < other.to && other.from < to)) found.push({ from, to, stamp });
+  };
+  // Count the times (h:mm:ss), so that the loop below can stop once it has parsed them all.
+  const clocks = text.match(/\d:\d\d:\d\d/g)?.length ?? 0;
+  for (const form of clocks > 0 || /\d{8}/.test(text) ? forms : []) {
+    // Use `exec` for speed. `matchAll` would copy the regular expression for every line, which takes longer than the
+    // search.
+    for (let match = form.exec(text); match; match = form.exec(text)) add(match, toTimestamp(match));
+    if (clocks > 0 && found.length >= clocks) break;
+  }
+  if (found.length === 0) {
+    for (const match of text.matchAll(epoch)) add(match, sinceEpoch(match));
+    for (const match of text.matchAll(tai)) {
+      // Convert TAI (International Atomic Time) to UTC. Since 2017, TAI is 37 s ahead.
+      const seconds = Number.parseInt(match[1] as string, 16) - 37;
+      add(match, timestampFromEpochMs(seconds * 1000 + Math.floor(Number.parseInt(match[2] as string, 16) / 1e6), 1));
+    }
+  }
+  return found.sort((one, other) => one.from - other.from);
+}
+
+/** Converts a match into a timestamp. Returns undefined if a field is out of range. */
+function toTimestamp(match: RegExpExecArray): Timestamp | undefined {
+  const { y, M, name, d, a, b, h, m, s, f, half, zone: zoneText } = match.groups ?? {};
+  const time = msOfDay(String((Number(h) % (half ? 12 : 24)) + (/p/i.test(half ?? "") ? 12 : 0)), m, s, f);
+  const at = match[0];
+  const offset = zoneText === undefined ? undefined : parseZoneOffset(zoneText);
+  const tickMs = f === undefined ? 1000 : 1;
+  if (Number(h) > 23 || Number(m) > 59 || Number(s) > 60) return undefined;
+  if (d === undefined && a === undefined) return { at, offset, tickMs, local: time, yearless: "time" };
+  // Read 03/04/2026 as day/month, unless the date looks American: the second number exceeds 12, or the time has AM/PM.
+  const isMonthFirst = Number(b) > 12 || (half !== undefined && Number(a) <= 12);
+  const named = name === undefined ? Number(M) : monthNames.indexOf(name.slice(0, 3).toLowerCase()) + 1;
+  const monthOfYear = a === undefined ? named : Number(isMonthFirst ? a : b);
+  const day = a === undefined ? Number(d) : Number(isMonthFirst ? b : a);
+  if (monthOfYear < 1 || monthOfYear > 12 || day < 1 || day > 31) return undefined;
+  const year = y === undefined ? 0 : Number(y) + (y.length === 2 ? 2000 : 0);
+  const local = daysFromCivil(year, monthOfYear, day) * dayMs + time;
+  return { at, offset, tickMs, local, yearless: y === undefined ? monthOfYear : undefined };
+}
+
+function sinceEpoch([, seconds, fraction = "", more = ""]: RegExpExecArray): Timestamp {
+  const digits = fraction + more;
+  return timestampFromEpochMs(
+    Number(seconds) * 1000 + Number(digits.slice(0, 3).padEnd(3, "0")),
+    digits === "" ? 1000 : 1,
+  );
+}
+
+/**
+ * Creates a timestamp from a Unix time. Its text is in ISO 8601 format.
+ *
+ * @param ms the time in ms since 1970 (UTC)
+ */
+export function timestampFromEpochMs(ms: number, tickMs: number): Timestamp {
+  const days = Math.floor(ms / dayMs);
+  const time = timeOfDay(ms - days * dayMs);
+  const at = `${dateOf(days)}T${tickMs === 1000 ? time.slice(0, -4) : time}Z`;
+  return { at, local: ms, offset: 0, yearless: undefined, tickMs };
+}
+
+export function msOfDay(hour?: string, minute?: string, second?: string, fraction = "0"): number {
+  const seconds = (Number(hour) * 60 + Number(minute)) * 60 + Number(second);
+  return seconds * 1000 + Number(fraction.slice(0, 3).padEnd(3, "0"));
+}
+
+/**
+ * Returns a time zone offset in ms east of UTC.
+ *
+ * @param zone "Z", "+08:00", "+0800" or "+08"
+ */
+export function parseZoneOffset(zone: string): number {
+  const match = /([+-])(\d\d):?(\d\d)?/.exec(zone);
+  if (!match) return 0;
+  const minutes = Number(match[2]) * 60 + Number(match[3] ?? 0);
+  return (match[1] === "-" ? -minutes : minutes) * 60_000;
+}
+
+/** All time zone offsets are multiples of this many ms. */
+const quarterMs = 15 * 60_000;
+
+/**
+ * Fills in the date or time zone that a server's timestamp lacks, using the timestamp added by a log forwarder.
+ *
+ * @param outer the forwarder's timestamp, if there is one
+ */
+export function completeTimestamp(own: Timestamp, outer: Timestamp | undefined): Timestamp {
+  if (!outer || own.offset !== undefined) return own;
+  if (own.yearless === "time") {
+    if (outer.yearless === "time") return own;
+    return outer.tickMs <= own.tickMs ? outer : addForwarderDate(own, outer);
+  }
+  if (outer.offset === undefined || own.yearless !== undefined || outer.yearless !== undefined) return own;
+  const apart = own.local - (outer.local - outer.offset);
+  const offset = Math.round(apart / quarterMs) * quarterMs;
+  return Math.abs(offset) <= 14 * 3_600_000 ? { ...own, offset } : own;
+}
+
+/**
+ * Completes `own`, which is only a time of day, with the date from a log forwarder's timestamp `outer`. The two are
+ * assumed to be less than 12 hours apart.
+ */
+function addForwarderDate(own: Timestamp, outer: Timestamp): Timestamp {
+  const ofDay = ((outer.local % dayMs) + dayMs) % dayMs;
+  const apart = own.local - ofDay;
+  const nearest = apart - Math.round(apart / dayMs) * dayMs;
+  // Whole quarter hours between the two timestamps come from time zones. The remainder is the log forwarder's delay.
+  const zones = Math.round(nearest / quarterMs) * quarterMs;
+  return { ...own, local: outer.local + nearest - zones, offset: outer.offset, yearless: outer.yearless };
+}

@@ -1,0 +1,56 @@
+/** Removes the log records of a second ZooKeeper process that was started while the server was already running. */
+import type { Entry, LogRecord } from "../model/log-record-types.ts";
+
+const portTaken = /BindException: Address already in use/;
+
+/**
+ * Drops the log records of a process that could not start because its port was in use. Usually the user started the
+ * same server twice. If the server is really down, the other servers' logs still show that.
+ */
+export async function* dropDuplicateStarts(batches: AsyncGenerator<LogRecord[]>): AsyncGenerator<LogRecord[]> {
+  /** The records of each starting process, held until the start succeeds or fails. Keyed by `LogRecord.stream`. */
+  const starting = new Map<number, LogRecord[]>();
+  /** The logs (`LogRecord.stream`) whose next "exit" record is dropped, because it belongs to the failed process. */
+  const ending = new Set<number>();
+  for await (const records of batches) {
+    const all: LogRecord[] = [];
+    for (const record of records) {
+      const { entry, stream } = record;
+      const held = starting.get(stream);
+      if (held && isAborted(entry)) {
+        starting.delete(stream);
+        if (portTaken.test(record.cause ?? "")) ending.add(stream);
+        else all.push(...held, record);
+      } else if (entry.kind === "start") {
+        all.push(...(held ?? []));
+        starting.set(stream, [record]);
+      } else if (held && !isAfterStartup(entry)) held.push(record);
+      else {
+        all.push(...(held ?? []));
+        starting.delete(stream);
+        if (!(ending.delete(stream) && entry.kind === "exit")) all.push(record);
+      }
+    }
+    const isPaused = records.length === 0;
+    if (isPaused) all.push(...drain(starting));
+    if (all.length > 0) yield all;
+    if (isPaused) yield [];
+  }
+  const rest = drain(starting);
+  if (rest.length > 0) yield rest;
+}
+
+function drain(starting: Map<number, LogRecord[]>): LogRecord[] {
+  const records = [...starting.values()].flat();
+  starting.clear();
+  return records;
+}
+
+function isAborted(entry: Entry): boolean {
+  return entry.kind === "failure" && entry.signature === "aborted";
+}
+
+/** Checks whether a log message shows that the process is past its startup phase. */
+function isAfterStartup({ kind }: Entry): boolean {
+  return kind !== "member" && kind !== "interval" && kind !== "failure";
+}

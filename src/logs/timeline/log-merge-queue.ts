@@ -1,0 +1,377 @@
+import type { LogRecord, LogWarning } from "../model/log-record-types.ts";
+import { isBeforeStart } from "../patterns/startup-errors.ts";
+import { MonotonicClock, outOfOrderMs } from "../time/keep-timestamps-increasing.ts";
+import { CausalOrder } from "./causal-order.ts";
+import type { TimedRecord } from "./timestamped-log-record.ts";
+import { StreamQueue } from "./track-which-logs-are-being-merged.ts";
+
+/** A server counts as dead if it refuses a connection within this many ms after a connection to it broke. */
+const refusalWindowMs = 5000;
+/** How many of a server's upcoming log records are searched to find out which servers are up or down. */
+const maxAhead = 500;
+
+const noServers: readonly number[] = [];
+
+interface Stream {
+  /** The order in which this log was added. It breaks ties between records with equal timestamps. */
+  readonly index: number;
+  readonly sid: number;
+  /** The index of the log file that these records come from. */
+  readonly log: number;
+  records: LogRecord[];
+  /** The index in `records` of the next log record to merge. */
+  at: number;
+  readonly clock: MonotonicClock;
+  /** The time of the next log record to merge, in ms, corrected for clock skew. Computed on first use. */
+  ms: number | undefined;
+  claimant: number | undefined;
+  /** The records from this server's next log file, if its log was rolled. */
+  next?: Stream;
+}
+
+/**
+ * Buffers the log records of all servers and merges them chronologically. It also detects when servers die. A "stream"
+ * here is one server's records in one log.
+ */
+export class MergeQueue {
+  readonly #streams = new Map<number, Stream>();
+  /** One entry per server and log file, in the order in which they were added. */
+  readonly #all: Stream[] = [];
+  readonly #queue = new StreamQueue<Stream>((stream) => this.#timeOf(stream) as number);
+  /** Each server's logs from which no record has been merged yet, keyed by sid. Empty lists stay in the map. */
+  readonly #unstarted = new Map<number, Stream[]>();
+  readonly #aheadMs: (sid: number) => number;
+  readonly #warn: (warning: LogWarning) => void;
+  /** Maps each sid to the log (`LogRecord.stream`) that is currently being merged for that server. */
+  readonly #currentStreams = new Map<number, number>();
+  readonly #dead = new Set<number>();
+  /**
+   * The election connections: `#links.get(a).get(b)` is true once server a has received a vote from b. It becomes false
+   * when that connection breaks. Server a has an entry only if its start was logged.
+   */
+  readonly #links = new Map<number, Map<number, boolean>>();
+  /** The last server that logged that it was leading. */
+  #leader: number | undefined;
+  #log = 0;
+  /** True if some timestamps have no milliseconds, so that `CausalOrder` must order the records. */
+  #isCoarse = false;
+  #now = Number.NEGATIVE_INFINITY;
+  readonly #order = new CausalOrder();
+  /** The unmerged log records that report a refused connection, keyed by the sid of the server that refused it. */
+  readonly #refused = new Map<number, Set<LogRecord>>();
+
+  /** The index of the log from which the last record was taken. */
+  get log(): number {
+    return this.#log;
+  }
+
+  /** @param aheadMs returns by how many ms a server's clock is ahead, to correct its timestamps */
+  constructor(aheadMs: (sid: number) => number, warn: (warning: LogWarning) => void) {
+    this.#aheadMs = aheadMs;
+    this.#warn = warn;
+  }
+
+  add(record: LogRecord, log: number): void {
+    this.#isCoarse ||= record.tickMs !== undefined;
+    if (record.entry.kind === "unreachable" && isRefused(record)) {
+      const refused = this.#refused.get(record.entry.to) ?? new Set();
+      this.#refused.set(record.entry.to, refused.add(record));
+    }
+    const known = this.#streams.get(record.stream);
+    if (known) {
+      if (known.at === known.records.length) this.#queue.activate(known);
+      known.records.push(record);
+      return;
+    }
+    const { stream, sid } = record;
+    const newStream = {
+      index: this.#all.length,
+      sid,
+      log,
+      records: [record],
+      at: 0,
+      clock: new MonotonicClock(),
+      ms: undefined,
+      claimant: undefined,
+    };
+    this.#streams.set(stream, newStream);
+    this.#all.push(newStream);
+    const unclaimed = this.#unstarted.get(sid) ?? [];
+    unclaimed.push(newStream);
+    this.#unstarted.set(sid, unclaimed);
+    if (isTimed(newStream)) this.#queue.enqueue(newStream);
+    else this.#queue.activate(newStream);
+  }
+
+  /** Returns the buffered records of one log, or of all logs. */
+  held(log?: number): LogRecord[] {
+    const streams = this.#all.filter((stream) => log === undefined || stream.log === log);
+    return streams.flatMap(({ records, at }) => records.slice(at));
+  }
+
+  /** Removes and returns the earliest record. */
+  take(): TimedRecord | undefined {
+    this.#activateDue();
+    const first = this.#isCoarse ? this.#firstByCause() : this.#firstByTime();
+    const record = first?.records[first.at];
+    if (!first || !record) return undefined;
+    const firstMs = this.#isCoarse ? this.#now : (first.ms as number);
+    this.#advance(first);
+    first.claimant ??= this.#startStream(first, record, firstMs);
+    // A `claimant` above 0 marks a second process with the same sid. Its records must not affect the order.
+    if (this.#isCoarse && first.claimant === 0) this.#order.note(record);
+    if (record.entry.kind === "unreachable") this.#refused.get(record.entry.to)?.delete(record);
+    this.#dead.delete(record.sid);
+    if (record.entry.kind === "notification") this.#dead.delete(record.entry.from);
+    this.#link(record);
+    const died = this.#deathsSeenBy(record, firstMs, first);
+    this.#log = first.log;
+    const { claimant } = first;
+    return died.length === 0 ? { record, ms: firstMs, claimant } : { record, ms: firstMs, claimant, died };
+  }
+
+  /**
+   * Activates every waiting log that may hold the next record. A whole-second timestamp can mean any time in that
+   * second.
+   */
+  #activateDue(): void {
+    let dueMs: number;
+    do {
+      dueMs = Number.POSITIVE_INFINITY;
+      for (const stream of this.#queue.active) {
+        const ms = this.#timeOf(stream) as number;
+        if (!this.#waitsForOlderFile(stream, ms)) dueMs = Math.min(dueMs, ms + tickOf(stream));
+      }
+    } while (this.#queue.activateNext(dueMs));
+  }
+
+  /** Returns the server log whose next record has the earliest timestamp. */
+  #firstByTime(): Stream | undefined {
+    let first: Stream | undefined;
+    let firstMs = Number.POSITIVE_INFINITY;
+    for (const stream of this.#queue.active) {
+      const ms = this.#timeOf(stream);
+      if (ms === undefined || ms > firstMs || this.#waitsForOlderFile(stream, ms)) continue;
+      if (first && ms === firstMs && !isBefore(stream, first)) continue;
+      first = stream;
+      firstMs = ms;
+    }
+    return first;
+  }
+
+  /** Returns the log that supplies the next record, judged by cause and effect. Sets `#now` to that record's time. */
+  #firstByCause(): Stream | undefined {
+    const open: [Stream, number][] = [];
+    for (const stream of this.#queue.active) {
+      const ms = this.#timeOf(stream);
+      if (ms !== undefined && !this.#waitsForOlderFile(stream, ms)) open.push([stream, ms]);
+    }
+    // Link each server's current log file to its next one, so that looking ahead can continue there. Calling `#waitsForOlderFile`
+    // sets the link.
+    for (const sid of this.#currentStreams.keys()) {
+      const current = this.#currentStreamOf(sid) as Stream;
+      if (current.at === current.records.length) continue;
+      this.#unstarted.get(sid)?.findLast((stream) => this.#waitsForOlderFile(stream, this.#timeOf(stream) as number));
+    }
+    const ends = open.map(([stream, ms]) => (isTimed(stream) ? ms + tickOf(stream) : Number.POSITIVE_INFINITY));
+    const until = Math.min(...ends);
+    const near = open.filter(([stream, ms]) => !isTimed(stream) || ms < until);
+    for (const [stream, ms] of near) {
+      const next = stream.records[stream.at];
+      if (next) stream.claimant ??= this.#startStream(stream, next, ms);
+    }
+    const [first, shownMs] = this.#order.first(near) ?? [undefined, 0];
+    if (!first) return undefined;
+    // Give the record an exact time within its logged second, keeping the records in order if possible. A record
+    // without a timestamp takes its time from the other logs.
+    const timed = near.filter(([stream]) => isTimed(stream)).map(([, ms]) => ms);
+    const least = isTimed(first) || timed.length === 0 ? this.#now : Math.max(this.#now, Math.min(...timed));
+    this.#now = Math.max(shownMs, Math.min(least, shownMs + tickOf(first) - 1));
+    return first;
+  }
+
+  /** Returns the time of a log's next record in ms, corrected for clock skew. Within a log, it never decreases. */
+  #timeOf(stream: Stream): number | undefined {
+    if (stream.ms !== undefined) return stream.ms;
+    const record = stream.records[stream.at];
+    if (record) stream.ms = stream.clock.next(record.ms - this.#aheadMs(record.sid));
+    return stream.ms;
+  }
+
+  #advance(stream: Stream): void {
+    stream.clock.last = this.#timeOf(stream) ?? stream.clock.last;
+    stream.ms = undefined;
+    stream.at++;
+    if (stream.at === stream.records.length) this.#queue.deactivate(stream);
+    if (stream.at < 4096 && stream.at < stream.records.length) return;
+    stream.records = stream.records.slice(stream.at);
+    stream.at = 0;
+  }
+
+  /**
+   * Checks whether an older log file of the same server must be merged first. If so, sets `next` on that older file.
+   */
+  #waitsForOlderFile(stream: Stream, ms: number): boolean {
+    if (stream.claimant !== undefined) return false;
+    const current = this.#currentStreamOf(stream.sid);
+    if (!current || current.at >= current.records.length) return false;
+    if (!this.#endsBy(current, ms, stream.records[stream.at])) return false;
+    current.next = stream;
+    return true;
+  }
+
+  #currentStreamOf(sid: number): Stream | undefined {
+    return this.#streams.get(this.#currentStreams.get(sid) ?? -1);
+  }
+
+  /**
+   * Checks whether the log `stream` ends before another log of the same server begins. `first` is that other log's
+   * first record, and `ms` is its time.
+   *
+   * The logs may overlap by `outOfOrderMs`, unless `first` is a process start with a whole-second timestamp.
+   */
+  #endsBy(stream: Stream, ms: number, first: LogRecord | undefined): boolean {
+    const last = lastOf(stream);
+    if (!last || stream.at >= stream.records.length) return true;
+    const slackMs = first?.tickMs !== undefined && first.entry.kind === "start" ? 0 : outOfOrderMs;
+    return last.ms - this.#aheadMs(stream.sid) + stream.clock.setBackMs <= ms + slackMs;
+  }
+
+  /**
+   * Starts merging a log, and normally returns 0. If the log overlaps in time with the same server's current log, two
+   * processes share one sid. The method then warns and returns a `claimant` number above 0.
+   */
+  #startStream(stream: Stream, record: LogRecord, ms: number): number {
+    const { sid, file, line } = record;
+    const unclaimed = this.#unstarted.get(stream.sid) as Stream[];
+    unclaimed.splice(unclaimed.indexOf(stream), 1);
+    const current = this.#currentStreamOf(sid);
+    if (!current || this.#endsBy(current, ms, record)) {
+      this.#currentStreams.set(sid, record.stream);
+      return 0;
+    }
+    this.#warn({ file, line, kind: "same-server", args: [sid, lastOf(current)?.file ?? ""] });
+    const claims = this.#all.filter((other) => other.sid === sid && other.claimant !== undefined);
+    return claims.filter((other) => other !== stream).length;
+  }
+
+  #link({ sid, entry }: LogRecord): void {
+    if ((entry.kind === "state" || entry.kind === "phase") && entry.state === "LEADING") this.#leader = sid;
+    if (entry.kind === "start") this.#links.set(sid, new Map());
+    else if (entry.kind === "notification" && entry.from !== sid) this.#links.get(sid)?.set(entry.from, true);
+    else if (entry.kind === "broken") this.#links.get(sid)?.set(entry.to, false);
+  }
+
+  /**
+   * Returns the servers that this log record shows to be dead. A dead server refuses connections, and its own log ends
+   * or continues with a restart.
+   */
+  #deathsSeenBy(record: LogRecord, ms: number, stream: Stream): readonly number[] {
+    const { entry } = record;
+    const isLost = entry.kind === "broken" || entry.kind === "unreachable";
+    // A server connects to every peer when it starts up or begins an election, which reveals the peers that are down.
+    const begins = stream.claimant === 0 && (entry.kind === "start" || entry.kind === "look");
+    if (!isLost && !begins) return noServers;
+    const missed = isLost ? [entry.to] : this.#refusingServers(stream);
+    const isSure = !isLost || isRefused(record) || (entry.kind === "broken" && this.#isRefusedSoon(entry.to, ms));
+    const died = isSure ? missed.filter((sid) => this.#mayBeGone(sid) && this.#isReallyDown(sid, record.sid)) : [];
+    for (const sid of died) this.#dead.add(sid);
+    if (this.#leader === undefined || !died.includes(this.#leader)) return died;
+    const silent = this.#silentAfterLeaderDied(entry.kind === "start");
+    for (const sid of silent) this.#dead.add(sid);
+    return [...died, ...silent];
+  }
+
+  /**
+   * Checks whether server `sid` is really down, given that server `by` failed to connect to it. If `by` has never
+   * reached `sid` while another server is connected, `by` probably just has a wrong address.
+   */
+  #isReallyDown(sid: number, by: number): boolean {
+    if (this.#links.get(by)?.has(sid) !== false) return true;
+    return ![...this.#links].some(([other, links]) => links.get(sid) && this.#nextOf(other)?.entry.kind !== "start");
+  }
+
+  /**
+   * Returns the servers that must have died together with the leader, because they never log losing it.
+   *
+   * @param isLater true if the leader died some time ago. Only then does a log that simply ends count as a death.
+   */
+  #silentAfterLeaderDied(isLater: boolean): number[] {
+    return [...this.#currentStreams.keys()].filter((sid) => {
+      const next = this.#nextOf(sid);
+      return !this.#dead.has(sid) && (next ? next.entry.kind === "start" : isLater && !this.#isHeard(sid));
+    });
+  }
+
+  /** Checks whether any upcoming record is a notification from this server. */
+  #isHeard(sid: number): boolean {
+    return this.#all.some(({ records, at }) =>
+      records.slice(at, at + maxAhead).some(({ entry }) => entry.kind === "notification" && entry.from === sid),
+    );
+  }
+
+  /** Returns a server's next unmerged log record, skipping the configuration messages that precede a process start. */
+  #nextOf(sid: number): LogRecord | undefined {
+    const { records = [], at = 0 } = this.#currentStreamOf(sid) ?? {};
+    for (let next = at; next < Math.min(records.length, at + maxAhead); next++) {
+      const record = records[next] as LogRecord;
+      if (record.entry.kind === "start") return record;
+      if (!isBeforeStart(record.entry)) break;
+    }
+    return records[at];
+  }
+
+  /** Looks ahead in one server's log, and returns the peers that refuse its next connection attempt. */
+  #refusingServers({ records, at }: Stream): number[] {
+    // Shortcut for the usual case, in which none of the servers that refused connections can be newly dead.
+    if (![...this.#refused.keys()].some((sid) => this.#mayBeGone(sid))) return [];
+    const first = new Map<number, boolean>();
+    for (const record of records.slice(at, at + maxAhead)) {
+      const { entry } = record;
+      if (entry.kind === "start") break;
+      const sid = entry.kind === "notification" ? entry.from : "to" in entry ? entry.to : undefined;
+      if (sid !== undefined && !first.has(sid)) first.set(sid, isRefused(record));
+    }
+    return [...first].flatMap(([sid, isGone]) => (isGone ? [sid] : []));
+  }
+
+  #mayBeGone(sid: number): boolean {
+    return !this.#dead.has(sid) && this.#isSilent(sid);
+  }
+
+  /** Checks whether a server's process logs nothing more: it has no log, its log has ended, or a restart comes next. */
+  #isSilent(sid: number): boolean {
+    if (!this.#currentStreamOf(sid)) return !this.#unstarted.has(sid);
+    const next = this.#nextOf(sid);
+    return !next || next.entry.kind === "start";
+  }
+
+  #isRefusedSoon(to: number, ms: number): boolean {
+    for (const record of this.#refused.get(to) ?? []) {
+      if (record.ms - this.#aheadMs(record.sid) <= ms + refusalWindowMs) return true;
+    }
+    return false;
+  }
+}
+
+function isTimed(stream: Stream): boolean {
+  return tickOf(stream) !== Number.POSITIVE_INFINITY;
+}
+
+/** Returns the timestamp resolution of the next record in a server's log, in ms. */
+function tickOf({ records, at }: Stream): number {
+  return records[at]?.tickMs ?? 1;
+}
+
+/** Checks whether the next record of `stream` is above the next record of `other` in the same file. */
+function isBefore(stream: Stream, other: Stream): boolean {
+  return stream.log === other.log && (stream.records[stream.at]?.line ?? 0) < (other.records[other.at]?.line ?? 0);
+}
+
+function lastOf({ records }: Stream): LogRecord | undefined {
+  return records.at(-1);
+}
+
+function isRefused({ entry, cause = "" }: LogRecord): boolean {
+  return entry.kind === "unreachable" && /refused/i.test(cause);
+}

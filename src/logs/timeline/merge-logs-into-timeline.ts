@@ -1,0 +1,130 @@
+import type { LogRecord, LogWarning } from "../model/log-record-types.ts";
+import { estimateClockSkew, toTimeOfDaySkew } from "./clock-skew.ts";
+import { MergeQueue } from "./log-merge-queue.ts";
+import type { TimedRecord } from "./timestamped-log-record.ts";
+
+/** How many log records are read in total before the merge starts, to identify the servers and estimate clock skew. */
+export const totalReadAhead = 200_000;
+export const readAheadPerLog = 20_000;
+/**
+ * How many records of each log are read ahead during the merge, to see whether a server has died. The buffer is
+ * refilled when half empty. A larger one would slow garbage collection.
+ */
+const laterReadAhead = 600;
+
+/** A log's records in line order, in batches. */
+export type RecordBatches = AsyncGenerator<readonly LogRecord[]>;
+
+interface Log {
+  readonly index: number;
+  readonly batches: RecordBatches;
+  done: boolean;
+  /** The number of this log's records that are buffered. */
+  held: number;
+}
+
+/** Merges several logs chronologically, correcting for clock skew. It buffers only a limited window of each log. */
+export class Timeline {
+  readonly #logs: Log[];
+  readonly #streams: MergeQueue;
+  readonly #warn: (warning: LogWarning) => void;
+  #isPaused = false;
+  /** True once the first records of every log have been read. */
+  #isOpen = false;
+  /** Maps each sid to the number of ms by which that server's clock is ahead. */
+  skew: ReadonlyMap<number, number> = new Map();
+  /**
+   * The clock differences to show to the user, in ms, keyed by sid. For logs without dates, whole days are removed,
+   * because one log may simply begin after midnight.
+   */
+  clocksApart: ReadonlyMap<number, number> = new Map();
+
+  constructor(logs: readonly RecordBatches[], warn: (warning: LogWarning) => void) {
+    this.#logs = logs.map((batches, index) => ({ index, batches, done: false, held: 0 }));
+    this.#warn = warn;
+    this.#streams = new MergeQueue((sid) => this.skew.get(sid) ?? 0, warn);
+  }
+
+  /**
+   * Reads the first records of every log and estimates the clock skew.
+   *
+   * @returns the records read
+   */
+  async open(): Promise<readonly LogRecord[]> {
+    for (const log of this.#logs) {
+      do await this.#fill(log);
+      while (!log.done && log.held === 0);
+    }
+    this.#isOpen = true;
+    const records = this.#streams.held();
+    this.skew = estimateClockSkew(records);
+    this.clocksApart = records.every(({ at }) => /^\d\d?:/.test(at)) ? toTimeOfDaySkew(this.skew) : this.skew;
+    return records;
+  }
+
+  /**
+   * Returns a timeline for a subset of the logs. Call it only before `read`.
+   *
+   * @param logs the indexes of the logs
+   */
+  subset(logs: readonly number[]): Timeline {
+    const parts = logs.flatMap((at) => {
+      const log = this.#logs[at];
+      return log ? [prependRecords(this.#streams.held(at), log.batches)] : [];
+    });
+    return new Timeline(parts, this.#warn);
+  }
+
+  /** Yields all log records chronologically, in batches. An empty batch means that a live log has no new data yet. */
+  async *read(): AsyncGenerator<readonly TimedRecord[]> {
+    const needsRefill = ({ done, held }: Log) => !done && held < this.#window;
+    // The logs whose buffers need refilling.
+    let needRefill = new Set(this.#logs.filter(needsRefill));
+    let unfinished = this.#logs.filter(({ done }) => !done).length;
+    for (;;) {
+      const batch: TimedRecord[] = [];
+      const waiting = this.#isPaused ? 0 : this.#window >> 1;
+      let isOpen = [...needRefill].every(({ held }) => held > waiting);
+      while (isOpen) {
+        const timed = this.#streams.take();
+        if (!timed) break;
+        const log = this.#logs[this.#streams.log] as Log;
+        log.held--;
+        if (needsRefill(log)) needRefill.add(log);
+        isOpen = log.done || log.held > waiting;
+        batch.push(timed);
+      }
+      if (batch.length > 0) yield batch;
+      if (this.#isPaused) yield [];
+      this.#isPaused = false;
+      if (unfinished === 0) return;
+      const toFill = [...needRefill].sort((a, b) => a.index - b.index);
+      for (const log of toFill) await this.#fill(log);
+      unfinished -= toFill.filter(({ done }) => done).length;
+      needRefill = new Set(toFill.filter(needsRefill));
+    }
+  }
+
+  /** How many records of each log are read ahead. */
+  get #window(): number {
+    return Math.min(this.#isOpen ? laterReadAhead : readAheadPerLog, Math.ceil(totalReadAhead / this.#logs.length));
+  }
+
+  async #fill(log: Log): Promise<void> {
+    while (!log.done && log.held < this.#window) {
+      const { value, done } = await log.batches.next();
+      if (value?.length === 0) {
+        this.#isPaused = true;
+        return;
+      }
+      if (done) log.done = true;
+      else for (const record of value) this.#streams.add(record, log.index);
+      log.held += done ? 0 : value.length;
+    }
+  }
+}
+
+async function* prependRecords(first: readonly LogRecord[], rest: RecordBatches): RecordBatches {
+  if (first.length > 0) yield first;
+  yield* rest;
+}

@@ -1,0 +1,158 @@
+/**
+ * Draws the messages of a scene. Each message has a line from its sender (the "trail"), and a label that moves along
+ * that line.
+ */
+import { useMemo } from "preact/hooks";
+import type { Fate, Scene } from "../../render/animation/animation-types.ts";
+import type { PageMessages } from "../../render/animation/html-page-data.ts";
+import { type Colour, paintAttributes } from "../../render/picture/colours.ts";
+import { crossPath } from "../../render/picture/draw-network-faults.ts";
+import {
+  along,
+  type ClusterLayout,
+  distance,
+  flightFontSize,
+  maxUncrowdedFlights,
+  type PlacedFlight,
+  type Point,
+  placeFlights,
+} from "./server-positions.ts";
+
+interface MessageStyle {
+  readonly colour: Colour;
+  /** The text colour on a filled label. If absent, the label has only an outline. */
+  readonly onColour?: Colour;
+  /** The symbol at the end of a message's line. If absent, the line ends at the message's label. */
+  readonly end?: "arrow" | "bar" | "cross";
+}
+
+/** The style for each outcome of a message, such as adopted or lost. The shapes differ too, for colour-blind users. */
+const messageStyles: Readonly<Record<Fate, MessageStyle>> = {
+  sent: { colour: "text" },
+  adopted: { colour: "changed", onColour: "onChanged", end: "arrow" },
+  rejected: { colour: "quiet", end: "bar" },
+  counted: { colour: "leader", onColour: "onLeader", end: "arrow" },
+  reply: { colour: "leader", end: "arrow" },
+  lost: { colour: "fault", end: "cross" },
+};
+
+export function Flights({ scene, layout }: { readonly scene: Scene; readonly layout: ClusterLayout }) {
+  const { flights = [], network } = scene;
+  const placed = useMemo(() => placeFlights(flights, network?.cuts ?? [], layout), [scene, layout]);
+  const keyOf = ({ flight }: PlacedFlight) => `${flight.from} ${flight.to}`;
+  const isThin = flights.length > maxUncrowdedFlights;
+  return (
+    <g>
+      {placed.map((one) => (
+        <Trail
+          key={keyOf(one)}
+          fate={one.flight.fate}
+          start={one.start}
+          end={messageStyles[one.flight.fate].end ? one.end : one.box}
+          isThin={isThin}
+        />
+      ))}
+      {placed.map((one) => (
+        <Label key={`label ${keyOf(one)}`} {...one} />
+      ))}
+    </g>
+  );
+}
+
+interface TrailProps {
+  readonly fate: Fate;
+  readonly start: Point;
+  readonly end: Point;
+  readonly isThin?: boolean;
+}
+
+function Trail({ fate, start, end, isThin }: TrailProps) {
+  const { colour, end: mark } = messageStyles[fate];
+  const isDotted = mark === "bar" || mark === "cross";
+  const stroke = { ...paintAttributes("none", colour), "stroke-linecap": "round" } as const;
+  const stop = mark === "arrow" ? along(end, start, 8 / (distance(start, end) || 1)) : end;
+  return (
+    <g class={isDotted ? "trail dotted" : "trail"} opacity={isThin && fate !== "adopted" ? 0.6 : 1}>
+      <path
+        d={linePath(start, stop)}
+        {...stroke}
+        stroke-width={isThin ? 1.3 : fate === "adopted" ? 3.5 : 2}
+        {...(isDotted ? { "stroke-dasharray": "1 6" } : { pathLength: 1 })}
+      />
+      {mark === "arrow" && <path d={arrowheadPath(start, end, isThin ? 8 : 13)} {...paintAttributes(colour)} />}
+      {mark === "bar" && (
+        <path
+          d={`M${pointNearEnd(start, end, 2, 7)}L${pointNearEnd(start, end, 2, -7)}`}
+          {...stroke}
+          stroke-width={3.5}
+        />
+      )}
+      {mark === "cross" && <path d={crossPath(end.x, end.y, 5)} {...stroke} stroke-width={3} />}
+    </g>
+  );
+}
+
+function Label({ flight: { from, to, fate }, start, box: { x, y, width, height }, text }: PlacedFlight) {
+  const { colour, onColour } = messageStyles[fate];
+  const isFilled = onColour !== undefined || text === "";
+  return (
+    // A lost message without a label ends up invisible, so that only its cross remains.
+    <g
+      class="flight"
+      opacity={fate === "lost" && text === "" ? 0 : 1}
+      data-flight={`${from} ${to} ${fate}`}
+      style={{ "--start": `${start.x - x}px ${start.y - y}px` }}
+    >
+      <rect
+        {...{ x: x - width / 2, y: y - height / 2, width, height, rx: height / 2 }}
+        {...paintAttributes(isFilled ? colour : "background", colour)}
+        stroke-width={1.5}
+      />
+      <text
+        {...{ x, y: y + flightFontSize * 0.35 }}
+        {...paintAttributes(onColour ?? colour)}
+        font-size={flightFontSize}
+        font-weight={700}
+        text-anchor="middle"
+      >
+        {text}
+      </text>
+    </g>
+  );
+}
+
+/** The legend that explains the line styles of the scene's messages, such as adopted or lost. */
+export function FlightLegend({ scene, messages }: { readonly scene: Scene; readonly messages: PageMessages }) {
+  const { flights = [] } = scene;
+  const fates = [...new Set(flights.map(({ fate }) => fate))];
+  // In protocols other than ZooKeeper, a message's label may not fit in the drawing, so show it in the legend too.
+  const kind = flights.find(({ short }) => short === undefined)?.text;
+  return (
+    <p class="legend quiet">
+      {kind !== undefined && <b>{kind}</b>}
+      {fates.map((fate) => (
+        <span key={fate}>
+          <svg viewBox="0 0 40 16" aria-hidden="true">
+            <Trail fate={fate} start={{ x: 2, y: 8 }} end={{ x: 33, y: 8 }} />
+          </svg>
+          {messages.fates[fate]}
+        </span>
+      ))}
+    </p>
+  );
+}
+
+export function linePath(start: Point, end: Point): string {
+  return `M${start.x.toFixed(1)} ${start.y.toFixed(1)}L${end.x.toFixed(1)} ${end.y.toFixed(1)}`;
+}
+
+export function arrowheadPath(start: Point, tip: Point, size = 13): string {
+  return `M${pointNearEnd(start, tip, 0, 0)}L${pointNearEnd(start, tip, size, size / 2)}L${pointNearEnd(start, tip, size, -size / 2)}Z`;
+}
+
+/** Returns "x y" for the point `back` px before the end of a line and `aside` px to the side of it. */
+function pointNearEnd(start: Point, end: Point, back: number, aside: number): string {
+  const length = distance(start, end) || 1;
+  const [dx, dy] = [(end.x - start.x) / length, (end.y - start.y) / length];
+  return `${(end.x - dx * back - dy * aside).toFixed(1)} ${(end.y - dy * back + dx * aside).toFixed(1)}`;
+}

@@ -1,0 +1,64 @@
+/** The simulator that runs in the browser: it turns a scenario into an animation. `entry-point.tsx` loads it. */
+
+import { en as board } from "../locales/en/election-table.ts";
+import { zhCN as traditionalBoard } from "../locales/zh-CN/election-table.ts" with { script: "traditional" };
+import { zhCN as simplifiedBoard } from "../locales/zh-CN/election-table.ts";
+import type { Animation } from "../render/animation/animation-types.ts";
+import { titleOf } from "../render/headings.ts";
+import { symbolsFor } from "../render/output-style.ts";
+import { encodeLine } from "../trace/format/encode-as-ndjson.ts";
+import { TraceView } from "../trace/query/trace-indexed-by-step-and-type.ts";
+import { en as animation } from "../zookeeper/locales/en/animation.ts";
+import { zhCN as traditionalAnimation } from "../zookeeper/locales/zh-CN/animation.ts" with { script: "traditional" };
+import { zhCN as simplifiedAnimation } from "../zookeeper/locales/zh-CN/animation.ts";
+import { buildElectionAnimation } from "../zookeeper/views/animation/election-animation.ts";
+import type { Change } from "./scenario-edits/edit-types.ts";
+import { clusterToYaml } from "./scenario-edits/export-scenario-yaml.ts";
+import { runScenario } from "./scenario-edits/simulate-edited-scenario.ts";
+
+/** A simulated scenario, available as an animation, a scenario file and a trace. */
+export interface Run {
+  /** The user's changes that were applied. Impossible changes are left out. */
+  readonly changes: readonly Change[];
+  animation(language: string): Animation;
+  /** Returns the scenario file that reproduces the run. */
+  yaml(): string;
+  /** Returns the trace, in the format of `simulate --json`. */
+  trace(): string;
+}
+
+/** Simulates a scenario with changes. Returns undefined if the page cannot run the scenario. */
+export type Engine = (description: unknown, changes: readonly Change[]) => Run | undefined;
+
+const english = { words: board, messages: animation };
+const catalogues: Readonly<Record<string, typeof english>> = {
+  "zh-CN": { words: simplifiedBoard, messages: simplifiedAnimation },
+  "zh-TW": { words: traditionalBoard, messages: traditionalAnimation },
+};
+
+const engine: Engine = (description, requested) => {
+  const run = runScenario(description, requested);
+  if (!run) return undefined;
+  const { cluster, changes, trace } = run;
+  const animate = (language: string) => {
+    const { words, messages } = catalogues[language] ?? english;
+    const view = new TraceView(trace());
+    const title = changes.length > 0 ? messages.changedRun : titleOf(view.trace.header, language);
+    return buildElectionAnimation(view, { words, messages, signs: symbolsFor(false), title });
+  };
+  const animations: Record<string, Animation> = {};
+  return {
+    changes,
+    animation: (language) => {
+      animations[language] ??= animate(language);
+      return animations[language];
+    },
+    yaml: () => clusterToYaml(cluster),
+    trace: () => {
+      const { header, events, result } = trace();
+      return [header, ...events, result].map((line) => encodeLine(line)).join("");
+    },
+  };
+};
+
+Object.assign(globalThis, { zkElectEngine: engine });

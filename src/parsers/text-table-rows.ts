@@ -1,0 +1,90 @@
+/** Splits a line of a text table into cells. */
+import { positionAt } from "../text/line-and-column.ts";
+
+interface Separator {
+  readonly pattern: RegExp;
+  /** True if the separator can also start a row, as `|` does in Markdown. */
+  readonly isFrame: boolean;
+  /** Set for punctuation and tabs, which are stronger evidence of a table than spaces. */
+  readonly isSure?: true;
+}
+
+/** The possible cell separators, most reliable first, including their full-width forms. */
+export const separators: readonly Separator[] = [
+  { pattern: /\t/u, isFrame: false, isSure: true },
+  { pattern: /[|│┃｜]/u, isFrame: true, isSure: true },
+  { pattern: /[;；]/u, isFrame: false, isSure: true },
+  { pattern: /[,，]/u, isFrame: false, isSure: true },
+  { pattern: /[ \u3000]{2,}/u, isFrame: true },
+  { pattern: /[ \u3000]+/u, isFrame: true },
+];
+
+export interface Cell {
+  readonly text: string;
+  /** The line on which the cell starts. Both `line` and `column` count from 1. */
+  readonly line: number;
+  readonly column: number;
+}
+
+export interface Row {
+  /** The row's cells, without trailing empty ones. A table border such as `|---|` has no cells. */
+  readonly cells: readonly Cell[];
+  /** The line number, counted from 1. */
+  readonly line: number;
+  readonly isSeparated: boolean;
+}
+
+/**
+ * Builds a table row from plain strings, for input that is not a table. Every cell gets the position `at` in `text`,
+ * for error messages.
+ */
+export function rowFromCells(text: string, at: number, cells: readonly string[]): Row {
+  const place = positionAt(text, at);
+  return { cells: cells.map((cell) => ({ text: cell, ...place })), line: place.line, isSeparated: true };
+}
+
+/** Matches border lines: `| --- | --- |`, `+----+`, `├────┤`. */
+const borderLine = /^[\s|+:=\-\u2500-\u257f]*$/;
+
+/** Matches a header row in Jira or Confluence markup: `||sid||zxid||`. */
+const wikiHeader = /^\s*\|\|(?:[^|]+\|\|)+\s*$/;
+
+export function parseRow(rawLine: string, lineNumber: number, { pattern, isFrame }: Separator): Row {
+  if (borderLine.test(rawLine)) return { cells: [], line: lineNumber, isSeparated: false };
+  const line = wikiHeader.test(rawLine) ? rawLine.replaceAll("||", " |") : rawLine;
+  const cells: Cell[] = [];
+  let begin = 0;
+  const add = (end: number) => {
+    const cell = line.slice(begin, end);
+    const indent = cell.length - cell.trimStart().length;
+    cells.push({ text: stripCellMarkup(cell.trim()), line: lineNumber, column: begin + indent + 1 });
+  };
+  // Split the line at each separator, except inside a quoted cell.
+  for (const { 0: part, index } of line.matchAll(new RegExp(`"(?:[^"]|"")*"|${pattern.source}`, "gu"))) {
+    if (part.startsWith('"')) continue;
+    add(index);
+    begin = index + part.length;
+  }
+  add(line.length);
+  const isSeparated = cells.length > 1;
+  if (isFrame && cells[0]?.text === "") cells.shift();
+  while (cells.at(-1)?.text === "") cells.pop();
+  return { cells, line: lineNumber, isSeparated };
+}
+
+/**
+ * Removes the markup around a table cell: quotes, Markdown emphasis and backticks. Also removes the leading `=` or `'`
+ * that marks a spreadsheet cell as text.
+ */
+function stripCellMarkup(cell: string): string {
+  return (
+    cell
+      .replace(/^=?"(.*)"$/su, "$1")
+      .replace(/^'(?=\w)/, "")
+      .replace(/^[*_`]+|[*_`]+$/g, "")
+      // Strip the brackets around a whole row: `(1, 8)`, `| (1, 8) |`.
+      .replace(/^\|?\s*[(（](?=[^)）]*$)/, "")
+      .replace(/^([^(（]*)[)）]\s*\|?$/, "$1")
+      .trim()
+  );
+}

@@ -1,0 +1,27 @@
+/**
+ * Bundles a protocol's algorithm with its presenter, which renders the tables and the explanation. The protocol's
+ * scenario options are defined separately.
+ */
+
+import type { Message, Protocol, UntimedEvent } from "../../simulation/protocol-runner/protocol-interface.ts";
+import type { OwnEvent } from "../../trace/format/non-zookeeper-event-types.ts";
+import type { Fact, Presenter } from "./protocol-output-interface.ts";
+
+/** A protocol's algorithm and presenter. They are typed with `any`, so that all protocols fit one interface. */
+export interface ProtocolModule {
+  // biome-ignore lint/suspicious/noExplicitAny: only the protocol itself knows its types
+  readonly protocol: Protocol<any, any, any, any>;
+  // biome-ignore lint/suspicious/noExplicitAny: only the protocol itself knows its types
+  readonly presenter: Presenter<any, any>;
+}
+
+/** Bundles a protocol's algorithm and presenter. The compiler checks that both use the same event type. */
+export function defineProtocolModule<
+  S,
+  M extends Message,
+  E extends UntimedEvent & Omit<OwnEvent, "t">,
+  O,
+  F extends Fact,
+>(protocol: Protocol<S, M, E, O>, presenter: Presenter<E & { readonly t: number }, F>): ProtocolModule {
+  return { protocol, presenter };
+}

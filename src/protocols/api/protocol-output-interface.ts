@@ -1,0 +1,129 @@
+/** The interface that each protocol implements to validate, print and explain its traces. */
+import type { Summary } from "../../compare/run-measurement-types.ts";
+import { protocolMessagesOf } from "../../locales/index.ts";
+import type { Language } from "../../locales/languages.ts";
+import type { Block } from "../../render/document-element-types.ts";
+import type { ArrowLabel } from "../../render/mermaid.ts";
+import type { Symbols } from "../../render/output-style.ts";
+import type {
+  MessageEvent,
+  OwnEvent,
+  ProtocolEvent,
+  ProtocolTrace,
+} from "../../trace/format/non-zookeeper-event-types.ts";
+import type { LineSchema } from "../../trace/format/schema.ts";
+import type { Segment } from "../../trace/query/trace-indexed-by-step-and-type.ts";
+
+/**
+ * One sentence of an explanation, as data that can be printed in any language. `kind` selects the message, and the
+ * other fields fill it in.
+ */
+export interface Fact {
+  readonly kind: string;
+}
+
+/**
+ * One sentence of an explanation (`fact`), with the numbers of the trace lines that prove it. The trace's header is
+ * line 1.
+ */
+export interface Statement<F extends Fact> {
+  readonly fact: F;
+  readonly lines: readonly number[];
+}
+
+/** One section of an explanation: a heading, such as a scenario step, and the sentences below it. */
+export interface Part<F extends Fact> {
+  readonly heading: F;
+  /** The start time, in ms, of the scenario step that this section describes. The section's times count from here. */
+  readonly at?: number;
+  /** The sentences of this section. A `label`, such as a sid, is printed before its sentence. */
+  readonly told: readonly (Statement<F> & { readonly label?: string })[];
+}
+
+export interface ProtocolExplanation<F extends Fact> {
+  /** The main answer: which server leads and by which rule, or why there is no leader. */
+  readonly answer: Statement<F>;
+  readonly parts: readonly Part<F>[];
+  /** The notes at the end of the explanation: what has changed in current releases, and what the simulation omits. */
+  readonly today: readonly F[];
+}
+
+/**
+ * For each kind of `Fact`, a function that formats it as a sentence. The type forces every language to cover every
+ * kind.
+ */
+export type FactMessages<F extends Fact> = { readonly [K in F["kind"]]: (fact: Extract<F, { kind: K }>) => string };
+
+/**
+ * Functions that format a `Fact` for the short explanation. A function can return undefined to omit the sentence. If a
+ * kind has no function, the full explanation's sentence is used.
+ *
+ * `isNew(rule)` is true only the first time, so that each election rule is explained once.
+ */
+export type ShortFactMessages<F extends Fact> = {
+  readonly [K in F["kind"]]?: (fact: Extract<F, { kind: K }>, isNew: (rule: string) => boolean) => string | undefined;
+};
+
+/** One sentence that applies to several servers. */
+export interface ServerGroupFact {
+  readonly sids: readonly number[];
+  readonly text: string;
+}
+
+/** One scenario step of a trace, with the events that followed it. */
+export type Section<E extends OwnEvent> = Segment<ProtocolEvent<E>>;
+
+export interface BoardOptions {
+  readonly language: Language;
+  readonly signs: Symbols;
+  /** Whether to show every scenario step in full. Otherwise a long election table is shortened to fit the screen. */
+  readonly full: boolean;
+  /** If set, the election table shows only this scenario step (numbered from 1). */
+  readonly step: number | undefined;
+  /** Whether the election table is drawn as a slide, which has room for fewer rows than a terminal screen. */
+  readonly isSlide?: boolean;
+}
+
+/**
+ * Renders and explains the traces of one protocol.
+ *
+ * @template E the protocol's own trace events
+ * @template F the sentences of its explanation, as data
+ */
+export interface Presenter<E extends OwnEvent, F extends Fact> {
+  /** Schemas of the trace events that only this protocol emits. */
+  readonly schemas: readonly LineSchema[];
+  /** CSV columns for traces: every field that an event or a message can have. */
+  readonly columns: readonly string[];
+  /** Renders the events of one scenario step as tables. The caller prints the heading of the step. */
+  section(section: Section<E>, trace: ProtocolTrace<E>, language: Language, signs: Symbols): Block[];
+  /**
+   * Renders the whole trace on one screen: a headline, the election table with one column per server, and the reasons
+   * for the result.
+   */
+  board?(trace: ProtocolTrace<E>, options: BoardOptions): Block[];
+  /** Labels a message for the sequence diagram. Returns undefined if the message is not part of the election. */
+  labelMessage(message: MessageEvent): ArrowLabel | undefined;
+  explain(trace: ProtocolTrace<E>): ProtocolExplanation<F>;
+  words(language: Language): FactMessages<F>;
+  /**
+   * Provides the short explanation. If this is set, the `explain` command is short unless the user passes `--full` or
+   * `--source`.
+   */
+  readonly short?: {
+    words(language: Language): ShortFactMessages<F>;
+    /** Returns sentences that say why each losing server is not the leader. */
+    others(trace: ProtocolTrace<E>, language: Language): readonly ServerGroupFact[];
+  };
+  /** Summarizes a trace for `compare`. The trace may lack `message` events. */
+  summary(trace: ProtocolTrace<E>): Summary;
+  /** Returns the protocol's term for the elected server: leader, controller or master. */
+  leaderTitle(language: Language): string;
+  /** Describes the protocol's election rule in a few words, for `compare`. */
+  decides(language: Language): string;
+}
+
+/** Returns "leader" in the given language, for protocols that have no special term. */
+export function defaultLeaderTitle(language: Language): string {
+  return protocolMessagesOf(language).leader;
+}

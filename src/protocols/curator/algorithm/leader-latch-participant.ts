@@ -1,0 +1,264 @@
+/**
+ * One server running Curator 5.9's LeaderLatch or LeaderSelector. Each server creates an ephemeral sequential znode.
+ * The owner of the lowest znode leads, and every other server watches the znode just before its own.
+ *
+ * A leader gives up when its connection is SUSPENDED (StandardConnectionStateErrorPolicy). For LeaderSelector, this
+ * assumes a LeaderSelectorListenerAdapter that responds to interrupts.
+ *
+ * After getting a new session, a simulated server creates a znode immediately. Real Curator first looks for its old
+ * znode.
+ */
+import type { Input } from "../../../simulation/protocol-runner/protocol-interface.ts";
+import { clientStep, clientWithLeader, type SessionChange } from "../../zookeeper-clients/algorithm/client-session.ts";
+import type { Reply, Request } from "../../zookeeper-clients/algorithm/messages.ts";
+import { initialSession } from "../../zookeeper-clients/algorithm/simulated-zookeeper-service.ts";
+import {
+  type Contender,
+  type CuratorEffect,
+  type CuratorEvent,
+  type CuratorMessage,
+  parentOf,
+  prefixOf,
+  type Role,
+} from "./state-and-option-types.ts";
+
+interface ContenderStep {
+  readonly contender: Contender;
+  readonly effects: readonly CuratorEffect[];
+}
+
+interface Draft {
+  contender: Contender;
+  readonly effects: CuratorEffect[];
+}
+
+/**
+ * Handles one input of a server, such as a message or a timer. Returns the new state and the effects, such as messages
+ * to send.
+ */
+export function contenderStep(contender: Contender, input: Input<CuratorMessage>): ContenderStep {
+  if (input.kind === "initial-leader") return withLeader(contender, input.leader, input.up);
+  const step = clientStep(contender.client, input);
+  const updated = step.client === contender.client ? contender : { ...contender, client: step.client };
+  const draft: Draft = { contender: updated, effects: [...step.effects] };
+  if (input.kind === "start") changeRole(draft, "LOOKING", input.reason);
+  if (input.kind === "timer" && input.name === "turn") endTurn(draft);
+  if (input.kind === "command" && input.name === "close") close(draft, input.argument);
+  if (input.kind === "release") onScenarioStepStart(draft);
+  if (step.sessionChange !== null) onSessionChange(draft, step.sessionChange);
+  for (const reply of step.replies) onReply(draft, reply);
+  return draft;
+}
+
+/**
+ * Returns the servers in the order of their initial znodes: the leader first, then the other running servers by sid.
+ */
+export function initialQueue(leader: number, up: readonly number[]): number[] {
+  return [leader, ...up.filter((sid) => sid !== leader)];
+}
+
+/** Returns the path of the znode at position `place` (starting at 0) in the initial queue. */
+export function initialPath(options: Contender["options"], place: number): string {
+  return prefixOf(options) + String(place).padStart(10, "0");
+}
+
+function withLeader(contender: Contender, leader: number, up: readonly number[]): ContenderStep {
+  const { options, sid } = contender;
+  const { client, effects } = clientWithLeader(options.sessionTimeout, initialSession(up, sid));
+  const queue = initialQueue(leader, up);
+  const place = queue.indexOf(sid);
+  const leads = place === 0;
+  const before = leads ? null : { path: initialPath(options, place - 1), owner: queue[place - 1] ?? null };
+  const node = initialPath(options, place);
+  const takesTurns = leads && options.recipe === "LeaderSelector";
+  const turn: CuratorEffect[] = takesTurns ? [{ kind: "timer", name: "turn", ms: options.turnMs }] : [];
+  return {
+    contender: { ...contender, client, node, before, role: leads ? "LEADING" : "FOLLOWING" },
+    effects: [...effects, ...turn],
+  };
+}
+
+function onSessionChange(draft: Draft, news: SessionChange): void {
+  if (draft.contender.role === "OBSERVING") {
+    // A LeaderSelector that left the election while disconnected could not delete its znode. Delete it now
+    // (LockInternals.deleteOurPathQuietly).
+    if (news === "reconnected") deleteZnode(draft);
+    else if (news === "expired") draft.contender = { ...draft.contender, node: null };
+    return;
+  }
+  const isSelector = draft.contender.options.recipe === "LeaderSelector";
+  switch (news) {
+    case "connected":
+      createZnode(draft);
+      break;
+    case "suspended":
+      if (isSelector || draft.contender.role === "LEADING") stopLeadingOrWaiting(draft, "suspended");
+      break;
+    case "reconnected":
+      if (draft.contender.creating) break;
+      // After reconnecting, a LeaderSelector loses its place in the queue. A LeaderLatch keeps its place
+      // (LeaderLatch.handleStateChange).
+      if (isSelector) requeue(draft);
+      else listQueue(draft);
+      break;
+    case "expired":
+      draft.contender = { ...draft.contender, node: null, creating: false };
+      stopLeadingOrWaiting(draft, "session-expired");
+      break;
+  }
+}
+
+function onReply(draft: Draft, reply: Reply): void {
+  switch (reply.kind) {
+    case "created":
+      draft.contender = { ...draft.contender, node: reply.path, creating: false };
+      if (draft.contender.role === "OBSERVING") deleteZnode(draft);
+      else listQueue(draft);
+      break;
+    case "names":
+      checkLeadership(draft, reply.names);
+      break;
+    case "znode":
+      if (reply.path === draft.contender.before?.path) waitBehind(draft, reply.znode?.owner ?? null);
+      break;
+    case "failed":
+      // The znode that this server wanted to watch is already gone, so read the queue again.
+      if (reply.request === "get" && reply.path === draft.contender.before?.path) listQueue(draft);
+      break;
+    case "watch":
+      if (reply.path === draft.contender.before?.path) listQueue(draft);
+      break;
+    case "done":
+    case "connected":
+    case "expired":
+    case "pong":
+      break;
+  }
+}
+
+/**
+ * Becomes leader if this server's znode is the lowest; otherwise watches the one before it
+ * (LeaderLatch.checkLeadership).
+ */
+function checkLeadership(draft: Draft, names: readonly string[]): void {
+  const { node, options, client } = draft.contender;
+  if (node === null) return;
+  const paths = names.map((name) => `${parentOf(options)}/${name}`).sort();
+  const place = paths.indexOf(node);
+  const ahead = paths[place - 1];
+  if (place === 0) {
+    becomeLeader(draft);
+  } else if (ahead !== undefined && client.session !== null) {
+    draft.contender = { ...draft.contender, before: { path: ahead, owner: null } };
+    sendRequest(draft, { kind: "get", session: client.session, path: ahead, watch: true });
+  }
+}
+
+function becomeLeader(draft: Draft): void {
+  const { role, options, turns } = draft.contender;
+  if (role === "LEADING") return;
+  draft.contender = { ...draft.contender, before: null };
+  changeRole(draft, "LEADING", "lowest");
+  if (options.recipe === "LeaderLatch") return;
+  draft.contender = { ...draft.contender, turns: turns + 1 };
+  emitEvent(draft, { type: "turn", sid: draft.contender.sid, change: "begins" });
+  // Only a server's first turn as leader in a scenario step is ended by a timer. Otherwise the servers would take turns
+  // forever.
+  if (turns === 0) draft.effects.push({ kind: "timer", name: "turn", ms: options.turnMs });
+}
+
+function waitBehind(draft: Draft, owner: number | null): void {
+  const { before } = draft.contender;
+  draft.contender = { ...draft.contender, before: before && { ...before, owner } };
+  changeRole(draft, "FOLLOWING", "behind");
+}
+
+/**
+ * Ends a LeaderSelector's turn as leader (LeaderSelector.doWork). The server deletes its znode. With autoRequeue, it
+ * then rejoins the queue.
+ */
+function endTurn(draft: Draft): void {
+  const { role, options } = draft.contender;
+  if (role !== "LEADING") return;
+  emitEvent(draft, { type: "turn", sid: draft.contender.sid, change: "ends" });
+  changeRole(draft, options.autoRequeue ? "LOOKING" : "OBSERVING", "turn-over");
+  requeue(draft);
+}
+
+function requeue(draft: Draft): void {
+  deleteZnode(draft);
+  if (draft.contender.options.autoRequeue) createZnode(draft);
+}
+
+/**
+ * Resets the server's count of turns as leader. If it is still leading without a time limit, starts the timer that ends
+ * its turn.
+ */
+function onScenarioStepStart(draft: Draft): void {
+  const { role, options, turns } = draft.contender;
+  draft.contender = { ...draft.contender, turns: 0 };
+  if (role === "LEADING" && turns > 1) draft.effects.push({ kind: "timer", name: "turn", ms: options.turnMs });
+}
+
+/** Makes the server stop leading, or stop waiting in the queue. */
+function stopLeadingOrWaiting(draft: Draft, reason: "suspended" | "session-expired" | "closed"): void {
+  const { role, sid, options } = draft.contender;
+  if (role === "LEADING" && options.recipe === "LeaderSelector") {
+    emitEvent(draft, { type: "turn", sid, change: "interrupted" });
+    draft.effects.push({ kind: "cancel", name: "turn" });
+  }
+  draft.contender = { ...draft.contender, before: null };
+  const staysInElection = reason !== "closed" && (options.recipe === "LeaderLatch" || options.autoRequeue);
+  changeRole(draft, staysInElection ? "LOOKING" : "OBSERVING", reason);
+}
+
+/**
+ * Handles the `close` command: the server leaves the election and deletes its znode (LeaderLatch.internalClose). A
+ * LeaderLatch then removes its watch (WatcherRemoveCuratorFramework.removeWatchers). A LeaderSelector does not
+ * (LockInternals).
+ */
+function close(draft: Draft, sids: unknown): void {
+  if (!Array.isArray(sids) || !sids.includes(draft.contender.sid)) return;
+  const { before, client, options } = draft.contender;
+  stopLeadingOrWaiting(draft, "closed");
+  deleteZnode(draft);
+  if (before === null || client.session === null || options.recipe === "LeaderSelector") return;
+  sendRequest(draft, { kind: "removeWatches", session: client.session, path: before.path });
+}
+
+function createZnode(draft: Draft): void {
+  const { client, sid, options } = draft.contender;
+  if (client.session === null) return;
+  const path = prefixOf(options);
+  const { session } = client;
+  draft.contender = { ...draft.contender, creating: true };
+  sendRequest(draft, { kind: "create", session, path, data: String(sid), ephemeral: true, sequential: true });
+}
+
+function deleteZnode(draft: Draft): void {
+  const { client, node } = draft.contender;
+  if (client.session === null || node === null) return;
+  draft.contender = { ...draft.contender, node: null, before: null };
+  sendRequest(draft, { kind: "delete", session: client.session, path: node });
+}
+
+function listQueue(draft: Draft): void {
+  const { client, options } = draft.contender;
+  if (client.session === null) return;
+  sendRequest(draft, { kind: "children", session: client.session, path: parentOf(options), watch: false });
+}
+
+function changeRole(draft: Draft, to: Exclude<Role, "DOWN">, reason: string): void {
+  const { role: from, sid } = draft.contender;
+  if (from === to) return;
+  draft.contender = { ...draft.contender, role: to };
+  emitEvent(draft, { type: "state", sid, from, to, reason });
+}
+
+function sendRequest(draft: Draft, message: Request): void {
+  draft.effects.push({ kind: "send", to: "zookeeper", message });
+}
+
+function emitEvent(draft: Draft, event: CuratorEvent): void {
+  draft.effects.push({ kind: "event", event });
+}

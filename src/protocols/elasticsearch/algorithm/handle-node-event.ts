@@ -1,0 +1,150 @@
+import type { Address, Input } from "../../../simulation/protocol-runner/protocol-interface.ts";
+import { findMaster } from "./decide-after-ping-round.ts";
+import { answerPing, onPingResponse, sendPings, startPingRound } from "./discover-nodes-by-ping.ts";
+import * as faults from "./fault-detection.ts";
+import { onJoinerGone, onJoinRefused, onJoinRequest, onJoinTimeout, restartPinging, retryJoin } from "./join-master.ts";
+import type { ZenMessage } from "./messages.ts";
+import {
+  chainSteps,
+  changeRole,
+  countEligible,
+  members,
+  type Node,
+  withoutEffects,
+  type ZenStep,
+} from "./node-state.ts";
+import { withoutAnswersOf } from "./ping-responses.ts";
+import {
+  onPublishAck,
+  onPublishFailed,
+  onPublishRefused,
+  onStateCommitted,
+  onStatePublished,
+  resetMasterTimeout,
+  startFaultDetection,
+  stepDown,
+} from "./publish-cluster-state.ts";
+
+/** Handles one input of a node. Client writes are ignored, because they go to shards and not to the master. */
+export function step(node: Node, input: Input<ZenMessage>): ZenStep {
+  switch (input.kind) {
+    case "initial-leader":
+      return withLeader(node, input.leader, input.up);
+    case "start":
+      return chainSteps(
+        changeRole({ ...node, version: 0 }, { kind: "pinging", answers: null }, input.reason),
+        startPingRound,
+      );
+    case "message":
+      return receive(node, input.from, input.message);
+    case "timer":
+      return onTimer(node, input.name);
+    case "disconnected":
+      return onDisconnected(node, input.from);
+    case "release":
+      return stepDownIfTooFewNodes(node);
+    default:
+      return withoutEffects(node);
+  }
+}
+
+function withLeader(node: Node, master: number, up: readonly number[]): ZenStep {
+  const nodes = [...up].sort((a, b) => a - b);
+  if (node.sid !== master) {
+    const state: Node = { ...node, role: { kind: "following", master, unanswered: 0 }, nodes };
+    return { state, effects: resetMasterTimeout(node) };
+  }
+  const state: Node = { ...node, role: { kind: "master", unanswered: {}, pings: 0 }, nodes };
+  return { state, effects: nodes.flatMap((sid) => (sid === master ? [] : startFaultDetection(node, sid))) };
+}
+
+/** Makes a master step down if it has too few master-eligible nodes. A scenario can start in that state. */
+function stepDownIfTooFewNodes(node: Node): ZenStep {
+  if (node.role.kind !== "master") return withoutEffects(node);
+  const have = countEligible(node, members(node));
+  return have < node.options.minimumMasterNodes ? stepDown(node, "not-enough-nodes", have) : withoutEffects(node);
+}
+
+function receive(node: Node, from: Address, message: ZenMessage): ZenStep {
+  if (from === "zookeeper") return withoutEffects(node);
+  switch (message.kind) {
+    case "ping":
+      return answerPing(node, from, message);
+    case "ping-response":
+      return onPingResponse(node, { sid: from, master: message.master, version: message.version }, message.round);
+    case "join":
+      return onJoinRequest(node, from);
+    case "join-refused":
+      return onJoinRefused(node, from);
+    case "publish":
+      return onStatePublished(node, from, message.version, message.nodes);
+    case "publish-ack":
+      return onPublishAck(node, from, message.version);
+    case "publish-refused":
+      return onPublishRefused(node, from, message.version);
+    case "commit":
+      return onStateCommitted(node, from, message.version);
+    case "node-ping":
+      return faults.onPingFromMaster(node, from, message.version, message.attempt);
+    case "node-alive":
+      return faults.onNodeAlive(node, from);
+    case "master-ping":
+      return faults.onPingFromNode(node, from);
+    case "master-alive":
+      return faults.onMasterAlive(node, from);
+    case "not-master":
+      return faults.onMasterGone(node, from, "no-longer-master");
+    case "not-in-cluster":
+      return faults.onMasterGone(node, from, "not-in-cluster");
+    case "rejoin":
+      return faults.onRejoinRequest(node);
+  }
+}
+
+/** Handles an expired timer. Some timer names include a number, such as the sid in `ping 3`. */
+function onTimer(node: Node, timerName: string): ZenStep {
+  const [name, sid] = timerName.split(" ");
+  switch (name) {
+    case "round":
+      return findMaster(node);
+    case "ask":
+      return sendPings(node);
+    case "join":
+      return restartPinging(node, "no-answer");
+    case "join-again":
+      return retryJoin(node);
+    case "joins":
+      return onJoinTimeout(node);
+    case "commit":
+      return onPublishFailed(node);
+    case "master":
+      return faults.onMasterTimeout(node);
+    case "ping":
+      return faults.pingNode(node, Number(sid));
+    case "silent":
+      return faults.onNodeTimeout(node, Number(sid));
+    default:
+      return withoutEffects(node);
+  }
+}
+
+/** Handles a broken connection to node `gone` (Elasticsearch's "transport disconnected"). */
+function onDisconnected(node: Node, gone: number): ZenStep {
+  const { role } = node;
+  switch (role.kind) {
+    case "pinging": {
+      const answers = withoutAnswersOf(role.answers, gone);
+      return withoutEffects({ ...node, role: { ...role, answers }, joins: node.joins.filter((sid) => sid !== gone) });
+    }
+    case "joining":
+      return role.master === gone ? restartPinging(node, "crashed") : withoutEffects(node);
+    case "elected":
+      return onJoinerGone(node, gone);
+    case "following":
+      return faults.onMasterGone(node, gone, "master-crashed");
+    case "master":
+      return faults.evictNode(node, gone, "crashed");
+    default:
+      return withoutEffects(node);
+  }
+}

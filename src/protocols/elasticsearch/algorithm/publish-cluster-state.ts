@@ -1,0 +1,186 @@
+/** How a master sends a new cluster state to its nodes (PublishClusterStateAction), and what happens if that fails. */
+
+import { cancelAttemptTimers, startPingRound } from "./discover-nodes-by-ping.ts";
+import type { SteppedDownEvent } from "./events.ts";
+import {
+  chainSteps,
+  changeRole,
+  countEligible,
+  isRepeatingRounds,
+  masterOf,
+  members,
+  type Node,
+  type Publication,
+  withoutEffects,
+  type ZenEffect,
+  type ZenStep,
+} from "./node-state.ts";
+import { commitTimeoutMs } from "./options.ts";
+
+/** Publishes a new cluster state that lists `nodes`. It replaces any earlier state that is not yet committed. */
+export function publish(node: Node, nodes: readonly number[]): ZenStep {
+  const version = (node.publication ?? node).version + 1;
+  const effects: ZenEffect[] = [
+    ...sendToOthers(node, nodes, { kind: "publish", version, nodes }),
+    { kind: "timer", name: "commit", ms: commitTimeoutMs, awaited: true },
+  ];
+  const publication = { version, nodes, acked: [node.sid], refused: [] };
+  return chainSteps({ state: { ...node, publication }, effects }, (state) => commitIfEnough(state, publication));
+}
+
+/**
+ * Records that a node has acknowledged the new cluster state. Once enough nodes have, the master commits it. A node
+ * that acknowledges later gets its commit message at once.
+ */
+export function onPublishAck(node: Node, from: number, version: number): ZenStep {
+  const { publication } = node;
+  if (publication?.version === version) {
+    return commitIfEnough(node, { ...publication, acked: [...publication.acked, from] });
+  }
+  if (node.role.kind !== "master" || version !== node.version) return withoutEffects(node);
+  return { state: node, effects: [{ kind: "send", to: from, message: { kind: "commit", version } }] };
+}
+
+/**
+ * Records that a node has refused the new cluster state, usually because it follows another master. Publishing fails if
+ * too few master-eligible nodes remain.
+ */
+export function onPublishRefused(node: Node, from: number, version: number): ZenStep {
+  if (node.publication?.version !== version) return withoutEffects(node);
+  const publication = { ...node.publication, refused: [...node.publication.refused, from] };
+  const left = publication.nodes.filter((sid) => !publication.refused.includes(sid));
+  const next = { ...node, publication };
+  return countEligible(node, left) < node.options.minimumMasterNodes ? onPublishFailed(next) : withoutEffects(next);
+}
+
+/**
+ * Handles a new cluster state that too few nodes accepted within commit_timeout. A master steps down, and a candidate
+ * abandons its election.
+ */
+export function onPublishFailed(node: Node): ZenStep {
+  if (node.publication === null) return withoutEffects(node);
+  const have = countEligible(node, node.publication.acked);
+  if (node.role.kind === "master") return stepDown(node, "failed-to-publish", have);
+  return abandonElection(node, "failed-to-publish");
+}
+
+function commitIfEnough(node: Node, publication: Publication): ZenStep {
+  const { version, nodes, acked } = publication;
+  if (countEligible(node, acked) < node.options.minimumMasterNodes) return withoutEffects({ ...node, publication });
+  const effects: ZenEffect[] = [
+    ...sendToOthers(node, acked, { kind: "commit", version }),
+    { kind: "cancel", name: "commit" },
+    { kind: "event", event: { type: "nodes", sid: node.sid, version, nodes } },
+  ];
+  return chainSteps(becomeMaster({ ...node, version, nodes, publication: null }), (state) => ({ state, effects }));
+}
+
+function becomeMaster(node: Node): ZenStep {
+  if (node.role.kind === "master") return withoutEffects(node);
+  const { state, effects } = changeRole(node, { kind: "master", unanswered: {}, pings: 0 }, "elected");
+  const watched = state.nodes.flatMap((sid) => (sid === node.sid ? [] : startFaultDetection(node, sid)));
+  return {
+    state: { ...state, joins: [], last: { result: "", times: 0 } },
+    effects: [...cancelAttemptTimers, ...effects, ...watched],
+  };
+}
+
+/**
+ * Returns the master's two timers for node `sid`: when to ping it next, and when that ping times out
+ * (NodesFaultDetection).
+ */
+export function startFaultDetection({ options }: Node, sid: number): ZenEffect[] {
+  const { interval, timeout } = options.faultDetection;
+  return [
+    { kind: "timer", name: `ping ${sid}`, ms: interval },
+    { kind: "timer", name: `silent ${sid}`, ms: interval + timeout, awaited: true },
+  ];
+}
+
+export function stopFaultDetection(sids: readonly number[]): ZenEffect[] {
+  return sids.flatMap((sid) => [`ping ${sid}`, `silent ${sid}`].map((name) => ({ kind: "cancel", name }) as const));
+}
+
+/**
+ * Makes a master step down and look for another master (ZenDiscovery.rejoin). The simulated master tells its nodes
+ * directly. Real nodes find out with their next ping (MasterFaultDetection).
+ */
+export function stepDown(node: Node, why: SteppedDownEvent["why"], have: number): ZenStep {
+  const { sid, options } = node;
+  const { state, effects } = changeRole(node, { kind: "pinging", answers: null }, "stepped-down");
+  const event = { type: "stepped-down", sid, why, have, need: options.minimumMasterNodes } as const;
+  const notifications = sendToOthers(node, members(node), { kind: "not-master" });
+  const cancelledTimers = stopFaultDetection(members(node));
+  return chainSteps(
+    { state, effects: [{ kind: "event", event }, ...effects, ...cancelledTimers, ...notifications] },
+    startPingRound,
+  );
+}
+
+/** Gives up trying to become master. The node refuses the pending join requests and starts pinging again. */
+export function abandonElection(node: Node, why: "too-few-joins" | "failed-to-publish"): ZenStep {
+  const event = { type: "again", sid: node.sid, chosen: node.sid, why } as const;
+  const retryEvent: ZenEffect = { kind: "event", event, ...(isRepeatingRounds(node) && { redundant: true as const }) };
+  return chainSteps(refuseJoins(node), (state) => chainSteps({ state, effects: [retryEvent] }, startPingRound));
+}
+
+/** Refuses all pending join requests (NodeJoinController.stopElectionContext). */
+export function refuseJoins(node: Node): ZenStep {
+  return { state: { ...node, joins: [] }, effects: sendToOthers(node, node.joins, { kind: "join-refused" }) };
+}
+
+/**
+ * Accepts or refuses a new cluster state (ZenDiscovery.validateStateIsFromCurrentMaster). A node without a master
+ * always accepts. Any other node accepts only from its own master, and refuses outdated versions.
+ */
+export function onStatePublished(node: Node, from: number, version: number, nodes: readonly number[]): ZenStep {
+  const master = masterOf(node);
+  const accepts = master === null || (master === from && version >= node.version);
+  const kind = accepts ? "publish-ack" : "publish-refused";
+  const state = accepts ? { ...node, pending: { from, version, nodes } } : node;
+  return { state, effects: [{ kind: "send", to: from, message: { kind, version } }] };
+}
+
+/** Handles a master's commit message. The node applies the new cluster state and follows that master. */
+export function onStateCommitted(node: Node, from: number, version: number): ZenStep {
+  const { pending } = node;
+  if (pending?.from !== from || pending.version !== version || node.role.kind === "master") return withoutEffects(node);
+  const joined = changeRole(node, { kind: "following", master: from, unanswered: 0 }, "joined", from);
+  const applied = chainSteps(joined, refuseJoins);
+  return {
+    state: {
+      ...applied.state,
+      version,
+      nodes: pending.nodes,
+      pending: null,
+      publication: null,
+      last: { result: "", times: 0 },
+    },
+    effects: [...cancelAttemptTimers, ...applied.effects, ...resetMasterTimeout(node)],
+  };
+}
+
+/** Restarts the timer that detects a silent master (MasterFaultDetection). */
+export function resetMasterTimeout({ options }: Node): ZenEffect[] {
+  const { interval, timeout } = options.faultDetection;
+  return [{ kind: "timer", name: "master", ms: interval + timeout, awaited: true }];
+}
+
+/**
+ * Makes a master publish a cluster state without node `gone`. If too few master-eligible nodes remain, the master steps
+ * down instead (NodeRemovalClusterStateTaskExecutor).
+ */
+export function removeNode(node: Node, gone: number): ZenStep {
+  const nodes = members(node).filter((sid) => sid !== gone);
+  const have = countEligible(node, nodes);
+  if (have >= node.options.minimumMasterNodes) return publish(node, nodes);
+  return stepDown({ ...node, nodes, publication: null }, "not-enough-nodes", have);
+}
+
+function sendToOthers(
+  node: Node,
+  sids: readonly number[],
+  message: Extract<ZenEffect, { kind: "send" }>["message"],
+): ZenEffect[] {
+  return sids.filter((sid) => sid !== node.sid).map((to) => ({ kind: "send", to, message }));
+}

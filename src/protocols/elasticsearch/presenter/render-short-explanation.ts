@@ -1,0 +1,19 @@
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import type { Presenter, ServerGroupFact } from "../../api/protocol-output-interface.ts";
+import type { ZenEvent } from "../algorithm/events.ts";
+import { explain } from "../explain/explain.ts";
+import type { ZenFact } from "../explain/explanation-types.ts";
+import { fullMessagesOf, messagesOf } from "./translations.ts";
+
+/** Elasticsearch's short explanation: which candidate ranked first, and why the other nodes are not master. */
+export const shortExplanation: NonNullable<Presenter<ZenEvent & { readonly t: number }, ZenFact>["short"]> = {
+  words: (language) => messagesOf(language).short,
+  others(trace, language): ServerGroupFact[] {
+    const told = explain(trace).parts.flatMap((part) => part.told);
+    const reasons = told.flatMap(({ fact }) => {
+      return fact.kind === "not" ? [{ sid: fact.sid, text: fullMessagesOf(language).say(fact) }] : [];
+    });
+    const groups = groupBy(reasons, ({ text }) => text);
+    return groups.map((same) => ({ sids: same.map(({ sid }) => sid), text: same[0].text }));
+  },
+};

@@ -1,0 +1,17 @@
+import { createMessageLookup, type Language } from "../../../locales/languages.ts";
+import type { FactMessages } from "../../api/protocol-output-interface.ts";
+import type { ZenFact } from "../explain/explanation-types.ts";
+import * as en from "./en/index.ts";
+import * as zhCN from "./zh-CN/index.ts";
+
+export const messagesOf = createMessageLookup({ en, "zh-CN": zhCN });
+
+/**
+ * Returns the messages of Elasticsearch's full explanation. The added function `say` formats a `ZenFact` as a sentence.
+ */
+export function fullMessagesOf(language: Language) {
+  const { words } = messagesOf(language);
+  return { ...words, say: (fact: ZenFact) => (words.facts as FactMessages<ZenFact>)[fact.kind](fact as never) };
+}
+
+export type ZenFactFormatter = ReturnType<typeof fullMessagesOf>;

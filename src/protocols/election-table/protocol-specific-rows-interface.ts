@@ -1,0 +1,58 @@
+import type { Block } from "../../render/document-element-types.ts";
+import type { BoardCell } from "../../render/election-table/table-types.ts";
+import type { StepAction } from "../../trace/format/events.ts";
+import type { OwnEvent, ProtocolEvent } from "../../trace/format/non-zookeeper-event-types.ts";
+import type { Segment } from "../../trace/query/trace-indexed-by-step-and-type.ts";
+import type { ServerStatus } from "../../trace/trackers/server-status.ts";
+
+/** The content that one protocol adds to the election table. All strings are already in the user's language. */
+export interface BoardExtension<E extends OwnEvent> {
+  /** The protocol's word for the elected server, such as "controller" or "master", without an article. */
+  readonly leaderTitle: string;
+  /** Lines of text above the election table that state the protocol's election rule. */
+  readonly above: readonly string[];
+  /** Heading of the column that shows a number for each row, such as the number of votes. */
+  readonly counts?: string;
+  /** An extra column after the servers' columns, for example for the ZooKeeper service. */
+  readonly extraColumn?: {
+    readonly head: string;
+    /** Returns this column's cell, showing the state just before the trace event at `index`. */
+    cell(index: number): BoardCell;
+  };
+  /**
+   * Returns a running server's cell, showing its state just before the trace event at `index`. Return undefined to get
+   * a default cell, such as "leads" or "follows".
+   */
+  cell?(sid: number, status: ServerStatus, index: number): BoardCell | undefined;
+  /**
+   * Returns the row label for a protocol-specific scenario step, such as Curator's `close`. Return undefined to get the
+   * default label.
+   */
+  step?(action: StepAction): string | undefined;
+  /**
+   * Returns the label of the row in which the servers `sids` become leader. Protocols without voting need their own
+   * wording here.
+   */
+  elected?(sids: readonly number[]): string;
+  /**
+   * Returns the protocol's own table rows for one scenario step, such as one row per Raft term. They must be in order,
+   * with repeated rows already merged.
+   */
+  rows?(segment: Segment<ProtocolEvent<E>>): readonly ProtocolRow[];
+  /** Returns the text below the election table: the reasons for the result, and what happened to the writes. */
+  below(segments: readonly Segment<ProtocolEvent<E>>[]): readonly Block[];
+}
+
+/** An election table row that only one protocol has, such as a row for a Raft term. */
+export interface ProtocolRow {
+  /** Index of the first trace event that this row covers. */
+  readonly index: number;
+  readonly label: string;
+  /** The row shows the servers' states just before the trace event with this index. Defaults to `index`. */
+  readonly at?: number;
+  /** The row's cells, by sid. A server without an entry gets its default cell, such as "follows". */
+  readonly cells: ReadonlyMap<number, BoardCell>;
+  readonly count?: string;
+  /** Whether the row's `count`, such as its number of votes, is enough to decide the election. */
+  readonly decides?: boolean;
+}

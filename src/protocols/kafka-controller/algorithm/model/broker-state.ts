@@ -1,0 +1,229 @@
+/** The state of a broker, and helpers for updating it. */
+import type { Effect } from "../../../../simulation/protocol-runner/protocol-interface.ts";
+import { type Client, newClient } from "../../../zookeeper-clients/algorithm/client-session.ts";
+import { ShardedMap } from "../../../zookeeper-clients/algorithm/immutable-sharded-map.ts";
+import type { KafkaEvent, PartitionChangeReason, PartitionKeptReason, StateEvent } from "./events.ts";
+import type { KafkaMessage, StateWriteReason } from "./messages.ts";
+import type { Options } from "./options.ts";
+import type { Selector } from "./partition-leader-selectors.ts";
+import type { ReplicaLog } from "./replica-log.ts";
+import type { StoredPartition } from "./znodes.ts";
+
+/** A broker's replica of one partition. The log and the high watermark are stored on disk. */
+export interface Replica {
+  readonly log: ReplicaLog;
+  /** All in-sync replicas have every record below this offset. */
+  readonly highWatermark: number;
+  readonly leader: number | null;
+  /** The leader epoch, or -1 if no controller has announced one yet. */
+  readonly epoch: number;
+  /** Whether this follower is waiting for a fetch response from its leader. */
+  readonly waiting: boolean;
+  /** Extra state that only the partition's leader keeps. Null on a follower. */
+  readonly led: LeaderPartitionState | null;
+}
+
+/** The extra state that a partition's leader keeps. */
+export interface LeaderPartitionState {
+  readonly replicas: readonly number[];
+  readonly isr: readonly number[];
+  /**
+   * The new list of in-sync replicas while the leader is writing it to ZooKeeper, or else null. During the write, a
+   * commit needs every replica on either list, old or new.
+   */
+  readonly asked: readonly number[] | null;
+  readonly controllerEpoch: number;
+  readonly target: readonly number[] | null;
+  /** Version of the partition's znode. */
+  readonly version: number;
+  /** The log end offset at the time when this replica became leader. */
+  readonly began: number;
+  /**
+   * Each follower's progress: `end` is the offset that it last reported, and `sent` is how far the leader has sent
+   * records.
+   */
+  readonly followers: ReadonlyMap<number, { readonly end: number; readonly sent: number }>;
+}
+
+/** A unit of work for the controller, which handles one at a time (ControllerEventManager). */
+export type Task =
+  | { readonly kind: "failover" }
+  /** The children of /brokers/ids changed. */
+  | { readonly kind: "brokers" }
+  | { readonly kind: "gone"; readonly brokers: readonly number[] }
+  /**
+   * New or restarted brokers have registered in ZooKeeper. `brokers` maps each sid to the creation zxid of its znode.
+   */
+  | { readonly kind: "back"; readonly brokers: ReadonlyMap<number, number> }
+  | { readonly kind: "preferred"; readonly partitions: readonly string[] | null }
+  | { readonly kind: "reassign"; readonly targets: Readonly<Record<string, readonly number[]>> }
+  /** The in-sync replicas of a partition changed during its reassignment. */
+  | { readonly kind: "moving"; readonly partition: string }
+  | { readonly kind: "shut-down"; readonly broker: number };
+
+/** The task that the controller is working on, with its progress. */
+export interface ActiveTask {
+  readonly task: Task;
+  /** The znode paths for which the controller is waiting for ZooKeeper's reply. */
+  readonly awaited: ShardedMap<true>;
+  /** The brokers found under /brokers/ids so far. Maps each sid to the creation zxid of its znode. */
+  readonly found: ReadonlyMap<number, number>;
+  /** The partition states that the controller has asked ZooKeeper to write, by path. */
+  readonly asked: ShardedMap<PendingStateWrite>;
+  /** The replicas that the controller has removed from each partition during this task. */
+  readonly dropped: readonly { readonly partition: string; readonly brokers: readonly number[] }[];
+  readonly changed: readonly string[];
+  /** The partitions that stay unchanged because their leader is still alive. */
+  readonly kept: readonly string[];
+}
+
+/** The controller's decision for a partition: a new state (`next`), or no change (`kept`). */
+export type Decision =
+  | { readonly next: StoredPartition; readonly selector: Selector | null; readonly reason: PartitionChangeReason }
+  | { readonly kept: Selector; readonly reason: PartitionKeptReason };
+
+export interface PendingStateWrite {
+  readonly was: StoredPartition;
+  readonly decision: Extract<Decision, { next: StoredPartition }>;
+}
+
+export interface Controller {
+  readonly epoch: number;
+  /** The live brokers. Maps each sid to the creation zxid of its znode (the broker epoch, since Kafka 2.2). */
+  readonly live: ReadonlyMap<number, number>;
+  readonly leaving: ReadonlySet<number>;
+  /** Each partition's state as last read from or written to ZooKeeper. */
+  readonly partitions: ShardedMap<StoredPartition & { readonly version: number }>;
+  readonly tasks: readonly Task[];
+  readonly work: ActiveTask | null;
+}
+
+/**
+ * Who wrote a partition's state to ZooKeeper: the controller, or the partition's leader. A number is that leader's
+ * epoch.
+ */
+export type Writer = "controller" | number;
+
+export interface ShutdownState {
+  /** Number of shutdown requests that have failed so far. */
+  readonly failed: number;
+  /** The partitions that the broker still led after its last shutdown request. */
+  readonly remaining: readonly string[];
+  /** True while the broker waits to retry its shutdown request. False while it waits for the controller's reply. */
+  readonly waits: boolean;
+}
+
+export interface Broker {
+  readonly kind: "broker";
+  readonly sid: number;
+  readonly options: Options;
+  readonly client: Client;
+  readonly registered: boolean;
+  readonly role: "LOOKING" | "FOLLOWING" | "LEADING" | "DOWN";
+  /** The current controller as far as this broker knows. */
+  readonly active: number | null;
+  /** The highest controller epoch seen in an RPC. */
+  readonly epoch: number;
+  readonly replicas: ReadonlyMap<string, Replica>;
+  /**
+   * If not null, only these followers receive new records. A scenario's `write` step sets this limit, and the next step
+   * removes it.
+   */
+  readonly reach: readonly number[] | null;
+  /** Followers that have not fetched for replicaLagMs. */
+  readonly lagging: ReadonlySet<number>;
+  /**
+   * The partition state writes that ZooKeeper has not answered yet, by path, oldest first. Each entry says whether this
+   * broker wrote as controller or as partition leader.
+   */
+  readonly writers: ShardedMap<readonly Writer[]>;
+  readonly controller: Controller | null;
+  /** Each broker's initial number of records, by sid. */
+  readonly counts: ReadonlyMap<number, number>;
+  readonly leaving: ShutdownState | null;
+}
+
+/** Creates the state of a broker that is down and has the given replicas on disk. */
+export function downBroker(
+  sid: number,
+  options: Options,
+  counts: Broker["counts"],
+  replicas: Broker["replicas"],
+): Broker {
+  return {
+    kind: "broker",
+    sid,
+    options,
+    client: newClient(options.sessionTimeout),
+    registered: false,
+    role: "DOWN",
+    active: null,
+    epoch: 0,
+    replicas,
+    reach: null,
+    lagging: new Set(),
+    writers: ShardedMap.empty,
+    controller: null,
+    counts,
+    leaving: null,
+  };
+}
+
+export type KafkaEffect = Effect<KafkaMessage, KafkaEvent | StateEvent>;
+
+/**
+ * A mutable copy of a broker's state, used while the broker handles one input. It also collects the resulting effects,
+ * such as messages and timers.
+ */
+export type Draft = { -readonly [K in keyof Broker]: Broker[K] } & { readonly effects: KafkaEffect[] };
+
+export function emitEvent(draft: Draft, event: KafkaEvent | StateEvent): void {
+  draft.effects.push({ kind: "event", event });
+}
+
+/** Sends a request to ZooKeeper. Returns false, without sending, if the broker has no session. */
+export function sendToZooKeeper(draft: Draft, make: (session: number) => KafkaMessage): boolean {
+  const { session } = draft.client;
+  if (session === null) return false;
+  draft.effects.push({ kind: "send", to: "zookeeper", message: make(session) });
+  return true;
+}
+
+/**
+ * Asks ZooKeeper to write a partition's state, if the znode still has `version`. Returns false if the broker has no
+ * session.
+ */
+export function requestStateWrite(
+  draft: Draft,
+  writer: Writer,
+  path: string,
+  data: string,
+  version: number,
+  because?: StateWriteReason,
+): boolean {
+  const why = because && { because };
+  if (!sendToZooKeeper(draft, (session) => ({ kind: "set", session, path, data, version, ...why }))) return false;
+  draft.writers = draft.writers.with(path, [...(draft.writers.get(path) ?? []), writer]);
+  return true;
+}
+
+/**
+ * Removes the oldest pending write to `path`, which ZooKeeper has just answered. Returns who sent it: the controller or
+ * the partition leader.
+ */
+export function takeWriter(draft: Draft, path: string): Writer | undefined {
+  const [first, ...rest] = draft.writers.get(path) ?? [];
+  draft.writers = rest.length > 0 ? draft.writers.with(path, rest) : draft.writers.without(path);
+  return first;
+}
+
+/** Sets the broker's role, and emits a `state` event if the role changed. */
+export function changeRole(draft: Draft, to: Broker["role"], reason: string): void {
+  const from = draft.role;
+  draft.role = to;
+  const term = draft.controller?.epoch;
+  if (from !== to) {
+    const led = to === "LEADING" && term !== undefined;
+    emitEvent(draft, { type: "state", sid: draft.sid, from, to, reason, ...(led && { term }) });
+  }
+}

@@ -1,0 +1,154 @@
+/** Works out which records survive a change of partition leader, by replaying the leaders' appends and commits. */
+import { lineOf } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
+import type { AnyEvent, IndexedEvent } from "./trace-types.ts";
+
+/** A change of a partition's leader, with its effect on the partition's records. */
+export interface PartitionLeaderChange {
+  readonly partition: string;
+  /** The sid of the partition's new leader. */
+  readonly sid: number;
+  readonly was: number | null;
+  /** Number of committed records that the new leader lacks. */
+  readonly committedLost: number;
+  /** Number of uncommitted records that the new leader has. `lost` counts those that it lacks. */
+  readonly kept: number;
+  readonly lost: number;
+  readonly line: number;
+}
+
+interface PartitionProgress {
+  leader: number | null;
+  end: number;
+  committed: number;
+}
+
+/**
+ * Lists the partition leader changes in trace order. A write to an already replaced leader also gets an entry, with its
+ * records counted as lost.
+ */
+export function leaderChanges(events: readonly AnyEvent[]): PartitionLeaderChange[] {
+  return replayRecords(events).changes;
+}
+
+/** Whether any partition ends with no leader and with uncommitted records. */
+export function hasUndecidedRecords(events: readonly AnyEvent[]): boolean {
+  const offline = new Map<string, boolean>();
+  for (const event of events) if (event.type === "partition") offline.set(event.partition, event.leader === null);
+  const { known } = replayRecords(events);
+  return [...known].some(([partition, { end, committed }]) => offline.get(partition) === true && end > committed);
+}
+
+function replayRecords(events: readonly AnyEvent[]): {
+  known: ReadonlyMap<string, PartitionProgress>;
+  changes: PartitionLeaderChange[];
+} {
+  const known = new Map<string, PartitionProgress>();
+  const changes: PartitionLeaderChange[] = [];
+  events.forEach((event, at) => {
+    if (event.type === "partitions") begin(known, event);
+    else if (event.type === "records") apply(known, event, lineOf(at), changes);
+    else if (event.type === "leads") {
+      const change = changeOf(known, event, lineOf(at));
+      if (change) changes.push(change);
+    }
+  });
+  return { known, changes };
+}
+
+function begin(known: Map<string, PartitionProgress>, event: Extract<AnyEvent, { type: "partitions" }>): void {
+  const ends = new Map(event.ends.map(({ sid, end }) => [sid, end]));
+  for (const { partition, isr, replicas, leader } of event.partitions) {
+    const end = leader === null ? Math.max(...replicas.map((sid) => ends.get(sid) ?? 0)) : (ends.get(leader) ?? 0);
+    const committed = Math.min(end, ...isr.map((sid) => ends.get(sid) ?? 0));
+    known.set(partition, { leader, end, committed });
+  }
+}
+
+function apply(
+  known: Map<string, PartitionProgress>,
+  event: Extract<AnyEvent, { type: "records" }>,
+  line: number,
+  changes: PartitionLeaderChange[],
+): void {
+  const { partition, sid, change, from, to } = event;
+  const now = known.get(partition);
+  if (!now) return;
+  if (change === "committed") now.committed = Math.max(now.committed, to);
+  if (change !== "appended") return;
+  if (now.leader === sid) now.end = to;
+  else changes.push({ partition, sid, was: sid, committedLost: 0, kept: 0, lost: to - from, line });
+}
+
+function changeOf(
+  known: Map<string, PartitionProgress>,
+  event: Extract<AnyEvent, { type: "leads" }>,
+  line: number,
+): PartitionLeaderChange | null {
+  const { partition, sid, end } = event;
+  const before = known.get(partition);
+  known.set(partition, { leader: sid, end, committed: Math.min(end, before?.committed ?? end) });
+  if (!before || (before.leader === sid && before.end === end)) return null;
+  const { committed } = before;
+  return {
+    ...{ partition, sid, was: before.leader, line },
+    committedLost: Math.max(0, committed - end),
+    kept: Math.max(0, Math.min(end, before.end) - committed),
+    lost: Math.max(0, before.end - Math.max(end, committed)),
+  };
+}
+
+/** The writes that partition leaders accepted in one scenario step, and which of them were committed. */
+export interface WrittenRecords {
+  readonly appended: readonly IndexedEvent<"records">[];
+  /** The writes that were committed. `proofs` holds the trace events of those commits. */
+  readonly committed: readonly IndexedEvent<"records">[];
+  readonly proofs: readonly IndexedEvent<"records">[];
+  /** The writes that are still undecided: not committed, and not removed from the log. */
+  readonly waiting: readonly IndexedEvent<"records">[];
+}
+
+/**
+ * Finds out which writes were committed, by matching `appended` events with `committed` events. Two leaders of the same
+ * partition are tracked separately.
+ */
+export function findWrittenRecords(records: readonly IndexedEvent<"records">[]): WrittenRecords {
+  const waiting = new Map<string, IndexedEvent<"records">[]>();
+  const appended: IndexedEvent<"records">[] = [];
+  const committed: IndexedEvent<"records">[] = [];
+  const proofs: IndexedEvent<"records">[] = [];
+  for (const occurrence of records) {
+    const { partition, sid, change, to } = occurrence.event;
+    const key = `${sid} ${partition}`;
+    const own = waiting.get(key) ?? [];
+    if (change === "appended") {
+      appended.push(occurrence);
+      waiting.set(key, [...own, occurrence]);
+    } else if (change === "truncated") {
+      waiting.delete(key);
+    } else {
+      const done = own.filter(({ event }) => event.to <= to);
+      if (done.length === 0) continue;
+      committed.push(...done);
+      proofs.push(occurrence);
+      waiting.set(
+        key,
+        own.filter(({ event }) => event.to > to),
+      );
+    }
+  }
+  return { appended, committed, proofs, waiting: [...waiting.values()].flat() };
+}
+
+/** Returns the writes in `waiting` that are committed by the later trace events in `after`. */
+export function findCommittedLater(
+  waiting: readonly IndexedEvent<"records">[],
+  after: readonly IndexedEvent<"records">[],
+): IndexedEvent<"records">[] {
+  return waiting.filter(({ event: { sid, partition, to } }) => {
+    const next = after.find(({ event: { change, ...event } }) => {
+      const isOwn = event.sid === sid && event.partition === partition;
+      return isOwn && (change === "truncated" || (change === "committed" && event.to >= to));
+    });
+    return next?.event.change === "committed";
+  });
+}

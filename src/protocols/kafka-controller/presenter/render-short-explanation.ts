@@ -1,0 +1,37 @@
+import { viewOf } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
+import type { Presenter } from "../../api/protocol-output-interface.ts";
+import { explainNonLeaders } from "../../zookeeper-clients/explain/why-others-did-not-win.ts";
+import type { KafkaFact } from "../explain/explanation-types.ts";
+import type { KafkaTrace, TracedEvent } from "../explain/trace-types.ts";
+import type { LossReason } from "./en/explain-short.ts";
+import { messagesOf } from "./translations.ts";
+
+/** Kafka's short explanation: which broker owns /controller, and which partition leaders it chose. */
+export const shortExplanation: NonNullable<Presenter<TracedEvent, KafkaFact>["short"]> = {
+  words: (language) => messagesOf(language).short.facts,
+  others(trace, language) {
+    const { why } = messagesOf(language).short;
+    const asked = lastRace(trace);
+    // If there was no election, there is no need to explain why the other brokers lost.
+    return asked ? explainNonLeaders(trace, (sid) => why(whyNot(trace, sid, asked)), why) : [];
+  },
+};
+
+/** Returns the brokers that competed in the last controller election, or undefined if there was none. */
+function lastRace(trace: KafkaTrace): ReadonlySet<number> | undefined {
+  const controllers = viewOf(trace).ofType("controller");
+  const last = controllers.findLastIndex(({ event }) => event.change === "elected");
+  if (last < 0) return undefined;
+  const before = controllers.slice(0, last).findLastIndex(({ event }) => event.change === "elected");
+  const race = controllers.slice(before + 1).filter(({ event }) => event.change === "attempt");
+  return new Set(race.map(({ event }) => event.sid));
+}
+
+function whyNot(trace: KafkaTrace, sid: number, contenders: ReadonlySet<number>): LossReason {
+  if (contenders.has(sid)) return "late";
+  const { leaderships, trace: whole } = viewOf(trace);
+  const { events } = whole;
+  const crashed = events.some((event) => event.type === "state" && event.sid === sid && event.to === "DOWN");
+  if (crashed) return "back";
+  return leaderships.some((leadership) => leadership.sid === sid) ? "before" : "taken";
+}

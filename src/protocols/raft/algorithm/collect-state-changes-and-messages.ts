@@ -1,0 +1,72 @@
+import type { Address, Effect } from "../../../simulation/protocol-runner/protocol-interface.ts";
+import type { RaftEvent } from "./events.ts";
+import type { RaftMessage } from "./messages.ts";
+import { isRetryingWithoutProgress, isVoter, type Role, type Server, stateOf } from "./server-state.ts";
+
+type StateReason = Extract<RaftEvent, { type: "state" }>["reason"];
+
+/** Collects what a Raft server does while it handles one input: state changes, messages, timers and trace events. */
+export class EffectCollector {
+  server: Server;
+  readonly effects: Effect<RaftMessage, RaftEvent>[] = [];
+  /**
+   * True if the input belongs to an election that keeps failing. The simulation then does not wait for the resulting
+   * messages and events.
+   */
+  #redundant: boolean;
+
+  constructor(server: Server, redundant: boolean) {
+    this.server = server;
+    this.#redundant = redundant;
+  }
+
+  set(change: Partial<Server>): void {
+    this.server = { ...this.server, ...change };
+  }
+
+  /**
+   * Changes the server's role. Emits a `state` event only if `stateOf` changes too, such as from LOOKING to LEADING.
+   */
+  become(role: Role, reason: StateReason, change: Partial<Server> = {}): void {
+    const from = stateOf(this.server);
+    this.set({ ...change, role });
+    const to = stateOf(this.server);
+    if (from === to) return;
+    const { sid, currentTerm: term } = this.server;
+    if (from === "LEADING" || to === "LEADING") this.#redundant = false;
+    this.emitEvent({ type: "state", sid, from, to, reason, term });
+  }
+
+  emitEvent(event: RaftEvent): void {
+    this.effects.push({ kind: "event", event, ...(this.redundant && { redundant: true }) });
+  }
+
+  send(to: Address, message: RaftMessage): void {
+    if (this.redundant) this.effects.push({ kind: "send", to, message: { ...message, vain: true }, redundant: true });
+    else this.effects.push({ kind: "send", to, message });
+  }
+
+  /** Sends a message as a heartbeat. The simulation does not wait for heartbeats before it ends a scenario step. */
+  sendHeartbeat(to: Address, message: RaftMessage): void {
+    this.effects.push({ kind: "send", to, message, heartbeat: true });
+  }
+
+  get redundant(): boolean {
+    return this.#redundant || isRetryingWithoutProgress(this.server);
+  }
+
+  /** Restarts a voter's election timer with a new random timeout (Raft paper §5.2). */
+  resetElectionTimer(): void {
+    if (isVoter(this.server)) this.setTimer("election", this.server.config.options.electionTimeout);
+  }
+
+  setTimer(name: TimerName, ms: number | readonly [number, number]): void {
+    this.effects.push({ kind: "timer", name, ms });
+  }
+
+  cancel(name: TimerName): void {
+    this.effects.push({ kind: "cancel", name });
+  }
+}
+
+export type TimerName = "election" | "heartbeat" | "lease" | "answers";

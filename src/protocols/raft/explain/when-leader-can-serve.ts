@@ -1,0 +1,15 @@
+import type { ServiceRequirements } from "../../../compare/time-without-service.ts";
+import { majorityOf } from "../../../trace/cluster/count-votes-toward-quorum.ts";
+import type { RaftTrace } from "./reconstruct-run-from-trace.ts";
+
+/**
+ * Defines when a Raft leader can serve clients: it has committed an entry, and it can reach a majority of the voters.
+ */
+export function availabilityRequirementsOf({ header: { cluster } }: RaftTrace): ServiceRequirements {
+  const voters = new Set(cluster.servers.flatMap(({ sid, role }) => (role === "participant" ? [sid] : [])));
+  return {
+    isServed: (leader, reachability) =>
+      reachability.reachedBy(leader).filter((sid) => voters.has(sid)).length >= majorityOf(voters.size),
+    begins: ({ type }) => type === "commit",
+  };
+}

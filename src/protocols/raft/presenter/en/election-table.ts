@@ -1,0 +1,102 @@
+import { plural, pluralForm, shortServers } from "../../../../locales/en/grammar.ts";
+import type { ShortFactMessages } from "../../../api/protocol-output-interface.ts";
+import type { Answer, Entries, RaftFact } from "../../explain/explanation-types.ts";
+
+export const entries = ({ first, last }: Pick<Entries, "first" | "last">) =>
+  first === last ? `entry ${first}` : `entries ${first} to ${last}`;
+
+/** Returns a sentence that compares the log of candidate `sid` with the newer logs of the voters that refused it. */
+export function describeOlderLog(sid: number, { sids, end, candidate }: Answer): string {
+  const voters = shortServers(sids);
+  if (candidate.index === 0)
+    return `S${sid} has an empty log, but ${voters} ${pluralForm(sids, "has", "have")} entries.`;
+  const newerLogsEnd = pluralForm(sids, `the log of ${voters} ends`, `the logs of ${voters} end`);
+  return end.term === candidate.term
+    ? `S${sid}'s log ends at entry ${candidate.index}, but ${newerLogsEnd} at entry ${end.index}.`
+    : `S${sid}'s log ends in term ${candidate.term}, but ${newerLogsEnd} in term ${end.term}.`;
+}
+
+/** The English messages of Raft's election table. */
+export const en = {
+  votes: "votes",
+  count: (have: number, of: number, check: string | undefined) =>
+    `${have} of ${of}${check === undefined ? "" : ` ${check}`}`,
+  term: (term: number) => `term ${term}`,
+  terms: (first: number, last: number) =>
+    first === last ? `term ${first}` : `terms ${first} ${last === first + 1 ? "and" : "to"} ${last}`,
+  before: (term: number) => `before term ${term}`,
+
+  leads: (term: number) => `LEADS t${term}`,
+  stands: "stands",
+  votesFor: (sid: number) => `votes S${sid}`,
+  refuses: "refuses",
+  asks: "asks",
+  would: "would",
+  waits: "waits",
+
+  /** The first line of the legend. `term` is the term of the first leader shown, and is used as the example. */
+  needed: (voters: number, need: number, term: number) =>
+    `${plural(voters, "server")}, so ${need} vote${pluralForm(need, " is", "s are")} needed. "LEADS t${term}" means leader in term ${term}.`,
+  rule: "If a server hears from no leader within a random timeout, it becomes a candidate in a new term. Each server votes for the first candidate of a term, unless the candidate's log is older than its own.",
+  preVote: "Pre-vote: before starting a term, a server asks if the others would vote for it.",
+
+  reasons: {
+    candidacy({ sid, term, pre, encouraged, ms, no, votes, need, won, first, rivals, silent, of }, isNew) {
+      if (pre) {
+        const [alive] = no.filter(({ why }) => why === "leader-alive");
+        if (alive && isNew(`alive ${sid}`)) return `S${sid} starts no new term, because S${alive.leader} still leads.`;
+        return silent.length > of - need && isNew(`alone ${sid}`)
+          ? `S${sid} cannot reach a majority, so it starts no new term. As a result, S${sid} will not disrupt the other servers when it reconnects.`
+          : undefined;
+      }
+      if (won) {
+        if (encouraged) return `S${sid} wins term ${term}: a majority had agreed to vote for S${sid} in the pre-vote.`;
+        return `S${sid} wins term ${term}: it is the ${first ? "first" : "next"} server to time out (after ${ms} ms), and its log is new enough to get a majority of the votes.`;
+      }
+      const behind = no.find(({ why }) => why === "log-behind");
+      if (behind) {
+        return isNew(`behind ${sid}`)
+          ? `S${sid} ${first ? "becomes the first" : "also becomes a"} candidate after ${ms} ms, but its log is too old. ${describeOlderLog(sid, behind)}`
+          : undefined;
+      }
+      if (votes >= need)
+        return `S${sid} does not win term ${term}: enough servers voted for it, but a later term began before their votes arrived.`;
+      if (rivals.length > 0 && isNew("split")) {
+        return `Term ${term} has no winner: ${shortServers([sid, ...rivals])} were candidates at the same time, and split the votes.`;
+      }
+      if (silent.length > of - need && isNew("silent")) {
+        return `S${sid} cannot reach a majority (${need} servers), so it keeps starting new terms without winning.`;
+      }
+      return undefined;
+    },
+    "won-late": ({ sid, term }) => `S${sid} wins term ${term} with votes that it had requested earlier.`,
+    "led-on": ({ sid, beside: otherLeaders }) =>
+      `S${sid} has been replaced by ${shortServers(otherLeaders)}, but considers itself the leader until it reads its pending messages. S${sid} cannot commit writes, but may answer reads with stale data.`,
+    "steps-down": ({ sid, from }) =>
+      `S${sid} steps down because S${from} is in a higher term: the higher term always wins.`,
+    written({ leader, entries: written, on, of, need, committed, later }) {
+      const isOne = written.first === written.last;
+      const what = `Leader S${leader}'s ${entries(written)} ${isOne ? "is" : "are"}`;
+      const have = `${shortServers(on)} (${on.length} of ${of} servers) ${pluralForm(on, "has", "have")} ${isOne ? "it" : "them"}`;
+      if (committed) return `${what} committed: ${have}.`;
+      const why = on.length < need ? `only ${have}` : `${have}, but S${leader} gets no confirmation`;
+      return later === undefined
+        ? `${what} not committed: ${why}.`
+        : `${what} not committed until step ${later}. At first, ${why}.`;
+    },
+    "not-written": () => "Client writes are not accepted: there is no leader.",
+    discards: ({ sids, entries: lost, leader, wiped }, isNew) => {
+      if (!isNew(`log ${sids}`)) return undefined;
+      const deletes = `${shortServers(sids)} ${pluralForm(sids, "deletes", "delete")}`;
+      return wiped
+        ? `${deletes} ${entries(lost)} to match leader S${leader}'s log. Even committed entries may be lost, because the ${pluralForm(wiped, "disk", "disks")} of ${shortServers(wiped)} ${pluralForm(wiped, "was", "were")} wiped.`
+        : `${deletes} uncommitted ${entries(lost)} to match leader S${leader}'s log.`;
+    },
+    "caught-up": ({ sids }, isNew) =>
+      !isNew(`log ${sids}`)
+        ? undefined
+        : `${shortServers(sids)} ${pluralForm(sids, "gets", "get")} ${pluralForm(sids, "its", "their")} missing log entries from the leader.`,
+  } as ShortFactMessages<RaftFact>,
+};
+
+export type RaftBoardMessages = typeof en;

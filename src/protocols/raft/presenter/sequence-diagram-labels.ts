@@ -1,0 +1,10 @@
+import type { ArrowLabel } from "../../../render/mermaid.ts";
+import type { MessageEvent } from "../../../trace/format/non-zookeeper-event-types.ts";
+
+/** Labels the vote requests and their replies for the sequence diagram, with the names from the Raft paper. */
+export function labelMessage({ kind, content = {} }: MessageEvent): ArrowLabel | undefined {
+  const { term, asked, voteGranted } = content;
+  if (kind === "RequestVote" || kind === "PreVote") return { text: `${kind}(term ${term})` };
+  if (kind !== "RequestVoteResult" && kind !== "PreVoteResult") return undefined;
+  return { text: `term ${asked}: voteGranted=${voteGranted}`, kind: "reply" };
+}

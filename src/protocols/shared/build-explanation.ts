@@ -1,0 +1,244 @@
+import { addFileToError, TraceError } from "../../errors/invalid-trace-error.ts";
+import { explanationMessagesOf, protocolMessagesOf } from "../../locales/index.ts";
+import type { Language } from "../../locales/languages.ts";
+import { renderBlocks } from "../../render/choose-text-or-markdown.ts";
+import type { Block } from "../../render/document-element-types.ts";
+import {
+  buildFullExplanationBlocks,
+  type FullExplanationText,
+} from "../../render/non-zookeeper-protocols/full-explanation.ts";
+import {
+  buildShortExplanationBlocks,
+  type ShortExplanationText,
+} from "../../render/non-zookeeper-protocols/short-explanation.ts";
+import type { Style } from "../../render/output-style.ts";
+import type { Cluster } from "../../scenario/model/cluster.ts";
+import { traceHeader } from "../../simulation/trace-header.ts";
+import { sanitize } from "../../text/strip-control-characters.ts";
+import { expectedLeader } from "../../trace/cluster/expected-leader.ts";
+import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
+import {
+  isHeader,
+  isResult,
+  type ProtocolEvent,
+  type ProtocolResult,
+  type ProtocolTrace,
+} from "../../trace/format/non-zookeeper-event-types.ts";
+import { viewOf } from "../../trace/query/trace-indexed-by-step-and-type.ts";
+import type { ProtocolModule } from "../api/define-protocol.ts";
+import type { ExplainOptions, ExplainResult, ProtocolService, Source } from "../api/protocol-interface.ts";
+import type {
+  Fact,
+  FactMessages,
+  ProtocolExplanation,
+  ShortFactMessages,
+  Statement,
+} from "../api/protocol-output-interface.ts";
+import { checkStep } from "../api/validate-step-number.ts";
+import { renderExplanationJson } from "./explanation-as-json.ts";
+
+/**
+ * A trace with the line number of each event in the input (`inputLines`). If the trace is truncated, `cutAfter` is its last
+ * usable line.
+ */
+interface LocatedTrace {
+  readonly trace: ProtocolTrace;
+  readonly inputLines: readonly number[];
+  readonly cutAfter: number | undefined;
+}
+
+interface ExplainableProtocol extends Pick<ProtocolService, "name" | "simulate"> {
+  readonly presenter: ProtocolModule["presenter"];
+}
+
+/** Explains a trace or a scenario of a protocol such as Raft. A scenario is simulated first. */
+export async function explainActorProtocol(
+  { presenter, simulate }: ExplainableProtocol,
+  source: Source,
+  options: ExplainOptions,
+  style: () => Style,
+): Promise<ExplainResult> {
+  const { step } = options;
+  const located = source.kind === "trace" ? await readTrace(source) : simulateTrace(simulate, source.cluster);
+  checkStep(step, viewOf(located.trace));
+  const explanation = replaceAnswerIfTruncated(presenter.explain(located.trace), located.trace);
+  const met = located.trace.result?.expect !== "failed";
+  const { format, brief } = options;
+  if (format === "json" || format === "document") {
+    const jsonOptions = { format, brief, cutAfter: located.cutAfter, toInputLine: inputLineMapper(located) };
+    return { text: renderExplanationJson(selectStep(explanation, step), located.trace, jsonOptions), met };
+  }
+  const outputStyle = style();
+  const { messages } = outputStyle;
+  const { language } = messages;
+  const words = protocolMessagesOf(language);
+  const cut = (fact: Fact) => words.atCut(presenter.leaderTitle(language), (fact as TruncatedTraceFact).leading);
+  const all = { ...presenter.words(language), cut };
+  const { cutAfter } = located;
+  const frame = explanationMessagesOf(language);
+  const cutText = cutAfter === undefined ? undefined : frame.cut(cutAfter);
+  const print = (blocks: Block[]) => renderBlocks(blocks, options.format, outputStyle);
+  // `--source` needs the full explanation, because the short one cannot cite trace lines.
+  if (presenter.short && !options.full && !options.source) {
+    const short = presenter.short.words(language);
+    // In a truncated trace any server might still win, so do not explain why a server lost.
+    const others = located.trace.result ? presenter.short.others(located.trace, language) : [];
+    const shortText = {
+      ...formatShortExplanation(explanation, { all, short }, located.trace, step),
+      others,
+      cut: cutText,
+    };
+    if (options.brief) return { text: formatBrief(shortText.answer, cutText, language), met };
+    return { text: print(buildShortExplanationBlocks(shortText, frame, messages)), met };
+  }
+  const fullText = formatFullExplanation(selectStep(explanation, step), all, located);
+  if (options.brief) return { text: formatBrief(fullText.answer.text, cutText, language), met };
+  const blocks = buildFullExplanationBlocks(fullText, {
+    messages,
+    words,
+    frame,
+    source: options.source === true,
+  });
+  return { text: print(blocks), met };
+}
+
+/** Keeps only the section about scenario step number `step` (from 1). Without `step`, keeps all sections. */
+function selectStep(explanation: ProtocolExplanation<Fact>, step: number | undefined): ProtocolExplanation<Fact> {
+  if (step === undefined) return explanation;
+  return { ...explanation, parts: explanation.parts.filter(({ at }) => at !== undefined).slice(step - 1, step) };
+}
+
+/** Formats the one line of `explain --brief`. `cut` is the warning about a truncated trace, if there is one. */
+function formatBrief(answer: string, cut: string | undefined, language: Language): string {
+  return `${explanationMessagesOf(language).sentences([answer, ...(cut === undefined ? [] : [cut])])}\n`;
+}
+
+/** The explanation's result for a truncated trace: the servers that were acting as leader at its last line. */
+interface TruncatedTraceFact extends Fact {
+  readonly kind: "cut";
+  readonly leading: readonly number[];
+}
+
+/** A truncated trace has no known winner, so make the explanation report who was leading at the last line. */
+function replaceAnswerIfTruncated(
+  explanation: ProtocolExplanation<Fact>,
+  trace: ProtocolTrace,
+): ProtocolExplanation<Fact> {
+  if (trace.result) return explanation;
+  const leaders = viewOf(trace).leadersAt(trace.events.length);
+  const fact: TruncatedTraceFact = { kind: "cut", leading: sidsOf(leaders) };
+  return { ...explanation, answer: { fact, lines: leaders.flatMap(({ began }) => (began ? [began.line] : [])) } };
+}
+
+function simulateTrace(simulate: ProtocolService["simulate"], cluster: Cluster): LocatedTrace {
+  const events: ProtocolEvent[] = [];
+  const result = simulate(cluster, (event) => events.push(event as ProtocolEvent), {
+    keepsEvents: true,
+  }) as ProtocolResult;
+  const trace = { header: traceHeader(cluster), events, result };
+  return { trace, inputLines: events.map((_, at) => at + 2), cutAfter: undefined };
+}
+
+async function readTrace({ name, lines }: Extract<Source, { kind: "trace" }>): Promise<LocatedTrace> {
+  let header: ProtocolTrace["header"] | undefined;
+  let result: ProtocolResult | undefined;
+  let cutAfter: number | undefined;
+  const events: ProtocolEvent[] = [];
+  const inputLines: number[] = [];
+  let last = 1;
+  try {
+    for await (const batch of lines) {
+      for (const { line, place } of batch) {
+        last = place;
+        if (isHeader(line)) header = line;
+        else if (isResult(line)) result = line as ProtocolResult;
+        else {
+          events.push(line as ProtocolEvent);
+          inputLines.push(place);
+        }
+      }
+    }
+  } catch (error) {
+    // A truncated trace can still be explained up to its last complete line.
+    if (!(header && error instanceof TraceError && error.cut)) throw addFileToError(name, error);
+    cutAfter = Math.max(last, error.fault[0] === "cutLine" ? error.line - 1 : error.line);
+  }
+  if (!header) throw new Error("a trace was read to its end without a header");
+  return { trace: { header, events, result }, inputLines, cutAfter };
+}
+
+/**
+ * Returns a function that maps trace line numbers to line numbers in the input file. They differ if the file also
+ * contains other text.
+ */
+function inputLineMapper({ inputLines }: LocatedTrace): (line: number) => number {
+  return (line) => inputLines[line - 2] ?? line;
+}
+
+/**
+ * Builds the text of the short explanation, with one paragraph per scenario step. A rule that applies several times is
+ * stated in full only once.
+ */
+function formatShortExplanation(
+  { answer, parts, today }: ProtocolExplanation<Fact>,
+  { all, short }: { readonly all: FactMessages<Fact>; readonly short: ShortFactMessages<Fact> },
+  { header, result }: ProtocolTrace,
+  step: number | undefined,
+): Omit<ShortExplanationText, "others" | "cut"> {
+  const told = new Set<string>();
+  const isNew = (rule: string) => !told.has(rule) && told.add(rule).has(rule);
+  const formatFact = (fact: Fact): string[] => {
+    const word = short[fact.kind] ?? all[fact.kind];
+    if (!word) throw new Error(`no words for a fact of kind ${fact.kind}`);
+    const text = word(fact, isNew);
+    return text === undefined ? [] : [sanitize(text)];
+  };
+  const steps = parts
+    .filter(({ at }) => at !== undefined)
+    .map((part, at) => ({
+      number: at + 1,
+      // Remove duplicates: several Kafka partitions can produce the same sentence.
+      sentences: [...new Set([part.heading, ...part.told.map(({ fact }) => fact)].flatMap(formatFact))],
+    }));
+  // Sentences that belong to no scenario step become closing notes. Skip those with a label: they say why a server
+  // lost, and are printed separately.
+  const closingNotes = parts.flatMap(({ at, told: all }) =>
+    at === undefined ? all.filter(({ label }) => !label) : [],
+  );
+  return {
+    answer: formatFact(answer.fact).join(""),
+    steps: steps.filter(({ number }) => step === undefined || number === step),
+    notes: [...closingNotes.map(({ fact }) => fact), ...today].flatMap(formatFact),
+    unexpected: result?.expect === "failed" ? { expected: expectedLeader(header), found: result.leader } : undefined,
+    hasLeader: result ? result.leader !== null : true,
+  };
+}
+
+function formatFullExplanation(
+  explanation: ProtocolExplanation<Fact>,
+  words: FactMessages<Fact>,
+  located: LocatedTrace,
+): FullExplanationText {
+  const { answer, parts, today } = explanation;
+  const { header, result } = located.trace;
+  const formatFact = (fact: Fact) => {
+    const word = words[fact.kind];
+    if (!word) throw new Error(`no words for a fact of kind ${fact.kind}`);
+    return sanitize(word(fact));
+  };
+  const told = ({ fact, lines }: Statement<Fact>) => ({
+    text: formatFact(fact),
+    lines: lines.map(inputLineMapper(located)),
+  });
+  return {
+    answer: told(answer),
+    parts: parts.map((part) => ({
+      heading: formatFact(part.heading),
+      ...(part.at !== undefined && { at: part.at }),
+      told: part.told.map((one) => ({ ...told(one), ...(one.label !== undefined && { label: sanitize(one.label) }) })),
+    })),
+    today: today.map(formatFact),
+    cutAfter: located.cutAfter,
+    unexpected: result?.expect === "failed" ? { expected: expectedLeader(header), found: result.leader } : undefined,
+  };
+}

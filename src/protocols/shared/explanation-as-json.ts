@@ -1,0 +1,143 @@
+import { escapeJsonForTerminal } from "../../errors/quote-value-in-error.ts";
+import { expectedLeader } from "../../trace/cluster/expected-leader.ts";
+import type { StepAction } from "../../trace/format/events.ts";
+import type { ProtocolResult, ProtocolTrace } from "../../trace/format/non-zookeeper-event-types.ts";
+import { hexZxid } from "../../zxid.ts";
+import type { Fact, ProtocolExplanation, Statement } from "../api/protocol-output-interface.ts";
+
+/**
+ * The data behind one sentence of an explanation. `events` lists the trace lines that support the sentence. The trace's
+ * header is line 1.
+ */
+type FactWithLines<F extends Fact> = F & { readonly events: readonly number[] };
+
+/** One section of the explanation document. It describes either one scenario step or the whole run. */
+interface PartDocument<F extends Fact> {
+  /** Position of this section in the explanation, starting at 1. */
+  readonly number: number;
+  /** The scenario step that this section describes, or null if it is not about a single step. `index` starts at 0. */
+  readonly step: { readonly index: number; readonly action: StepAction } | null;
+  /** Time at which the section's scenario step starts, in ms since the first event of the trace. */
+  readonly start?: number;
+  /** The data behind this section's heading. */
+  readonly heading: F;
+  readonly facts: readonly (FactWithLines<F> & {
+    /** A label that is printed before the sentence, such as a sid or a partition name. */
+    readonly label?: string;
+  })[];
+}
+
+interface Envelope {
+  readonly type: "explanation";
+  readonly version: 1;
+  /** The protocol's name, as passed to `--protocol`. */
+  readonly protocol: string;
+}
+
+/** The last fields of a full explanation document: the closing notes and the result of the run. */
+interface ClosingFields<F extends Fact> {
+  /** Closing notes on how the real software differs today, and on what the simulation omits. */
+  readonly today: readonly F[];
+  /** The last line of the trace, which holds the result of the run. Absent if the trace is truncated. */
+  readonly result?: ProtocolResult | undefined;
+}
+
+interface BriefDocument<F extends Fact> extends Envelope {
+  /** The main answer: which server leads and by which rule, or why there is no leader. */
+  readonly answer: FactWithLines<F>;
+  /** Has one entry if the trace is truncated, and is empty otherwise. `line` is the trace's last usable line. */
+  readonly unknown: readonly { readonly kind: "cut"; readonly line: number }[];
+  /** The leader that the scenario expects, and whether the expectation was met. */
+  readonly expect?: { readonly leader: number | null; readonly met: boolean };
+}
+
+interface FullDocument<F extends Fact> extends BriefDocument<F>, ClosingFields<F> {
+  readonly parts: readonly PartDocument<F>[];
+}
+
+/** The output of `explain --format document`, which has the same shape for all protocols. */
+export type ProtocolExplanationDocument<F extends Fact> = FullDocument<F> | BriefDocument<F>;
+
+/**
+ * The output of `explain --json`. Each sentence is given as `fact` (its data) and `lines` (the trace lines that support
+ * it).
+ */
+export interface ProtocolExplanationJson<F extends Fact> extends Envelope, Partial<ClosingFields<F>> {
+  /** The main answer: which server leads and by which rule, or why there is no leader. */
+  readonly answer: Statement<F>;
+  /** If the trace is truncated, the number of its last usable line. */
+  readonly cutAfter?: number;
+  /** The sections of the explanation, most of which describe one scenario step. Absent with `--brief`. */
+  readonly parts?: ProtocolExplanation<F>["parts"];
+}
+
+interface JsonOptions {
+  readonly format: "json" | "document";
+  /** Whether to output only who leads and why, without the details of each scenario step. */
+  readonly brief?: true | undefined;
+  readonly cutAfter: number | undefined;
+  /** Converts a trace line number to its line number in the input file. */
+  readonly toInputLine: (line: number) => number;
+}
+
+/** Renders an explanation as one JSON document, with zxids as `"0x…"` strings. */
+export function renderExplanationJson(
+  explanation: ProtocolExplanation<Fact>,
+  trace: ProtocolTrace,
+  options: JsonOptions,
+): string {
+  const envelope: Envelope = { type: "explanation", version: 1, protocol: trace.header.protocol };
+  const body =
+    options.format === "json" ? toLegacyJson(explanation, trace, options) : toDocument(explanation, trace, options);
+  const hex = (_: string, value: unknown) => (typeof value === "bigint" ? hexZxid(value) : value);
+  return `${escapeJsonForTerminal(JSON.stringify({ ...envelope, ...body }, hex, 2))}\n`;
+}
+
+function toLegacyJson(
+  { answer, parts, today }: ProtocolExplanation<Fact>,
+  { result }: ProtocolTrace,
+  { brief, cutAfter, toInputLine }: JsonOptions,
+): Omit<ProtocolExplanationJson<Fact>, keyof Envelope> {
+  const withInputLines = <S extends Statement<Fact>>(told: S): S => ({ ...told, lines: told.lines.map(toInputLine) });
+  return {
+    answer: withInputLines(answer),
+    ...(cutAfter !== undefined && { cutAfter }),
+    ...(!brief && { parts: parts.map((part) => ({ ...part, told: part.told.map(withInputLines) })), today, result }),
+  };
+}
+
+function toDocument(
+  { answer, parts, today }: ProtocolExplanation<Fact>,
+  { header, result }: ProtocolTrace,
+  { brief, cutAfter, toInputLine }: JsonOptions,
+): Omit<FullDocument<Fact>, keyof Envelope> | Omit<BriefDocument<Fact>, keyof Envelope> {
+  const withLines = ({ fact, lines }: Statement<Fact>): FactWithLines<Fact> => ({
+    ...fact,
+    events: lines.map(toInputLine),
+  });
+  const short = {
+    answer: withLines(answer),
+    unknown: cutAfter === undefined ? [] : [{ kind: "cut", line: cutAfter } as const],
+    ...(result?.expect && { expect: { leader: expectedLeader(header), met: result.expect === "met" } }),
+  };
+  if (brief) return short;
+  const told = parts.map(({ heading, at, told }, index) => ({
+    number: index + 1,
+    step: stepOf(heading),
+    ...(at !== undefined && { start: at }),
+    heading,
+    facts: told.map(({ label, ...one }) => ({ ...withLines(one), ...(label !== undefined && { label }) })),
+  }));
+  return { ...short, parts: told, today, result };
+}
+
+/**
+ * Returns the scenario step that a heading of the explanation refers to, or null if there is none. Step headings have
+ * the same fields in every protocol.
+ */
+function stepOf(
+  heading: Fact & { readonly number?: number; readonly action?: StepAction },
+): PartDocument<Fact>["step"] {
+  const { kind, number, action } = heading;
+  return kind === "step" && number !== undefined && action ? { index: number - 1, action } : null;
+}

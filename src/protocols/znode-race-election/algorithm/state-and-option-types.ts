@@ -1,0 +1,74 @@
+import type { Effect, Step } from "../../../simulation/protocol-runner/protocol-interface.ts";
+import type { Client } from "../../zookeeper-clients/algorithm/client-session.ts";
+import type { Reply, Request } from "../../zookeeper-clients/algorithm/messages.ts";
+import type { ZnodeEvent } from "../../zookeeper-clients/algorithm/session-and-watch-trace-events.ts";
+import type { Store } from "../../zookeeper-clients/algorithm/zookeeper-service-state.ts";
+
+export interface RaceOptions {
+  /** Number of partitions. Each has its own leader and a replica on every server. */
+  readonly partitions: number;
+  readonly sessionTimeout: number;
+}
+
+export type RaceMessage = Request | Reply;
+
+/** A server that has a replica of every partition. */
+export interface Replica {
+  readonly kind: "replica";
+  readonly sid: number;
+  readonly up: boolean;
+  readonly client: Client;
+  /** The leader of each partition as far as this replica knows, or null if it knows none. */
+  readonly leaders: readonly (number | null)[];
+}
+
+export interface Service {
+  readonly kind: "service";
+  readonly store: Store;
+  /** The timeout of every session, in ms. */
+  readonly timeoutMs: number;
+}
+
+export type RaceState = Replica | Service;
+
+/** A replica's belief about who leads a partition changed. Partitions are numbered from 1. */
+export interface ViewEvent {
+  readonly type: "view";
+  readonly sid: number;
+  readonly partition: number;
+  readonly leader: number | null;
+  /**
+   * What made the replica change its belief: it created or read the leader znode, its watch fired, or its session
+   * expired.
+   */
+  readonly why: "created" | "read" | "watch" | "session-expired";
+}
+
+/** Reports the number of watches in ZooKeeper at the start of each scenario step. */
+export interface WatchCountEvent {
+  readonly type: "holds";
+  readonly watches: number;
+}
+
+export interface RaceRoleEvent {
+  readonly type: "state";
+  readonly sid: number;
+  readonly from: "LOOKING" | "FOLLOWING" | "LEADING" | "DOWN";
+  readonly to: "LOOKING" | "FOLLOWING" | "LEADING";
+  readonly reason: string;
+}
+
+export type RaceEvent = ZnodeEvent | ViewEvent | WatchCountEvent | RaceRoleEvent;
+export type RaceEffect = Effect<RaceMessage, RaceEvent>;
+export type RaceStep = Step<RaceState, RaceMessage, RaceEvent>;
+
+/** Returns the path of a partition's leader znode. Partitions are numbered from 1. */
+export function leaderPath(partition: number): string {
+  return `/partition-${partition}/leader`;
+}
+
+/** Returns the partition number in a leader znode path, or null for any other path. */
+export function partitionOf(path: string): number | null {
+  const [, digits] = /^\/partition-(\d+)\/leader$/.exec(path) ?? [];
+  return digits === undefined ? null : Number(digits);
+}

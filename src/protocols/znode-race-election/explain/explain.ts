@@ -1,0 +1,134 @@
+import type { Summary } from "../../../compare/run-measurement-types.ts";
+import { type Step, viewOf } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
+import type { Part, ProtocolExplanation, Statement } from "../../api/protocol-output-interface.ts";
+import {
+  expiryNoticeFacts,
+  leaderlessGapFacts,
+  overlapAndFencingFacts,
+  sessionExpiryFacts,
+  sortFacts,
+} from "../../zookeeper-clients/explain/explanation-types.ts";
+import { measureZnodeOutages } from "../../zookeeper-clients/explain/time-without-leader.ts";
+import {
+  collectStepStatistics,
+  partitionsOf,
+  type RaceFact,
+  type RaceTrace,
+  type StepStatistics,
+  type TracedRaceEvent,
+  timeoutOf,
+} from "./explanation-types.ts";
+
+type RaceStep = Step<RaceTrace["events"][number]>;
+
+/** Builds the explanation of a znode-race trace. The leader is the server that created the znode first. */
+export function explain(trace: RaceTrace): ProtocolExplanation<RaceFact> {
+  const { steps } = viewOf(trace);
+  const tallies = steps.map(collectStepStatistics);
+  return {
+    answer: answerOf(trace, tallies),
+    parts: steps.map((step, at) => partOf(trace, step, tallies[at] ?? collectStepStatistics(step))),
+    today: [{ kind: "choice" }, { kind: "kafka" }, { kind: "simulated" }],
+  };
+}
+
+function answerOf(trace: RaceTrace, tallies: readonly StepStatistics[]): Statement<RaceFact> {
+  const { events, result } = trace;
+  const settled = events.findLast(({ type }) => type === "settled") as { readonly leader?: number | null } | undefined;
+  const leader = result ? result.leader : (settled?.leader ?? null);
+  if (leader === null) {
+    const servers = result?.servers ?? [];
+    return { fact: { kind: "nobody", down: servers.every(({ state }) => state === "DOWN") }, lines: [] };
+  }
+  const race = tallies.flatMap(({ races }) => races).findLast((order) => order.some(({ won }) => won)) ?? [];
+  const server = result?.servers.find(({ sid }) => sid === leader);
+  const led = typeof server?.["leads"] === "number" ? server["leads"] : 1;
+  const tried = new Set(race.map(({ sid }) => sid)).size;
+  const lines = race.map(({ line }) => line);
+  return { fact: { kind: "leads", leader, tried, partitions: partitionsOf(trace), led }, lines };
+}
+
+function partOf(trace: RaceTrace, step: RaceStep, tally: StepStatistics): Part<RaceFact> {
+  const { number, start } = step;
+  const { action } = step.step;
+  const of = viewOf(trace).steps.length;
+  const told = sortFacts<RaceFact>([
+    ...sessionExpiryFacts(trace, step, timeoutOf(trace)),
+    ...overlapAndFencingFacts(trace, step),
+    ...expiryNoticeFacts(trace, step),
+    ...herdFacts(trace, tally),
+    ...raceFacts(tally),
+    ...ownZnodeFacts(step),
+    ...viewFacts(trace, tally),
+    ...leaderlessGapFacts(trace, step),
+    ...distributionFacts(trace, tally),
+    ...loadFacts(trace, tally),
+  ]);
+  const nothing: Statement<RaceFact>[] = told.length > 0 ? [] : [{ fact: { kind: "nothing" }, lines: [] }];
+  return { heading: { kind: "step", number, of, action }, at: start, told: [...told, ...nothing] };
+}
+
+function herdFacts(
+  trace: RaceTrace,
+  { fired, woken, before, after, firedLines }: StepStatistics,
+): Statement<RaceFact>[] {
+  if (fired === 0) return [];
+  const partitions = partitionsOf(trace);
+  return [{ fact: { kind: "herd", fired, partitions, woken, before, after }, lines: firedLines }];
+}
+
+function raceFacts(tally: StepStatistics): Statement<RaceFact>[] {
+  return tally.races.map((order) => {
+    const winner = order.find(({ won }) => won)?.sid ?? null;
+    const sids = order.map(({ sid }) => sid);
+    return { fact: { kind: "race", order: sids, winner }, lines: order.map(({ line }) => line) };
+  });
+}
+
+/** Explains the case in which a server leads partition 1 because the znode from its earlier session still exists. */
+function ownZnodeFacts({ events, lineOf }: RaceStep): Statement<RaceFact>[] {
+  return (events as readonly TracedRaceEvent[]).flatMap((event, at): Statement<RaceFact>[] => {
+    if (event.type !== "view" || event.partition !== 1) return [];
+    const own = event.leader === event.sid && event.why === "read";
+    return own ? [{ fact: { kind: "own-znode", sid: event.sid }, lines: [lineOf(at)] }] : [];
+  });
+}
+
+function distributionFacts(
+  trace: RaceTrace,
+  { races: { length }, won, tried, refused }: StepStatistics,
+): Statement<RaceFact>[] {
+  if (length === 0 || partitionsOf(trace) === 1) return [];
+  const shares = [...won].sort(([a], [b]) => a - b);
+  return [{ fact: { kind: "spread", won: shares, tried, refused }, lines: [] }];
+}
+
+function viewFacts(trace: RaceTrace, tally: StepStatistics): Statement<RaceFact>[] {
+  const first = tally.views.get(1);
+  if (!first || first.first.sid === first.last.sid) return [];
+  const spans = [...tally.views.values()].map((view) => view.last.t - view.first.t);
+  const worst = spans.reduce((most, span) => Math.max(most, span), 0);
+  const ms = first.last.t - first.first.t;
+  const lines = [first.first.line, first.last.line];
+  const fact = { kind: "views", first: first.first.sid, last: first.last.sid, ms, worst } as const;
+  return [{ fact: { ...fact, partitions: partitionsOf(trace) }, lines }];
+}
+
+function loadFacts(trace: RaceTrace, { messages, after, tried }: StepStatistics): Statement<RaceFact>[] {
+  if (tried === 0) return [];
+  const partitions = partitionsOf(trace);
+  const replicas = Math.round(after / partitions);
+  return [{ fact: { kind: "load", messages, held: after, replicas, partitions }, lines: [] }];
+}
+
+/** Summarizes a trace for `compare`, counting fired watches and attempts to create a znode. */
+export function summarize(trace: RaceTrace): Summary {
+  let watches = 0;
+  let count = 0;
+  for (const event of trace.events as readonly TracedRaceEvent[]) {
+    if (event.type === "watch" && event.change === "fired") watches++;
+    if (event.type === "znode" && event.change === "created") count++;
+    if (event.type === "refused" && event.request === "create") count++;
+  }
+  return { watches, attempts: { count, unit: "attempt" }, write: "outside", ...measureZnodeOutages(trace) };
+}

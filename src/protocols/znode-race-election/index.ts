@@ -1,0 +1,26 @@
+import { defineProtocolModule } from "../api/define-protocol.ts";
+import { defaultLeaderTitle } from "../api/protocol-output-interface.ts";
+import { labelZnodeMessage } from "../zookeeper-clients/presenter/sequence-diagram-labels.ts";
+import { znodeRace as protocol } from "./algorithm/protocol-definition.ts";
+import { leaderPath } from "./algorithm/state-and-option-types.ts";
+import { explain, summarize } from "./explain/explain.ts";
+import { csvColumns } from "./presenter/csv-columns.ts";
+import { renderRaceBoard } from "./presenter/election-table.ts";
+import { shortExplanation } from "./presenter/render-short-explanation.ts";
+import { renderSection } from "./presenter/tables-per-scenario-step.ts";
+import { messagesOf } from "./presenter/translations.ts";
+import { raceSchemas } from "./schemas/trace-event-schemas.ts";
+
+export const znodeRace = defineProtocolModule(protocol, {
+  schemas: raceSchemas,
+  columns: csvColumns,
+  section: renderSection,
+  board: renderRaceBoard,
+  labelMessage: (message) => labelZnodeMessage(message, leaderPath(1)),
+  explain,
+  words: (language) => messagesOf(language).words.facts,
+  short: shortExplanation,
+  summary: summarize,
+  leaderTitle: defaultLeaderTitle,
+  decides: (language) => messagesOf(language).words.decides,
+});

@@ -1,0 +1,48 @@
+/**
+ * Renders the election table of the znode race. It shows who owns the leader znode, who is notified of its deletion,
+ * and who creates it next.
+ */
+import { viewOf } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
+import { defaultLeaderTitle, type Presenter } from "../../api/protocol-output-interface.ts";
+import { renderProtocolBoard } from "../../election-table/build-table.ts";
+import { runningCell } from "../../zookeeper-clients/presenter/election-table/cells.ts";
+import { renderFooterSentences } from "../../zookeeper-clients/presenter/election-table/footer.ts";
+import { buildZnodeRows, ownerAt } from "../../zookeeper-clients/presenter/election-table/rows-about-leader-znode.ts";
+import { znodeMessagesOf } from "../../zookeeper-clients/presenter/translations.ts";
+import { leaderPath } from "../algorithm/state-and-option-types.ts";
+import { explain } from "../explain/explain.ts";
+import { partitionsOf, type RaceFact, type TracedRaceEvent } from "../explain/explanation-types.ts";
+import { shortExplanation } from "./render-short-explanation.ts";
+import { messagesOf } from "./translations.ts";
+
+/** Selects the sentences that are printed below the election table. */
+function isShownInFooter(fact: RaceFact): boolean {
+  return fact.kind === "expired" ? fact.znodes > 0 : ["herd", "spread", "fence"].includes(fact.kind);
+}
+
+export const renderRaceBoard: NonNullable<Presenter<TracedRaceEvent, RaceFact>["board"]> = (trace, options) => {
+  const { language } = options;
+  const words = znodeMessagesOf(language).board;
+  const view = viewOf(trace);
+  const path = leaderPath(1);
+  const before = trace.header.cluster.leader ?? null;
+  return renderProtocolBoard(trace, options, {
+    leaderTitle: defaultLeaderTitle(language),
+    above: messagesOf(language).words.above(partitionsOf(trace)),
+    extraColumn: {
+      head: words.service,
+      cell: (index) => ({ text: words.znodeOf(ownerAt(view, path, before, index)) }),
+    },
+    cell: (sid, { state }, index) =>
+      runningCell(view, { sid, state, index }, { leads: words.leads, follows: { text: words.watches } }, words),
+    elected: words.leadsNow,
+    rows: (segment) => buildZnodeRows(view, segment, path, words),
+    below: (segments) =>
+      renderFooterSentences(
+        explain(trace),
+        shortExplanation.words(language),
+        isShownInFooter,
+        segments.map(({ number }) => number),
+      ),
+  });
+};

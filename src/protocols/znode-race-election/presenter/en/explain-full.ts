@@ -1,0 +1,138 @@
+import { list, plural, pluralForm, servers, serversInOrder } from "../../../../locales/en/grammar.ts";
+import type { FactMessages } from "../../../api/protocol-output-interface.ts";
+import { en as sessions } from "../../../zookeeper-clients/presenter/en/explain-full.ts";
+import type { RaceFact } from "../../explain/explanation-types.ts";
+
+/** A row in the first partition's event table. Servers with the same event in the same millisecond share a row. */
+export type Row =
+  | { readonly kind: "crash" | "connects" | "fires" | "first" | "leads" | "learns" | "watches" }
+  | { readonly kind: "late" | "reads"; readonly leader: number | null }
+  | { readonly kind: "breaks"; readonly of: number; readonly dropped: number }
+  /** The session of server `of` expired, which deleted `znodes` znodes. */
+  | { readonly kind: "expires"; readonly of: number; readonly znodes: number };
+
+/** The messages that every language must provide for `explain --full` and the tables of the znode-race protocol. */
+export interface RaceFullMessages {
+  readonly facts: FactMessages<RaceFact>;
+  readonly decides: string;
+  /** The lines that state the election rule. They are printed above the election table. */
+  readonly above: (partitions: number) => readonly string[];
+  readonly table: {
+    readonly head: readonly string[];
+    readonly row: (row: Row) => string;
+    readonly nothing: string;
+    readonly firstPartition: (path: string) => string;
+    readonly allPartitions: (partitions: number) => string;
+    readonly numbersHead: readonly string[];
+    readonly numbers: Readonly<Record<"fired" | "held" | "tried" | "refused" | "messages" | "won" | "views", string>>;
+  };
+}
+
+const watches = (n: number) => (n === 1 ? "1 watch" : `${n} watches`);
+
+/** The English messages for `explain --full` and the tables of the znode-race protocol. */
+export const en: RaceFullMessages = {
+  facts: {
+    ...sessions,
+    leads({ leader, tried, partitions, led }) {
+      const leads = partitions === 1 ? `S${leader} leads` : `S${leader} leads partition 1`;
+      const total = partitions === 1 ? "" : ` In total, S${leader} leads ${led} of the ${partitions} partitions.`;
+      if (tried === 0) return `${leads}: it never lost the leader znode.${total}`;
+      if (tried === 1) return `${leads}: no other server tried to create the leader znode.${total}`;
+      return `${leads}: ${tried} servers tried to create the leader znode, and S${leader}'s request reached ZooKeeper first. The order of the requests is random, so another seed may give another winner.${total}`;
+    },
+    nobody: ({ down }) =>
+      down
+        ? "There is no leader: every server is down."
+        : "There is no leader: the leader znode is not owned by any server that is running and can reach ZooKeeper.",
+    herd({ fired, partitions, woken, before, after }) {
+      const perServer =
+        partitions > 1 && fired === partitions * woken.length
+          ? ` That is one watch per server for each of the ${partitions} partitions.`
+          : "";
+      const held =
+        before === after
+          ? `Afterwards, ZooKeeper holds ${watches(after)} again.`
+          : `ZooKeeper held ${watches(before)} before, and holds ${after} afterwards.`;
+      return `Herd effect: ${watches(fired)} fired and woke ${servers(woken)}.${perServer} ${held}`;
+    },
+    race({ order, winner }) {
+      if (order.length === 1)
+        return `Only ${serversInOrder(order)} tried to create /partition-1/leader${winner === null ? ", and failed" : ", and succeeded"}.`;
+      const won =
+        winner === null
+          ? "The znode already existed, so every request failed with NodeExists."
+          : `S${winner} created the znode. Every other server got the error NodeExists and set a watch.`;
+      return `The requests to create /partition-1/leader arrived in the order ${serversInOrder(order)}. ${won}`;
+    },
+    "own-znode": ({ sid }) =>
+      `The leader znode from S${sid}'s earlier session still exists. S${sid} reads its own name in that znode, and so considers itself the leader.`,
+    spread({ won, tried, refused }) {
+      if (won.length === 0)
+        return `Across all partitions, the servers sent ${tried} requests to create a leader znode, and all failed.`;
+      const shares = won.map(([sid, partitions]) => `S${sid} won ${plural(partitions, "partition")}`);
+      return `Across all partitions, the servers sent ${tried} requests to create a leader znode, and ${refused} failed. ${list(shares)}.`;
+    },
+    views({ first, last, ms, worst, partitions }) {
+      const most =
+        partitions === 1 || worst === ms ? "" : ` For other partitions, the disagreement lasted up to ${worst} ms.`;
+      return `The replicas disagreed about the leader for ${ms} ms: S${first} already knew that it had won, but S${last} had not yet read the znode.${most}`;
+    },
+    load: ({ messages, held, replicas, partitions }) =>
+      `The race took ${messages} messages. ZooKeeper now holds ${watches(held)}: ${partitions === 1 ? "one per replica" : `${replicas} for each of the ${partitions} partitions, one per replica`}.`,
+    choice: () =>
+      "ZooKeeper's own recipe for leader election avoids the herd effect: each client watches only the znode before its own. Curator's LeaderLatch does it that way (--protocol curator).",
+    kafka: () =>
+      "An early design of Kafka's replication let the replicas of each partition race like this. In the released design, one controller chooses the leaders of all partitions (--protocol kafka-controller). Today Kafka uses KRaft, without ZooKeeper.",
+  },
+  above: (partitions) => [
+    "The server that creates the leader znode in ZooKeeper leads until its session ends. All other servers watch that znode.",
+    ...(partitions === 1
+      ? []
+      : [`Each of the ${partitions} partitions has its own znode. The table shows partition 1.`]),
+  ],
+  decides: "the first server to create the leader znode",
+  table: {
+    head: ["after", "server", "what happens"],
+    row(row) {
+      switch (row.kind) {
+        case "crash":
+          return "crashes";
+        case "connects":
+          return "opens a session";
+        case "breaks":
+          return `S${row.of} disconnects: loses ${watches(row.dropped)}, keeps its session`;
+        case "expires":
+          if (row.znodes === 0) return `S${row.of}'s session expires`;
+          return `S${row.of}'s session expires, its ${pluralForm(row.znodes, "znode is deleted", "znodes are deleted")}`;
+        case "fires":
+          return "watch fires";
+        case "first":
+          return "creates the znode";
+        case "late":
+          return row.leader === null ? "too late (NodeExists)" : `too late (NodeExists): S${row.leader} owns the znode`;
+        case "leads":
+          return "leads";
+        case "reads":
+          return row.leader === null ? "reads that there is no leader" : `reads that S${row.leader} leads`;
+        case "learns":
+          return "learns that its session has expired";
+        case "watches":
+          return "sets a watch";
+      }
+    },
+    nothing: "Nothing changed.",
+    firstPartition: (path) => `Partition 1: ${path}`,
+    allPartitions: (partitions) => `All ${partitions} partitions`,
+    numbersHead: ["count", ""],
+    numbers: {
+      fired: "watches fired",
+      held: "watches held",
+      tried: "create requests",
+      refused: "failed with NodeExists",
+      messages: "messages",
+      won: "partitions won",
+      views: "longest disagreement about the leader",
+    },
+  },
+};

@@ -1,0 +1,72 @@
+import { list, plural, pluralForm, servers } from "../../../../locales/en/grammar.ts";
+import { formatThousands } from "../../../../locales/message-helpers/format-numbers.ts";
+import type { ShortFactMessages } from "../../../api/protocol-output-interface.ts";
+import type { Absence } from "../../../zookeeper-clients/explain/why-server-is-not-a-candidate.ts";
+import { en as sessions } from "../../../zookeeper-clients/presenter/en/explain-short.ts";
+import type { RaceFact } from "../../explain/explanation-types.ts";
+
+/**
+ * Why a server is not the leader. `late`: it lost the race. `before`: it is a former leader. `taken`: the znode already
+ * existed.
+ */
+export type LossReason = Absence | "late" | "before" | "taken";
+
+/** The messages that every language must provide for the short explanation of the znode-race protocol. */
+export interface RaceShortMessages {
+  readonly facts: ShortFactMessages<RaceFact>;
+  readonly why: (why: LossReason) => string;
+}
+
+/** The English messages for the short explanation of the znode-race protocol. */
+export const en: RaceShortMessages = {
+  facts: {
+    ...sessions.facts,
+    leads({ leader, tried, partitions, led }) {
+      const leads = partitions === 1 ? `S${leader} leads` : `S${leader} leads partition 1`;
+      const total = partitions === 1 ? "" : ` In total, S${leader} leads ${led} of the ${partitions} partitions.`;
+      if (tried === 0) return `${leads}: it never lost the leader znode.${total}`;
+      if (tried === 1) return `${leads}: no other server tried to create the leader znode.${total}`;
+      return `${leads}: ${formatThousands(tried)} servers tried to create the leader znode, and S${leader} was first. The order is random, so another --seed may give another winner.${total}`;
+    },
+    herd({ fired, partitions, woken }, isNew) {
+      const perServer =
+        partitions > 1 && fired === partitions * woken.length
+          ? ` That is one watch per server for each of the ${partitions} partitions.`
+          : "";
+      const name = isNew("herd") && fired > 1 ? " This is called the herd effect." : "";
+      return `${fired === 1 ? "1 watch fires" : `${formatThousands(fired)} watches fire at once`} and ${pluralForm(fired, "wakes", "wake")} ${servers(woken)}.${perServer}${name}`;
+    },
+    race({ order, winner }) {
+      const late = order.filter((sid) => sid !== winner);
+      if (winner === null)
+        return `${servers(order)} ${pluralForm(order, "tries", "try")} to create the znode, which already exists.`;
+      if (late.length === 0) return `S${winner} creates the znode.`;
+      return `S${winner}'s request arrives first and creates the znode. ${servers(late)} ${pluralForm(late, "gets", "get")} the error NodeExists.`;
+    },
+    spread({ won, tried, refused }) {
+      if (won.length === 0) return undefined;
+      const shares = won.map(([sid, partitions]) => `S${sid} wins ${plural(partitions, "partition")}`);
+      return `${list(shares)}. Of the ${formatThousands(tried)} create requests, ${formatThousands(refused)} ${pluralForm(refused, "fails", "fail")} because the znode already exists.`;
+    },
+    views: () => undefined,
+    load: ({ messages, replicas, partitions }) =>
+      partitions === 1
+        ? undefined
+        : `The race takes ${formatThousands(messages)} messages, and the servers set ${formatThousands(partitions * replicas)} new watches.`,
+    choice: () =>
+      "To avoid the herd effect, put the servers in a queue where each watches only the server before it, as Curator does (--protocol curator).",
+    kafka: () => undefined,
+  },
+  why: (why) => {
+    switch (why) {
+      case "late":
+        return "lost the race";
+      case "before":
+        return "was the leader until its session ended";
+      case "taken":
+        return "the znode already existed";
+      default:
+        return sessions.away(why);
+    }
+  },
+};

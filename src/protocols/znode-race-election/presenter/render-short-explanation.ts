@@ -1,0 +1,32 @@
+import { viewOf } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
+import type { Presenter } from "../../api/protocol-output-interface.ts";
+import { explainNonLeaders } from "../../zookeeper-clients/explain/why-others-did-not-win.ts";
+import {
+  collectStepStatistics,
+  type RaceFact,
+  type RaceTrace,
+  type TracedRaceEvent,
+} from "../explain/explanation-types.ts";
+import type { LossReason } from "./en/explain-short.ts";
+import { messagesOf } from "./translations.ts";
+
+/**
+ * The short explanation of znode-race: whose request arrived first, and what it cost to notify all replicas (the "herd
+ * effect").
+ */
+export const shortExplanation: NonNullable<Presenter<TracedRaceEvent, RaceFact>["short"]> = {
+  words: (language) => messagesOf(language).short.facts,
+  others(trace, language) {
+    const last = viewOf(trace)
+      .steps.flatMap((step) => collectStepStatistics(step).races)
+      .findLast((race) => race.some(({ won }) => won));
+    const late = new Set((last ?? []).flatMap(({ sid, won }) => (won ? [] : [sid])));
+    const { why } = messagesOf(language).short;
+    return explainNonLeaders(trace, (sid) => why(whyNot(trace, sid, late)), why);
+  },
+};
+
+function whyNot(trace: RaceTrace, sid: number, late: ReadonlySet<number>): LossReason {
+  if (late.has(sid)) return "late";
+  return viewOf(trace).leaderships.some((leadership) => leadership.sid === sid) ? "before" : "taken";
+}

@@ -1,0 +1,131 @@
+import type { Language } from "../../../locales/languages.ts";
+import { serverCell } from "../../../locales/message-helpers/format-server-lists.ts";
+import type { Block, Cell } from "../../../render/document-element-types.ts";
+import type { Symbols } from "../../../render/output-style.ts";
+import type { Section } from "../../api/protocol-output-interface.ts";
+import { leaderPath } from "../algorithm/state-and-option-types.ts";
+import {
+  collectStepStatistics,
+  partitionsOf,
+  type RaceTrace,
+  type StepStatistics,
+  type TracedRaceEvent,
+} from "../explain/explanation-types.ts";
+import type { Row } from "./en/explain-full.ts";
+import { messagesOf } from "./translations.ts";
+
+interface Line {
+  readonly t: number;
+  /** The servers that this table row is about. Empty if the row is about ZooKeeper itself. */
+  readonly sids: number[];
+  readonly row: Row;
+}
+
+/** Renders one scenario step as two tables: the events of the first partition, and the totals for all partitions. */
+export function renderSection(
+  part: Section<TracedRaceEvent>,
+  trace: RaceTrace,
+  language: Language,
+  signs: Symbols,
+): Block[] {
+  const { events } = part;
+  const words = messagesOf(language).words.table;
+  const lines = linesOf(events as readonly TracedRaceEvent[]);
+  if (lines.length === 0) return [{ kind: "line", text: words.nothing, tone: "quiet" }];
+  const partitions = partitionsOf(trace);
+  const head = words.head;
+  const start = events[0]?.t ?? 0;
+  const rows = lines.map(({ t, sids, row }) => [
+    cell(`${t - start} ms`),
+    cell(sids.length === 0 ? "ZooKeeper" : serverCell(sids)),
+    cell(words.row(row)),
+  ]);
+  const tally = collectStepStatistics(part);
+  const blocks: Block[] = [];
+  if (partitions > 1) blocks.push({ kind: "subheading", text: words.firstPartition(leaderPath(1)) });
+  blocks.push({ kind: "table", table: { head, rows, flexible: 1 } });
+  const numbers = numberRows(tally, partitions, language, signs);
+  if (tally.tried + tally.fired === 0) return blocks;
+  if (partitions > 1) blocks.push({ kind: "subheading", text: words.allPartitions(partitions) });
+  blocks.push({ kind: "table", table: { head: words.numbersHead, rows: numbers, flexible: 1 } });
+  return blocks;
+}
+
+function cell(text: string): Cell {
+  return [{ text }];
+}
+
+function numberRows(tally: StepStatistics, partitions: number, language: Language, { arrow }: Symbols): Cell[][] {
+  const { numbers } = messagesOf(language).words.table;
+  const { before, after, fired, tried, refused, messages, won, views } = tally;
+  const rows: [string, ...string[]][] = [
+    [numbers.fired, String(fired)],
+    [numbers.held, before === after ? String(after) : `${before} ${arrow} ${after}`],
+    [numbers.tried, String(tried)],
+    [numbers.refused, String(refused)],
+    [numbers.messages, String(messages)],
+  ];
+  if (partitions > 1 && won.size > 0) {
+    const shares = [...won].sort(([a], [b]) => a - b);
+    rows.push([numbers.won, ...shares.map(([sid, count]) => `S${sid}: ${count}`)]);
+  }
+  const spans = [...views.values()].map(({ first, last }) => last.t - first.t);
+  const worst = spans.reduce((most, span) => Math.max(most, span), 0);
+  if (worst > 0) rows.push([numbers.views, `${worst} ms`]);
+  return rows.map(([name, ...values]) => [cell(name), values.map((text) => ({ text }))]);
+}
+
+function linesOf(events: readonly TracedRaceEvent[]): Line[] {
+  const lines: Line[] = [];
+  for (const event of events) {
+    const converted = lineOf(event, events);
+    if (!converted) continue;
+    const { sid, row } = converted;
+    const last = lines.at(-1);
+    const same = last?.t === event.t && sid !== null && JSON.stringify(last.row) === JSON.stringify(row);
+    if (same) last.sids.push(sid);
+    else lines.push({ t: event.t, sids: sid === null ? [] : [sid], row });
+  }
+  return lines;
+}
+
+/**
+ * Converts a trace event to a table row, or returns null if the event is not shown. `sid` is null in a row about
+ * ZooKeeper itself.
+ */
+function lineOf(event: TracedRaceEvent, events: readonly TracedRaceEvent[]): { sid: number | null; row: Row } | null {
+  switch (event.type) {
+    case "state":
+      if ((event.to as string) === "DOWN") return { sid: event.sid, row: { kind: "crash" } };
+      return event.to === "LEADING" ? { sid: event.sid, row: { kind: "leads" } } : null;
+    case "session":
+      if (event.change === "opened") return { sid: event.sid, row: { kind: "connects" } };
+      if (event.change === "disconnected") {
+        return { sid: null, row: { kind: "breaks", of: event.sid, dropped: event.dropped } };
+      }
+      return { sid: null, row: { kind: "expires", of: event.sid, znodes: countDeletedZnodes(event.session, events) } };
+    case "watch":
+      if (event.path !== leaderPath(1)) return null;
+      return { sid: event.sid, row: { kind: event.change === "fired" ? "fires" : "watches" } };
+    case "znode":
+      if (event.path !== leaderPath(1) || event.change !== "created") return null;
+      return { sid: event.owner, row: { kind: "first" } };
+    case "refused":
+      if (event.path !== leaderPath(1) || event.request !== "create") return null;
+      return { sid: event.sid, row: { kind: "late", leader: event.owner } };
+    case "view":
+      if (event.partition !== 1) return null;
+      if (event.why === "session-expired") return { sid: event.sid, row: { kind: "learns" } };
+      return event.why === "read" ? { sid: event.sid, row: { kind: "reads", leader: event.leader } } : null;
+    case "holds":
+      return null;
+    default:
+      return null;
+  }
+}
+
+function countDeletedZnodes(session: number, events: readonly TracedRaceEvent[]): number {
+  return events.filter((event) => {
+    return event.type === "znode" && event.change === "deleted" && event.session === session && event.why !== "request";
+  }).length;
+}

@@ -1,0 +1,28 @@
+import type { ClusterView } from "../../../simulation/protocol-runner/protocol-interface.ts";
+import type { Client } from "./client-session.ts";
+import { pingIntervalMs, readTimeoutMs } from "./sessions.ts";
+import type { Store } from "./zookeeper-service-state.ts";
+
+/**
+ * Whether all ZooKeeper sessions will stay as they are. Each running server must have a session that it can keep alive,
+ * and no other session may exist.
+ *
+ * @param latencyMs the maximum message latency
+ */
+export function areSessionsStable(
+  { sessions }: Store,
+  servers: readonly { readonly sid: number; readonly client: Client }[],
+  { running, reachable }: Pick<ClusterView<unknown>, "running" | "reachable">,
+  latencyMs: number,
+): boolean {
+  const up = servers.filter(({ sid }) => running(sid));
+  return (
+    sessions.size === up.length &&
+    up.every(({ sid, client: { session, suspended, timeoutMs } }) => {
+      // Check that the reply to each ping arrives before the client's read timeout.
+      const inTime = pingIntervalMs(timeoutMs) + 2 * latencyMs < readTimeoutMs(timeoutMs);
+      const alive = session !== null && sessions.get(session)?.sid === sid && !suspended;
+      return alive && inTime && reachable(sid, "zookeeper");
+    })
+  );
+}

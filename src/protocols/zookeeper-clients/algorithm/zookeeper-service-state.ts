@@ -1,0 +1,56 @@
+import type { Effect, Step } from "../../../simulation/protocol-runner/protocol-interface.ts";
+import type { ShardedMap } from "./immutable-sharded-map.ts";
+import type { Reply, Znode } from "./messages.ts";
+import type { ZnodeEvent } from "./session-and-watch-trace-events.ts";
+import type { Watches } from "./watches.ts";
+
+export interface Session {
+  readonly sid: number;
+  readonly timeoutMs: number;
+}
+
+export interface Store {
+  readonly sessions: ReadonlyMap<number, Session>;
+  readonly znodes: ShardedMap<Znode>;
+  readonly dataWatches: Watches;
+  readonly childWatches: Watches;
+  /** Total number of data and child watches. */
+  readonly held: number;
+  /** Number of children ever created under each path. Sequential znodes are numbered from it (Stat.cversion). */
+  readonly cversions: ShardedMap<number>;
+  readonly lastSession: number;
+  readonly lastZxid: number;
+}
+
+export type StoreEffect = Effect<Reply, ZnodeEvent>;
+
+export type StoreStep = Step<Store, Reply, ZnodeEvent>;
+
+/**
+ * A mutable copy of the ZooKeeper service's state, used while one input is handled. `effects` collects the replies,
+ * timers and trace events.
+ */
+export type Draft = { -readonly [K in keyof Store]: Store[K] } & { readonly effects: StoreEffect[] };
+
+/**
+ * Creates a mutable copy of the ZooKeeper service's state. Listing every field is many times faster in V8 than a spread
+ * or rest pattern.
+ */
+export function draftOf(store: Store): Draft {
+  const { sessions, znodes, dataWatches, childWatches, held, cversions, lastSession, lastZxid } = store;
+  return { sessions, znodes, dataWatches, childWatches, held, cversions, lastSession, lastZxid, effects: [] };
+}
+
+export function finishDraft(draft: Draft): StoreStep {
+  const { sessions, znodes, dataWatches, childWatches, held, cversions, lastSession, lastZxid, effects } = draft;
+  const state: Store = { sessions, znodes, dataWatches, childWatches, held, cversions, lastSession, lastZxid };
+  return { state, effects };
+}
+
+export function emitEvent(draft: Draft, event: ZnodeEvent): void {
+  draft.effects.push({ kind: "event", event });
+}
+
+export function reply(draft: Draft, sid: number, message: Reply): void {
+  draft.effects.push({ kind: "send", to: sid, message });
+}

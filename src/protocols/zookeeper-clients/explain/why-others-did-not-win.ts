@@ -1,0 +1,27 @@
+import type { AnyEvent } from "../../../trace/format/non-zookeeper-event-types.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import { viewOf, type WholeTrace } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
+import type { ServerGroupFact } from "../../api/protocol-output-interface.ts";
+import { type Absence, absenceOf } from "./why-server-is-not-a-candidate.ts";
+
+/**
+ * Explains why each losing server is not the leader at the end. Servers with the same reason are grouped.
+ *
+ * @param whyNot gives the reason for a server that is running and can reach ZooKeeper
+ * @param whyAbsent gives the reason for a server that is not running or is cut off
+ */
+export function explainNonLeaders<E extends AnyEvent>(
+  trace: WholeTrace<E>,
+  whyNot: (sid: number) => string,
+  whyAbsent: (standing: Absence) => string,
+): ServerGroupFact[] {
+  const view = viewOf(trace);
+  const end = trace.events.length;
+  const leaders = new Set(view.leadersAt(end).map(({ sid }) => sid));
+  const reasons = trace.header.cluster.servers.flatMap(({ sid }) => {
+    if (leaders.has(sid)) return [];
+    const standing = absenceOf(view, sid, end);
+    return [{ sid, text: standing ? whyAbsent(standing) : whyNot(sid) }];
+  });
+  return groupBy(reasons, ({ text }) => text).map((same) => ({ sids: same.map(({ sid }) => sid), text: same[0].text }));
+}

@@ -1,0 +1,41 @@
+import { pluralForm, servers } from "../../../../locales/en/grammar.ts";
+import { orderedLabel } from "../../../../locales/message-helpers/format-server-lists.ts";
+
+/**
+ * English messages of the election table, shared by the protocols whose servers are clients of a ZooKeeper ensemble.
+ */
+export const en = {
+  // Text for the servers' cells in the election table.
+  woken: "woken",
+  creates: "creates",
+  late: "too late",
+  cutOff: "cut off",
+  waits: "waits",
+  watches: "watches",
+  watchesWhom: (sid: number) => `watches S${sid}`,
+  first: "first",
+  refuses: "refuses",
+  leads: "LEADS",
+  controls: "CONTROLS",
+
+  // Text for the column of the election table that shows the ZooKeeper ensemble.
+  service: "ZooKeeper",
+  lineOf: "znodes of",
+  /** Names the owner of the leader znode, with the controller epoch if one is given. */
+  znodeOf: (sid: number | null, epoch?: number) =>
+    sid === null ? "no znode" : epoch === undefined ? `S${sid}'s znode` : `S${sid}, epoch ${epoch}`,
+  /** Lists the servers in Curator's queue, showing at most `longest` of them. */
+  line: (sids: readonly number[], longest: number) =>
+    sids.length === 0 ? "no znode" : `${orderedLabel(sids.slice(0, longest))}${sids.length > longest ? " …" : ""}`,
+
+  // Labels for the rows of the election table.
+  ends: (sid: number, why: "request" | "session-expired" | "session-closed") =>
+    why === "session-expired" ? `S${sid}'s session ends` : `S${sid}'s znode deleted`,
+  race: (sids: readonly number[]) => `${sids.length} race for it`,
+  controlsNow: (sids: readonly number[]) => `${servers(sids)} ${pluralForm(sids, "controls", "control")}`,
+  leadsNow: (sids: readonly number[]) => `${servers(sids)} ${pluralForm(sids, "leads", "lead")}`,
+  oldMessages: (sid: number) => `S${sid}'s old messages`,
+};
+
+/** The messages of the election table for the protocols that elect with znodes. Every language must provide them. */
+export type ZnodeBoardMessages = typeof en;

@@ -1,0 +1,31 @@
+import { en as tables } from "../../../../locales/en/vote-tables.ts";
+import type { FactMessages } from "../../../api/protocol-output-interface.ts";
+import type { SessionFact } from "../../explain/explanation-types.ts";
+
+/** English messages about sessions and overlapping leaders, shared by the full explanations of the znode recipes. */
+export const en: FactMessages<SessionFact> = {
+  step: ({ number, of, action }) => tables.step(number, of, action),
+  expired({ sid, crashed, since, timeout, znodes }) {
+    const gone =
+      znodes === 0 ? "" : ` Only then did ZooKeeper delete S${sid}'s ${znodes === 1 ? "znode" : `${znodes} znodes`}.`;
+    return crashed
+      ? `ZooKeeper did not notice that S${sid} crashed, and waited ${timeout} ms for a heartbeat. S${sid}'s session expired ${since} ms after the crash.${gone}`
+      : `ZooKeeper got no heartbeat from S${sid} for ${timeout} ms. S${sid}'s session expired ${since} ms into this step.${gone} S${sid} was not notified.`;
+  },
+  learned: ({ sid, since, led }) =>
+    led
+      ? `S${sid} learned ${since} ms into this step that its session had expired. Until then, S${sid} still considered itself the leader.`
+      : `S${sid} learned ${since} ms into this step that its session had expired, and opened a new session.`,
+  two({ one, other, ms, cut, until }) {
+    if (ms === null) {
+      return `Split brain: S${one} and S${other} both consider themselves the leader until the ${cut ? "trace" : "run"} ends.`;
+    }
+    return `Split brain: S${one} and S${other} both considered themselves the leader ${until === null ? `for ${ms} ms` : `until step ${until}`}.`;
+  },
+  fence: () =>
+    "Neither leader knows about the other, and no ZooKeeper recipe can prevent this. If a leader writes to other systems, use fencing. With each write, the leader sends a number that increases with each new leader, such as the czxid of its znode. The other system rejects a write if it has already seen a higher number.",
+  gap: ({ ms, next }) => `There was no leader for ${ms} ms, until S${next} took over.`,
+  nothing: () => "Nothing changed.",
+  simulated: () =>
+    "ZooKeeper's own ensemble is not simulated. Here ZooKeeper is a single service that is always up, and stays on the larger side of a network partition. A real ZooKeeper rounds session timeouts up to the next tick, but the simulation does not.",
+};

@@ -1,0 +1,65 @@
+import { type BoardMessages, en as board } from "../../../../locales/en/election-table.ts";
+import { sentence } from "../../../../locales/en/grammar.ts";
+import { formatThousands } from "../../../../locales/message-helpers/format-numbers.ts";
+import type { StepAction } from "../../../../trace/format/events.ts";
+import { parseSidList } from "../../../../trace/trackers/leadership-tracker.ts";
+import type { ShortFactMessages } from "../../../api/protocol-output-interface.ts";
+import type { SessionFact } from "../../explain/explanation-types.ts";
+import type { Absence } from "../../explain/why-server-is-not-a-candidate.ts";
+
+/** The messages about ZooKeeper sessions that every language must provide for short explanations. */
+export interface SessionShortMessages {
+  readonly facts: ShortFactMessages<SessionFact>;
+  /** Describes a step as a sentence. `command` is the clause that describes a protocol-specific command. */
+  readonly step: (action: StepAction, command?: string) => string;
+  /** Describes why a server could not take part in the election. */
+  readonly away: (standing: Absence) => string;
+}
+
+/**
+ * Describes a scenario step that partitions the network, in the same words as the election table. Returns undefined for
+ * any other step.
+ */
+export function describePartition({ partition }: StepAction, words: BoardMessages): string | undefined {
+  return Array.isArray(partition) ? words.sides(partition.map(parseSidList)) : undefined;
+}
+
+/** English messages about sessions, shared by the short explanations of the znode recipes. */
+export const en: SessionShortMessages = {
+  step: (action, command) => sentence(command ?? describePartition(action, board) ?? board.step(action, undefined)),
+  facts: {
+    step: ({ action }) => en.step(action),
+    expired({ sid, crashed, since, timeout, znodes }, isNew) {
+      const gone =
+        znodes === 0
+          ? ""
+          : znodes === 1
+            ? ", and its znode is deleted"
+            : `, and its ${formatThousands(znodes)} znodes are deleted`;
+      const when = crashed
+        ? `${formatThousands(since)} ms after the crash`
+        : `${formatThousands(since)} ms into the step`;
+      if (!isNew("session")) return `S${sid}'s session expires ${when}${gone}.`;
+      return `ZooKeeper ${crashed ? "cannot detect a crash, so it " : ""}waits ${formatThousands(timeout)} ms for a heartbeat. S${sid}'s session expires ${when}${gone}.`;
+    },
+    learned: ({ sid, since, led }) =>
+      led
+        ? `After ${formatThousands(since)} ms, S${sid} learns that its session has expired. Until then, it considers itself the leader.`
+        : `S${sid} learns that its session has expired, and opens a new one.`,
+    two({ one, other, ms, cut, until }) {
+      if (ms === null)
+        return `Split brain: S${one} and S${other} both act as leader until the ${cut ? "trace" : "run"} ends.`;
+      return `Split brain: S${one} and S${other} both act as leader ${until === null ? `for ${formatThousands(ms)} ms` : `until step ${until}`}.`;
+    },
+    fence: (_, isNew) =>
+      isNew("fence")
+        ? "Both leaders may write to other systems, so use fencing. Each write carries a number that increases with each new leader, such as the czxid of the leader's znode. The other system rejects writes with an outdated number."
+        : undefined,
+    gap: ({ ms }) => `There was no leader for ${formatThousands(ms)} ms.`,
+    simulated: () => undefined,
+  },
+  away: (standing) =>
+    ({ off: "not started", down: "down", stopped: "stopped", paused: "paused", "cut-off": "cut off from ZooKeeper" })[
+      standing
+    ],
+};

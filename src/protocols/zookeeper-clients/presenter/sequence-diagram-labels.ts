@@ -1,0 +1,26 @@
+import type { ArrowLabel } from "../../../render/mermaid.ts";
+import type { MessageEvent } from "../../../trace/format/non-zookeeper-event-types.ts";
+
+/**
+ * Returns the label of a ZooKeeper message in the sequence diagram, such as "NodeExists". The names come from
+ * ZooKeeper's client API. Messages that do not affect the election get no label.
+ *
+ * @param onlyPath if given, messages about other znodes get no label
+ */
+export function labelZnodeMessage({ kind, content = {} }: MessageEvent, onlyPath?: string): ArrowLabel | undefined {
+  const { path, change, reason } = content;
+  if (kind === "expired") return { text: "SessionExpired", kind: "reply" };
+  if (onlyPath !== undefined && path !== onlyPath) return undefined;
+  if (kind === "create" || kind === "delete") return { text: `${kind} ${path}` };
+  if (kind === "children") return { text: `getChildren ${path}` };
+  if (kind === "watch" && change === "deleted") return { text: `NodeDeleted ${path}` };
+  if (kind === "created") return { text: `OK ${path}`, kind: "reply" };
+  if (kind === "names") return { text: abbreviateNames(content["names"]), kind: "reply" };
+  return kind === "failed" && reason === "exists" ? { text: "NodeExists", kind: "reply" } : undefined;
+}
+
+/** Shortens a list of child znodes to `[first, ...]`, because only the first one decides who leads. */
+function abbreviateNames(names: unknown): string {
+  const [first = "", ...rest] = Array.isArray(names) ? names : [];
+  return `[${first}${rest.length > 0 ? ", ..." : ""}]`;
+}

@@ -1,0 +1,34 @@
+import { orderedLabel } from "../../../../locales/message-helpers/format-server-lists.ts";
+import { servers } from "../../../../locales/zh-CN/grammar.ts";
+import type { ZnodeBoardMessages } from "../en/election-table.ts";
+
+/**
+ * Simplified Chinese messages of the election table, shared by the protocols whose servers are clients of a ZooKeeper
+ * ensemble.
+ */
+export const zhCN: ZnodeBoardMessages = {
+  woken: "被唤醒",
+  creates: "创建",
+  late: "晚了",
+  cutOff: "被隔离",
+  waits: "等待",
+  watches: "watch",
+  watchesWhom: (sid) => `watch S${sid}`,
+  first: "队首",
+  refuses: "拒绝",
+  leads: "LEADER",
+  controls: "控制器",
+
+  service: "ZooKeeper",
+  lineOf: "znode 队列",
+  znodeOf: (sid, epoch) =>
+    sid === null ? "没有 znode" : epoch === undefined ? `S${sid} 的 znode` : `S${sid}，epoch ${epoch}`,
+  line: (sids, longest) =>
+    sids.length === 0 ? "没有 znode" : `${orderedLabel(sids.slice(0, longest))}${sids.length > longest ? " …" : ""}`,
+
+  ends: (sid, why) => (why === "session-expired" ? `S${sid} 的会话过期` : `S${sid} 的 znode 删除`),
+  race: (sids) => `${sids.length} 台争抢`,
+  controlsNow: (sids) => `${servers(sids)} 成为控制器`,
+  leadsNow: (sids) => `${servers(sids)} 成为 Leader`,
+  oldMessages: (sid) => `S${sid} 迟到的消息`,
+};

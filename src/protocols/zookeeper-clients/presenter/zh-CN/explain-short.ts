@@ -1,0 +1,40 @@
+import { formatThousands } from "../../../../locales/message-helpers/format-numbers.ts";
+import { zhCN as board } from "../../../../locales/zh-CN/election-table.ts";
+import { describePartition, type SessionShortMessages } from "../en/explain-short.ts";
+
+/** Simplified Chinese messages about sessions, shared by the short explanations of the znode recipes. */
+export const zhCN: SessionShortMessages = {
+  step: (action, command) => `${command ?? describePartition(action, board) ?? board.step(action, undefined)}。`,
+  facts: {
+    step: ({ action }) => zhCN.step(action),
+    expired({ sid, crashed, since, timeout, znodes }, isNew) {
+      const gone = znodes === 0 ? "" : `，它的${znodes === 1 ? "" : ` ${formatThousands(znodes)} 个`} znode 随之删除`;
+      const when = crashed ? `宕机后 ${formatThousands(since)} ms` : `本步开始后 ${formatThousands(since)} ms`;
+      if (!isNew("session")) return `${when}，S${sid} 的会话过期${gone}。`;
+      return `ZooKeeper ${crashed ? "无法立即发现宕机" : "会先等待"}：连续 ${formatThousands(timeout)} ms 没有收到消息，S${sid} 的会话才过期（${when}）${gone}。`;
+    },
+    learned: ({ sid, since, led }) =>
+      led
+        ? `S${sid} 仍自认为是 Leader，${formatThousands(since)} ms 后 ZooKeeper 才告诉它会话已过期。`
+        : `S${sid} 得知会话已过期，于是建立新会话。`,
+    two({ one, other, ms, cut, until }) {
+      const long =
+        ms === null
+          ? cut
+            ? "到 trace 中断为止"
+            : "直到最后"
+          : until === null
+            ? `有 ${formatThousands(ms)} ms`
+            : `直到第 ${until} 步`;
+      return `${long}，同时有两个 Leader：S${one} 和 S${other}，即脑裂。`;
+    },
+    fence: (_, isNew) =>
+      isNew("fence")
+        ? "两个 Leader 可能同时写入外部系统，所以要有 fencing：每次写入带上随每任 Leader 递增的编号（例如其 znode 的 czxid），编号较小的被拒绝。"
+        : undefined,
+    gap: ({ ms }) => `有 ${formatThousands(ms)} ms 没有 Leader。`,
+    simulated: () => undefined,
+  },
+  away: (standing) =>
+    ({ off: "未启动", down: "已宕机", stopped: "已停止", paused: "暂停中", "cut-off": "与 ZooKeeper 断开" })[standing],
+};

@@ -1,0 +1,7 @@
+/** Simplified Chinese messages shared by the protocols that use the ZooKeeper service. */
+import type { ZnodeMessages } from "../en/index.ts";
+import { zhCN as board } from "./election-table.ts";
+
+export const texts: ZnodeMessages = { board };
+
+export { texts as traditional } from "./index.ts" with { script: "traditional" };

@@ -1,0 +1,71 @@
+import { loadProtocol } from "../app/protocols/load-protocol.ts";
+import type { RunEvent } from "../app/protocols/trace-event-union-type.ts";
+import type { Cluster } from "../scenario/model/cluster.ts";
+import { switchProtocol } from "../scenario/normalize/protocol-options.ts";
+import { traceHeader } from "../simulation/trace-header.ts";
+import type { Header, ResultEvent, TraceEvent } from "../trace/format/events.ts";
+import type {
+  AnyEvent,
+  AnyResult,
+  OwnEvent,
+  ProtocolEvent,
+  ProtocolResult,
+} from "../trace/format/non-zookeeper-event-types.ts";
+import { simulate as simulateZooKeeper } from "../zookeeper/simulation/simulate.ts";
+import { resolveCluster, type Scenario, type ScenarioOptions } from "./scenario-argument-types.ts";
+
+/**
+ * Simulates a scenario under ZooKeeper's election.
+ *
+ * The result is deterministic on every machine: time is virtual, and all randomness comes from the scenario's seed.
+ *
+ * @param emit called with each event as it happens; omitting it makes the run faster
+ * @returns the last line of the trace: the leader and the final state of every server
+ * @throws InputError if the scenario is invalid or does not settle within the event limit
+ * @throws RangeError for a scenario of another protocol; use `run` for those
+ */
+export function simulate(scenario: Scenario, emit?: (event: TraceEvent) => void): ResultEvent {
+  const cluster = resolveCluster(scenario);
+  if (cluster.protocol !== undefined) {
+    throw new RangeError(`simulate() runs ZooKeeper's election; await run() runs a scenario of ${cluster.protocol}`);
+  }
+  return simulateZooKeeper(cluster, emit);
+}
+
+/** A complete trace: its header, its events and its result. */
+export interface Run<Event = AnyEvent, Result = AnyResult> {
+  readonly header: Header;
+  readonly events: readonly Event[];
+  readonly result: Result;
+}
+
+/**
+ * Simulates a scenario under its protocol and returns the complete trace.
+ *
+ * @throws InputError for an invalid scenario or option
+ */
+export async function run(scenario: Scenario, options: ScenarioOptions = {}): Promise<Run<RunEvent>> {
+  const cluster = resolveCluster(scenario, options);
+  const system = await loadProtocol(cluster.protocol);
+  const events: RunEvent[] = [];
+  const result = system.simulate(cluster, (event) => events.push(event as RunEvent), { keepsEvents: true });
+  return { header: traceHeader(cluster), events, result };
+}
+
+/**
+ * Simulates a cluster under the protocol `name`, ignoring `cluster.protocol`.
+ *
+ * @param name the protocol, such as `raft`
+ * @param emit called with each event as it happens
+ * @returns the last line of the trace
+ * @throws InputError if the protocol cannot run this cluster
+ * @throws RangeError if there is no such protocol
+ */
+export async function simulateProtocol(
+  name: string,
+  cluster: Cluster,
+  emit?: (event: ProtocolEvent | OwnEvent) => void,
+): Promise<ProtocolResult> {
+  const system = await loadProtocol(name);
+  return system.simulate(switchProtocol(resolveCluster(cluster), name), emit) as ProtocolResult;
+}

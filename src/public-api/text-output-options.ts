@@ -1,0 +1,19 @@
+import { plainStyle } from "../app/run/plain-text-style.ts";
+import { InputError } from "../errors/input-error.ts";
+import { quote } from "../errors/quote-value-in-error.ts";
+import { languages, parseLanguageName } from "../locales/languages.ts";
+import type { Style } from "../render/output-style.ts";
+import type { TextOptions } from "./validate-options.ts";
+
+/**
+ * Builds the text output style (language, width, ASCII only) from a library caller's options.
+ *
+ * @throws InputError if the language is not supported
+ */
+export function createStyle({ language, width, ascii }: TextOptions): Style {
+  const parsedLanguage = language === undefined ? undefined : parseLanguageName(String(language));
+  if (language !== undefined && !parsedLanguage) {
+    throw new InputError([{ path: "language", fault: ["unknownOf", "language", quote(String(language)), languages] }]);
+  }
+  return plainStyle(parsedLanguage, width, ascii);
+}

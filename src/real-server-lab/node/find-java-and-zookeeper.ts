@@ -1,0 +1,72 @@
+/** Finds Java and ZooKeeper on this machine. */
+import { spawnSync } from "node:child_process";
+import { accessSync, constants, existsSync, readdirSync } from "node:fs";
+import { delimiter, join, resolve } from "node:path";
+import { LabError, type LabProblem } from "../error-types.ts";
+
+export interface Installation {
+  /** The command that starts a JVM, and its first arguments. */
+  readonly java: readonly [string, ...string[]];
+  readonly classPath: readonly string[];
+}
+
+type Environment = Readonly<Record<string, string | undefined>>;
+
+/**
+ * The class path for Debian's package libzookeeper-java. zookeeper.jar loads its other libraries itself, except those
+ * for logging.
+ */
+const debianJars = ["zookeeper", "slf4j-log4j12", "log4j-1.2"].map((name) => `/usr/share/java/${name}.jar`);
+
+/**
+ * Finds Java in JAVA_HOME or PATH, and ZooKeeper in the given folder, ZOOKEEPER_HOME or Debian's packages.
+ *
+ * @throws LabError if either is missing
+ */
+export function findInstallation(folder: string | undefined, env: Environment): Installation {
+  if (process.platform === "win32") throw new LabError({ kind: "windows" });
+  const path = (env["PATH"] ?? "").split(delimiter);
+  const java = findProgram("java", [...(env["JAVA_HOME"] ? [join(env["JAVA_HOME"], "bin")] : []), ...path]);
+  const home = folder ?? (env["ZOOKEEPER_HOME"] || undefined);
+  const classPath = home === undefined ? debianJars : listJars(home);
+  const problems: LabProblem[] = java ? [] : [{ kind: "no-java" }];
+  if (home === undefined) {
+    if (!classPath.every((jar) => existsSync(jar))) problems.push({ kind: "no-zookeeper" });
+  } else if (!classPath.some((jar) => /\/zookeeper(?:-\d[^/]*)?\.jar$/.test(jar))) {
+    problems.push({ path: folder === undefined ? "ZOOKEEPER_HOME" : "--zookeeper", kind: "no-jars", folder: home });
+  }
+  if (!java || problems.length > 0) throw new LabError(...problems);
+  return { java: dieWithParent(java, path), classPath };
+}
+
+/** Wraps the `java` command so that Linux kills the JVM when this program dies, even by SIGKILL. */
+function dieWithParent(java: string, path: readonly string[]): Installation["java"] {
+  const setpriv = findProgram("setpriv", path);
+  const options = ["--pdeathsig", "KILL"];
+  // Test `--pdeathsig` first, because BusyBox and old versions of setpriv do not have it.
+  const isSupported = setpriv && spawnSync(setpriv, [...options, "true"], { stdio: "ignore" }).status === 0;
+  return isSupported ? [setpriv, ...options, java] : [java];
+}
+
+function findProgram(name: string, folders: readonly string[]): string | undefined {
+  const candidates = folders.filter((folder) => folder !== "").map((folder) => resolve(folder, name));
+  return candidates.find((file) => {
+    try {
+      accessSync(file, constants.X_OK);
+      return true;
+    } catch {
+      return false;
+    }
+  });
+}
+
+/** Returns the jars of an unpacked ZooKeeper release. */
+function listJars(home: string): string[] {
+  return [resolve(home), resolve(home, "lib")].flatMap((folder) => {
+    try {
+      return readdirSync(folder).flatMap((name) => (name.endsWith(".jar") ? [join(folder, name)] : []));
+    } catch {
+      return [];
+    }
+  });
+}

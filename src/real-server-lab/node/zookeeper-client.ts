@@ -1,0 +1,51 @@
+/** Talks to the client port of a lab server. */
+import { connect, type Socket } from "node:net";
+import { loopback } from "../generate-server-config.ts";
+import { buildConnectRequest, buildWriteRequests } from "../zookeeper-packets.ts";
+
+const answerTimeoutMs = 2000;
+
+/** Sends a command such as `srvr` and returns the answer, or "" if the server is down or silent. */
+export function sendFourLetterWord(port: number, word: string): Promise<string> {
+  return new Promise((resolve) => {
+    let answer = "";
+    const socket = connect({ host: loopback, port, timeout: answerTimeoutMs }, () => socket.write(word));
+    socket.on("data", (bytes) => {
+      answer += bytes.toString();
+    });
+    socket.on("timeout", () => socket.destroy());
+    socket.on("error", () => {}).on("close", () => resolve(answer));
+  });
+}
+
+/** A ZooKeeper client session that sends `count` writes at once. */
+export class Writer {
+  readonly #socket: Socket;
+  readonly #count: number;
+  #received = Buffer.alloc(0);
+  #replies = 0;
+
+  constructor(port: number, count: number) {
+    this.#count = count;
+    this.#socket = connect({ host: loopback, port }, () => this.#socket.write(buildConnectRequest()));
+    // Ignore socket errors. The writes then never complete, and the caller reports a timeout.
+    this.#socket.on("error", () => {}).on("data", (bytes) => this.#receive(bytes));
+  }
+
+  /** True once the server has answered the ConnectRequest and every write. */
+  get isAnswered(): boolean {
+    return this.#replies > this.#count;
+  }
+
+  close(): void {
+    this.#socket.destroy();
+  }
+
+  #receive(bytes: Buffer): void {
+    this.#received = Buffer.concat([this.#received, bytes]);
+    while (this.#received.length >= 4 && this.#received.length >= 4 + this.#received.readUInt32BE()) {
+      this.#received = this.#received.subarray(4 + this.#received.readUInt32BE());
+      if (++this.#replies === 1) this.#socket.write(buildWriteRequests(this.#count));
+    }
+  }
+}

@@ -1,0 +1,102 @@
+/**
+ * Plans how to set up real servers for a scenario that starts with a leader.
+ *
+ * Data files are not enough, because a new leader starts a new epoch and synchronizes its followers. So the lab lets
+ * that leader win an election, and then sends writes until each server has the intended zxid.
+ */
+import type { Cluster, Server } from "../scenario/model/cluster.ts";
+import { sidsOf } from "../trace/cluster/sort-server-ids.ts";
+import { counterOf, epochOf, makeZxid } from "../zxid.ts";
+import { canReach, formsQuorum } from "./detect-stable-ensemble.ts";
+import type { LabProblem } from "./error-types.ts";
+import type { Disk } from "./generate-server-data-files.ts";
+
+/** The maximum number of writes in one scenario step, or during setup. More could take longer than syncLimit. */
+export const maxWrites = 2000;
+
+/** The setup before a scenario's first step: an election, followed by some writes. */
+export interface Prelude {
+  readonly leader: number;
+  /** The data of each server before the initial leader is elected, keyed by sid. Only these servers are started. */
+  readonly disks: ReadonlyMap<number, Disk>;
+  /**
+   * The writes that bring each server to its intended zxid, in batches. Only the servers in `reach` receive a batch, so
+   * the others fall behind.
+   */
+  readonly writes: readonly { readonly count: number; readonly reach: readonly number[] }[];
+}
+
+/** Returns the servers that are running before the first step of a scenario that has an initial leader. */
+function findRunningServers({ servers, steps }: Cluster): Server[] {
+  const late = steps.flatMap(({ action }) => (action.kind === "start" ? action.sids : []));
+  return servers.filter(({ sid }) => !late.includes(sid));
+}
+
+/** Returns the reasons why real servers cannot be brought into the scenario's initial state. */
+export function checkInitialLeader(cluster: Cluster, leader: Server): LabProblem[] {
+  const running = findRunningServers(cluster);
+  const isQuorum = (servers: readonly Server[]) => formsQuorum(cluster.servers, sidsOf(servers));
+  if (!isQuorum(running)) return [{ path: "leader", kind: "leader-without-quorum" }];
+  if (counterOf(leader.zxid) > maxWrites) return [{ path: "leader", kind: "large-counter", max: maxWrites }];
+  const canFollow = ({ role, zxid, epoch, acceptedEpoch, log, snapshot }: Server) =>
+    epoch === leader.epoch &&
+    acceptedEpoch === epoch &&
+    zxid <= leader.zxid &&
+    (zxid === 0n || epochOf(zxid) === epochOf(leader.zxid)) &&
+    log === undefined &&
+    snapshot === undefined &&
+    // An observer receives only committed writes, so a quorum must have the observer's zxid too.
+    (role === "participant" || isQuorum(running.filter((other) => other.zxid >= zxid)));
+  const impossible = running.filter((server) => !canFollow(server));
+  return impossible.map(({ sid }) => ({ path: "servers", kind: "not-a-follower", sid, leader: leader.sid }));
+}
+
+/**
+ * Plans the setup before a scenario's first step: an election, followed by some writes. Also returns the servers with
+ * the zxids and epochs that they have after this setup.
+ */
+export function planPrelude(cluster: Cluster, leader: Server): { prelude: Prelude; servers: Server[] } {
+  const running = findRunningServers(cluster);
+  // An elected leader's epoch is at least 1.
+  const epoch = Math.max(leader.epoch, 1);
+  // Make sure that every server gets at least one write. Otherwise a follower's zxid would depend on when it
+  // synchronized.
+  const extraWrites = running.some(({ zxid }) => counterOf(zxid) === 0) ? 1 : 0;
+  const counterFor = (server: Server) => {
+    const catchesUp = running.includes(server) && !isCutOffByFirstStep(cluster, server.sid, leader.sid);
+    return counterOf(catchesUp ? leader.zxid : server.zxid) + extraWrites;
+  };
+  const servers = cluster.servers.map((server): Server => {
+    const hasLeadersData = server.zxid !== 0n && epochOf(server.zxid) === epochOf(leader.zxid) && !server.log;
+    if (!running.includes(server) && !hasLeadersData) return server;
+    const [current, accepted] = [Math.max(server.epoch, epoch), Math.max(server.acceptedEpoch, epoch)];
+    return { ...server, zxid: makeZxid(epoch, counterFor(server)), epoch: current, acceptedEpoch: accepted };
+  });
+
+  const counters = [...new Set(running.map(counterFor))].sort((a, b) => a - b);
+  const writes = counters.map((counter, index) => ({
+    count: counter - (counters[index - 1] ?? 0),
+    reach: running.filter((server) => counterFor(server) >= counter).map(({ sid }) => sid),
+  }));
+  const previousEpoch = epoch - 1;
+  const diskOf = (sid: number): Disk => {
+    return {
+      currentEpoch: previousEpoch,
+      acceptedEpoch: previousEpoch,
+      snapshot: makeZxid(previousEpoch, sid === leader.sid ? 1 : 0),
+      log: [],
+    };
+  };
+  const disks = new Map(running.map(({ sid }) => [sid, diskOf(sid)]));
+  return { prelude: { leader: leader.sid, disks, writes }, servers };
+}
+
+/**
+ * Returns whether the first step separates server `sid` from the leader, by a crash or a partition. A server that stays
+ * connected catches up with the leader's writes.
+ */
+function isCutOffByFirstStep({ steps }: Cluster, sid: number, leader: number): boolean {
+  const action = steps[0]?.action;
+  if (action?.kind === "fail") return action.sids.includes(sid) || action.sids.includes(leader);
+  return action?.kind === "partition" && !canReach(action.groups, sid, leader);
+}

@@ -1,0 +1,39 @@
+import type { Row } from "../../compare/results-per-protocol.ts";
+import type { CompareMessages } from "../../locales/en/compare-command.ts";
+import type { TableMessages } from "../../locales/index.ts";
+import type { Cell } from "../document-element-types.ts";
+import type { Symbols } from "../output-style.ts";
+
+export interface ComparisonContext {
+  readonly tables: TableMessages;
+  readonly compare: CompareMessages;
+  /** Each protocol's election rule, by protocol name. */
+  readonly decides: ReadonlyMap<string, string>;
+  readonly signs: Symbols;
+}
+
+/** Formats how long there were two leaders: a duration, "to step N", "to the end" or "never". */
+export function formatTwoLeadersTime(
+  { twoLeadersMs, twoLeadersUntil }: Pick<Row, "twoLeadersMs" | "twoLeadersUntil">,
+  { toTheEnd, toStep, never }: Pick<CompareMessages, "toTheEnd" | "toStep" | "never">,
+  inMs: (ms: number) => string,
+): string {
+  if (twoLeadersUntil === "end") return toTheEnd;
+  if (twoLeadersUntil !== null) return toStep(twoLeadersUntil);
+  return twoLeadersMs ? inMs(twoLeadersMs) : never;
+}
+
+/** Formats how long clients had no service: a duration, "to step N", "to the end" or "never". */
+export function formatTimeWithoutService(
+  { withoutServiceMs, withoutServiceUntil }: Pick<Row, "withoutServiceMs" | "withoutServiceUntil">,
+  { toTheEnd, toStep, never }: Pick<CompareMessages, "toTheEnd" | "toStep" | "never">,
+  inMs: (ms: number) => string,
+): string {
+  if (withoutServiceMs === null) return toTheEnd;
+  if (withoutServiceUntil !== null) return toStep(withoutServiceUntil);
+  return withoutServiceMs === 0 ? never : inMs(withoutServiceMs);
+}
+
+export function textCell(text: string): Cell {
+  return [{ text }];
+}

@@ -1,0 +1,72 @@
+/** Lays out the detailed, step-by-step tables of a trace, for all protocols except ZooKeeper's own. */
+import type { ProtocolMessages } from "../../locales/en/non-zookeeper-protocols.ts";
+import type { TableMessages } from "../../locales/index.ts";
+import { sanitize, stripControlCharacters } from "../../text/strip-control-characters.ts";
+import { expectedLeader } from "../../trace/cluster/expected-leader.ts";
+import type { ProtocolEvent, ProtocolTrace } from "../../trace/format/non-zookeeper-event-types.ts";
+import { type Segment, viewOf } from "../../trace/query/trace-indexed-by-step-and-type.ts";
+import type { Block } from "../document-element-types.ts";
+import { groupByState } from "../group-servers-by-state.ts";
+import { buildClusterTitleBlock, buildHeadingBlock } from "../headings.ts";
+import type { Symbols } from "../output-style.ts";
+
+interface RenderContext {
+  readonly messages: TableMessages;
+  readonly words: ProtocolMessages;
+  readonly signs: Symbols;
+  /** What the protocol calls the elected server: leader, controller or master. */
+  readonly leaderTitle: string;
+}
+
+/**
+ * Lays out a trace as a title, one section per step, and the result.
+ *
+ * @param renderSegment renders the protocol's tables for one step
+ */
+export function buildProtocolTableBlocks(
+  trace: ProtocolTrace,
+  renderSegment: (segment: Segment<ProtocolEvent>) => readonly Block[],
+  { messages, words, signs, leaderTitle }: RenderContext,
+): Block[] {
+  const { header, result } = trace;
+  const { cluster, protocol } = header;
+  const { segments, steps } = viewOf(trace);
+  const servers = [sanitize(protocol), words.servers(cluster.servers.length)];
+  const inOffice = cluster.leader == null ? [] : [words.inOffice(leaderTitle, cluster.leader)];
+  const blocks: Block[] = [buildClusterTitleBlock(cluster, [...servers, ...inOffice], messages, signs)];
+  for (const segment of segments) {
+    blocks.push(
+      buildHeadingBlock(segment, segment.number, steps.length, messages),
+      ...renderSegment(segment).map(sanitizeBlock),
+    );
+  }
+  if (!result) return blocks;
+  const states = groupByState(new Map(result.servers.map(({ sid, state }) => [sid, state])));
+  const leaders = viewOf(trace)
+    .leadersAt(trace.events.length)
+    .map(({ sid }) => sid);
+  const others = leaders.filter((sid) => sid !== result.leader).sort((a, b) => a - b);
+  blocks.push({ kind: "heading", text: words.end(leaderTitle, result.leader, others, states) });
+  if (result.expect) {
+    const met = result.expect === "met";
+    const text = messages.expected(met, expectedLeader(header), result.leader);
+    blocks.push({ kind: "line", text, tone: met ? "strong" : "bad" });
+  }
+  return blocks;
+}
+
+/** Strips control characters from a block, because its text can contain names from an untrusted trace. */
+function sanitizeBlock(block: Block): Block {
+  if (block.kind === "board") return block;
+  if (block.kind !== "table") return { ...block, text: stripControlCharacters(block.text) };
+  const rows = block.table.rows.map((row) =>
+    row.map((cell) =>
+      cell.map((line) => ({
+        ...line,
+        text: stripControlCharacters(line.text),
+        ...(line.short !== undefined && { short: stripControlCharacters(line.short) }),
+      })),
+    ),
+  );
+  return { ...block, table: { ...block.table, rows } };
+}

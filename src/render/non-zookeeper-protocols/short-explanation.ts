@@ -1,0 +1,48 @@
+/**
+ * Lays out the default, short output of `explain` for protocols such as Raft. The layout matches the one for
+ * ZooKeeper's own election.
+ */
+import type { ExplanationMessages } from "../../locales/en/explanation.ts";
+import type { TableMessages } from "../../locales/index.ts";
+import type { Block } from "../document-element-types.ts";
+
+/** The texts of the default, short output of `explain`, already translated and ready to be laid out. */
+export interface ShortExplanationText {
+  readonly answer: string;
+  /** One paragraph per step, with the step's number. */
+  readonly steps: readonly { readonly number: number; readonly sentences: readonly string[] }[];
+  readonly others: readonly { readonly sids: readonly number[]; readonly text: string }[];
+  /** Closing notes, for example on how the real software differs today. */
+  readonly notes: readonly string[];
+  /** The warning that the trace is truncated. Undefined for a complete trace. */
+  readonly cut: string | undefined;
+  /** The expected and the actual leader, if they differ. */
+  readonly unexpected: { readonly expected: number | null; readonly found: number | null } | undefined;
+  /** False if the run ends without a leader. */
+  readonly hasLeader: boolean;
+}
+
+/** Lays out the short explanation: the answer, what happened, and why the other servers do not lead. */
+export function buildShortExplanationBlocks(
+  { answer, steps, others, notes, cut, unexpected, hasLeader }: ShortExplanationText,
+  words: ExplanationMessages,
+  messages: TableMessages,
+): Block[] {
+  const blocks: Block[] = [{ kind: "line", text: answer, tone: "strong" }];
+  if (unexpected) {
+    blocks.push({ kind: "line", text: messages.expected(false, unexpected.expected, unexpected.found), tone: "bad" });
+  }
+  if (steps.length > 0) blocks.push({ kind: "subheading", text: words.happened });
+  for (const { number, sentences } of steps) {
+    const label = steps.length > 1 ? { label: String(number) } : {};
+    blocks.push({ kind: "entry", ...label, text: words.sentences(sentences) });
+  }
+  if (cut !== undefined) {
+    blocks.push({ kind: "subheading", text: words.unknown });
+    blocks.push({ kind: "entry", text: cut });
+  }
+  if (others.length > 0) blocks.push({ kind: "subheading", text: hasLeader ? words.whyNot : words.whyNobody });
+  for (const { sids, text } of others) blocks.push({ kind: "entry", label: words.servers(sids), text });
+  for (const text of notes) blocks.push({ kind: "line", text, tone: "quiet" });
+  return blocks;
+}

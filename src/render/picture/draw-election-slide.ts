@@ -1,0 +1,191 @@
+/**
+ * Draws an election table as a slide. Each server has a column, time runs downwards, and arrows show the deciding
+ * votes.
+ */
+
+import { boardMessagesOf } from "../../locales/index.ts";
+import type { Language } from "../../locales/languages.ts";
+import type { Block } from "../document-element-types.ts";
+import { dropShortOnlyRows, mergeEqualColumns } from "../election-table/merge-equal-columns.ts";
+import type { Board, BoardRow, CutLink } from "../election-table/table-types.ts";
+import { labelWithCount } from "../election-table/table-types.ts";
+import { darkStyle, paintAttributes } from "./colours.ts";
+import { drawCuts, drawSplit, findNewCuts, heightOfCuts } from "./draw-network-faults.ts";
+import { drawCell, drawLifelines, drawRowLabel, shapeOf } from "./draw-table-cells.ts";
+import { drawCentredText, drawText, fitText } from "./draw-text.ts";
+import { drawElectionArrows, drawVoteArrows } from "./draw-vote-arrows.ts";
+import { computeLayout, countWidth, type Layout, labelWidth, margin, maxSideLabelHeight, width } from "./layout.ts";
+import { emWidth, escapeXml, svgElement, wrapToEmWidth } from "./svg.ts";
+
+/**
+ * The maximum number of server columns on a slide. With more servers, the servers with identical cells share a column.
+ */
+const maxLanes = 9;
+
+export interface Slide {
+  readonly title: string;
+  /** The election rule, shown below the title. */
+  readonly rule: string;
+  readonly board: Board;
+  /** The reason for the result, shown at the bottom. */
+  readonly why: string;
+}
+
+/**
+ * Builds a slide from output blocks, using the first line as its title. Returns undefined if the blocks have no
+ * election table.
+ */
+export function buildSlide(blocks: readonly Block[]): Slide | undefined {
+  const at = blocks.findIndex(({ kind }) => kind === "board");
+  const found = blocks[at];
+  if (found?.kind !== "board") return undefined;
+  const [title = "", rule = "", ...why] = blocks.slice(0, at).flatMap((block) => ("text" in block ? [block.text] : []));
+  const board = dropShortOnlyRows(found.board);
+  const shown = board.columns.length > maxLanes ? mergeEqualColumns(board, found.join, false) : board;
+  return { title: title.replace(/[.。]$/, ""), rule, board: shown, why: why.join(" ") };
+}
+
+/** Renders a slide as SVG. `command` is the command that produced it, and is shown at the bottom if it fits. */
+export function slideToSvg(slide: Slide, command: string | undefined, language: Language): string {
+  const board = slide.board.columns.length > maxLanesWithCounts ? withoutCounts(slide.board) : slide.board;
+  const rule = wrapToEmWidth(slide.rule, (width - 2 * margin) / 18, 2);
+  const title = titleLines(slide.title);
+  const size = Math.min(34, ...title.map((line) => (width - 2 * margin) / emWidth(line, true)));
+  const below = (title.length - 1) * 32;
+  const top = 150 + below + (rule.length - 1) * 22;
+  const why = wrapToEmWidth(slide.why, (width - 2 * margin) / 20, 3, true);
+  const cuts = findLastingCuts(board);
+  const layout = computeLayout(board, top, 84 + Math.max(0, why.length - 1) * 26 + heightOfCuts(cuts));
+  const { height } = layout;
+  const end = (layout.rows.at(-1)?.bottom ?? top) + 6;
+  const content = [
+    svgElement("title", {}, escapeXml(slide.title)),
+    svgElement("desc", {}, escapeXml(describe(slide))),
+    svgElement("style", {}, darkStyle()),
+    svgElement("rect", { width, height, ...paintAttributes("background") }),
+    ...title.map((line, at) => drawText(line, { x: margin, y: 56 + at * 32, size, weight: 800 })),
+    ...rule.map((line, at) => drawText(line, { x: margin, y: 86 + below + at * 22, size: 18, colour: "quiet" })),
+    ...heads(board, layout, top),
+    ...(board.counts === undefined ? [] : [drawCount(board.counts, top - 24, false)]),
+    ...board.rows.flatMap((row, at) => rowParts(board, row, at, layout)),
+    ...drawCuts(cuts, { top: end, bottom: end + heightOfCuts(cuts) }, layout),
+    ...why.map((line, at) =>
+      drawText(line, { x: margin, y: height - 40 - (why.length - 1 - at) * 26, size: 20, weight: 600 }),
+    ),
+    ...drawSmallPrint(describeFills(board, language), command ?? "", height - 14),
+  ];
+  const attributes = {
+    xmlns: "http://www.w3.org/2000/svg",
+    viewBox: `0 0 ${width} ${height}`,
+    ...{ width, height, role: "img", "xml:lang": language },
+    "font-family":
+      "system-ui, 'Segoe UI', 'DejaVu Sans', 'PingFang SC', 'Microsoft YaHei', 'Noto Sans CJK SC', sans-serif",
+  };
+  return `${svgElement("svg", attributes, ...content)}\n`;
+}
+
+/**
+ * Returns the links that are still cut at the end, for drawing below the table. Returns none if the last row already
+ * shows them all.
+ */
+function findLastingCuts({ rows }: Board): readonly CutLink[] {
+  const [above, last] = [rows.at(-2), rows.at(-1)];
+  const cuts = last?.network?.cuts ?? [];
+  return last && above && findNewCuts(last, above).length === cuts.length ? [] : cuts;
+}
+
+/**
+ * Returns a legend that says what the solid blue and orange shapes mean. It is needed only if the picture also has
+ * outlined shapes of the same kind.
+ */
+function describeFills({ rows }: Board, language: Language): string {
+  const { filled, sentences } = boardMessagesOf(language);
+  const leads = ({ cells }: BoardRow) => cells.some((cell) => shapeOf(cell) === "leads");
+  const hasBothLeaders = rows.slice(-1).some(leads) && rows.slice(0, -1).some(leads);
+  const hasBothComparisons = rows.some(({ taken }) => taken?.some(({ closest }) => !closest));
+  return sentences([...(hasBothLeaders ? [filled.leader] : []), ...(hasBothComparisons ? [filled.comparison] : [])]);
+}
+
+/**
+ * Draws the slide's footer: the legend on the left and the command on the right. The legend is omitted if there is no
+ * room for both.
+ */
+function drawSmallPrint(legend: string, command: string, y: number): string[] {
+  const look = { y, size: 14, colour: "quiet" } as const;
+  const room = (width - 2 * margin) / look.size;
+  const shown = emWidth(command) <= room ? command : "";
+  return [
+    ...(legend !== "" && emWidth(legend + shown) + 2 <= room ? [drawText(legend, { ...look, x: margin })] : []),
+    ...(shown !== "" ? [drawText(shown, { ...look, x: width - margin, anchor: "end" })] : []),
+  ];
+}
+
+/**
+ * Wraps a title of the form "subject: result" onto at most two lines. If the title is too long, the subject is
+ * truncated so that the result stays visible.
+ */
+function titleLines(title: string): string[] {
+  // A slightly smaller font is better than a second line with one word.
+  if (emWidth(title, true) <= (width - 2 * margin) / 24) return [title];
+  const em = (width - 2 * margin) / 26;
+  const whole = wrapToEmWidth(title, em, 2, true);
+  const [, subject = "", outcome = ""] = /^(.*[:：?？!！])\s*([^:：?？!！]+)$/su.exec(title) ?? [];
+  if (!whole.at(-1)?.endsWith("…") || outcome === "") return whole;
+  return [...wrapToEmWidth(subject, em, 1, true), ...wrapToEmWidth(outcome, em, 1, true)];
+}
+
+function heads({ columns }: Board, { lane, cellWidth }: Layout, top: number): string[] {
+  return columns.map((name, column) => {
+    const fit = fitText(name, { width: cellWidth + 10, height: 34, maxFontSize: 22, isBold: true });
+    return drawCentredText(fit, { x: lane(column), y: top - 13 - Math.max(fit.height, 22) / 2, weight: 700 });
+  });
+}
+
+/** The maximum number of server columns that still leaves room for the column of vote counts. */
+const maxLanesWithCounts = 7;
+
+function withoutCounts({ counts: _, rows, ...board }: Board): Board {
+  return { ...board, rows: rows.map(({ count: _, ...row }) => row) };
+}
+
+/** Draws a row's vote count in the last column. A count that decides the election is highlighted. */
+function drawCount(text: string, y: number, decides: boolean): string {
+  const fit = fitText(text, { width: countWidth - 4, height: 26, maxFontSize: 18, isBold: true });
+  const look = decides ? ({ weight: 700, colour: "leader" } as const) : ({ weight: 500, colour: "quiet" } as const);
+  return drawCentredText(fit, { x: width - margin - countWidth / 2, y, ...look });
+}
+
+function rowParts(board: Board, row: BoardRow, at: number, layout: Layout): string[] {
+  const place = layout.rows[at];
+  if (!place) return [];
+  const last = board.rows.length - 1;
+  const above = board.rows[at - 1];
+  const middle = (place.top + place.bottom) / 2;
+  const gap = { top: place.top - place.gap, bottom: place.top };
+  return [
+    ...drawSplit(row, { top: above?.network ? gap.top + 4 : place.top - 4, bottom: place.bottom + 4 }, layout),
+    ...(above ? [...drawLifelines(above, row, place, layout), ...drawCuts(findNewCuts(row, above), gap, layout)] : []),
+    ...drawRowLabel(row, middle, {
+      left: margin,
+      maxWidth: row.cells.length === 0 ? width - 2 * margin : labelWidth - 14,
+      height: maxSideLabelHeight(layout.rows, at),
+      size: 20,
+    }),
+    ...(row.taken ? drawVoteArrows(row.taken, place, layout) : []),
+    ...(row.elected ? drawElectionArrows(row.elected, place, layout, margin) : []),
+    ...row.cells.flatMap((cell, column) => drawCell(cell, column, { place, layout, isEnd: at === last })),
+    ...(row.count === undefined ? [] : [drawCount(row.count, middle, row.decides === true)]),
+  ];
+}
+
+/** Describes the picture as text, row by row, for screen readers. */
+function describe({ rule, why, board }: Slide): string {
+  const rows = board.rows.map((row) => {
+    const { cells } = row;
+    return [labelWithCount(row), ...cells.map(({ text: cell }, column) => `${board.columns[column]} ${cell}`)].join(
+      "; ",
+    );
+  });
+  // Join the sentences with full stops, without doubling any.
+  return [rule, ...rows, why].join(". ").replace(/([.。])\. /g, "$1 ");
+}

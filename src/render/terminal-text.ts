@@ -1,0 +1,277 @@
+import CliTable from "cli-table3";
+import type { Block, Cell, CellLine, Table } from "./document-element-types.ts";
+import { boardToText } from "./election-table-text.ts";
+import { borderCharactersFor, type Style } from "./output-style.ts";
+import { minCellWidth, widthOf, wrap, wrapCell } from "./text-width.ts";
+
+/**
+ * Renders output blocks, such as headings and tables, as terminal text. Only a very long word can exceed the line
+ * width.
+ */
+export function blocksToText(blocks: readonly Block[], style: Style): string {
+  const parts: string[] = [];
+  let previous: Block | undefined;
+  let labelWidth = 0;
+  for (const [at, written] of blocks.entries()) {
+    const block = style.ascii && "text" in written ? { ...written, text: toAscii(written.text) } : written;
+    if (previous && gapBefore(block, previous)) parts.push("");
+    if (block.kind === "entry") {
+      if (previous?.kind !== "entry") labelWidth = widestLabel(blocks, at);
+      parts.push(block.step === undefined ? entryText(block, labelWidth, style) : numberedItemText(block, style));
+    } else parts.push(blockText(block, style));
+    previous = block;
+  }
+  return `${parts.join("\n")}\n`;
+}
+
+const asciiReplacements: Readonly<Record<string, string>> = { "…": "...", "×": "x", "§": "section " };
+
+/** Replaces the symbols …, × and § with ASCII. Other characters, such as Chinese, are left unchanged. */
+function toAscii(text: string): string {
+  return text.replace(/[…×§]/g, (sign) => asciiReplacements[sign] ?? sign);
+}
+
+/** Returns true if terminal output needs an empty line between `previous` and `block`. */
+function gapBefore(block: Block, previous: Block): boolean {
+  if (block.kind === "table" || block.kind === "board") return previous.kind !== "subheading";
+  if (block.kind === "line") return previous.kind === "table" || previous.kind === "board" || previous.kind === "entry";
+  if (block.kind === "entry") return previous.kind === "line" || previous.kind === "table" || previous.kind === "board";
+  if (block.kind === "command") return previous.kind !== "entry";
+  return !(block.kind === "subheading" && previous.kind === "entry");
+}
+
+type Entry = Extract<Block, { kind: "entry" }>;
+
+/**
+ * Returns the width of the widest label in the list that starts at block `from`. A list is a series of "entry" blocks.
+ */
+function widestLabel(blocks: readonly Block[], from: number): number {
+  let widest = 0;
+  for (let at = from; at < blocks.length; at++) {
+    const block = blocks[at];
+    if (block?.kind !== "entry") break;
+    widest = Math.max(widest, widthOf(block.label ?? ""));
+  }
+  return widest;
+}
+
+/** Renders an indented paragraph, with its label (if any) to the left of the text. */
+function entryText({ label, text, note, whole }: Entry, labelWidth: number, { chalk, width }: Style): string {
+  const padding = " ".repeat(labelWidth - widthOf(label ?? "") + indent.length);
+  const start = label === undefined ? indent : `${indent}${chalk.bold(label)}${padding}`;
+  const hang = " ".repeat(label === undefined ? indent.length : 2 * indent.length + labelWidth);
+  const [first = "", ...rest] = whole ? [text] : wrap(text, width - hang.length);
+  const notes = note === undefined ? [] : wrap(note, width - hang.length).map((line) => hang + chalk.dim(line));
+  return [start + first, ...rest.map((line) => hang + line), ...notes].join("\n");
+}
+
+function numberedItemText({ step, text }: Entry, { width }: Style): string {
+  const marker = `${indent}${indent}${step}. `;
+  return marker + wrap(text, width - marker.length).join(`\n${" ".repeat(marker.length)}`);
+}
+
+function blockText(block: Exclude<Block, Entry>, { chalk, width, ascii }: Style): string {
+  switch (block.kind) {
+    case "title": {
+      const note = block.note === undefined ? [] : wrap(block.note, width);
+      return [chalk.bold(block.text), ...note].join("\n");
+    }
+    case "heading": {
+      const [first = "", ...rest] = wrap(block.text, width);
+      const note = block.note && widthOf(first) + widthOf(block.note) + 2 <= width ? `  ${chalk.dim(block.note)}` : "";
+      return [chalk.bold(first) + note, ...rest.map((line) => chalk.bold(line))].join("\n");
+    }
+    case "subheading": {
+      const { text, note = "" } = block;
+      if (widthOf(text) + widthOf(note) + 2 <= width) return `${chalk.bold(text)}  ${chalk.dim(note)}`.trimEnd();
+      return [chalk.bold(text), ...wrap(note, width).map((part) => chalk.dim(part))].join("\n");
+    }
+    case "command":
+      return indent + block.text;
+    case "table":
+      return tableText(block.table, { chalk, width, ascii });
+    case "board":
+      return boardToText(block.board, block.join, { chalk, width }).join("\n");
+    case "line": {
+      const tone = { strong: chalk.bold, quiet: chalk.dim, bad: chalk.red };
+      const color = block.tone ? tone[block.tone] : (text: string) => text;
+      return wrap(block.text, width)
+        .map((text) => color(text))
+        .join("\n");
+    }
+  }
+}
+
+type TableStyle = Pick<Style, "chalk" | "width" | "ascii">;
+
+function tableText(whole: Table, style: TableStyle): string {
+  const table = mergeColumnsIfNeeded(whole, style.width);
+  const full = columnWidths(table, false);
+  const short = columnWidths(table, true);
+  const useShort = totalWidth(full) > style.width;
+  const widths = useShort ? short : full;
+  const { flexible } = table;
+  const room = flexible === undefined ? 0 : style.width - (totalWidth(widths) - (widths[flexible] ?? 0));
+  if (flexible !== undefined) widths[flexible] = flexibleColumnWidth(table, flexible, room, widths[flexible] ?? 0);
+  narrowColumns(widths, table, useShort, style.width);
+  const heads = table.head.map((text, column) => wrapCell(text, widths[column] ?? 0));
+  const cliTable = new CliTable({
+    head: heads.map((lines) => lines.map((text) => style.chalk.dim(text)).join("\n")),
+    style: { head: [], border: [], "padding-left": 1, "padding-right": 1 },
+    chars: borderCharactersFor(style.ascii),
+  });
+  const item = flexible === undefined ? 0 : longestLineWidth(table, flexible);
+  for (const row of table.rows) {
+    cliTable.push(
+      row.map((cell, column) => {
+        const width = widths[column] ?? 0;
+        return column === flexible ? packCell(cell, item, width, style) : cellText(cell, width, style, useShort);
+      }),
+    );
+  }
+  return withoutRules(cliTable.toString(), Math.max(1, ...heads.map((lines) => lines.length)));
+}
+
+/** Shrinks the widest columns in `widths` until the table fits. No column becomes narrower than its longest word. */
+function narrowColumns(widths: number[], table: Table, short: boolean, width: number): void {
+  if (totalWidth(widths) <= width) return;
+  const least = widths.map((_, column) => minColumnWidth(table, column, short));
+  while (totalWidth(widths) > width) {
+    const wide = widths.map((own, column) => (own > (least[column] ?? 0) ? own : 0));
+    const widest = Math.max(...wide);
+    if (widest === 0) return;
+    widths[wide.indexOf(widest)] = widest - 1;
+  }
+}
+
+/** Returns a column's minimum width, which is that of its longest unbreakable word. */
+function minColumnWidth({ head, rows }: Table, column: number, short: boolean): number {
+  const texts = rows.flatMap((row) => (row[column] ?? []).map((line) => textOf(line, short)));
+  return Math.max(minCellWidth(head[column] ?? ""), ...texts.map(minCellWidth));
+}
+
+/** If a table is too wide, merges the two columns that `table.joins` names into one column. */
+function mergeColumnsIfNeeded(table: Table, width: number): Table {
+  const { flexible, joins } = table;
+  if (flexible === undefined || joins === undefined) return table;
+  const widths = columnWidths(table, true);
+  widths[flexible] = Math.min(widths[flexible] ?? 0, brokenWidth(table, flexible));
+  if (totalWidth(widths) <= width) return table;
+  const { column, into, marked } = joins;
+  const room = marked ? " " : "";
+  const without = <T>(cells: readonly T[]) => cells.filter((_, at) => at !== column);
+  const head = table.head.map((text, at) => (at === into ? joins.head : text));
+  const rows = table.rows.map((row) => {
+    const above = (row[column] ?? []).filter(({ text }) => text !== "" && text !== row[into]?.[0]?.text.trim());
+    const joined = [...above.map((line) => ({ ...line, text: room + line.text })), ...(row[into] ?? [])];
+    return without(row.map((cell, at) => (at === into ? joined : cell)));
+  });
+  return { head: without(head), rows, flexible: flexible - (column < flexible ? 1 : 0) };
+}
+
+/** Removes the horizontal rules between rows, keeping only the one below the header. */
+function withoutRules(table: string, headLines: number): string {
+  const lines = table.split("\n");
+  const below = headLines + 1;
+  const rule = lines[below];
+  return lines.filter((line, at) => at <= below || at === lines.length - 1 || line !== rule).join("\n");
+}
+
+/** Returns the total width of a table with these columns, including padding and borders. */
+function totalWidth(widths: readonly number[]): number {
+  return widths.reduce((sum, width) => sum + width + 3, 1);
+}
+
+function columnWidths(table: Table, short: boolean): number[] {
+  return table.head.map((head, column) =>
+    Math.max(
+      widthOf(head),
+      ...table.rows.map((row) => Math.max(0, ...(row[column] ?? []).map((line) => widthOf(textOf(line, short))))),
+    ),
+  );
+}
+
+/**
+ * Returns the width of the one column that adapts to the terminal.
+ *
+ * @param room the width that the other columns leave free
+ * @param natural the width of the column's longest line
+ */
+function flexibleColumnWidth(table: Table, column: number, room: number, natural: number): number {
+  // There is too little room, so leave it to `narrowColumns` to shrink all columns.
+  if (room < minFlexible) return natural;
+  if (room < natural) {
+    return Math.max(Math.min(room, brokenWidth(table, column)), minFlexible, minColumnWidth(table, column, false));
+  }
+  const maxLines = Math.max(1, ...table.rows.map((row) => row[column]?.length ?? 0));
+  const perLine = Math.min(maxLines, Math.floor((room + gap.length) / (natural + gap.length)));
+  return Math.max(natural, perLine * (natural + gap.length) - gap.length);
+}
+
+/** Returns the width that a column needs if its lines are broken at their `breakAt` positions. */
+function brokenWidth(table: Table, column: number): number {
+  const parts = table.rows.flatMap((row) =>
+    (row[column] ?? []).map(({ text, breakAt = 0 }) =>
+      Math.max(widthOf(text.slice(0, breakAt)), widthOf(text.slice(breakAt)) + (breakAt ? 1 : 0)),
+    ),
+  );
+  return Math.max(widthOf(table.head[column] ?? ""), ...parts);
+}
+
+const minFlexible = 12;
+const indent = "  ";
+const gap = "   ";
+
+/** Returns the width of the longest line in a column. */
+function longestLineWidth(table: Table, column: number): number {
+  return Math.max(0, ...table.rows.flatMap((row) => (row[column] ?? []).map((line) => widthOf(line.text))));
+}
+
+/** Renders a table cell. Its lines are placed side by side if `width` allows, and wrapped if they are too long. */
+function packCell(cell: Cell, lineWidth: number, width: number, style: TableStyle): string {
+  if (lineWidth > width) return cell.map((line) => wrapLine(line, width, style)).join("\n");
+  const perLine = Math.max(1, Math.floor((width + gap.length) / (lineWidth + gap.length)));
+  const lines: string[] = [];
+  for (let at = 0; at < cell.length; at += perLine) {
+    const items = cell.slice(at, at + perLine).map((line, place, all) => {
+      const padding = place < all.length - 1 ? " ".repeat(lineWidth - widthOf(line.text)) : "";
+      return colourLine(line, line.text, style) + padding;
+    });
+    lines.push(items.join(gap));
+  }
+  return lines.join("\n");
+}
+
+function wrapLine(line: CellLine, width: number, style: TableStyle): string {
+  const { text, breakAt } = line;
+  if (widthOf(text) <= width) return colourLine(line, text, style);
+  const [first, rest] = breakAt === undefined ? ["", text] : [text.slice(0, breakAt), text.slice(breakAt).trim()];
+  const room = width - (first ? indent.length : 0);
+  const parts = wrapCell(rest, room).map((part) => (first ? indent : "") + part);
+  return (first ? [first, ...parts] : parts).map((part) => colourLine(line, part, style)).join("\n");
+}
+
+function cellText(cell: Cell, width: number, style: TableStyle, short: boolean): string {
+  const lines = cell.flatMap((line) =>
+    wrapCell(textOf(line, short), width).map((text) => colourLine(line, text, style)),
+  );
+  return lines.join("\n");
+}
+
+function textOf(line: CellLine, short: boolean): string {
+  return short ? (line.short ?? line.text) : line.text;
+}
+
+function colourLine({ tone }: CellLine, text: string, { chalk }: TableStyle): string {
+  switch (tone) {
+    case "won":
+    case "quorum":
+      return chalk.green(text);
+    case "lost":
+      return chalk.dim(text);
+    case "changed":
+      return chalk.yellow.bold(text);
+    default:
+      return text;
+  }
+}

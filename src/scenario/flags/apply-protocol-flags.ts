@@ -1,0 +1,126 @@
+/** Applies `--protocol` and `--set` to a scenario. */
+
+import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
+import { InputError, type InputLocation } from "../../errors/input-error.ts";
+import { formatPath, type Path, parsePath } from "../../errors/path-to-invalid-field.ts";
+import { quote } from "../../errors/quote-value-in-error.ts";
+import { isMapping } from "../../parsers/object-type-guards.ts";
+import { parseShallowJson } from "../../text/limit-json-nesting.ts";
+import type { ProtocolExtensions } from "../model/protocol-specific-fields.ts";
+import type { Description } from "../model/unvalidated-scenario.ts";
+import { findEquivalentRelease } from "../model/zookeeper-versions.ts";
+
+interface Setting {
+  readonly path: Path;
+  readonly value: unknown;
+}
+
+/** The two names that `--set` accepts besides protocol options: `--set timing.NAME=…` and `--set release=…`. */
+const timing = "timing";
+const release = "release";
+
+/**
+ * Sets the scenario's protocol. Changing it also removes `expect` and `source`, which apply only to the original
+ * protocol.
+ */
+export function applyProtocol(base: Description, protocol: string): Description {
+  if (!isMapping(base.data)) return base;
+  const { protocol: originalProtocol = "zookeeper", ...data } = base.data;
+  if (originalProtocol !== protocol) for (const field of ["expect", "source"]) delete data[field];
+  return {
+    ...base,
+    data: { ...data, protocol },
+    place: (path, key) => (path[0] === "protocol" ? { path: "--protocol" } : base.place(path, key)),
+  };
+}
+
+/**
+ * Applies `--set` values such as `raft.preVote=true`, `timing.tickTime=500` or `release=3.9.3` to a scenario.
+ *
+ * @throws {InputError} if a setting is malformed or names a field that cannot be set
+ */
+export function applySettings(
+  base: Description,
+  texts: readonly string[],
+  extensions: ProtocolExtensions,
+): Description {
+  const settings = texts.map((text) => readSetting(text, extensions));
+  let { data } = base;
+  if (!isMapping(data)) return base;
+  for (const { path, value } of settings) data = withValueAt(data, path, value);
+  return { ...base, data, place: (path, key) => locateInSettings(settings, path, key) ?? base.place(path, key) };
+}
+
+/**
+ * Returns the protocol options among the `--set` values, such as `raft.preVote`.
+ *
+ * @throws {InputError} if a setting is malformed or names a field that cannot be set
+ */
+export function findProtocolSettings(
+  texts: readonly string[],
+  extensions: ProtocolExtensions,
+): { readonly protocol: string; readonly name: string }[] {
+  return texts
+    .map((text) => readSetting(text, extensions).path)
+    .filter(([field]) => field !== timing && field !== release)
+    .map((path) => ({ protocol: String(path[0]), name: formatPath(path) }));
+}
+
+function readSetting(text: string, extensions: ProtocolExtensions): Setting {
+  const [, name = "", written] = /^([^=]*)=(.*)$/s.exec(text) ?? [];
+  const path = parsePath(name);
+  const [flag] = /^(?:servers|leader|zxid|epoch|latency|loss|seed)$/.exec(String(path.at(-1))) ?? [];
+  if (flag !== undefined && written !== undefined && (path.length === 1 || path[0] === "network")) {
+    throw new InputError([{ path: "--set", fault: ["unknownNear", "field", quote(name), [`--${flag} ${written}`]] }]);
+  }
+  if (written === undefined || path.length < (path[0] === release ? 1 : 2)) {
+    throw new InputError([{ path: "--set", fault: ["expected", ["setting"], ["written", quote(text)]] }]);
+  }
+  const known = [...Object.keys(extensions), timing, release];
+  if (!known.includes(String(path[0]))) {
+    throw new InputError([
+      { path: `--set ${formatPath(path)}`, fault: unknownNameErrorCode("field", String(path[0]), known) },
+    ]);
+  }
+  // Reject the name `__proto__`. JavaScript treats it as an object's prototype, so the later schema check would not
+  // notice it.
+  if (path.includes("__proto__")) {
+    throw new InputError([{ path: `--set ${formatPath(path)}`, fault: ["unknown", "field", quote("__proto__")] }]);
+  }
+  const value = readValue(written);
+  return { path, value: path[0] === release ? findEquivalentRelease(value) : value };
+}
+
+/** Parses the value as JSON if possible, and otherwise keeps it as a string. */
+function readValue(written: string): unknown {
+  const value = parseShallowJson(written);
+  return value === undefined ? written : value;
+}
+
+/** Returns a copy of `data` with `value` at the given path, creating missing objects along the path. */
+function withValueAt(data: unknown, [key, ...rest]: Path, value: unknown): unknown {
+  if (key === undefined) return value;
+  if (Array.isArray(data) && typeof key === "number") {
+    const items = [...data];
+    items[Math.min(key, items.length)] = withValueAt(items[key], rest, value);
+    return items;
+  }
+  const object = isMapping(data) ? data : {};
+  const within = Object.hasOwn(object, key) ? object[key] : undefined;
+  return { ...object, [key]: withValueAt(within, rest, value) };
+}
+
+/** Returns the last `--set` flag that affects the scenario value at `path`, for use in an error message. */
+function locateInSettings(
+  settings: readonly Setting[],
+  path: Path,
+  key: string | undefined,
+): InputLocation | undefined {
+  const asked = key === undefined ? path : [...path, key];
+  const found = settings.findLast((setting) => hasPrefix(asked, setting.path) || hasPrefix(setting.path, asked));
+  return found && { path: `--set ${formatPath(found.path)}` };
+}
+
+function hasPrefix(path: Path, start: Path): boolean {
+  return start.length <= path.length && start.every((part, at) => part === path[at]);
+}

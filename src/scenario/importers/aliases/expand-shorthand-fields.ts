@@ -1,0 +1,76 @@
+/** Converts the accepted shorthand forms of a scenario to the form that the schema defines. */
+
+import type { Path } from "../../../errors/path-to-invalid-field.ts";
+import { isMapping } from "../../../parsers/object-type-guards.ts";
+import { mergeNotices } from "../../model/import-warning-types.ts";
+import { hasTooManySteps } from "../../model/limits.ts";
+import type { Description } from "../../model/unvalidated-scenario.ts";
+import { findEquivalentRelease } from "../../model/zookeeper-versions.ts";
+import { convertUnits } from "../../parse-values/parse-durations-and-percentages.ts";
+import { parseCellValue } from "../../parse-values/table-column-names.ts";
+import { buildSetupSteps, canonicalizeSteps, findTopLevelStep } from "./scenario-step-shorthand.ts";
+import { canonicalizeServers, looksLikeServer } from "./server-aliases.ts";
+import { translateChineseFields } from "./translate-chinese-field-names.ts";
+
+type Data = Record<string, unknown>;
+
+/**
+ * Rewrites the shorthand in a scenario to the form that the schema expects. For example, `servers: [1, 2]` becomes
+ * `servers: [{ sid: 1 }, { sid: 2 }]`, `S3` becomes 3, and `30s` becomes 30000. Unrecognized values are left unchanged,
+ * so that the schema check reports them.
+ */
+export function canonicalize(original: Description): Description {
+  if (!isMapping(original.data) || !hasTooManySteps(original.data)) return canonicalizeAll(original);
+  // There are too many steps, so do not waste time converting them. They will be rejected, unless flags replace them.
+  const others = canonicalizeAll({ ...original, data: { ...original.data, steps: [] } });
+  return { ...others, data: { ...(others.data as Data), steps: original.data["steps"] } };
+}
+
+function canonicalizeAll(original: Description): Description {
+  const description = translateChineseFields(original);
+  const { data: written } = description;
+  const isBare = Array.isArray(written) && written.some(looksLikeServer);
+  const all = isBare ? { servers: written } : written;
+  if (!isMapping(all)) return description;
+  const topLevelStep = findTopLevelStep(all);
+  const data = topLevelStep === undefined ? all : withStep(all, topLevelStep);
+  const { pathOf, notices = [], steps: setupSteps, ...serverFields } = canonicalizeServers(data);
+  const steps = canonicalizeSteps(data["steps"]);
+  const canonical: Data = {
+    ...data,
+    ...("steps" in data ? { steps } : setupSteps && { steps: setupSteps }),
+    ...serverFields,
+  };
+  for (const field of ["leader", "steps", "network", "timing", "expect", "commitLogCount"]) {
+    if (field in canonical) canonical[field] = convertUnits(field, canonical[field]);
+  }
+  const before = "steps" in data ? buildSetupSteps(canonical["steps"], setupSteps) : [];
+  if (before.length > 0) canonical["steps"] = [...before, ...(canonical["steps"] as readonly unknown[])];
+  if (typeof canonical["epoch"] === "string") canonical["epoch"] = parseCellValue("epoch", canonical["epoch"]);
+  if ("release" in canonical) canonical["release"] = findEquivalentRelease(canonical["release"]);
+  return {
+    ...description,
+    data: canonical,
+    notices: mergeNotices(description.notices, notices),
+    ...(setupSteps && !("steps" in data) && { implied: [...(description.implied ?? []), "steps"] }),
+    place: (path, key) => {
+      const [first, index, ...rest] = path;
+      if (first === "steps" && typeof index === "number" && before.length > 0) {
+        const at = index - before.length;
+        return description.place(
+          at < 0 ? ["servers"] : topLevelStep === undefined ? ["steps", at, ...rest] : rest,
+          key,
+        );
+      }
+      if (topLevelStep !== undefined && first === "steps") return description.place(rest, key);
+      const inList: Path =
+        first === "servers" && typeof index === "number" ? ["servers", ...pathOf(index, rest)] : path;
+      return description.place(isBare && first === "servers" ? inList.slice(1) : inList, key);
+    },
+  };
+}
+
+function withStep(all: Data, name: string): Data {
+  const { [name]: given, ...data } = all;
+  return { ...data, steps: [{ [name]: given }] };
+}

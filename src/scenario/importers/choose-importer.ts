@@ -1,0 +1,127 @@
+/**
+ * Detects the format of a scenario's input (YAML, JSON, zoo.cfg, a table and so on) and passes it to the matching
+ * importer.
+ */
+
+import type { ErrorCode } from "../../errors/error-codes.ts";
+import { InputError } from "../../errors/input-error.ts";
+import { htmlTablesToText } from "../../parsers/html-table.ts";
+import { joinQuotedLines } from "../../parsers/multiline-csv-cells.ts";
+import { positionAt } from "../../text/line-and-column.ts";
+import { maxLength } from "../model/limits.ts";
+import type { Description } from "../model/unvalidated-scenario.ts";
+import { canonicalize } from "./aliases/expand-shorthand-fields.ts";
+import { cleanText } from "./clean-pasted-text.ts";
+import { readContainers } from "./config/compose-and-kubernetes.ts";
+import { detectKraftConfig } from "./config/detect-kafka-kraft-config.ts";
+import { looksLikeZooCfg, readZooCfg } from "./config/zoo-cfg.ts";
+import { extractObjectLiteral } from "./js-object-literal.ts";
+import { isJson, readJsonScenario } from "./json-scenario.ts";
+import { readProseWithList } from "./prose/scenario-from-sentences-and-server-list.ts";
+import { rejectUnparsedProse } from "./prose/separate-sentences-from-server-list.ts";
+import { readServerList } from "./server-list/parse-server-list.ts";
+import { readVoteList } from "./server-list/parse-vote-list.ts";
+import { readTable } from "./table/find-table.ts";
+import { detectUnsupportedInput } from "./unsupported-input.ts";
+import { readYamlScenario } from "./yaml-scenario.ts";
+
+interface Importer {
+  readonly name: string;
+  /**
+   * Parses the input into an unvalidated scenario. Returns undefined if the input is not in this importer's format.
+   *
+   * @param text the input after `cleanText`
+   * @param original the input as the user gave it
+   * @throws {InputError} if the input has this format and is invalid
+   */
+  read(text: string, file: string, original: string): Description | undefined | Promise<Description | undefined>;
+}
+
+/**
+ * The scenario input formats, in the order in which they are tried. YAML is last because nearly every text is valid
+ * YAML.
+ */
+const importers: readonly Importer[] = [
+  { name: "html-table", read: readHtmlTable },
+  { name: "unsupported", read: rejectUnsupported },
+  { name: "containers", read: (text, file) => readContainers(text, file) },
+  { name: "kraft", read: rejectKraftConfig },
+  { name: "json", read: (text, file) => (isJson(text, file) ? canonicalize(readJsonScenario(text, file)) : undefined) },
+  { name: "zoo.cfg", read: (text, file) => (looksLikeZooCfg(text, file) ? readZooCfg(text, file) : undefined) },
+  { name: "list", read: readListWithProse },
+  { name: "yaml", read: async (text, file) => canonicalize(await readYamlScenario(extractObjectLiteral(text), file)) },
+];
+
+/** Returns the result of the first importer that recognizes the input. */
+export async function importDescription(original: string, file: string): Promise<Description> {
+  if (original.length > maxLength) rejectTooLong(original, file);
+  const text = cleanText(original.replace(/^\ufeff/, ""));
+  for (const importer of importers) {
+    const description = await importer.read(text, file, original);
+    if (description) return description;
+  }
+  throw new Error(`none of the importers read the input: ${importers.map(({ name }) => name).join(", ")}`);
+}
+
+function readHtmlTable(text: string, file: string): Description | undefined {
+  const tables = htmlTablesToText(text);
+  return tables === undefined ? undefined : readTable(tables, file);
+}
+
+function rejectKraftConfig(text: string, file: string): undefined {
+  const fault = detectKraftConfig(text);
+  if (fault) throw new InputError([{ file, fault }]);
+}
+
+/** Reads a list of votes, a table or a list of servers, together with the sentences around it. */
+function readListWithProse(text: string, file: string, original: string): Description | undefined {
+  const readList = (list: string) => readVoteList(list, file) ?? tableIn(list, file) ?? readServerList(list, file);
+  const read = (input: string) => readProseWithList(withWholeRows(input, file), file, readList);
+  const description = read(text);
+  if (!description) return undefined;
+  // `cleanText` removed the text around a Markdown code block. That text may describe the servers, so try again with it
+  // included.
+  const unfenced = original.replace(fences, (line) => " ".repeat(line.length));
+  return unfenced === original ? description : (read(cleanText(unfenced)) ?? description);
+}
+
+const fences = /^[^\S\n]*(?:```|~~~).*/gm;
+
+/** Joins table rows that span several lines because a quoted cell contains a line break. */
+function withWholeRows(text: string, file: string): string {
+  const joined = joinQuotedLines(text);
+  return joined !== text && readTable(joined, file) ? joined : text;
+}
+
+/**
+ * Reads a table of servers. Throws an InputError if the text around the table could change the scenario, rather than
+ * ignoring that text.
+ */
+function tableIn(text: string, file: string): Description | undefined {
+  const table = readTable(text, file);
+  if (table) rejectUnparsedProse(text, file, table.tableLines);
+  return table;
+}
+
+/**
+ * Throws the error for input that is too long. If the input is recognizable, for example as a log, the error says that
+ * instead. Only the start is examined, because a regular expression could overflow the stack on the whole input.
+ */
+function rejectTooLong(text: string, file: string): never {
+  const fault = detectUnsupportedInput(cleanText(text.slice(0, 10_000))) ?? (["tooLong", maxLength] as const);
+  throw new InputError([{ file, fault }]);
+}
+
+/** Rejects binary data, invalid UTF-8, and text that is clearly not a scenario, such as a log. */
+function rejectUnsupported(text: string, file: string): undefined {
+  const reject = (...fault: ErrorCode): never => {
+    throw new InputError([{ file, fault }]);
+  };
+  const other = detectUnsupportedInput(text);
+  if (other) reject(...other);
+  const unreadable = text.indexOf("\ufffd");
+  if (unreadable !== -1 && text.slice(0, 1000).includes("\0")) reject("notText");
+  if (unreadable !== -1) {
+    throw new InputError([{ file, ...positionAt(text, unreadable), fault: ["notUtf8"] }]);
+  }
+}

@@ -1,0 +1,159 @@
+/** Reads an ensemble from a Docker Compose file or from Kubernetes manifests. */
+
+import { buildContainerServer } from "../../../container-configs/docker-entrypoint-config.ts";
+import {
+  extractContainers,
+  type KubernetesObject,
+  parseKubernetesObjects,
+} from "../../../container-configs/kubernetes-objects.ts";
+import { findKubernetesServers, hasKnownId } from "../../../container-configs/kubernetes-servers.ts";
+import { looksLikeCompose, readCompose } from "../../../container-configs/servers-from-compose-file.ts";
+import { InputError, type LocatedError } from "../../../errors/input-error.ts";
+import { pathToLocation } from "../../../errors/path-to-invalid-field.ts";
+import type { Property } from "../../../parsers/java-properties.ts";
+import { fieldsOf } from "../../../parsers/object-type-guards.ts";
+import { readYaml } from "../../../parsers/yaml.ts";
+import { positionAt } from "../../../text/line-and-column.ts";
+import { mergeNotices } from "../../model/import-warning-types.ts";
+import type { Description, PodOrder } from "../../model/unvalidated-scenario.ts";
+import { applyPodOrder, podOrderOf } from "../../parse-values/kubernetes-pod-start-order.ts";
+import {
+  type ConfiguredContainer,
+  type ContainerEnsemble,
+  hasServerLines,
+  matchContainers,
+} from "./match-containers-to-servers.ts";
+import { looksLikeZooCfg, propertiesToDescription } from "./zoo-cfg.ts";
+
+/** Reads a Compose file or Kubernetes manifests. Returns undefined for other input, or if it has no ZooKeeper. */
+export async function readContainers(text: string, file: string): Promise<Description | undefined> {
+  if (looksLikeCompose(text)) {
+    const servers = await readCompose(text);
+    if (servers.length === 0 && !looksLikeZooCfg(text, file)) await refuseBrokenYaml(text, file);
+    const settings = servers.map((server) => server.settings);
+    // Prefer a container with `server.N` lines. A container without them runs standalone.
+    const described = settings.find(hasServerLines) ?? settings[0] ?? [];
+    return servers.length > 0
+      ? applyContainerState(matchContainers(servers, file), propertiesToDescription(described, file))
+      : undefined;
+  }
+  return looksLikeManifest(text) ? readManifests(text, file) : undefined;
+}
+
+/**
+ * Throws an InputError if a Compose file has YAML syntax errors. Without this check, a later importer would try to read
+ * the broken file as English sentences.
+ */
+async function refuseBrokenYaml(text: string, file: string): Promise<void> {
+  const { errors } = await readYaml(text);
+  if (errors.length === 0) return;
+  throw new InputError(errors.map(({ offset, fault }) => ({ file, ...positionAt(text, offset), fault })));
+}
+
+function looksLikeManifest(text: string): boolean {
+  return (
+    /^[ \t{]*["']?apiVersion["']?\s*:/m.test(text) && /["']?\bkind["']?\s*:/.test(text) && /zookeeper|ZOO_/i.test(text)
+  );
+}
+
+async function readManifests(text: string, file: string): Promise<Description | undefined> {
+  const objects = await parseKubernetesObjects(text);
+  // Find the objects that run numbered pods, such as StatefulSets.
+  const sets = objects.flatMap((object) => podsOf(object) ?? []);
+  // Prefer a name with "zoo" or "zk", because Kafka's StatefulSet also mentions ZooKeeper and may be in the list.
+  const set = sets.find(({ name }) => /zoo|zk/i.test(name)) ?? sets[0];
+  const listed = objects
+    .flatMap((object) => {
+      const name = String(fieldsOf(object.fields["metadata"])["name"] ?? "");
+      return extractContainers(object).map((one) => ({
+        ...buildContainerServer(name, one.image, one.variables),
+        isKnown: hasKnownId(one),
+      }));
+    })
+    .filter(({ settings }) => hasServerLines(settings));
+  const [first] = listed;
+  if (first) {
+    const servers = findKubernetesServers(objects);
+    const unknown = listed.filter(({ isKnown }) => !isKnown);
+    const others: ConfiguredContainer[] = unknown.map((one) => ({ ...one, copies: 1, myid: undefined }));
+    const ensemble = matchContainers([...servers, ...others], file);
+    const isNumbered = set !== undefined && servers.length === 0;
+    const merged = isNumbered ? matchPods(set, first.settings, file) : ensemble;
+    return applyContainerState(merged, propertiesToDescription(first.settings, file), set?.order);
+  }
+  if (typeof set?.replicas !== "number") return undefined;
+  const place = { file, line: set.line, column: 1 };
+  const data = { servers: set.replicas };
+  return applyPodOrder(set.order, { data, faults: [], place: (path) => ({ ...place, ...pathToLocation(path) }) });
+}
+
+/**
+ * Adds the information from a deployment file to a scenario: the servers that never start, the start order, and any
+ * errors.
+ */
+function applyContainerState(
+  { faults, off, externalSids }: ContainerEnsemble,
+  description: Description,
+  order?: PodOrder,
+): Description {
+  const { servers } = fieldsOf(description.data);
+  const areAllOff = Array.isArray(servers) && servers.length <= off.length;
+  const noServerErrors: LocatedError[] = areAllOff
+    ? [{ ...description.place(["servers"]), fault: ["nobodyToStart"] }]
+    : [];
+  const merged = { ...description, faults: [...description.faults, ...faults, ...noServerErrors] };
+  const notices = mergeNotices(
+    merged.notices,
+    externalSids.length > 0 ? [{ kind: "external-servers", sids: externalSids }] : [],
+  );
+  return applyPodOrder(order, { ...merged, ...(off.length > 0 && { off }), notices });
+}
+
+/** Returns the replica count and start order of a Kubernetes object, or undefined if it runs no ZooKeeper pods. */
+function podsOf({ fields, lineOf }: KubernetesObject): Pods | undefined {
+  const { kind, metadata } = fields;
+  const spec = fieldsOf(fields["spec"]);
+  const own = { name: String(fieldsOf(metadata)["name"] ?? ""), line: lineOf(["spec"], "replicas") };
+  if (kind === "StatefulSet" && /zookeeper/i.test(JSON.stringify(spec))) {
+    const order = podOrderOf(spec);
+    const { start } = fieldsOf(spec["ordinals"]);
+    return { ...own, replicas: spec["replicas"], ...(typeof start === "number" && { start }), ...(order && { order }) };
+  }
+  // Two Kubernetes operators run ZooKeeper from their own resources: `Kafka` (Strimzi) and `ZookeeperCluster`
+  // (Pravega). Pravega adds the servers to the running ensemble one by one.
+  if (kind === "Kafka" && "zookeeper" in spec) {
+    const line = lineOf(["spec", "zookeeper"], "replicas");
+    return { ...own, replicas: fieldsOf(spec["zookeeper"])["replicas"], line };
+  }
+  return kind === "ZookeeperCluster" ? { ...own, replicas: spec["replicas"] ?? 3, order: "joining" } : undefined;
+}
+
+interface Pods {
+  readonly name: string;
+  readonly replicas: unknown;
+  /** The ordinal of a StatefulSet's first pod (`spec.ordinals.start`). Default: 0. */
+  readonly start?: number;
+  readonly line: number;
+  readonly order?: PodOrder;
+}
+
+/** Compares the pods named in the `server.N` lines with the StatefulSet's replica count. */
+function matchPods(
+  { name, replicas, line, start = 0 }: Pods,
+  settings: readonly Property[],
+  file: string,
+): ContainerEnsemble {
+  const count = typeof replicas === "number" ? replicas : 1;
+  const pods = settings.flatMap(({ key, value }) => {
+    const [, set, number] = /^([\w-]+)-(\d+)[.:]/.exec(value) ?? [];
+    return key.startsWith("server.") && set === name
+      ? [{ sid: Number(key.slice("server.".length)), number: Number(number) }]
+      : [];
+  });
+  const isShort = pods.length > 0 && pods.length < count;
+  return {
+    faults: isShort ? [{ file, line, fault: ["podsUnlisted", count, pods.length] }] : [],
+    off: pods.filter(({ number }) => number < start || number >= start + count).map(({ sid }) => sid),
+    externalSids: [],
+  };
+}

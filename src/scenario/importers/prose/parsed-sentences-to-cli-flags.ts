@@ -1,0 +1,474 @@
+/** Converts the statements parsed from sentences (`Fact`, such as "S3 crashes") to scenario flags (`--fail 3`). */
+import { InputError } from "../../../errors/input-error.ts";
+import { positionAt } from "../../../text/line-and-column.ts";
+import type { ScenarioFlags, StepFlag } from "../../flags/parse-flags.ts";
+import { unknownZxid } from "../../model/defaults.ts";
+import type { ServerReference } from "./sentence/parse-server-reference.ts";
+import type { Fact } from "./sentence/statement-types.ts";
+import type { Sentence } from "./split-sentences.ts";
+
+/** The servers from a list or table, if the input has one besides its sentences. */
+export interface KnownServers {
+  readonly sids: readonly number[];
+  readonly leader?: number | undefined;
+  /** The sids of the servers that the list marks as down. */
+  readonly down: readonly number[];
+  /** The unparsed zxid of each server, in the order of `sids`. */
+  readonly zxids: readonly unknown[];
+  readonly hasEpochs: boolean;
+}
+
+export interface FlagConversion {
+  readonly flags: ScenarioFlags;
+  /** The statements that could not be converted to flags. If there are any, the input must be rejected. */
+  readonly unused: readonly Fact[];
+}
+
+type FactOfKind<Says extends Fact["says"]> = Extract<Fact, { readonly says: Says }>;
+
+/** Maximum number of servers in a scenario that is described in sentences. */
+export const maxProseServers = 99;
+
+const isStep = ({ says }: Fact) => says === "event" || says === "split" || says === "heal";
+
+/** Builds scenario flags from parsed statements, in text order: "S3 crashes" becomes `--fail 3`. */
+class FlagBuilder {
+  private readonly unused: Fact[] = [];
+  private readonly steps: StepFlag[] = [];
+  private readonly facts: readonly Fact[];
+  private readonly known: KnownServers | undefined;
+  private readonly sids: readonly number[];
+  private leader: number | undefined;
+  /** The sids of the servers that the text mentioned most recently. A following "it" or "they" refers to them. */
+  private last: readonly number[] = [];
+  private readonly down: Set<number>;
+  /** The servers that are down from the beginning and never start. */
+  private readonly absent = new Set<number>();
+  private hasStarted = false;
+  /** True once a step may have caused a new election. From then on, it is unclear which server "the leader" means. */
+  private mayHaveNewLeader = false;
+
+  constructor(facts: readonly Fact[], known: KnownServers | undefined) {
+    this.facts = facts;
+    this.known = known;
+    this.sids = known?.sids ?? this.members();
+    this.down = new Set(known?.down);
+    this.leader = known?.leader;
+  }
+
+  private all<Says extends Fact["says"]>(says: Says): readonly FactOfKind<Says>[] {
+    return this.facts.filter((fact): fact is FactOfKind<Says> => fact.says === says);
+  }
+
+  private markUnused(fact: Fact): void {
+    this.unused.push(fact);
+  }
+
+  /** Infers the sids of the ensemble from the sentences. */
+  private members(): readonly number[] {
+    const [members] = this.all("members");
+    if (members) return members.sids;
+    const named = this.all("zxid").flatMap(({ of }) => of);
+    const count = this.all("count")[0]?.count;
+    if (count === undefined && named.length > 1) {
+      const others = this.facts.flatMap((fact) =>
+        fact.says === "leader" ? [fact.sid] : fact.says === "event" ? fact.who.sids : [],
+      );
+      return [...new Set([...named, ...others])].sort((a, b) => a - b);
+    }
+    const started = this.all("start").flatMap(({ who }) => who.sids);
+    const listed = Math.max(0, ...this.all("zxid").map(({ values }) => values.length));
+    const size = count ?? Math.max(listed > 1 ? listed : 0, ...started);
+    return Array.from({ length: Math.min(size, maxProseServers) }, (_, at) => at + 1);
+  }
+
+  /** Resolves a reference such as "the leader" or "the others" to sids. Returns undefined if it is ambiguous. */
+  private resolveReference({ sids, meant, any }: ServerReference): readonly number[] | undefined {
+    const { leader } = this;
+    const up = this.sids.filter((sid) => !this.down.has(sid));
+    const others = (without: readonly number[]) => up.filter((sid) => !without.includes(sid));
+    if (any !== undefined) {
+      // "Two servers crash" does not say which two. That is acceptable only if there is no leader, and no zxids or
+      // epochs are given.
+      const areServersAlike =
+        !this.known && leader === undefined && this.all("zxid").length + this.all("epoch").length === 0;
+      return any === up.length ? up : areServersAlike && any < up.length ? up.slice(-any) : undefined;
+    }
+    const named = meant === undefined ? [] : this.meant(meant, others);
+    return named && [...new Set([...sids, ...named])];
+  }
+
+  private meant(
+    meant: NonNullable<ServerReference["meant"]>,
+    others: (without: readonly number[]) => readonly number[],
+  ): readonly number[] | undefined {
+    const { leader } = this;
+    const last = this.last;
+    const leading = leader === undefined ? undefined : [leader];
+    if (meant === "leader") return leading;
+    if (meant === "it") return last.length > 0 ? last : leading;
+    if (meant === "others") return last.length > 0 ? others(last) : leading && others(leading);
+    if (meant === "followers") return leading && others(leading);
+    return meant === "all" ? others([]) : undefined;
+  }
+
+  private isMember = (sid: number) => this.sids.includes(sid);
+
+  conversion(): FlagConversion | undefined {
+    if (this.sids.length === 0 || (!this.known && this.sids.length < 2)) return undefined;
+    const hasStartOrder = this.startOrder() !== undefined;
+    this.findLeader(hasStartOrder);
+    const observers = this.all("observers").flatMap((fact) => {
+      if (fact.sids.every(this.isMember)) return fact.sids;
+      this.markUnused(fact);
+      return [];
+    });
+    for (const fact of this.facts) this.addFact(fact);
+    for (const fact of this.all("unsupported")) this.markUnused(fact);
+    const given = this.known ? this.known.zxids.filter((zxid) => zxid !== undefined) : this.all("zxid");
+    const areAllEqual = !this.known && new Set(this.all("zxid").flatMap(({ values }) => values)).size === 1;
+    for (const fact of this.all("data"))
+      if (given.length === 0 || (areAllEqual && !fact.isEqual)) this.markUnused(fact);
+    for (const fact of this.all("count")) if (fact.count !== this.sids.length) this.markUnused(fact);
+    const start = this.start();
+    const zxid = this.values("zxid");
+    const epoch = this.values("epoch");
+    const areSidsOneToN = [...this.sids].sort((a, b) => a - b).every((sid, at) => sid === at + 1);
+    const steps = [...(start === undefined ? [] : [{ flag: "start", text: start } as const]), ...this.steps];
+    return {
+      unused: this.unused,
+      flags: {
+        ...(!this.known && { servers: areSidsOneToN ? String(this.sids.length) : this.sids.join(",") }),
+        ...(zxid !== undefined && { zxid }),
+        ...(epoch !== undefined && { epoch }),
+        ...(observers.length > 0 && { observers: observers.join(",") }),
+        ...(this.leader !== undefined && this.leader !== this.known?.leader && { leader: String(this.leader) }),
+        ...(steps.length > 0 && { steps }),
+      },
+    };
+  }
+
+  /**
+   * Sets `this.leader` to the server that leads when the scenario begins. A server that only wins a later election does
+   * not count.
+   */
+  private findLeader(hasStartOrder: boolean): void {
+    if (hasStartOrder) {
+      // A scenario with a start order has no initial leader. Reject a text that names one before the first start.
+      const before = this.facts.slice(
+        0,
+        this.facts.findIndex(({ says }) => says === "start"),
+      );
+      for (const fact of before) if (fact.says === "leader" && fact.sid !== this.leader) this.markUnused(fact);
+      return;
+    }
+    const firstEvent = this.facts.findIndex(({ says }) => says === "event");
+    for (const [at, fact] of this.facts.entries()) {
+      if (fact.says !== "leader" || fact.sid === this.leader) continue;
+      // In `S3 was elected. Now S3 crashes.`, the elected server is the initial leader.
+      const fails = (other: Fact) =>
+        other.says === "event" && other.event === "fail" && other.who.sids.includes(fact.sid);
+      if (fact.isOutcome && !this.facts.slice(at).some(fails)) {
+        // Without an initial leader, reject "S3 wins" if more events follow. The flags cannot make S3 lead during them.
+        if (this.leader === undefined && this.facts.slice(at).some(isStep)) this.markUnused(fact);
+        continue;
+      }
+      if (this.leader !== undefined && firstEvent !== -1 && at > firstEvent) continue;
+      if (this.leader !== undefined || !this.isMember(fact.sid)) this.markUnused(fact);
+      else this.leader = fact.sid;
+    }
+    const isNeeded = this.all("event").some(({ who }) => who.meant === "leader" || who.meant === "followers");
+    if (this.leader === undefined && isNeeded)
+      this.leader = this.all("leader").find(({ sid }) => this.isMember(sid))?.sid;
+  }
+
+  private addFact(fact: Fact): void {
+    if (fact.says === "event") this.addEvent(fact);
+    else if (fact.says === "absent") {
+      const who = this.resolveReference(fact.who);
+      const started = this.all("start").flatMap((start) => start.who.sids);
+      const isAbsent = (sid: number) => this.isMember(sid) && !started.includes(sid) && !this.down.has(sid);
+      if (fact.who.meant === "others" && started.length > 0) {
+        for (const sid of this.sids.filter(isAbsent)) this.absent.add(sid);
+      } else if (!who?.every(isAbsent) || fact.who.meant === "all") this.markUnused(fact);
+      else for (const sid of who) this.absent.add(sid);
+    } else if (fact.says === "start") {
+      // Reject "S1 crashes, then S4 starts". The generated flags put all starts first, which would change the order.
+      const isAfterStep = this.steps.length > 0 || fact.who.sids.some((sid) => this.down.has(sid));
+      if (isAfterStep || /^(?:leader|newLeader|followers|network)$/.test(fact.who.meant ?? "")) this.markUnused(fact);
+      // Reject "Then S3 starts" as the first start, because it is unclear which servers started before S3.
+      const isFirstMention = !this.hasStarted && this.leader === undefined && fact.when === undefined;
+      if (fact.isFurther && isFirstMention && fact.who.sids.length > 0) this.markUnused(fact);
+      this.hasStarted = true;
+      if (fact.who.sids.length > 0) this.last = fact.who.sids;
+    } else if (fact.says === "up") this.checkStillUp(fact);
+    else if (fact.says === "split") this.split(fact);
+    else if (fact.says === "heal") {
+      if (this.steps.some(({ flag }) => flag === "partition")) this.steps.push({ flag: "heal", text: "" });
+      else this.markUnused(fact);
+    } else if (fact.says === "leader" || fact.says === "observers") {
+      this.last = fact.says === "leader" ? [fact.sid] : fact.sids;
+    }
+  }
+
+  private addEvent(fact: FactOfKind<"event">): void {
+    const { event, isTogether } = fact;
+    const who = this.resolveReference(fact.who);
+    const isDown = (sid: number) => this.down.has(sid);
+    if (!who || who.length === 0 || !who.every(this.isMember) || this.isMisplaced(fact) || this.isAmbiguous(fact)) {
+      this.markUnused(fact);
+      return;
+    }
+    this.last = who;
+    if (event === "fail" || event === "pause") this.mayHaveNewLeader ||= who.includes(this.leader ?? -1);
+    if (event === "fail") {
+      // A clause like `After it crashes` repeats an earlier event, so skip servers that are already down.
+      const sids = who.filter((sid) => !isDown(sid));
+      if (sids.length === 0) {
+        if (fact.isFurther) this.markUnused(fact);
+        return;
+      }
+      const isAll = this.sids.every((sid) => isDown(sid) || sids.includes(sid));
+      if (isAll && this.isBeforeFirstElection()) {
+        this.markUnused(fact);
+        return;
+      }
+      for (const sid of sids) this.down.add(sid);
+      const before = this.steps.at(-1);
+      if (this.isBeforeFirstElection()) for (const sid of sids) this.absent.add(sid);
+      else if (isTogether && before?.flag === "fail" && who.length === 1) {
+        this.steps.splice(-1, 1, { flag: "fail", text: `${before.text},${sids.join(",")}` });
+      } else this.steps.push({ flag: "fail", text: sids.join(",") });
+      return;
+    }
+    if (event === "restart" && who.length === this.sids.length && this.absent.size === 0) {
+      this.restartAll(who);
+      return;
+    }
+    const isPossible =
+      event === "restart" ? who.every(isDown) && !who.some((sid) => this.absent.has(sid)) : !who.some(isDown);
+    if (!isPossible) {
+      this.markUnused(fact);
+      return;
+    }
+    if (event === "restart") for (const sid of who) this.down.delete(sid);
+    this.steps.push({ flag: event, text: who.join(",") });
+  }
+
+  /** Returns true if an event is out of order, such as the crash of S2 in "S1 crashes. S2 crashes first." */
+  private isMisplaced(fact: FactOfKind<"event">): boolean {
+    const steps = this.facts.filter(isStep);
+    return fact.when !== undefined && fact !== (fact.when === "first" ? steps[0] : steps.at(-1));
+  }
+
+  /**
+   * Returns true if it is unclear which servers the event affects. For example, "the leader" is unclear after a new
+   * election.
+   */
+  private isAmbiguous({ who, event, isBackReference }: FactOfKind<"event">): boolean {
+    if (who.any !== undefined) return event === "fail" && this.steps.length > 0;
+    if (!this.mayHaveNewLeader || (who.meant !== "leader" && who.meant !== "followers")) return false;
+    const isOldLeader = who.meant === "leader" && this.down.has(this.leader ?? -1);
+    return !(isOldLeader && (event === "restart" || isBackReference)) && event !== "resume";
+  }
+
+  /**
+   * Adds the steps for `The whole cluster restarts`: the running servers crash, then all servers restart. A cluster
+   * that has not started yet needs no steps.
+   */
+  private restartAll(sids: readonly number[]): void {
+    const up = sids.filter((sid) => !this.down.has(sid));
+    if (this.leader === undefined && this.steps.length === 0) return;
+    if (up.length > 0) this.steps.push({ flag: "fail", text: up.join(",") });
+    this.steps.push({ flag: "restart", text: sids.join(",") });
+    this.down.clear();
+  }
+
+  /** Rejects a statement such as `Servers 1 and 2 are left` if it disagrees with the crashes described so far. */
+  private checkStillUp(fact: FactOfKind<"up">): void {
+    const up = this.sids.filter((sid) => !this.down.has(sid));
+    const { any, sids, meant } = fact.who;
+    const isSame =
+      any !== undefined
+        ? any === up.length
+        : (this.resolveReference(fact.who) ?? []).length > 0 && sids.every((sid) => up.includes(sid));
+    const isAll = sids.length < 2 || sids.length === up.length;
+    if (!isSame || (!isAll && meant === undefined)) this.markUnused(fact);
+  }
+
+  /**
+   * Returns true if "S3 is down" should mean that S3 misses the first election, instead of crashing after it. That is
+   * assumed if the text gives the servers' data, but no leader and no earlier start or event.
+   */
+  private isBeforeFirstElection(): boolean {
+    const hasServerData = this.known !== undefined || this.all("zxid").length + this.all("epoch").length > 0;
+    return this.leader === undefined && hasServerData && this.steps.length === 0 && !this.hasStarted;
+  }
+
+  private split(fact: FactOfKind<"split">): void {
+    const [given = [], second] = fact.sides;
+    const first = fact.who ? (this.resolveReference(fact.who) ?? []) : given;
+    const others = (sids: readonly number[]) => this.sids.filter((sid) => !sids.includes(sid));
+    const rest = others(fact.sides.flat());
+    const sides = fact.isLink
+      ? fact.sides.map((side) => [...side, ...rest])
+      : second
+        ? [...fact.sides, ...(rest.length > 0 ? [rest] : [])]
+        : [first, others(first)];
+    this.last = first;
+    const isStale = fact.who?.meant === "leader" && this.mayHaveNewLeader;
+    this.mayHaveNewLeader = true;
+    const isClear = !isStale && sides.every((side) => side.length > 0 && side.every(this.isMember));
+    if (isClear) this.steps.push({ flag: "partition", text: sides.map((side) => side.join(",")).join("/") });
+    else this.markUnused(fact);
+  }
+
+  /**
+   * Returns the statements that give a start order, such as "S1 starts, then S2", or undefined if there is no order.
+   */
+  private startOrder(): readonly FactOfKind<"start">[] | undefined {
+    const starts = this.all("start").filter(
+      ({ who, inOrder }) => inOrder || who.sids.length > 0 || who.meant === "others",
+    );
+    const isOrder = starts.some(({ inOrder, when }) => inOrder || when) || starts.length > 1;
+    return isOrder ? starts : undefined;
+  }
+
+  private start(): string | undefined {
+    const starts = this.startOrder() ?? [];
+    for (const fact of this.all("start")) {
+      const isOut = fact.who.sids.some((sid) => !this.isMember(sid)) || fact.who.meant === "it";
+      if (isOut || (fact.who.sids.includes(this.leader ?? -1) && starts.includes(fact))) {
+        this.markUnused(fact);
+        return undefined;
+      }
+    }
+    const up = this.sids.filter((sid) => !this.absent.has(sid) && !this.known?.down.includes(sid));
+    const startedSids = this.all("start").flatMap(({ who }) => who.sids);
+    if (starts.length === 0) {
+      if (startedSids.length > 0 && this.leader !== undefined) return startedSids.join("+");
+      const first = startedSids.length > 0 ? startedSids : up;
+      return first.length < this.sids.length && (this.absent.size > 0 || startedSids.length > 0)
+        ? first.join("+")
+        : undefined;
+    }
+    const named = new Set(starts.flatMap(({ who }) => who.sids));
+    const rest = up.filter((sid) => !named.has(sid));
+    const inTurn = starts.some(({ inOrder }) => inOrder);
+    const groupsOf = ({ who, inOrder }: FactOfKind<"start">): readonly string[] => {
+      const sids = who.sids.length > 0 ? who.sids : rest;
+      return inOrder ? sids.map(String) : [sids.join("+")];
+    };
+    const isMarked = starts.some(({ when }) => when !== undefined);
+    const isLate = ({ when }: FactOfKind<"start">) => when === "last" || when === "later";
+    const before = starts.filter((fact) => !isLate(fact)).flatMap(groupsOf);
+    const after = starts.filter(isLate).flatMap(groupsOf);
+    const isRestNamed = starts.some(({ who }) => who.sids.length === 0);
+    const between = isMarked && !isRestNamed && rest.length > 0 ? (inTurn ? rest.map(String) : [rest.join("+")]) : [];
+    for (const [at, fact] of starts.entries()) {
+      const isMisplaced =
+        (fact.when === "first" && starts.slice(0, at).some(({ when }) => when !== "first")) ||
+        (fact.when === "later" && starts.slice(at).some((other) => !isLate(other)));
+      // Reject "S1 starts first, then S2" if there is also an S3, because it is unclear whether S3 starts.
+      const isRestUnclear =
+        between.length > 0 && starts.length > 1 && (fact.when === undefined || fact.when === "later");
+      if (isMisplaced || isRestUnclear) this.markUnused(fact);
+    }
+    const groups = [...before, ...between, ...after].filter(
+      (group, at, all) => group !== "" && all.indexOf(group) === at,
+    );
+    // With an initial leader, `--start` lists only the servers that start late. The others are already running.
+    return (this.leader === undefined ? groups : after).join(",") || undefined;
+  }
+
+  /** Returns the value for `--zxid` or `--epoch`: one number per server, or one for all. */
+  private values(says: "zxid" | "epoch"): string | undefined {
+    const facts = this.all(says);
+    if (facts.length === 0) return undefined;
+    const values = new Map<number, number>();
+    for (const [index, fact] of facts.entries()) {
+      const of = fact.of.length > 0 ? fact.of : this.sids;
+      const isOne = fact.values.length === 1;
+      const isKnown = of.every(this.isMember) && (isOne || fact.values.length === of.length);
+      // Allow an exception to a shared value: "All zxids are 8. S3 has zxid 9." Otherwise, two different values for one
+      // server are a contradiction.
+      const overridesSharedValue =
+        fact.of.length > 0 &&
+        facts
+          .slice(0, index)
+          .every(
+            (other) => !other.of.some((sid) => of.includes(sid)) && (other.of.length > 0 || other.values.length === 1),
+          );
+      const isChanged = of.some((sid, at) => values.has(sid) && values.get(sid) !== fact.values[isOne ? 0 : at]);
+      if (!isKnown || (isChanged && !overridesSharedValue)) this.markUnused(fact);
+      else for (const [at, sid] of of.entries()) values.set(sid, fact.values[isOne ? 0 : at] ?? 0);
+    }
+    if (this.known) {
+      // The input also has a server list. The sentences may repeat its zxids, but must not contradict them.
+      const given = this.known.zxids;
+      const isUnknown = (zxid: unknown) => zxid === undefined || zxid === unknownZxid;
+      const contradictsList = this.sids.some(
+        (sid, at) => values.has(sid) && !isUnknown(given[at]) && String(given[at]) !== String(values.get(sid)),
+      );
+      const [fact] = facts;
+      const isMissing = says === "epoch" ? !this.known.hasEpochs : !contradictsList && given.some(isUnknown);
+      const isNew = isMissing && values.size === this.sids.length;
+      if (fact && contradictsList && !isNew) this.markUnused(fact);
+      if (!isNew) return undefined;
+    }
+    if (values.size === 0) return undefined;
+    const all = this.sids.map((sid) => values.get(sid));
+    if (says === "epoch" && all.includes(undefined)) {
+      for (const fact of facts) this.markUnused(fact);
+      return undefined;
+    }
+    const isAll = facts.length === 1 && facts[0]?.values.length === 1 && values.size === this.sids.length;
+    return isAll ? String(all[0]) : all.map((value) => value ?? "-").join(",");
+  }
+}
+
+/**
+ * Converts parsed statements to scenario flags. Returns undefined if it is unclear which servers exist.
+ *
+ * @param known the servers from a list or table in the same input
+ */
+function buildFlags(facts: readonly Fact[], known?: KnownServers): FlagConversion | undefined {
+  return new FlagBuilder(facts, known).conversion();
+}
+
+/** Maximum number of statements, such as "S3 crashes", that the sentences of one input may contain. */
+export const maxFacts = 200;
+
+/**
+ * Returns the statements parsed from all sentences, as one list.
+ *
+ * @throws {InputError} if there are too many, because dropping some would simulate the wrong scenario
+ */
+export function collectFacts(sentences: readonly Sentence[], text: string, file: string): readonly Fact[] {
+  const facts: Fact[] = [];
+  for (const { parsed, at, text: found } of sentences) {
+    facts.push(...parsed.facts);
+    if (facts.length <= maxFacts) continue;
+    throw new InputError([{ file, ...positionAt(text, at + found.search(/\S/)), fault: ["tooMuchSaid", maxFacts] }]);
+  }
+  return facts;
+}
+
+/**
+ * Converts parsed statements to scenario flags.
+ *
+ * A general rule such as "If the leader fails, …" is normally ignored. It counts as a real crash only in a text that
+ * has a leader and a question, but no other event.
+ */
+export function factsToFlags(
+  sentences: readonly Sentence[],
+  facts: readonly Fact[],
+  known?: KnownServers,
+): FlagConversion | undefined {
+  const conversion = buildFlags(facts, known);
+  const hasLeader = known?.leader !== undefined || conversion?.flags.leader !== undefined;
+  if (!hasLeader || conversion?.flags.steps || !sentences.some(({ parsed }) => parsed.isAsked)) return conversion;
+  const rules = sentences.flatMap(({ general = [] }) => general);
+  const failure = rules.find((fact) => fact.says === "event" && fact.event === "fail" && fact.who.meant === "leader");
+  return failure ? buildFlags([...facts, failure], known) : conversion;
+}

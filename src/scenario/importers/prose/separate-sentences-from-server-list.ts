@@ -1,0 +1,176 @@
+/** Separates the ordinary sentences of a text from the list of servers that it contains. */
+import type { ErrorCode } from "../../../errors/error-codes.ts";
+import { InputError } from "../../../errors/input-error.ts";
+import { quote } from "../../../errors/quote-value-in-error.ts";
+import { sidFromName } from "../../model/server-names.ts";
+import { parseStatusWords } from "../../model/server-states.ts";
+import { votePattern } from "../../parse-values/parse-vote-tuples.ts";
+import { matchColumnName } from "../../parse-values/table-column-names.ts";
+import { parseServerReference } from "./sentence/parse-server-reference.ts";
+import type { Fact } from "./sentence/statement-types.ts";
+import { tokenize } from "./sentence/tokenize.ts";
+import {
+  boundaryPatterns,
+  maxSentenceLength,
+  readSentence,
+  readSpecific,
+  type Sentence,
+  splitAtBoundaries,
+  type TextFragment,
+} from "./split-sentences.ts";
+import { toSimplifiedChinese } from "./traditional-to-simplified-chinese.ts";
+
+export const listFactKinds: ReadonlySet<Fact["says"]> = new Set(["zxid", "epoch", "members"]);
+
+/**
+ * Returns true if the text looks like an ordinary sentence or a title. Text with `=`, `|` or a tab is treated as data
+ * instead.
+ */
+export function isProse(text: string): boolean {
+  if (/[=|\t]/.test(text)) return false;
+  const words = text.trim().split(/\s+/).length;
+  const characters = text.match(/\p{Script=Han}/gu)?.length ?? 0;
+  // A glossary entry such as `LOOKING: seeks a leader` counts as prose even if it is short.
+  const isEntry = /:\s*\S/.test(text) && !/\d/.test(text);
+  const minLength = isEntry || /[.!?。;:]$/.test(text.trimEnd()) ? 3 : 5;
+  return words >= minLength || characters >= minLength || /^\s*[A-Z][a-z]+ [A-Za-z ]+$/.test(text);
+}
+
+/** Returns true if the sentence is not part of the server list: it is a question, an event, or unrelated prose. */
+function isOutsideList({ text, parsed, general }: Sentence, textHasVotes = false): boolean {
+  const { facts, isAsked, hasUnreadEvent, hasUnknownNumbers, mentionsVoting, namedSids } = parsed;
+  // Detect a sentence that does not change the scenario: a general rule, or a remark such as `S1 votes for S2`.
+  const hasNoEffect =
+    general !== undefined || (!hasUnknownNumbers && !hasUnreadEvent && (mentionsVoting || namedSids.length === 0));
+  if (facts.length === 0 && !isAsked && hasNoEffect) return isProse(text);
+  // A sentence about the leader or an event is prose, even if it repeats data from the server list. Example: `The SIDs
+  // are 1 to 5, S3 is the leader, and the zxids are in the table below`.
+  const hasLeaderOrEvent = facts.some(({ says }) => says === "leader" || says === "event");
+  const repeatsListData = (says: Fact["says"]) =>
+    hasLeaderOrEvent && (textHasVotes || (says === "members" && /下表|table|below/i.test(text)));
+  return (
+    !facts.some(({ says }) => listFactKinds.has(says) && !repeatsListData(says)) &&
+    (isAsked || facts.some((fact) => fact.says !== "unsupported" || fact.isRecognized))
+  );
+}
+
+const separators = [/[,;]/, /\s+/] as const;
+const number = /^(?:0x[\da-f]+|\d+(?:[:.-]\d+)?)$/i;
+
+/** Returns true if the line is a table header, or a table row whose cells are names, numbers and states. */
+export function isTableRow(written: string): boolean {
+  const line = written.trim();
+  if (/[\t|│┃]/.test(written)) return true;
+  return separators.some((separator) => {
+    const cells = line.split(separator).map((cell) => cell.replace(/["'=*`_]/g, "").trim());
+    if (cells.length < 2) return false;
+    const named = cells.filter((cell) => matchColumnName(cell)).length;
+    if (!/\d/.test(line)) return !/[.。!]$/.test(line) && named >= Math.max(2, cells.length / 2);
+    const isCell = (cell: string) =>
+      !/\d\s+\S|\d\p{Script=Han}/u.test(cell) &&
+      (!/\d/.test(cell) || sidFromName(cell) !== undefined || /^[\w.:+-]+$/.test(cell));
+    const isList = separator === separators[0] || cells.every((cell) => /\d/.test(cell) || parseStatusWords(cell));
+    return isList && cells.some((cell) => number.test(cell)) && cells.every(isCell);
+  });
+}
+
+/** Returns a function that checks whether a piece of `text` belongs to a table row such as `1;8;leader`. */
+function semicolonRowTest(text: string): (part: TextFragment) => boolean {
+  let line = { from: 0, to: -1, isRow: false };
+  return ({ text: part, at }) => {
+    if (!part.endsWith(";") && text[at - 1] !== ";") return false;
+    if (at > line.to) {
+      const from = text.lastIndexOf("\n", at - 1) + 1;
+      const end = text.indexOf("\n", at);
+      const to = end === -1 ? text.length : end;
+      line = { from, to, isRow: to - from <= maxSentenceLength && isTableRow(text.slice(from, to)) };
+    }
+    return line.isRow;
+  };
+}
+
+/**
+ * Returns the sentences of a text, leaving out its server list. A sentence that mixes prose with list data, such as
+ * zxids, is reduced to its prose clauses.
+ */
+export function splitProseFromList(text: string): readonly Sentence[] {
+  const isInRow = semicolonRowTest(text);
+  const textHasVotes = text.search(votePattern) !== -1;
+  return splitAtBoundaries(text, 0, boundaryPatterns.sentence).flatMap((part) => {
+    if (part.text.length > maxSentenceLength || isTableRow(part.text) || isInRow(part)) return [];
+    const hasVotes = part.text.search(votePattern) !== -1;
+    const whole = hasVotes ? undefined : readSentence(part);
+    if (whole && isOutsideList(whole, textHasVotes)) return [whole];
+    if (!hasVotes && !whole?.parsed.facts.length) return [];
+    const around = hasVotes ? findProseAroundVotes(part) : [];
+    if (around.length > 0) return around;
+    const clauses = splitAtBoundaries(part.text, part.at, boundaryPatterns.clause).map((clause) => {
+      const sentence = clause.text.search(votePattern) === -1 ? readSentence(clause) : undefined;
+      return sentence && isOutsideList(sentence) ? sentence : undefined;
+    });
+    const from = clauses.lastIndexOf(undefined) + 1;
+    const [first] = clauses.slice(from);
+    // Parse the remaining clauses together, because a word such as "it" may refer from one clause to another.
+    const trailing = first
+      ? [
+          (whole?.parsed.namedSids.length ? readSpecific : readSentence)({
+            text: text.slice(first.at, part.at + part.text.length),
+            at: first.at,
+          }),
+        ]
+      : [];
+    return from > 0 ? [...leadingEvent(part), ...trailing] : trailing;
+  });
+}
+
+/**
+ * Returns the first clause of a sentence if it describes an event, as in "When it crashes, S1 has zxid 8". The parser
+ * for server lists would mistake that clause for a title.
+ */
+function leadingEvent({ text, at }: TextFragment): readonly Sentence[] {
+  const [title] = /^\D*[,:]/.exec(text) ?? [];
+  if (title === undefined) return [];
+  const sentence = readSpecific({ text: title, at });
+  const { facts, hasUnreadEvent } = sentence.parsed;
+  const isEvent =
+    hasUnreadEvent || facts.some(({ says }) => /^(?:event|start|absent|split|heal|unsupported)$/.test(says));
+  return isEvent && !facts.some(({ says }) => listFactKinds.has(says)) ? [sentence] : [];
+}
+
+/**
+ * Returns the prose before and after the votes in a sentence such as "The votes are: (1, 8), (2, 9), who wins?" The
+ * text after the votes counts only if it is a question or starts with a server.
+ */
+function findProseAroundVotes({ text, at }: TextFragment): readonly Sentence[] {
+  const votes = [...text.matchAll(votePattern)];
+  const [first, last] = [votes[0], votes.at(-1)];
+  const end = (last?.index ?? 0) + (last?.[0].length ?? 0);
+  const before = text.slice(0, first?.index);
+  const [title = ""] = text.includes("?") ? [before] : (/^.*:/s.exec(before) ?? []);
+  const gap = /^[\s,]*(?=\S)/.exec(text.slice(end))?.[0].length ?? 0;
+  const rest = text.slice(end + gap);
+  const isRestProse = rest.includes("?") || parseServerReference(tokenize(toSimplifiedChinese(rest)), 0) !== undefined;
+  const isEmpty = ({ parsed: { facts, hasUnreadEvent, namedSids, hasUnknownNumbers } }: Sentence) =>
+    facts.length + namedSids.length === 0 && !hasUnreadEvent && !hasUnknownNumbers;
+  return [{ text: title, at }, ...(isRestProse ? [{ text: rest, at: at + end + gap }] : [])]
+    .map(readSentence)
+    .filter((part) => part.text !== "" && (isOutsideList(part) || (text.includes("?") && isEmpty(part))));
+}
+
+/**
+ * Checks that the lines around a table are only titles or other text that cannot affect the scenario.
+ *
+ * @param lines the table's line numbers, starting at 1
+ * @throws {InputError} if a sentence outside the table could change the scenario
+ */
+export function rejectUnparsedProse(text: string, file: string, lines: ReadonlySet<number> = new Set()): void {
+  for (const [index, line] of text.normalize("NFKC").split("\n").entries()) {
+    if (lines.has(index + 1) || line.trim() === "") continue;
+    for (const part of splitAtBoundaries(line, 0, boundaryPatterns.sentence)) {
+      const parsed = part.text.length > maxSentenceLength ? undefined : readSentence(part).parsed;
+      if (parsed && !parsed.hasUnreadEvent && parsed.facts.every(({ says }) => listFactKinds.has(says))) continue;
+      const fault: ErrorCode = ["unclearSentence", quote(part.text.trim())];
+      throw new InputError([{ file, line: index + 1, column: part.at + part.text.search(/\S/) + 1, fault }]);
+    }
+  }
+}

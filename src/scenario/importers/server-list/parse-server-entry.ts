@@ -1,0 +1,132 @@
+/**
+ * Parses one entry of a server list: `SID=1 ZXID=8 Leader`, `服务器1，zxid=8，宕机`, `Server A (1, 8)`, `zk3: 0x8 (leader,
+ * down)`.
+ */
+import { sidFromName } from "../../model/server-names.ts";
+import { markFormerLeaderDown, parseStatusCell, parseStatusWords, statusColumns } from "../../model/server-states.ts";
+import { voteNumberPattern } from "../../parse-values/parse-vote-tuples.ts";
+import { columnFields, matchColumnName } from "../../parse-values/table-column-names.ts";
+
+export interface ServerEntry {
+  /** The server's values by field name, such as "sid" or "zxid". */
+  readonly values: ReadonlyMap<string, string>;
+  /** The numbers in brackets: 1 and 8 in `S1 (1, 8)`. */
+  readonly numbers: readonly string[];
+  /** The first words of the entry that were not understood, and their offset. */
+  readonly unknown?: { readonly text: string; readonly at: number };
+}
+
+const value = String.raw`0x[\da-f]+|\d+(?:\s?[:-]\s?\d+)?|\(\s*\d[^()\p{L}]*\)`;
+const namedNumberPattern = new RegExp(
+  String.raw`([\p{L}][\p{L}\p{N}._ -]*?)\s*(?:[=:]|\bis\b|为|是)?\s*(${value})(?![\p{L}\p{N}:]|\.\S)`,
+  "giu",
+);
+const brackets = new RegExp(
+  String.raw`\(\s*(${voteNumberPattern}(?:\s*,\s*${voteNumberPattern}){1,2})\s*(?=[,;)])`,
+  "iu",
+);
+/** Matches the zxid in `zk1: 8`, but not the port in `zk1:2181`. */
+const bareZxid = new RegExp(
+  String.raw`^(?:\s*(?:=|:\s|->?|→|,)?\s*(0x[\da-f]+)|\s*(?:=|:\s|->|→)\s*(${voteNumberPattern}))(?![\w:]|\.\S)`,
+  "iu",
+);
+/** Matches a number with four or five digits. In `S1:2181`, such a number is a port and not a zxid. */
+const port = /^(?:[1-9]\d{3,4})$/;
+const counter = /^:(\d+)(?![\w:]|\.\S)/;
+const namedWordPattern = /(\p{L}+)\s*[=:]\s*(\p{L}+)/gu;
+/** Matches the punctuation and the words such as "and" that separate the values of one server. */
+const separators = /[,;:=()、。>→]|\s-(?=\s)|(?<!\S)(?:的|and|has|had|with|its|和|以及)(?!\S)|\.(?=\s|$)|^\s*[*•-]+/giu;
+
+/** Maximum length of one entry in a server list. The regular expressions would be too slow on longer input. */
+const maxEntryLength = 500;
+
+const blank = (text: string) => " ".repeat(text.length);
+
+/**
+ * Parses one entry of a plain-text server list, such as `S1 zxid=8 leader`. Returns undefined if the text names no
+ * server.
+ *
+ * Each recognized part is replaced with spaces, so that the remaining text keeps its offsets.
+ */
+export function parseServerEntry(text: string): ServerEntry | undefined {
+  if (text.length > maxEntryLength) return undefined;
+  const values = new Map<string, string>();
+  const [bullet = ""] = /^(?:[\s*•,-]|and\s|和|以及)*/i.exec(text) ?? [];
+  const [first = ""] = /^\p{L}+\s+/u.exec(text.slice(bullet.length)) ?? [];
+  // Skip a status word before the server's name, as in `leader S3 (3, 8)`.
+  const begin = bullet.length + (parseStatusWords(first) ? first.length : 0);
+  const name = findLeadingName(text.slice(begin));
+  if (name !== undefined) values.set("sid", name);
+  const end = begin + (name?.length ?? 0);
+  let isNamed = name !== undefined;
+  let numbers: readonly string[] = [];
+  let rest = text.slice(0, begin) + blank(name ?? "") + text.slice(end);
+  rest = rest.replace(brackets, (all, found: string) => {
+    numbers = found.split(/\s*,\s*/);
+    return blank(all);
+  });
+  rest = rest.replace(namedNumberPattern, (all: string, title: string, given: string) => {
+    const own = findColumnSuffix(title);
+    const column = columnFields.find((field) => field === matchColumnName(own ?? "")?.column);
+    // Skip an unknown or repeated field. One exception: `myid=3` may replace the sid that was taken from the server's
+    // name.
+    if (own === undefined || column === undefined || (values.has(column) && !(column === "sid" && isNamed))) return all;
+    if (column === "sid") isNamed = false;
+    values.set(column, given);
+    const before = title.length - own.length;
+    return all.slice(0, before) + blank(all.slice(before));
+  });
+  const [zxid = "", hex, given] = bareZxid.exec(rest.slice(end)) ?? matchZxidAfterColon(name, rest.slice(end)) ?? [];
+  // Accept an unlabelled zxid only after a name with a digit (`zk1: 8`), because `a: 8` could be another program's
+  // setting.
+  if (zxid !== "" && /\d/.test(name ?? "") && !values.has("zxid") && numbers.length === 0) {
+    values.set("zxid", hex ?? given ?? "");
+    rest = rest.slice(0, end) + blank(zxid) + rest.slice(end + zxid.length);
+  }
+  if (!values.has("sid")) return undefined;
+  const states: string[] = [];
+  rest = rest.replace(namedWordPattern, (all: string, title: string, answer: string) => {
+    const column = matchColumnName(title)?.column;
+    if (column === "role") return blank(all.slice(0, -answer.length)) + answer;
+    const question = statusColumns.find((one) => one === column);
+    const standing = question && parseStatusCell(question, answer);
+    if (!standing) return all;
+    states.push(standing.role ?? "", standing.isDown ? "down" : "");
+    return blank(all);
+  });
+  let unknown: ServerEntry["unknown"];
+  for (const { 0: words, index } of rest.replace(separators, (sign) => "\n".repeat(sign.length)).matchAll(/[^\n]+/g)) {
+    const state = words.trim();
+    if (state === "") continue;
+    states.push(state);
+    unknown ??= parseStatusWords(state) ? undefined : { text: state, at: index + words.search(/\S/) };
+  }
+  const all = markFormerLeaderDown(states.filter((state) => state !== "").join(", "));
+  if (all !== "") values.set("state", all);
+  // Words count as unknown only if they also make no sense in context. "was leader" is invalid by itself, but valid in
+  // `was leader, crashed`.
+  return { values, numbers, ...(unknown && !parseStatusWords(all) && { unknown }) };
+}
+
+/** Matches the zxid in `S1:8`, unless the number looks like a port. The result is shaped like a regex match. */
+function matchZxidAfterColon(name = "", text: string): readonly (string | undefined)[] | undefined {
+  const [all, digits = ""] = counter.exec(text) ?? [];
+  return all !== undefined && /^s\d+$/i.test(name) && !port.test(digits) ? [all, undefined, digits] : undefined;
+}
+
+/** Returns the longest known field name at the end of `title`. For example, "with last zxid" gives "last zxid". */
+function findColumnSuffix(title: string): string | undefined {
+  const starts = [0, ...[...title.matchAll(/\s+|^的/g)].map(({ 0: spaces, index }) => index + spaces.length)];
+  return starts.map((at) => title.slice(at)).find((part) => matchColumnName(part));
+}
+
+/** Returns the server name at the start of the text, such as `S1` or `Server A`, if there is one. */
+function findLeadingName(text: string): string | undefined {
+  const found = [/^[^\s,;:=(的]+(?=的)/, /^[^\s,;:=(]+\s[^\s,;:=(]+/, /^[^\s,;:=(]+/].flatMap(
+    (form) => form.exec(text)?.[0] ?? [],
+  );
+  return found.find((name) => {
+    const column = matchColumnName(name.split(/\s/, 1)[0] ?? "")?.column ?? "sid";
+    return column === "sid" && !/^\d+(?:\s|$)/.test(name) && sidFromName(name) !== undefined;
+  });
+}

@@ -1,0 +1,69 @@
+/** Validates the network and timing settings and applies their defaults. */
+
+import type { Path } from "../../errors/path-to-invalid-field.ts";
+import type { Cluster, Network, SlowLink, Timing } from "../model/cluster.ts";
+import { defaultNetwork, defaultTiming } from "../model/defaults.ts";
+import type { ValidationIssue } from "../model/unvalidated-scenario.ts";
+import type { ClusterData } from "../schema/cluster-schema.ts";
+import { checkLinks, expandLinkDirections } from "./network-links.ts";
+
+type Report = (finding: ValidationIssue) => void;
+
+/**
+ * Validates the network settings and applies the defaults.
+ *
+ * @param sids the servers' sids; pass undefined to skip checking the links
+ */
+export function normalizeNetwork(
+  data: ClusterData["network"] = {},
+  sids: readonly number[] | undefined,
+  report: Report,
+): Network {
+  const { latency, slow, cut, ...others } = data;
+  if (sids) {
+    checkLinks(slow ?? [], ["network", "slow"], sids, report);
+    checkLinks(cut ?? [], ["network", "cut"], sids, report);
+  }
+  return {
+    ...defaultNetwork,
+    ...others,
+    ...(latency !== undefined && { latency: latencyOf(latency, ["network"], report) }),
+    ...(slow && { slow: slow.flatMap((link, index) => slowLinks(link, ["network", "slow", index], report)) }),
+    ...(cut && { cut: cut.flatMap(expandLinkDirections) }),
+  };
+}
+
+type Latency = NonNullable<NonNullable<ClusterData["network"]>["latency"]>;
+
+function latencyOf(latency: Latency, path: Path, report: Report): Network["latency"] {
+  const [min, max] = typeof latency === "number" ? [latency, latency] : latency;
+  if (min > max) report({ path: [...path, "latency"], fault: ["latencyReversed", min, max] });
+  return { min, max };
+}
+
+type SlowData = NonNullable<NonNullable<ClusterData["network"]>["slow"]>[number];
+
+function slowLinks(link: SlowData, path: Path, report: Report): SlowLink[] {
+  const { latency, loss } = link;
+  if (latency === undefined && loss === undefined) report({ path, fault: ["linkAsUsual"] });
+  const conditions = {
+    ...(latency !== undefined && { latency: latencyOf(latency, path, report) }),
+    ...(loss !== undefined && { loss }),
+  };
+  return expandLinkDirections(link).map((ends) => ({ ...ends, ...conditions }));
+}
+
+export function normalizeTiming(data: ClusterData["timing"] = {}, report: Report): Timing {
+  const timing = { ...defaultTiming, ...data };
+  const { minNotificationInterval: min, maxNotificationInterval: max } = timing;
+  if (min > max) {
+    const field = data.maxNotificationInterval === undefined ? "minNotificationInterval" : "maxNotificationInterval";
+    report({ path: ["timing", field], fault: ["intervalsReversed", min, max] });
+  }
+  return timing;
+}
+
+/** Returns the cluster with a different random seed. */
+export function withSeed(cluster: Cluster, seed: number): Cluster {
+  return seed === cluster.network.seed ? cluster : { ...cluster, network: { ...cluster.network, seed } };
+}

@@ -1,0 +1,92 @@
+/** Builds scenario servers from name/value pairs, which may come from a table, a list or an object. */
+
+import { unknownZxid } from "../model/defaults.ts";
+import {
+  parseStatusCell,
+  parseStatusWords,
+  type ReportedStatus,
+  type StatusColumn,
+  statusColumns,
+} from "../model/server-states.ts";
+import { convertZxidPairs } from "./parse-epoch-counter-pairs.ts";
+import { type Column, parseCellValue } from "./table-column-names.ts";
+
+/** One value of a server, such as a table cell. */
+export interface ServerField {
+  readonly column: Column;
+  /** The name of a server's field or table column, as the user wrote it. */
+  readonly name: string;
+  readonly value: unknown;
+}
+
+/** A server's scenario fields, and its reported status (role, down, LOOKING). */
+export interface ParsedServer {
+  readonly server: Readonly<Record<string, unknown>>;
+  readonly status: ReportedStatus;
+}
+
+export function isStatusColumn(column: Column | undefined): column is StatusColumn {
+  return statusColumns.some((statusColumn) => statusColumn === column);
+}
+
+/** Builds a server from its fields. Unrecognized values are left unchanged for the schema to reject. */
+export function buildServerFromFields(fields: readonly ServerField[]): ParsedServer {
+  const server: Record<string, unknown> = {};
+  let counter: unknown;
+  let status: ReportedStatus = {};
+  for (const { column, name, value } of fields) {
+    const text = typeof value === "object" && value !== null ? undefined : String(value ?? "");
+    if (isStatusColumn(column)) status = { ...status, ...parseStatusCell(column, text ?? "") };
+    else if (column === "counter") counter = parseCellValue("epoch", text ?? "");
+    else if (column === "role") {
+      const found = parseStatusWords(text ?? "");
+      if (found) status = { ...status, ...found };
+      else server["role"] = value;
+    } else server[column] = typeof value === "string" ? parseCellValue(column, value, name) : value;
+  }
+  if (counter !== undefined) server["zxid"] = counter === "" ? unknownZxid : `${server["epoch"] ?? ""}:${counter}`;
+  return { server, status };
+}
+
+/**
+ * Converts parsed servers to a scenario's `servers`, `leader` and `steps`.
+ *
+ * With a leader, the servers marked as down crash, and those marked as LOOKING start later. Without a leader, the
+ * servers marked as down never start.
+ *
+ * @param hasLeaderElsewhere true if another part of the scenario names the leader
+ */
+export function serversToDescription(
+  parsed: readonly ParsedServer[],
+  hasLeaderElsewhere = false,
+): {
+  readonly servers: readonly object[];
+  readonly leader?: unknown;
+  readonly steps?: readonly object[];
+} {
+  const leader = parsed.find(({ status }) => status.role === "leader");
+  const written = convertZxidPairs(parsed.map(({ server }) => server));
+  const servers = parsed.map((one, at) => {
+    const { role } = one.status;
+    // "leader" is not a valid scenario role. Replace it only for the first leader, so that a second one is an error.
+    if (role === "leader") return { ...written[at], role: one === leader ? "participant" : role };
+    return { ...written[at], ...(role && { role }) };
+  });
+  const sids = (isDown: boolean) =>
+    parsed.filter(({ status }) => (status.isDown === true) === isDown).map(({ server }) => server["sid"]);
+  const [down, up] = [sids(true), sids(false)];
+  const voters = parsed.filter(({ status }) => status.role !== "observer");
+  const looking = voters.filter(({ status }) => status.isLooking && !status.isDown);
+  // LOOKING servers start later and join the leader. This works only if the leader can have a majority without them.
+  const hasLeader = hasLeaderElsewhere || leader !== undefined;
+  const canJoinLater = hasLeader && (voters.length - looking.length) * 2 > voters.length;
+  const steps = [
+    ...(down.length > 0 ? [hasLeader ? { fail: down } : { start: up }] : []),
+    ...(canJoinLater && looking.length > 0 ? [{ start: looking.map(({ server }) => server["sid"]) }] : []),
+  ];
+  return {
+    servers,
+    ...(leader && { leader: leader.server["sid"] }),
+    ...(steps.length > 0 && { steps }),
+  };
+}

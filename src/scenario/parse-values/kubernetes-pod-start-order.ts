@@ -1,0 +1,66 @@
+/** Derives the servers' start order from the way Kubernetes starts their pods. */
+
+import { fieldsOf } from "../../parsers/object-type-guards.ts";
+import { maxServers } from "../model/limits.ts";
+import type { Description, PodOrder } from "../model/unvalidated-scenario.ts";
+
+/**
+ * Matches Kubernetes probe commands that fail until a leader exists, such as `zkServer.sh status`. A port check or
+ * `ruok` succeeds without a leader.
+ */
+const asksForLeader = /zkServer(?:\.sh)?\s+status|zkCli|grep\b[^|]*(?:Mode|leader|follower|not currently serving)/i;
+
+/**
+ * Returns the start order of a StatefulSet's pods, or undefined if they all start together.
+ *
+ * @param spec the StatefulSet's `spec`
+ */
+export function podOrderOf(spec: unknown): PodOrder | undefined {
+  const { podManagementPolicy = "OrderedReady", template } = fieldsOf(spec);
+  if (podManagementPolicy !== "OrderedReady") return undefined;
+  const { containers } = fieldsOf(fieldsOf(template)["spec"]);
+  const probes = (Array.isArray(containers) ? containers : []).map((container) => {
+    const { readinessProbe, startupProbe } = fieldsOf(container);
+    return JSON.stringify([readinessProbe, startupProbe]).replace(/",\s*"/g, " ");
+  });
+  return asksForLeader.test(probes.join("\n")) ? "firstAlone" : "inOrder";
+}
+
+/**
+ * Converts the order in which Kubernetes starts pods to scenario fields: either a list of `start` steps, or an initial
+ * leader.
+ */
+export function startStepsFor(
+  order: PodOrder,
+  sids: readonly unknown[],
+): { readonly leader?: unknown; readonly steps?: readonly { readonly start: readonly unknown[] }[] } {
+  const sorted = [...sids].sort((a, b) => Number(a) - Number(b));
+  if (sorted.length < 2) return {};
+  if (order === "joining") return { leader: sorted[0] };
+  return { steps: (order === "inOrder" ? sorted : sorted.slice(0, 1)).map((sid) => ({ start: [sid] })) };
+}
+
+/**
+ * Adds `start` steps to a scenario, so that its servers start in the same order as their Kubernetes pods. The servers
+ * in `description.off` are not started.
+ */
+export function applyPodOrder(order: PodOrder | undefined, description: Description): Description {
+  const data = fieldsOf(description.data);
+  const { servers } = data;
+  const { off = [], implied = [] } = description;
+  const sids = Array.isArray(servers) ? servers.map((server) => fieldsOf(server)["sid"]) : sidsTo(servers);
+  const up = sids.filter((sid) => !off.some((one) => one === sid));
+  if (up.length === 0 || sids.length < 2 || (!order && off.length === 0)) return description;
+  const start = order ? startStepsFor(order, up) : {};
+  const steps = start.steps ?? (off.length > 0 && start.leader === undefined ? [{ start: up }] : undefined);
+  return {
+    ...description,
+    data: { ...data, ...start, ...(steps && { steps }) },
+    implied: [...implied, "leader", "steps"],
+    ...(order && { pods: order }),
+  };
+}
+
+function sidsTo(count: unknown): readonly number[] {
+  return typeof count === "number" && count <= maxServers ? Array.from({ length: count }, (_, at) => at + 1) : [];
+}

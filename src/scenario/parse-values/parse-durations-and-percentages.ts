@@ -1,0 +1,82 @@
+/** Converts strings with units or server names, such as `30s`, `10%` and `S3`, to numbers. */
+import { parseCellValue } from "./table-column-names.ts";
+
+const fields = {
+  sid: "leader start fail restart pause resume wipe partition reach from to between",
+  ms: "for wait latency tickTime finalizeWait minNotificationInterval maxNotificationInterval",
+  share: "loss",
+  count: "seed initLimit syncLimit commitLogCount write n",
+} as const;
+
+type Kind = keyof typeof fields;
+
+/**
+ * The scenario fields whose strings are never converted to numbers. Each protocol parses `command` itself, and `at`
+ * holds a name such as "epoch-written".
+ */
+const unconvertedFields: readonly string[] = ["command", "at"];
+
+/** The time units and their length in ms. */
+const timeUnits: readonly (readonly [unit: RegExp, ms: number])[] = [
+  [/^(?:ms|milliseconds?|毫秒)$/i, 1],
+  [/^(?:s|secs?|seconds?|秒)$/i, 1000],
+  [/^(?:m|mins?|minutes?|分钟?)$/i, 60_000],
+];
+
+const readers: Readonly<Record<Kind, (text: string) => unknown>> = {
+  sid: (text) => parseCellValue("sid", text),
+  ms: (text) => {
+    const [, number, name = ""] = /^(\d+(?:\.\d+)?)\s*(\D+)$/.exec(text.trim()) ?? [];
+    const [, factor] = timeUnits.find(([unit]) => unit.test(name)) ?? [];
+    return number === undefined || factor === undefined ? plainNumber(text) : Math.round(Number(number) * factor);
+  },
+  share: (text) => {
+    const [, number] = /^(\d+(?:\.\d+)?)\s*%$/.exec(text.trim()) ?? [];
+    // Round, so that 0.7% becomes 0.007 and not 0.006999….
+    return number === undefined ? plainNumber(text) : Number((Number(number) / 100).toPrecision(12));
+  },
+  count: plainNumber,
+};
+
+/** Returns the number in a string such as "2" or "0.1", and any other string unchanged. */
+function plainNumber(text: string): number | string {
+  return /^\d{1,15}(?:\.\d+)?$/.test(text.trim()) ? Number(text) : text;
+}
+
+const kindsByField: ReadonlyMap<string, Kind> = new Map(
+  (Object.keys(fields) as Kind[]).flatMap((kind) => fields[kind].split(" ").map((field) => [field, kind] as const)),
+);
+
+function kindOf(field: string): Kind | undefined {
+  return kindsByField.get(field);
+}
+
+/** Parses `30s`, `10%` or `S3` as a number if the field takes that kind of value. Other text is returned unchanged. */
+export function parseNumberWithUnit(field: string, text: string): unknown {
+  const kind = kindOf(field);
+  return kind ? readers[kind](text) : text;
+}
+
+/**
+ * Converts strings such as `30s` or `S3` to numbers, anywhere inside the value of a scenario field.
+ *
+ * @param cache a cache of converted objects, because YAML aliases can repeat one object many times
+ */
+export function convertUnits(field: string, value: unknown, cache = new Map<string, Map<object, unknown>>()): unknown {
+  if (typeof value === "string") return parseNumberWithUnit(field, value);
+  if (typeof value !== "object" || value === null) return value;
+  const inField = cache.get(kindOf(field) ?? "") ?? new Map<object, unknown>();
+  cache.set(kindOf(field) ?? "", inField);
+  const known = inField.get(value);
+  if (known !== undefined) return known;
+  const plain = Array.isArray(value)
+    ? value.map((item) => convertUnits(field, item, cache))
+    : Object.fromEntries(
+        Object.entries(value).map(([key, item]) => [
+          key,
+          unconvertedFields.includes(key) ? item : convertUnits(key, item, cache),
+        ]),
+      );
+  inField.set(value, plain);
+  return plain;
+}

@@ -1,0 +1,135 @@
+/** Parses votes as articles write them, such as `(1, 8)`, and labels such as `(sid, zxid)`. */
+
+import type { ErrorCode } from "../../errors/error-codes.ts";
+import { quote } from "../../errors/quote-value-in-error.ts";
+import type { Cell, Row } from "../../parsers/text-table-rows.ts";
+import { mergeNotices } from "../model/import-warning-types.ts";
+import { sidFromName } from "../model/server-names.ts";
+import type { Description } from "../model/unvalidated-scenario.ts";
+import { type Column, matchColumnName } from "./table-column-names.ts";
+
+/** Pattern for one number in a vote: hexadecimal, decimal, or epoch:counter. */
+export const voteNumberPattern = String.raw`(?:0x[\da-f]+|\d+(?::\d+)?)`;
+const open = String.raw`[(<⟨[]\s*`;
+const close = String.raw`\s*[)>⟩\]]`;
+
+/** Matches two or three numbers in brackets. The text must be NFKC-normalized. */
+export const votePattern = new RegExp(
+  `${open}(${voteNumberPattern}(?:\\s*[,、]\\s*${voteNumberPattern}){1,2})${close}`,
+  "giu",
+);
+const singleVote = new RegExp(`^${votePattern.source}$`, "iu");
+
+/** Matches a label in brackets that names the numbers of a vote: `(EPOCH, ZXID, SID)`. */
+export const headingPattern = /[(<⟨[]([^()<>⟨⟩[\]\d]+(?:[,、][^()<>⟨⟩[\]\d]+){1,2})[)>⟩\]]/gu;
+
+/** Returns the numbers of a vote if the whole text is one vote, and undefined otherwise. */
+export function parseVoteTuple(text: string): readonly string[] | undefined {
+  return singleVote.exec(text.normalize("NFKC").trim())?.[1]?.split(/\s*[,、]\s*/);
+}
+
+/** Finds a label such as `vote (myid, ZXID)` and returns the fields that it names, or undefined if there is none. */
+export function parseTupleHeading(text: string): readonly Column[] | undefined {
+  for (const [, names = ""] of text.normalize("NFKC").matchAll(headingPattern)) {
+    const columns = names.split(/[,、]/).map((name) => matchColumnName(name.trim())?.column);
+    const known = columns.filter((column) => column !== undefined);
+    if (known.length === columns.length && known.includes("zxid")) return known;
+  }
+  return undefined;
+}
+
+/** The field orders that articles use for votes. */
+const commonOrders: readonly (readonly Column[])[] = [
+  ["sid", "zxid"],
+  ["zxid", "sid"],
+  ["epoch", "zxid", "sid"],
+  ["sid", "zxid", "epoch"],
+];
+
+/**
+ * Works out which number in votes such as `(1, 8)` is the sid, the zxid or the epoch. Returns undefined if that is
+ * unclear.
+ *
+ * @param sids the sid that each vote must contain, if known; otherwise each vote must have a different sid
+ * @param heading the order given in the input, such as `(sid, zxid)`; by default, the common orders are tried
+ */
+export function detectTupleOrder(
+  votes: readonly (readonly string[])[],
+  sids: readonly string[] | undefined,
+  heading?: readonly Column[],
+): readonly Column[] | undefined {
+  const fitting = (heading ? [heading] : commonOrders).filter((order) => {
+    const at = order.indexOf("sid");
+    if (!votes.every(({ length }) => length === order.length)) return false;
+    if (sids) return at === -1 ? heading !== undefined : votes.every((vote, index) => vote[at] === sids[index]);
+    return at !== -1 && new Set(votes.map((vote) => vote[at])).size === votes.length;
+  });
+  const [first, second] = fitting;
+  // If the sids are known, all matching orders give the same servers, so take the first.
+  if (sids || !second) return first;
+  if (first?.length !== 2 || first[0] !== "sid") return undefined;
+  // The votes could be (sid, zxid) or (zxid, sid). Prefer the order that gives sids 1 to n, and otherwise (sid, zxid).
+  const orderWithSidsOneToN = fitting.find((order) => {
+    const own = votes.map((vote) => Number(vote[order.indexOf("sid")]));
+    return own.every((sid) => sid >= 1 && sid <= own.length);
+  });
+  return orderWithSidsOneToN ?? first;
+}
+
+/** Adds a note for the user that says how votes with three numbers were read, for example as (epoch, zxid, sid). */
+export function recordAssumedOrder(
+  description: Description,
+  vote: readonly string[],
+  order: readonly Column[],
+): Description {
+  if (order.length !== 3) return description;
+  const notice = { kind: "assumed-vote-order", vote: `(${vote.join(", ")})`, order: `(${order.join(", ")})` } as const;
+  return { ...description, notices: mergeNotices(description.notices, [notice]) };
+}
+
+/** Returns the error for votes whose field order cannot be determined. */
+export function tupleOrderErrorCode(found: string): ErrorCode {
+  return ["expected", ["columnNames", "(epoch, zxid, sid)"], ["written", quote(found)]];
+}
+
+interface Columns {
+  readonly header: Row;
+  readonly rows: readonly Row[];
+}
+
+/**
+ * Splits a table column of votes such as `(1, 8)` into one column per number. Fields that already have their own column
+ * are skipped.
+ */
+export function expandVoteColumns<Table extends Columns>(table: Table, sidAt: number): Table {
+  const { header, rows } = table;
+  const known = header.cells.map(({ text }) => matchColumnName(text)?.column);
+  const textAt = (row: Row, at: number) => row.cells[at]?.text ?? "";
+  for (const [at, cell] of header.cells.entries()) {
+    const heading = parseTupleHeading(cell.text);
+    // In a zxid column, `(1, 3)` is not a vote but epoch 1, counter 3.
+    const isZxid = known[at] === "zxid" && !heading;
+    if (sidAt === -1 || at === sidAt || (known.includes("zxid") && known.indexOf("zxid") !== at) || isZxid) continue;
+    const given = rows.filter((row) => textAt(row, at) !== "");
+    const votes = given.flatMap((row) => [parseVoteTuple(textAt(row, at)) ?? []]);
+    const sids = given.map((row) => sidFromName(textAt(row, sidAt)) ?? "");
+    const order = votes.length > 0 && detectTupleOrder(votes, sids, heading);
+    if (!order) continue;
+    const added = order.flatMap((column, index) =>
+      known.includes(column) && column !== known[at] ? [] : [{ column, index }],
+    );
+    const spread = (row: Row, textOf: (one: (typeof added)[number]) => string): Row => {
+      const { line, column } = row.cells[at] ?? { line: row.line, column: 1 };
+      const cells = added.map((one): Cell => ({ text: textOf(one), line, column }));
+      return { ...row, cells: row.cells.toSpliced(at, 1, ...cells) };
+    };
+    return {
+      ...table,
+      header: spread(header, ({ column }) => column),
+      rows: rows.map((row) =>
+        row.cells.length > at ? spread(row, ({ index }) => parseVoteTuple(textAt(row, at))?.[index] ?? "") : row,
+      ),
+    };
+  }
+  return table;
+}

@@ -1,0 +1,35 @@
+/** The schema of a network link in a scenario. */
+import * as v from "valibot";
+import { describeValue } from "../../errors/quote-value-in-error.ts";
+import { isMapping } from "../../parsers/object-type-guards.ts";
+import { maxLinks } from "../model/limits.ts";
+import { either, listSchema, objectSchema, optional, reject, required, sid } from "./valibot-helpers.ts";
+
+const pair = v.strictTuple([sid, sid]);
+const invalidPair = reject((input) => ["expected", ["sidPair", "[1, 2]"], describeValue(input)]);
+const twoSids = either(pair, (input) => (Array.isArray(input) && input.length === 2 ? pair : invalidPair));
+
+/**
+ * Returns the schema of a link: one direction with `from` and `to`, or both directions with `between`.
+ *
+ * @param example a valid link, shown in error messages
+ * @param extraFields additional fields of the link
+ */
+export function linkSchema<More extends v.ObjectEntries>(example: string, extraFields: More) {
+  const oneWay = objectSchema(["objectSuchAs", example], {
+    from: optional(sid, "The sid of the sending server. Default: every server"),
+    to: optional(sid, "The sid of the receiving server. Default: every server"),
+    ...extraFields,
+  });
+  const bothWays = objectSchema(["objectSuchAs", example], {
+    between: required(twoSids, "The sids at the two ends of the link. Applies to both directions"),
+    ...extraFields,
+  });
+  return either(v.union([oneWay, bothWays]), (input) =>
+    isMapping(input) && Object.hasOwn(input, "between") ? bothWays : oneWay,
+  );
+}
+
+export const cutLinkSchema = linkSchema("{ from: 1, to: 2 }", {});
+
+export const cutLinksSchema = listSchema(cutLinkSchema, ["links", "[{ from: 1, to: 2 }]"], maxLinks);

@@ -1,0 +1,20 @@
+import { isMapping } from "../../parsers/object-type-guards.ts";
+import type { Cluster } from "../model/cluster.ts";
+import type { Description } from "../model/unvalidated-scenario.ts";
+
+/**
+ * Detects `--fail` without `--leader`, for servers with different zxids. The user probably means that these servers are
+ * already down. Instead, they first take part in an election and sync their data, which can change the winner.
+ *
+ * @returns the sids of the servers that fail
+ */
+export function findFailWithoutLeader({ data, place }: Description, cluster: Cluster): readonly number[] | undefined {
+  const written = isMapping(data) && Array.isArray(data["steps"]) ? data["steps"].length : 0;
+  const [start, fail] = cluster.steps.map(({ action }) => action);
+  if (cluster.steps.length === written || start?.kind !== "start" || fail?.kind !== "fail") return undefined;
+  // Warn only about the `--fail` flag. Do not warn with `until: elected`, because the servers then never synchronize.
+  if (place(["steps", 0]).path !== "--fail" || cluster.until === "elected") return undefined;
+  // Do not warn a user who also uses `down`, and so knows how it differs from `--fail`.
+  if (start.sids.length < cluster.servers.length) return undefined;
+  return new Set(cluster.servers.map(({ zxid }) => zxid)).size > 1 ? fail.sids : undefined;
+}

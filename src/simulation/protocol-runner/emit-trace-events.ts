@@ -1,0 +1,67 @@
+import type { Step } from "../../scenario/model/cluster.ts";
+import { serializeStep } from "../../scenario/normalize/cluster-to-scenario-json.ts";
+import { zxidsToHex } from "../../trace/format/encode-as-ndjson.ts";
+import type { SettledEvent, StepEvent } from "../../trace/format/events.ts";
+import type { MessageEvent, OwnEvent, RoleEvent } from "../../trace/format/non-zookeeper-event-types.ts";
+import type { ActorState, Address, Effect, Message, UntimedEvent } from "./protocol-interface.ts";
+
+export type Emit = (event: StepEvent | SettledEvent | RoleEvent | MessageEvent | OwnEvent) => void;
+
+/** Counts the messages of a run, and emits trace events if there is a listener. */
+export class Reporter<M extends Message, E extends UntimedEvent> {
+  readonly #emit: Emit | undefined;
+  readonly #emitsMessages: boolean;
+  #messages = 0;
+  #lines = 0;
+  /** Caches the last message sent and its JSON content, so that a broadcast to many servers is converted only once. */
+  #last: { readonly message: M; readonly said: Pick<MessageEvent, "content"> } | undefined;
+
+  constructor(emit: Emit | undefined, emitsMessages: boolean) {
+    this.#emit = emit;
+    this.#emitsMessages = emitsMessages;
+  }
+
+  /** The number of messages sent so far, excluding heartbeats. */
+  get messages(): number {
+    return this.#messages;
+  }
+
+  /** Number of protocol events and messages so far. Each is one line of a full trace. */
+  get lines(): number {
+    return this.#lines;
+  }
+
+  step(t: number, step: Step, index: number): void {
+    this.#emit?.({ type: "step", t, index, action: serializeStep(step) });
+  }
+
+  crash(t: number, sid: number, from: ActorState): void {
+    this.#emit?.({ type: "state", t, sid, from, to: "DOWN", reason: "crash" });
+  }
+
+  event(t: number, event: E): void {
+    this.#lines++;
+    // Use Object.assign, because an object spread after other fields is many times slower in V8.
+    this.#emit?.(Object.assign({ type: event.type, t }, event));
+  }
+
+  message(t: number, from: Address, { to, message }: Extract<Effect<M, E>, { kind: "send" }>): void {
+    this.#messages++;
+    this.#lines++;
+    if (!this.#emit || !this.#emitsMessages) return;
+    if (this.#last?.message !== message) {
+      const { kind: _, ...content } = message;
+      this.#last = {
+        message,
+        said: Object.keys(content).length > 0 ? { content: zxidsToHex(content) as typeof content } : {},
+      };
+    }
+    const { kind } = message;
+    const { content } = this.#last.said;
+    this.#emit(content ? { type: "message", t, from, to, kind, content } : { type: "message", t, from, to, kind });
+  }
+
+  settled(t: number, leader: number | null): void {
+    this.#emit?.({ type: "settled", t, leader });
+  }
+}

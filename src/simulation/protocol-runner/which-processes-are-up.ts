@@ -1,0 +1,105 @@
+import type { LinkEnds } from "../../scenario/model/cluster.ts";
+import { findZooKeeperSide } from "../../trace/trackers/side-of-network-partition.ts";
+import type { Links } from "../network-links.ts";
+import type { Address } from "./protocol-interface.ts";
+
+/**
+ * Tracks which simulated processes are up, which are paused, and which can reach each other. A process is a server, or
+ * the ZooKeeper service that some protocols rely on. That service is always up.
+ */
+export class ProcessAvailability {
+  readonly #up: Set<Address>;
+  readonly #paused = new Set<Address>();
+  /** The processes that are paused or have only just resumed. They handle no messages or timers. */
+  readonly #stalled = new Set<Address>();
+  /** The groups of the current partition, or null if there is no partition. */
+  #groups: readonly ReadonlySet<Address>[] | null = null;
+  #links: Links | null;
+
+  /**
+   * @param up the servers that are up when the run begins
+   * @param links per-link conditions, or null if all links are the same
+   */
+  constructor(up: readonly number[], links: Links | null) {
+    this.#up = new Set<Address>(["zookeeper", ...up]);
+    this.#links = links;
+  }
+
+  /** The processes that are paused or have only just resumed. The returned set is live, not a copy. */
+  get stalled(): ReadonlySet<Address> {
+    return this.#stalled;
+  }
+
+  isUp(address: Address): boolean {
+    return this.#up.has(address);
+  }
+
+  /** Returns true if a process is up and not paused. */
+  readonly runs = (address: Address): boolean => this.#up.has(address) && !this.#paused.has(address);
+
+  /** Returns true if a process handles messages and timers now. After a pause, this is true only after `catchUp`. */
+  handles(address: Address): boolean {
+    return this.#up.has(address) && !this.#stalled.has(address);
+  }
+
+  /** Returns true if two processes can reach each other in both directions. */
+  readonly reachable = (a: Address, b: Address): boolean =>
+    this.#onSameSide(a, b) && (this.#links === null || (this.#links.carries(a, b) && this.#links.carries(b, a)));
+
+  #onSameSide(a: Address, b: Address): boolean {
+    return this.#groups === null || this.#groups.some((group) => group.has(a) && group.has(b));
+  }
+
+  /** Checks whether a message that arrives now can be delivered immediately. */
+  canRead({ from, to }: { readonly from: Address; readonly to: Address }): boolean {
+    return this.handles(to) && this.#onSameSide(from, to) && (this.#links === null || this.#links.carries(from, to));
+  }
+
+  start(sid: number): void {
+    this.#up.add(sid);
+  }
+
+  /** Marks a server as down. */
+  end(sid: number): void {
+    this.#up.delete(sid);
+    this.#paused.delete(sid);
+    this.#stalled.delete(sid);
+  }
+
+  pause(sid: number): void {
+    this.#paused.add(sid);
+    this.#stalled.add(sid);
+  }
+
+  /** Unpauses a server. It handles messages and timers again only after `catchUp`. */
+  resume(sid: number): void {
+    this.#paused.delete(sid);
+  }
+
+  /**
+   * Lets a resumed server handle messages and timers again. Returns false if it has meanwhile crashed or been paused.
+   */
+  catchUp(sid: number): boolean {
+    return !this.#paused.has(sid) && this.#stalled.delete(sid);
+  }
+
+  partition(groups: readonly (readonly number[])[]): void {
+    this.#groups = withService(groups);
+  }
+
+  cut(links: readonly LinkEnds[]): void {
+    this.#links = this.#links?.cut(links) ?? null;
+  }
+
+  /** Ends the network partition and restores the links that the scenario's `cut` steps have cut. */
+  heal(): void {
+    this.#groups = null;
+    this.#links = this.#links?.healed() ?? null;
+  }
+}
+
+/** Returns the groups of a network partition, with the simulated ZooKeeper service added to the largest group. */
+function withService(groups: readonly (readonly number[])[]): ReadonlySet<Address>[] {
+  const side = findZooKeeperSide(groups);
+  return groups.map((group) => new Set<Address>(group === side ? [...group, "zookeeper"] : group));
+}

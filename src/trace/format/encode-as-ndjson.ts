@@ -1,0 +1,59 @@
+import { escapeJsonForTerminal } from "../../errors/quote-value-in-error.ts";
+import { hexZxid } from "../../zxid.ts";
+import type { PhaseEvent, TraceEvent, TraceLine, Vote } from "./events.ts";
+import type { AnyLine } from "./non-zookeeper-event-types.ts";
+
+/** Encodes a trace line of any protocol as NDJSON, including the line break. */
+export function encodeLine(line: TraceLine | AnyLine): string {
+  const json = JSON.stringify(toJson(line));
+  // Escape terminal control characters where untrusted text can occur: in the header and in events from real logs.
+  return `${line.type === "trace" || "log" in line ? escapeJsonForTerminal(json) : json}\n`;
+}
+
+/** Converts a trace line of any protocol into plain JSON data, with zxids as `"0x…"`. */
+export function toJson(line: TraceLine | AnyLine): object {
+  // A fast path for the most common ZooKeeper events. It is twice as fast as the generic conversion.
+  const event = line as TraceEvent;
+  switch (event.type) {
+    case "vote":
+      if (!isVote(event.vote)) break;
+      return { ...event, vote: voteJson(event.vote), was: event.was && voteJson(event.was) };
+    case "send":
+    case "receive":
+    case "tally":
+    case "decide":
+      if (!isVote(event.vote)) break;
+      return { ...event, vote: voteJson(event.vote) };
+    case "phase":
+      return { ...event, detail: phaseJson(event.detail) };
+    default:
+  }
+  return zxidsToHex(line) as object;
+}
+
+function isVote(vote: Vote | undefined): boolean {
+  return typeof vote?.zxid === "bigint";
+}
+
+function phaseJson({ leader, epoch, zxid, mode, ...more }: PhaseEvent["detail"]): object {
+  return { leader, epoch, zxid: zxid === undefined ? undefined : hexZxid(zxid), mode, ...(zxidsToHex(more) as object) };
+}
+
+/** Converts every bigint inside a value into a hexadecimal string. A value without bigints is not copied. */
+export function zxidsToHex(value: unknown): unknown {
+  if (typeof value === "bigint") return hexZxid(value);
+  if (!holdsBigint(value)) return value;
+  if (Array.isArray(value)) return value.map(zxidsToHex);
+  return Object.fromEntries(Object.entries(value as object).map(([key, part]) => [key, zxidsToHex(part)]));
+}
+
+function holdsBigint(value: unknown): boolean {
+  if (typeof value !== "object" || value === null) return typeof value === "bigint";
+  if (Array.isArray(value)) return value.some(holdsBigint);
+  for (const key in value) if (holdsBigint(value[key as keyof typeof value])) return true;
+  return false;
+}
+
+function voteJson({ leader, zxid, peerEpoch }: Vote): object {
+  return { leader, zxid: hexZxid(zxid), peerEpoch };
+}

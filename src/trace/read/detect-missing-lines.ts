@@ -1,0 +1,94 @@
+import { initialServerStates } from "../cluster/initial-states.ts";
+import type { ServerState } from "../format/events.ts";
+import { type AnyLine, isHeader, isResult, type RoleEvent } from "../format/non-zookeeper-event-types.ts";
+
+/** A position in a trace at which some events of one server have been removed. */
+interface ServerGap {
+  readonly sid: number;
+  /** The line number of the first trace line after the missing events. */
+  readonly place: number;
+}
+
+/** Some `receive` events are missing: `votes` is the number found, and `of` is the number expected. */
+interface VoteGap {
+  readonly votes: number;
+  readonly of: number;
+}
+
+export type Gap = ServerGap | VoteGap;
+
+/**
+ * Detects lines that were removed from a trace, for example by grep. It checks that:
+ *
+ * - each state change starts from the server's previous state;
+ * - a ZooKeeper server votes before it decides;
+ * - the trace has as many `receive` events as its result line reports.
+ */
+export class GapFinder {
+  #states = new Map<number, ServerState>();
+  readonly #awaitingInitialVote = new Set<number>();
+  #isZooKeeper = false;
+  /** Missing lines are reported only for simulations, because a trace from logs is never complete. */
+  #isSimulation = false;
+  #receiveCount = 0;
+  #first: Gap | undefined;
+
+  /** The first place where trace lines are missing, or undefined if there is none. Read it after adding all lines. */
+  get first(): Gap | undefined {
+    return this.#first;
+  }
+
+  /** Checks the next trace line for signs that earlier lines are missing. `place` is its line number. */
+  add(line: AnyLine, place: number): void {
+    if (isHeader(line)) {
+      this.#states = initialServerStates(line.cluster);
+      this.#isSimulation = line.source === "simulation";
+      this.#isZooKeeper = line.protocol === "zookeeper";
+      // Skip observers in other protocols. Some treat them like ordinary servers, so their initial state is unknown.
+      for (const { sid, role } of line.cluster.servers)
+        if (!this.#isZooKeeper && role === "observer") this.#states.delete(sid);
+    } else if (isResult(line)) {
+      for (const { sid, state } of line.servers) this.#recordGapUnless(sid, this.#matchesState(sid, state), place);
+      const count = "notifications" in line ? Number(line.notifications) : 0;
+      // If a trace has no `receive` events at all, they were omitted on purpose.
+      if (this.#isSimulation && this.#receiveCount > 0 && this.#receiveCount < count)
+        this.#first ??= { votes: this.#receiveCount, of: count };
+    } else if (line.type === "receive") {
+      this.#receiveCount++;
+    } else if (line.type === "vote" && "sid" in line && "by" in line) {
+      if (line.by === "initial") this.#awaitingInitialVote.delete(line.sid as number);
+    } else if (line.type === "state") {
+      const { sid, from, to } = line as RoleEvent;
+      const isDecided = from === "LOOKING" && to !== "DOWN";
+      this.#recordGapUnless(
+        sid,
+        this.#matchesState(sid, from) && !(isDecided && this.#awaitingInitialVote.has(sid)),
+        place,
+      );
+      this.#states.set(sid, to);
+      if (this.#isZooKeeper && to === "LOOKING") this.#awaitingInitialVote.add(sid);
+      else this.#awaitingInitialVote.delete(sid);
+    }
+  }
+
+  #matchesState(sid: number, state: ServerState): boolean {
+    return (this.#states.get(sid) ?? state) === state;
+  }
+
+  #recordGapUnless(sid: number, isConsistent: boolean, place: number): void {
+    if (!isConsistent && this.#isSimulation) this.#first ??= { sid, place };
+  }
+}
+
+/** Yields the batches of trace lines unchanged. At the end, calls `onGap` if lines have been removed from the trace. */
+export async function* watchForGaps<Line extends { readonly line: AnyLine; readonly place: number }>(
+  batches: AsyncIterable<readonly Line[]>,
+  onGap: (gap: Gap) => void,
+): AsyncGenerator<readonly Line[]> {
+  const gaps = new GapFinder();
+  for await (const batch of batches) {
+    for (const { line, place } of batch) gaps.add(line, place);
+    yield batch;
+  }
+  if (gaps.first) onGap(gaps.first);
+}

@@ -1,0 +1,165 @@
+import { extractJsonLines, stripPasteArtifacts } from "../../text/clean-copied-text.ts";
+
+/** The text of one top-level JSON value, and the line on which it begins. */
+export interface JsonFragment {
+  readonly text: string;
+  readonly line: number;
+  /** True if the value may be truncated: the input ends inside it, or no line break follows it. */
+  readonly isUnterminated: boolean;
+}
+
+/** Splits text that arrives in arbitrary chunks into batches of JSON fragments. */
+export interface Splitter {
+  take(chunk: string): Iterable<JsonFragment[]>;
+  /** Returns the remaining fragments at the end of the input. */
+  end(): Iterable<JsonFragment[]>;
+}
+
+/** Limits the size of a batch, because one chunk of input may hold a whole trace. */
+const maxValuesPerBatch = 1000;
+
+/** Splits NDJSON into its non-empty lines. */
+export class LineSplitter implements Splitter {
+  #rest = "";
+  #line = 1;
+
+  *take(chunk: string): Generator<JsonFragment[]> {
+    let pieces: JsonFragment[] = [];
+    let begin = 0;
+    for (let end = chunk.indexOf("\n"); end >= 0; end = chunk.indexOf("\n", begin)) {
+      this.#add(this.#rest + chunk.slice(begin, end), false, pieces);
+      this.#rest = "";
+      this.#line++;
+      begin = end + 1;
+      if (pieces.length === maxValuesPerBatch) {
+        yield pieces;
+        pieces = [];
+      }
+    }
+    this.#rest += chunk.slice(begin);
+    yield pieces;
+  }
+
+  *end(): Generator<JsonFragment[]> {
+    const pieces: JsonFragment[] = [];
+    this.#add(this.#rest, true, pieces);
+    yield pieces;
+  }
+
+  #add(text: string, isUnterminated: boolean, pieces: JsonFragment[]): void {
+    if (text.trim() !== "") pieces.push({ text, line: this.#line, isUnterminated });
+  }
+}
+
+/** Buffers the whole input and splits it at the end. */
+class BufferingSplitter implements Splitter {
+  readonly #split: (text: string) => JsonFragment[];
+  #text = "";
+
+  constructor(split: (text: string) => JsonFragment[]) {
+    this.#split = split;
+  }
+
+  take(chunk: string): JsonFragment[][] {
+    this.#text += chunk;
+    return [];
+  }
+
+  *end(): Generator<JsonFragment[]> {
+    const pieces = this.#split(this.#text);
+    for (let at = 0; at < pieces.length; at += maxValuesPerBatch) yield pieces.slice(at, at + maxValuesPerBatch);
+  }
+}
+
+export const arraySplitter = (): Splitter => new BufferingSplitter(splitArray);
+
+/**
+ * Creates a splitter for consecutive JSON objects in any layout: pretty-printed by `jq .`, all on one line, separated
+ * by commas, or wrapped by a terminal.
+ */
+export const objectSplitter = (): Splitter => new BufferingSplitter(splitObjects);
+
+/**
+ * Creates a splitter for a trace pasted from a web page or an email. It first removes extras such as `>` quote marks.
+ *
+ * @param splitterOf chooses the splitter for the cleaned text
+ */
+export const pastedTextSplitter = (splitterOf: (text: string) => Splitter): Splitter =>
+  new BufferingSplitter((copied) => {
+    const text = extractJsonLines(stripPasteArtifacts(copied));
+    const splitter = splitterOf(text);
+    return [...splitter.take(text), ...splitter.end()].flat();
+  });
+
+/** Removes line breaks, which JSON never needs. A terminal may have wrapped a line in the middle of a word. */
+function removeLineBreaks(text: string): string {
+  return text.replace(/\r?\n/g, "");
+}
+
+function splitObjects(text: string): JsonFragment[] {
+  const pieces: JsonFragment[] = [];
+  let line = 1;
+  let depth = 0;
+  let begin = -1;
+  let beginLine = 1;
+  // Only brackets, strings and line breaks are needed to find the end of an object.
+  for (const { 0: token, index } of text.matchAll(/"(?:[^"\\]|\\.)*"?|[{}[\]\n]|[^\s"{}[\]]+/gs)) {
+    // Skip commas, because the objects may come from a list that has lost its brackets.
+    if (begin < 0 && token !== "\n" && token !== ",") [begin, beginLine] = [index, line];
+    if (token === "{" || token === "[") depth++;
+    else if (token === "}" || token === "]") depth--;
+    else if (token === "\n") line++;
+    if (begin < 0 || depth > 0) continue;
+    pieces.push({
+      text: removeLineBreaks(text.slice(begin, index + token.length)),
+      line: beginLine,
+      isUnterminated: false,
+    });
+    begin = -1;
+  }
+  if (begin >= 0) pieces.push({ text: removeLineBreaks(text.slice(begin)), line: beginLine, isUnterminated: true });
+  return pieces;
+}
+
+/**
+ * Splits a JSON array at its top-level commas. Invalid elements and text after the array are returned unchanged, so
+ * that the parser reports them.
+ */
+function splitArray(text: string): JsonFragment[] {
+  const pieces: JsonFragment[] = [];
+  let line = 1;
+  let depth = 0;
+  let quoted = false;
+  let begin = -1;
+  let beginLine = 1;
+  const end = (at: number, isUnterminated: boolean) => {
+    if (begin >= 0) pieces.push({ text: text.slice(begin, at).trimEnd(), line: beginLine, isUnterminated });
+    begin = -1;
+  };
+  for (let at = 0; at < text.length; at++) {
+    const char = text.charAt(at);
+    if (char === "\n") line++;
+    if (quoted) {
+      if (char === "\\") at++;
+      else if (char === '"') quoted = false;
+      continue;
+    }
+    if (depth === 1 && (char === "," || char === "]")) end(at, false);
+    else if (begin < 0 && depth !== 0 && char.trim() !== "") {
+      begin = at;
+      beginLine = line;
+    }
+    if (char === '"') quoted = true;
+    else if (char === "[" || char === "{") depth++;
+    else if (char === "]" || char === "}") depth--;
+    if (depth === 0 && char.trim() !== "" && text.slice(at + 1).trim() !== "") {
+      begin = at + 1;
+      beginLine = line;
+      break;
+    }
+  }
+  end(text.length, depth > 0);
+  // An array without its closing bracket is truncated, even if all its elements are complete.
+  if (depth > 0) pieces.push({ text: "", line, isUnterminated: true });
+  return pieces;
+}

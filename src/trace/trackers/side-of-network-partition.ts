@@ -1,0 +1,77 @@
+import { initiallyCutLinks, type Link, linkConnects, parseLinks } from "../cluster/network-link-settings.ts";
+import { sortUnique } from "../cluster/sort-server-ids.ts";
+import type { StepAction, TraceCluster } from "../format/events.ts";
+import { parseSidList } from "./leadership-tracker.ts";
+
+/**
+ * Some protocols use an external ZooKeeper. Returns the side of a network partition that can still reach it: the
+ * largest side, or the first on a tie.
+ */
+export function findZooKeeperSide(groups: readonly (readonly number[])[]): readonly number[] {
+  return groups.reduce((best, group) => (group.length > best.length ? group : best), groups[0] ?? []);
+}
+
+/** Describes which servers can reach each other, given a trace's partitions and cut links. Immutable. */
+export class NetworkSplit {
+  readonly #cluster: TraceCluster;
+  readonly #groups: readonly (readonly number[])[] | undefined;
+  readonly #cut: readonly Link[];
+  /** Caches the results of `sideOf`, so that all servers on one side of a partition share one array. */
+  readonly #sides = new Map<string, readonly number[]>();
+
+  private constructor(cluster: TraceCluster, groups: readonly (readonly number[])[] | undefined, cut: readonly Link[]) {
+    this.#cluster = cluster;
+    this.#groups = groups;
+    this.#cut = cut;
+  }
+
+  static atFirst(cluster: TraceCluster): NetworkSplit {
+    return new NetworkSplit(cluster, undefined, initiallyCutLinks(cluster));
+  }
+
+  /** Returns the network's connectivity after a scenario step, or this same object if the step does not affect it. */
+  after({ partition, heal, cut }: StepAction): NetworkSplit {
+    if (heal) return NetworkSplit.atFirst(this.#cluster);
+    if (Array.isArray(partition)) return new NetworkSplit(this.#cluster, partition.map(parseSidList), this.#cut);
+    const links = parseLinks(cut);
+    return links.length === 0 ? this : new NetworkSplit(this.#cluster, this.#groups, [...this.#cut, ...links]);
+  }
+
+  /** True if there is no partition and no cut link. */
+  get isWhole(): boolean {
+    return this.#groups === undefined && this.#cut.length === 0;
+  }
+
+  /**
+   * Returns the sorted sids on the side of the partition that contains `sid`, or undefined if there is no partition.
+   */
+  sideOf(sid: number): readonly number[] | undefined {
+    const groups = this.#groups;
+    if (!groups) return undefined;
+    const own = groups.flatMap((group, at) => (group.includes(sid) ? [at] : []));
+    const side = this.#sides.get(own.join()) ?? sortUnique([sid, ...own.flatMap((at) => groups[at] ?? [])]);
+    if (own.length > 0) this.#sides.set(own.join(), side);
+    return side;
+  }
+
+  reachesZooKeeper(sid: number): boolean {
+    return this.#groups === undefined || findZooKeeperSide(this.#groups).includes(sid);
+  }
+
+  /** Returns the servers that `sid` can reach in both directions, including itself. Undefined means all servers. */
+  reachedBy(sid: number): readonly number[] | undefined {
+    const side = this.sideOf(sid);
+    if (this.#cut.length === 0) return side;
+    const others = side ?? this.#cluster.servers.map((server) => server.sid);
+    return others.filter((other) => other === sid || (this.#carries(sid, other) && this.#carries(other, sid)));
+  }
+
+  /** Checks whether the link in this direction is cut, regardless of any partition. */
+  isCut(from: number, to: number): boolean {
+    return !this.#carries(from, to);
+  }
+
+  #carries(from: number, to: number): boolean {
+    return !this.#cut.some((link) => linkConnects(link, from, to));
+  }
+}

@@ -1,0 +1,93 @@
+import { InputError, type LocatedError } from "../../errors/input-error.ts";
+import { summarizeSids } from "../../errors/quote-value-in-error.ts";
+import type { ExplainOptions, ExplainResult, ExplainTools, Source } from "../../protocols/api/protocol-interface.ts";
+import { renderBlocks } from "../../render/choose-text-or-markdown.ts";
+import type { Block } from "../../render/document-element-types.ts";
+import { parseChanges } from "../../scenario/what-if/parse-changes.ts";
+import { formatWhatIfCommand } from "../../text/shell-quote.ts";
+import { explainMessagesOf, whatIfMessagesOf } from "../locales/translations.ts";
+import { renderWhatIf } from "../views/what-if/what-if.ts";
+import { renderWhyNot, type WhyNotMessages } from "../views/what-if/why-server-did-not-win.ts";
+import { toWhatIfData, toWhyNotData } from "../what-if/json-output.ts";
+import type { Runner } from "../what-if/rerun-with-changes.ts";
+import { runWhatIf } from "../what-if/what-if.ts";
+import { runWhyNot } from "../what-if/why-server-did-not-win.ts";
+import { clusterOf, simulateAndExplain } from "./build-explanation.ts";
+import { renderExplanationJson } from "./explanation-as-json.ts";
+
+/** Answers `--why-not` and `--what-if` by rerunning the scenario with changes. */
+export async function explainWithChanges(
+  source: Source,
+  options: ExplainOptions,
+  tools: ExplainTools,
+): Promise<ExplainResult> {
+  checkOptions(options);
+  return options.whatIf === undefined
+    ? explainWhyNot(source, options.whyNot ?? -1, options, tools)
+    : explainWhatIf(source, options.whatIf, options, tools);
+}
+
+async function explainWhyNot(
+  source: Source,
+  sid: number,
+  options: ExplainOptions,
+  tools: ExplainTools,
+): Promise<ExplainResult> {
+  const found = await clusterOf(source, tools);
+  const baseline =
+    "others" in found ? found : { cluster: found, before: simulateAndExplain(found), ...runnerOf(tools) };
+  const { servers, expect } = "others" in baseline ? baseline : baseline.before.explanation;
+  const known = servers.map((server) => server.sid);
+  if (!known.includes(sid))
+    throw new InputError([{ path: "--why-not", fault: ["noServer", sid, summarizeSids(known)] }]);
+  const answer = runWhyNot(baseline, sid);
+  const rerunArguments = "others" in found ? [] : tools.argumentsFor(found);
+  const blocks = (words: WhyNotMessages) =>
+    renderWhyNot(answer, (changes) => formatWhatIfCommand(rerunArguments, changes), words);
+  const json = () => renderExplanationJson(answer.before, {}, { whyNot: toWhyNotData(answer) });
+  return { text: print(json, blocks, options, tools), met: expect?.met !== false };
+}
+
+async function explainWhatIf(
+  source: Source,
+  text: string,
+  options: ExplainOptions,
+  tools: ExplainTools,
+): Promise<ExplainResult> {
+  const changes = parseChanges(text);
+  const found = await clusterOf(source, tools);
+  if ("others" in found) throw new InputError([{ path: "--what-if", fault: ["onlySimulated"] }]);
+  const answer = runWhatIf(found, changes, runnerOf(tools));
+  const blocks = (words: WhyNotMessages) => renderWhatIf(answer, words);
+  const { explanation } = answer.before;
+  const json = () => renderExplanationJson(explanation, {}, { whatIf: toWhatIfData(answer) });
+  return { text: print(json, blocks, options, tools), met: explanation.expect?.met !== false };
+}
+
+function runnerOf({ applyChanges }: ExplainTools): Runner {
+  return { change: applyChanges, run: simulateAndExplain };
+}
+
+/** Throws if `--why-not` and `--what-if` are used together, or with `--server`, `--round`, `--brief` or `--source`. */
+function checkOptions({ whyNot, whatIf, server, round, brief, source }: ExplainOptions): void {
+  const asked = whyNot === undefined ? "--what-if" : "--why-not";
+  const others = { "--what-if": whyNot === undefined ? undefined : whatIf, "--server": server, "--round": round };
+  const given = Object.entries({ ...others, "--brief": brief, "--source": source })
+    .filter(([, value]) => value !== undefined)
+    .map(([path]): LocatedError => ({ path, fault: ["goesNotWith", asked] }));
+  if (given.length > 0) throw new InputError(given);
+}
+
+function print(
+  json: () => string,
+  blocks: (words: WhyNotMessages) => Block[],
+  { format }: ExplainOptions,
+  { style }: ExplainTools,
+): string {
+  if (format === "json") return json();
+  const outputStyle = style();
+  const { messages } = outputStyle;
+  const { language } = messages;
+  const words = { tables: messages, explain: explainMessagesOf(language), whatIf: whatIfMessagesOf(language) };
+  return renderBlocks(blocks(words), format, outputStyle);
+}

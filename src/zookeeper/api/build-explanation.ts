@@ -1,0 +1,154 @@
+/** Builds explanations from a scenario, which is simulated first, or from an existing trace. */
+
+import { InputError } from "../../errors/input-error.ts";
+import { addFileToError, TraceError } from "../../errors/invalid-trace-error.ts";
+import { type Path, pathToLocation } from "../../errors/path-to-invalid-field.ts";
+import type { ExplainTools, Source } from "../../protocols/api/protocol-interface.ts";
+import type { Cluster } from "../../scenario/model/cluster.ts";
+import { traceHeader } from "../../simulation/trace-header.ts";
+import { toJson } from "../../trace/format/encode-as-ndjson.ts";
+import type { Header, ResultEvent, TraceEvent, TraceLine } from "../../trace/format/events.ts";
+import { TraceView } from "../../trace/query/trace-indexed-by-step-and-type.ts";
+import type { ZooKeeperView } from "../../trace/query/zookeeper-trace-type.ts";
+import { BriefExplainer, Explainer } from "../explain/build-full-explanation.ts";
+import { type Conclusion, ConclusionTracker } from "../explain/election-result-tracker.ts";
+import type { Explanation } from "../explanation-types/explanation.ts";
+import { simulate } from "../simulation/simulate.ts";
+import type { ExplainedRun } from "../what-if/result-types.ts";
+
+/** Builds the full explanation of a scenario or a trace. */
+export async function buildExplanation(source: Source, options: { readonly condenses: boolean }): Promise<Explanation> {
+  let explainer: Explainer | undefined;
+  const end = await feed(source, (header) => {
+    explainer = new Explainer(header, options);
+    return explainer;
+  });
+  if (!explainer) throw new Error("a trace was read to its end without a header");
+  return explainer.finish(end.result, end.line);
+}
+
+/** Returns how an election ended, and a view of its trace without notifications and timeouts. */
+export async function buildConclusionWithView(
+  source: Source,
+): Promise<{ conclusion: Conclusion; view: ZooKeeperView }> {
+  const events: TraceEvent[] = [];
+  const lines: number[] = [];
+  let started: { readonly header: Header; readonly tracker: ConclusionTracker } | undefined;
+  const { result, line } = await feed(source, (header) => {
+    const tracker = new ConclusionTracker(header);
+    started = { header, tracker };
+    return {
+      add: (event, at) => {
+        tracker.add(event, at);
+        const { type } = event;
+        if (type === "send" || type === "receive" || type === "timeout") return;
+        events.push(event);
+        lines.push(at);
+      },
+    };
+  });
+  if (!started) throw new Error("a trace was read to its end without a header");
+  const { header, tracker } = started;
+  return { conclusion: tracker.finish(result, line), view: new TraceView({ header, events, result }, lines) };
+}
+
+export function simulateAndExplain(cluster: Cluster): ExplainedRun {
+  // Leave out the individual notifications of a large ensemble: they are not needed to compare two runs.
+  const explainer = new Explainer(traceHeader(cluster), { condenses: true });
+  const { result, line } = feedCluster(cluster, explainer);
+  return { explanation: explainer.finish(result, line), result };
+}
+
+/**
+ * Returns the scenario behind the input, so that it can be simulated again. Real logs have no scenario, so for them it
+ * returns the explanation instead.
+ */
+export async function clusterOf(
+  source: Source,
+  { normalize, reportTruncatedTrace }: Pick<ExplainTools, "normalize" | "reportTruncatedTrace">,
+): Promise<Cluster | Explanation> {
+  if (source.kind === "cluster") return source.cluster;
+  let header: Header | undefined;
+  let explainer: Explainer | undefined;
+  const end = await feed(source, (first) => {
+    header = first;
+    explainer = new Explainer(first, { condenses: true });
+    return explainer;
+  });
+  if (!header || !explainer) throw new Error("a trace was read to its end without a header");
+  if (header.check) throw new InputError([{ file: source.name, fault: ["counterexampleRerun"] }]);
+  if (header.source === "log") return explainer.finish(end.result, end.line);
+  if (!end.result) reportTruncatedTrace(end.line);
+  const { cluster } = toJson(header) as { cluster: unknown };
+  const place = (path: Path) => ({ file: source.name, line: 1, ...pathToLocation(["cluster", ...path]) });
+  return normalize({ data: cluster, faults: [], place });
+}
+
+/** What `explain --brief` reports: who leads and why, whether that was expected, and whether the trace is truncated. */
+export type BriefExplanation = Pick<Explanation, "answer" | "unknown"> & { readonly expect: ResultEvent["expect"] };
+
+/** Works out only who leads and why, for a scenario or a trace, without storing its events. */
+export async function buildBriefExplanation(source: Source): Promise<BriefExplanation> {
+  let explainer: BriefExplainer | undefined;
+  const start = (header: Header) => {
+    explainer = new BriefExplainer(header);
+    return explainer;
+  };
+  const end = await feed(source, start);
+  if (!explainer) throw new Error("a trace was read to its end without a header");
+  return { ...explainer.finish(end.result, end.line), expect: end.result?.expect };
+}
+
+interface EventSink {
+  add(event: TraceEvent, line: number): void;
+}
+
+interface TraceEnd {
+  /** The trace's final `result` line. Undefined if the trace is truncated. */
+  readonly result: ResultEvent | undefined;
+  /** The line number of the trace's result, or of the last line that could be read if the trace is truncated. */
+  readonly line: number;
+}
+
+/**
+ * Simulates a scenario or reads a trace, and passes each event to the consumer that `start` creates from the header.
+ */
+async function feed(source: Source, start: (header: Header) => EventSink): Promise<TraceEnd> {
+  if (source.kind === "trace") return feedTrace(source, start);
+  return feedCluster(source.cluster, start(traceHeader(source.cluster)));
+}
+
+function feedCluster(cluster: Cluster, sink: EventSink): { result: ResultEvent; line: number } {
+  let line = 1;
+  const result = simulate(cluster, (event) => {
+    line++;
+    sink.add(event, line);
+  });
+  return { result, line: line + 1 };
+}
+
+async function feedTrace(
+  source: Extract<Source, { kind: "trace" }>,
+  start: (header: Header) => EventSink,
+): Promise<TraceEnd> {
+  let sink: EventSink | undefined;
+  let last = 0;
+  let result: ResultEvent | undefined;
+  try {
+    for await (const batch of source.lines) {
+      for (const { line: any, place } of batch) {
+        const line = any as TraceLine;
+        last = place;
+        if (line.type === "trace") sink = start(line);
+        else if (line.type === "result") result = line;
+        else sink?.add(line, place);
+      }
+    }
+  } catch (error) {
+    // Rethrow every error except a truncated trace, which can still be explained up to where it ends.
+    if (!(sink && error instanceof TraceError && error.cut)) throw addFileToError(source.name, error);
+    // Find the last complete line. A "cutLine" error points to the incomplete line after it.
+    last = Math.max(last, error.fault[0] === "cutLine" ? error.line - 1 : error.line);
+  }
+  return { result, line: last };
+}

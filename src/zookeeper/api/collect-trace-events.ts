@@ -1,0 +1,33 @@
+import type { TracePrinter } from "../../protocols/api/protocol-interface.ts";
+import type { Header, TraceEvent, TraceLine } from "../../trace/format/events.ts";
+import { TraceView } from "../../trace/query/trace-indexed-by-step-and-type.ts";
+import type { ZooKeeperView } from "../../trace/query/zookeeper-trace-type.ts";
+
+interface CollectedEvents {
+  readonly header: Header;
+  readonly events: TraceEvent[];
+  readonly lines: number[];
+}
+
+/** Creates a printer that collects the events selected by `isShown`, and prints them when the result line arrives. */
+export function collectView(
+  isShown: (type: TraceEvent["type"]) => boolean,
+  print: (view: ZooKeeperView) => string,
+): TracePrinter {
+  let trace: CollectedEvents | undefined;
+  let number = 0;
+  return {
+    add: (any) => {
+      const line = any as TraceLine;
+      number++;
+      if (line.type === "trace") trace = { header: line, events: [], lines: [] };
+      else if (line.type === "result") {
+        return trace && print(new TraceView({ header: trace.header, events: trace.events, result: line }, trace.lines));
+      } else if (isShown(line.type)) {
+        trace?.events.push(line);
+        trace?.lines.push(number);
+      }
+      return undefined;
+    },
+  };
+}

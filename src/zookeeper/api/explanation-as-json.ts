@@ -1,0 +1,76 @@
+import { escapeJsonForTerminal } from "../../errors/quote-value-in-error.ts";
+import { hexZxid } from "../../zxid.ts";
+import { type FactFilter, filterExplanation } from "../explain/filter-explanation.ts";
+import { javaReferencesOf } from "../explain/zookeeper-source-references.ts";
+import type { Explanation, Fact, Part } from "../explanation-types/explanation.ts";
+import type { WhatIfData, WhyNotData } from "../what-if/json-output.ts";
+
+/** The options that select what a JSON explanation contains. `source` adds the ZooKeeper Java methods to each entry. */
+interface Asked extends FactFilter {
+  readonly source?: boolean;
+}
+
+/** The fields of an explanation that `--brief` prints. */
+type Brief = Pick<Explanation, "answer" | "unknown">;
+
+/** The results of `--why-not` and `--what-if`, which are added to the explanation. */
+interface Answered {
+  readonly whyNot?: WhyNotData;
+  readonly whatIf?: WhatIfData;
+}
+
+interface Envelope {
+  readonly type: "explanation";
+  readonly version: 1;
+  /** The protocol, as named by `--protocol`. */
+  readonly protocol: "zookeeper";
+}
+
+interface SourcedPart extends Omit<Part, "facts"> {
+  /**
+   * What happened in this scenario step or election, in narrative order: the cause, the voting rounds, the decisions,
+   * and their results.
+   */
+  readonly facts: readonly (Fact & {
+    /** With `--source`: the ZooKeeper Java methods that perform what this entry describes. */
+    readonly source?: readonly string[];
+  })[];
+}
+
+interface WholeDocument extends Envelope, Omit<Explanation, "parts">, Answered {
+  readonly parts: readonly SourcedPart[];
+}
+
+/** The short document that `--brief` prints. */
+interface BriefDocument extends Envelope, Brief {}
+
+/** Explains why a ZooKeeper election ended as it did. */
+export type ExplanationDocument = WholeDocument | BriefDocument;
+
+/**
+ * Renders an explanation as one JSON document, reduced to the selected servers, rounds or step. Zxids are written as
+ * `"0x…"`.
+ */
+export function renderExplanationJson(
+  explanation: Explanation | Brief,
+  asked: Asked = {},
+  answered: Answered = {},
+): string {
+  const envelope: Envelope = { type: "explanation", version: 1, protocol: "zookeeper" };
+  const document: ExplanationDocument =
+    "parts" in explanation
+      ? { ...envelope, ...withSource(filterExplanation(explanation, asked), asked), ...answered }
+      : { ...envelope, ...explanation };
+  const plain = (_: string, value: unknown) => (typeof value === "bigint" ? hexZxid(value) : value);
+  return `${escapeJsonForTerminal(JSON.stringify(document, plain, 2))}\n`;
+}
+
+function withSource(explanation: Explanation, { source }: Asked): Omit<WholeDocument, keyof Envelope> {
+  if (!source) return explanation;
+  const { unit } = explanation.quorum;
+  const parts = explanation.parts.map((part) => ({
+    ...part,
+    facts: part.facts.map((fact) => ({ ...fact, source: javaReferencesOf(fact, unit) })),
+  }));
+  return { ...explanation, parts };
+}

@@ -1,0 +1,123 @@
+import type { ProtocolMeasurements } from "../../compare/measure-simulation-run.ts";
+import type { Summary } from "../../compare/run-measurement-types.ts";
+import { initialServerStates } from "../../trace/cluster/initial-states.ts";
+import type { Header, ResultEvent, TraceEvent } from "../../trace/format/events.ts";
+import { OutageTracker } from "../../trace/trackers/outages.ts";
+import { type Batch, batchOutcomeOf } from "../rounds/transactions-proposed-together.ts";
+import { HistoryTracker } from "../rounds/zxid-and-epoch-tracker.ts";
+
+/**
+ * Collects the ZooKeeper-specific measurements for `compare`: rounds, the outcome of writes, and the time without
+ * service.
+ */
+export class ZooKeeperSummary {
+  readonly #history: HistoryTracker;
+  readonly #rounds = new RoundCounter();
+  readonly #outages: OutageTracker;
+  readonly #simulatesZab: boolean;
+  /** True if the scenario makes clear which writes were already committed before the trace began. */
+  readonly #knowsInitialCommits: boolean;
+  #lostLeader = false;
+
+  constructor(header: Header) {
+    this.#history = new HistoryTracker(header);
+    this.#outages = new OutageTracker(header.cluster, initialServerStates(header.cluster));
+    // With `until: elected`, the simulation stops before any server serves clients, so downtime cannot be measured.
+    this.#simulatesZab = header.cluster["until"] !== "elected";
+    const { leader, committed } = header.cluster;
+    this.#knowsInitialCommits = leader != null || committed !== undefined;
+  }
+
+  add(event: TraceEvent): void {
+    this.#history.add(event);
+    this.#rounds.add(event);
+    this.#outages.add(event);
+    if (event.type === "state" && event.from === "LEADING") this.#lostLeader = true;
+  }
+
+  finish({ leader }: ResultEvent): ProtocolMeasurements {
+    return {
+      // No other server could have won: if every vote arrives, ZooKeeper's choice is deterministic.
+      eligible: leader === null ? [] : [leader],
+      watches: null,
+      attempts: { count: this.#rounds.finish(), unit: "round" },
+      write: this.#writeOutcome(leader),
+      ...(this.#simulatesZab && this.#withoutService()),
+    };
+  }
+
+  #withoutService(): Pick<Summary, "withoutServiceMs" | "withoutServiceUntil"> {
+    this.#outages.finish();
+    const { outages, isServed } = this.#outages;
+    if (!isServed) return { withoutServiceMs: null, withoutServiceUntil: null };
+    return {
+      withoutServiceMs: outages.reduce((sum, { ms }) => sum + ms, 0),
+      withoutServiceUntil: outages.findLast(({ endedBy }) => endedBy !== null)?.endedBy ?? null,
+    };
+  }
+
+  #writeOutcome(leader: number | null): Summary["write"] {
+    // Report what happened to writes only if a leader was lost. Writes that a joining server discards do not count.
+    if (!this.#lostLeader) return "none";
+    if (this.#history.committedLosses.length > 0) return "committed-lost";
+    const known = this.#history.batches().filter(({ proposed }) => proposed !== undefined || this.#knowsInitialCommits);
+    if (known.some((batch) => batchOutcomeOf(batch) === "committed-lost")) return "committed-lost";
+    const lost = known.some((batch) => batchOutcomeOf(batch) === "lost");
+    const kept = known.some(isCommittedByNewLeader);
+    if (kept && lost) return "split";
+    if (kept) return "kept";
+    if (lost) return "lost";
+    return leader === null && known.some((batch) => batchOutcomeOf(batch) === "open") ? "open" : "none";
+  }
+}
+
+/** Checks whether these transactions stayed uncommitted until a new leader started serving and committed them. */
+function isCommittedByNewLeader({ committed }: Batch): boolean {
+  return committed?.type === "phase";
+}
+
+/** One period in which a server is LOOKING. */
+interface LookingPeriod {
+  /** The number of leaders that had been elected before this period began. */
+  readonly leadersBefore: number;
+  /** The highest round in which the server has voted. */
+  round: number;
+}
+
+/**
+ * Counts the voting rounds of a run, by adding up the highest round of each election. An election without a winner
+ * counts, but joining an existing leader does not.
+ */
+class RoundCounter {
+  readonly #lookingPeriods = new Map<number, LookingPeriod>();
+  /** The number of voting rounds of each election. The key is the number of leaders elected before that election. */
+  readonly #roundsByElection = new Map<number, number>();
+  #elected = 0;
+
+  add(event: TraceEvent): void {
+    if (event.type === "vote") {
+      const period = this.#lookingPeriodOf(event.sid);
+      period.round = Math.max(period.round, event.round);
+    } else if (event.type === "state" && event.from === "LOOKING") {
+      const period = this.#lookingPeriodOf(event.sid);
+      this.#lookingPeriods.delete(event.sid);
+      if (event.reason !== "joined" || period.leadersBefore < this.#elected) this.#count(period);
+      if (event.to === "LEADING") this.#elected++;
+    }
+  }
+
+  finish(): number {
+    for (const period of this.#lookingPeriods.values()) this.#count(period);
+    return [...this.#roundsByElection.values()].reduce((all, rounds) => all + rounds, 0);
+  }
+
+  #lookingPeriodOf(sid: number): LookingPeriod {
+    const period = this.#lookingPeriods.get(sid) ?? { leadersBefore: this.#elected, round: 0 };
+    this.#lookingPeriods.set(sid, period);
+    return period;
+  }
+
+  #count({ leadersBefore, round }: LookingPeriod): void {
+    this.#roundsByElection.set(leadersBefore, Math.max(round, this.#roundsByElection.get(leadersBefore) ?? 0));
+  }
+}

@@ -1,0 +1,26 @@
+import { boardMessagesOf } from "../../locales/index.ts";
+import { languages } from "../../locales/languages.ts";
+import type { TracePrinter } from "../../protocols/api/protocol-interface.ts";
+import { titleOf } from "../../render/headings.ts";
+import { symbolsFor } from "../../render/output-style.ts";
+import { animationMessagesOf } from "../locales/translations.ts";
+import { buildElectionAnimation } from "../views/animation/election-animation.ts";
+import { collectView } from "./collect-trace-events.ts";
+
+/** Creates a printer that turns a trace into JSON for the HTML page, with one animation per language. */
+export function createAnimationPrinter(): TracePrinter {
+  return collectView(
+    (type) => type !== "timeout",
+    (view) => {
+      const inLanguages = languages.map((language) => {
+        const words = {
+          words: boardMessagesOf(language),
+          messages: animationMessagesOf(language),
+          signs: symbolsFor(false),
+        };
+        return [language, buildElectionAnimation(view, { ...words, title: titleOf(view.trace.header, language) })];
+      });
+      return JSON.stringify(Object.fromEntries(inLanguages));
+    },
+  );
+}

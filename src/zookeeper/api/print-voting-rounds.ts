@@ -1,0 +1,39 @@
+import type { TableOptions, TracePrinter } from "../../protocols/api/protocol-interface.ts";
+import { renderBlocks } from "../../render/choose-text-or-markdown.ts";
+import { type Style, symbolsFor } from "../../render/output-style.ts";
+import type { ResultEvent, TraceLine } from "../../trace/format/events.ts";
+import { RoundLogBuilder } from "../rounds/build-voting-round-history.ts";
+import { roundLogToCsv } from "../views/message-tables/csv.ts";
+import { type RoundSelection, renderMessageTables } from "../views/message-tables/render-message-tables.ts";
+import { checkRounds, checkServers } from "./validate-options.ts";
+
+/** Creates a printer that renders every vote of a trace, round by round, as tables or CSV. */
+export function createRoundsPrinter(
+  { format, rounds, server, phases }: TableOptions,
+  style: () => Style,
+): TracePrinter {
+  let builder: RoundLogBuilder | undefined;
+  return {
+    add: (anyLine) => {
+      const line = anyLine as TraceLine;
+      if (line.type === "trace") {
+        checkServers(server ?? [], line.cluster.servers);
+        builder = new RoundLogBuilder(line, format !== "csv");
+      } else if (line.type === "result") return print(line);
+      else builder?.add(line);
+      return undefined;
+    },
+  };
+
+  function print(result: ResultEvent): string {
+    const roundLog = builder?.finish(result);
+    if (!roundLog) return "";
+    const roundNumbers = roundLog.sections.flatMap((section) => section.rounds.map(({ round }) => round));
+    checkRounds(rounds, roundNumbers, "--rounds");
+    const selection: RoundSelection = { rounds, servers: server, phases };
+    if (format === "csv") return roundLogToCsv(roundLog, selection);
+    const outputStyle = style();
+    const blocks = renderMessageTables(roundLog, selection, outputStyle.messages, symbolsFor(outputStyle.ascii));
+    return renderBlocks(blocks, format, outputStyle);
+  }
+}

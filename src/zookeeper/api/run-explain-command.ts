@@ -1,0 +1,90 @@
+import { boardMessagesOf } from "../../locales/index.ts";
+import type { ExplainOptions, ExplainResult, ExplainTools, Source } from "../../protocols/api/protocol-interface.ts";
+import { checkStep } from "../../protocols/api/validate-step-number.ts";
+import { renderBlocks } from "../../render/choose-text-or-markdown.ts";
+import { symbolsFor } from "../../render/output-style.ts";
+import { roundOf } from "../explain/filter-explanation.ts";
+import type { Explanation } from "../explanation-types/explanation.ts";
+import { explainMessagesOf, shortExplanationMessagesOf, sourceTourMessagesOf } from "../locales/translations.ts";
+import {
+  describeUnknown,
+  renderFullExplanation,
+  renderHeadline,
+} from "../views/explain-full/render-full-explanation.ts";
+import { renderShortExplanation } from "../views/explain-short/index.ts";
+import { explainWithChanges } from "./answer-what-if-questions.ts";
+import { buildBriefExplanation, buildConclusionWithView, buildExplanation } from "./build-explanation.ts";
+import { renderExplanationJson } from "./explanation-as-json.ts";
+import { checkRounds, checkServers } from "./validate-options.ts";
+
+/** Runs `explain` for a ZooKeeper scenario or trace, and returns the text in the requested format. */
+export async function explain(source: Source, asked: ExplainOptions, tools: ExplainTools): Promise<ExplainResult> {
+  // "document" asks for the JSON that all protocols share. For ZooKeeper, that is the same as "json".
+  const options = asked.format === "document" ? ({ ...asked, format: "json" } as const) : asked;
+  if (options.whyNot !== undefined || options.whatIf !== undefined) return explainWithChanges(source, options, tools);
+  if (options.brief) return explainBrief(source, options, tools);
+  if (isShort(options)) return explainShort(source, options, tools);
+  const explanation = await buildExplanation(source, { condenses: options.format !== "json" });
+  checkStep(options.step, { steps: explanation.parts.filter(({ step }) => step) });
+  checkServers(options.server ?? [], explanation.servers);
+  const rounds = explanation.parts.flatMap(({ facts }) => facts.flatMap((fact) => roundOf(fact) ?? []));
+  checkRounds(options.round, rounds, "--round");
+  return { text: await print(explanation, options, tools), met: explanation.expect?.met !== false };
+}
+
+/** Checks whether the options ask for the short explanation, rather than the details of each server. */
+function isShort({ format, full, server, round, source }: ExplainOptions): boolean {
+  return format !== "json" && !full && server === undefined && round === undefined && !source;
+}
+
+async function explainShort(source: Source, options: ExplainOptions, { style }: ExplainTools): Promise<ExplainResult> {
+  const { conclusion, view } = await buildConclusionWithView(source);
+  checkStep(options.step, view);
+  const look = style();
+  const { language } = look.messages;
+  const blocks = renderShortExplanation(view, conclusion, {
+    words: shortExplanationMessagesOf(language),
+    board: boardMessagesOf(language),
+    step: options.step,
+    unknown: conclusion.unknown.map((what) => describeUnknown(what, explainMessagesOf(language))),
+  });
+  const text = renderBlocks(blocks, options.format, look);
+  const { result } = view.trace;
+  return {
+    text,
+    met: conclusion.expect?.met !== false,
+    ...(source.kind === "cluster" && result && { outcome: result }),
+  };
+}
+
+/** Renders the one-line answer for `--brief`, without storing the events. */
+async function explainBrief(source: Source, options: ExplainOptions, { style }: ExplainTools): Promise<ExplainResult> {
+  const { answer, unknown, expect } = await buildBriefExplanation(source);
+  const met = expect !== "failed";
+  if (options.format === "json") return { text: renderExplanationJson({ answer, unknown }), met };
+  const { messages } = style();
+  const words = explainMessagesOf(messages.language);
+  const texts = [
+    renderHeadline({ answer, unknown }, messages, words),
+    ...unknown.map((what) => describeUnknown(what, words)),
+  ];
+  return { text: `${words.paragraph(texts)}\n`, met };
+}
+
+async function print(explanation: Explanation, options: ExplainOptions, { style }: ExplainTools): Promise<string> {
+  const { format, server, round, step, source = false } = options;
+  if (format === "json") return renderExplanationJson(explanation, { server, round, step, source });
+  const look = style();
+  const { messages } = look;
+  const words = explainMessagesOf(messages.language);
+  const blocks = [
+    ...renderFullExplanation(explanation, { server, round, step, source }, messages, words, symbolsFor(look.ascii)),
+    ...(source && round === undefined
+      ? (await import("../teaching/reference-pages/render-source-code-tour.ts")).renderExecutedBranches(
+          explanation,
+          sourceTourMessagesOf(messages.language),
+        )
+      : []),
+  ];
+  return renderBlocks(blocks, format, look);
+}

@@ -1,0 +1,21 @@
+import type { TableOptions, TracePrinter } from "../../protocols/api/protocol-interface.ts";
+import type { Style } from "../../render/output-style.ts";
+import { createBoardPrinter, createDiagramPrinter } from "./print-election-table.ts";
+
+/**
+ * Creates the printer that the options ask for: the default election table, the Mermaid diagram, the HTML page's
+ * animation, or the round-by-round vote tables.
+ */
+export async function createTracePrinter(options: TableOptions, style: () => Style): Promise<TracePrinter> {
+  const { format } = options;
+  if (format === "animation") return (await import("./print-animation-json.ts")).createAnimationPrinter();
+  if (format === "mermaid") return createDiagramPrinter(options, style);
+  if (format !== "csv" && (format === "svg" || !showsMessages(options)))
+    return createBoardPrinter(options, format, style);
+  return (await import("./print-voting-rounds.ts")).createRoundsPrinter(options, style);
+}
+
+/** Checks whether any option asks for the round-by-round vote tables instead of the default table. */
+function showsMessages({ messages, rounds, server, phases }: TableOptions): boolean {
+  return messages === true || rounds !== undefined || server !== undefined || phases === true;
+}

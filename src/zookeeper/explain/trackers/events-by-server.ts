@@ -1,0 +1,210 @@
+import { isBetterVote, sameVote } from "../../../trace/cluster/compare-votes.ts";
+import type {
+  ReceiveEvent,
+  ServerState,
+  TallyEvent,
+  TraceEvent,
+  Vote,
+  VoteEvent,
+} from "../../../trace/format/events.ts";
+
+/** A server timed out after waiting `ms`, or became LOOKING at time `ms`. */
+export interface WaitState {
+  readonly sid: number;
+  readonly ms: number;
+  readonly line: number;
+}
+
+/** A server's vote had a quorum, but the server switched to a better vote before it decided. */
+export interface AbandonedQuorum {
+  readonly tally: TallyEvent;
+  readonly by: ReceiveEvent | undefined;
+}
+
+/**
+ * Indexes trace events for the explanation. It knows, for example, each event's line and which notification caused a
+ * vote.
+ */
+export class EventIndex {
+  readonly waits: WaitState[] = [];
+  /** Maps each sid to the times at which that server became LOOKING, in ms. */
+  readonly looked = new Map<number, WaitState[]>();
+  /** Maps each sid to the trace lines of that server's votes. */
+  readonly votes = new Map<number, { readonly line: number }[]>();
+  readonly #lines: Map<object, number> | WeakMap<object, number>;
+  readonly #broken = new WeakMap<VoteEvent, AbandonedQuorum>();
+  /** Maps the sid of each elected leader to the vote with which it was last elected. */
+  readonly #elected = new Map<number, Vote>();
+  readonly #electedAt = new WeakMap<object, Vote>();
+  readonly #castOn: Map<ReceiveEvent, VoteEvent> | WeakMap<ReceiveEvent, VoteEvent>;
+  readonly #lastReceived = new Map<number, ReceiveEvent>();
+  /** Maps each sid to that server's initial vote in its current election. */
+  readonly #initial = new Map<number, VoteEvent>();
+  readonly #ownAt = new WeakMap<object, VoteEvent>();
+  /** Maps each sid to the vote count (`tally` event) at which that server's current vote reached a quorum. */
+  readonly #reached = new Map<number, TallyEvent>();
+  /** Maps each sid to the time at which that server last handled a notification or counted votes, in ms. */
+  readonly #lastNews = new Map<number, number>();
+  readonly #quietBefore = new WeakMap<object, number>();
+  /** Maps each sid to the sid of that server's leader. A leader maps to itself. */
+  readonly #leaders = new Map<number, number>();
+  readonly #lostLeader = new WeakMap<object, number>();
+  readonly #states: Map<number, ServerState>;
+  readonly #leaderStates = new WeakMap<object, ServerState>();
+  /** For each sid, the latest vote that the explanation leaves out. `discard` may forget its line number. */
+  readonly #uncited = new Map<number, VoteEvent>();
+  readonly #condensed: boolean;
+
+  /**
+   * @param states each server's state at the start of the trace
+   * @param leader the leader at the start of the trace
+   * @param condensed true for a large ensemble, whose explanation shows only the notifications that changed a vote
+   */
+  constructor(states: ReadonlyMap<number, ServerState>, leader: number | null, condensed: boolean) {
+    this.#condensed = condensed;
+    // Use plain Maps for a large ensemble: they are faster than WeakMaps, and `discard` keeps them small.
+    this.#lines = condensed ? new Map() : new WeakMap();
+    this.#castOn = condensed ? new Map() : new WeakMap();
+    this.#states = new Map(states);
+    for (const [sid, state] of states) if (leader !== null && state !== "DOWN") this.#leaders.set(sid, leader);
+  }
+
+  /** Returns the trace line of an event, or 0 if the event was not added. */
+  lineOf(event: object): number {
+    return this.#lines.get(event) ?? 0;
+  }
+
+  /** Returns the vote that a server cast because of this received notification, if any. */
+  castOn(event: ReceiveEvent): VoteEvent | undefined {
+    return this.#castOn.get(event);
+  }
+
+  /** Returns how many ms a server waited between its last notification or vote count and this decision, if known. */
+  quietBefore(decision: object): number | undefined {
+    return this.#quietBefore.get(decision);
+  }
+
+  /** Returns the server's initial vote in the election that this decision ended. */
+  ownAt(decision: object): VoteEvent | undefined {
+    return this.#ownAt.get(decision);
+  }
+
+  /** If a server cast this vote while its previous vote had a quorum, returns that quorum. */
+  brokenBy(cast: VoteEvent): AbandonedQuorum | undefined {
+    return this.#broken.get(cast);
+  }
+
+  /** Returns the vote with which the chosen leader had been elected before this decision, if known. */
+  electedVote(decision: object): Vote | undefined {
+    return this.#electedAt.get(decision);
+  }
+
+  /** Returns the state of the chosen leader at the time of a decision. */
+  leaderStateAt(decision: object): ServerState {
+    return this.#leaderStates.get(decision) ?? "DOWN";
+  }
+
+  /** Returns the leader that a server was following before this change to LOOKING, if any. */
+  lostLeader(looking: object): number | undefined {
+    return this.#lostLeader.get(looking);
+  }
+
+  /** Frees the memory for an event that the explanation leaves out, unless another entry still refers to it. */
+  discard(event: VoteEvent | ReceiveEvent): void {
+    if (event.type === "vote") {
+      if (this.#uncited.get(event.sid) === event) this.#lines.delete(event);
+      return;
+    }
+    const cast = this.#castOn.get(event);
+    if (!cast || this.#broken.has(cast)) return;
+    this.#castOn.delete(event);
+    this.#lines.delete(event);
+    this.#uncited.set(event.sid, cast);
+  }
+
+  add(event: TraceEvent, line: number): void {
+    if (event.type === "send") return;
+    // A large ensemble produces millions of notifications, so store a notification's line number only if it may change
+    // a vote.
+    if (!this.#condensed || event.type !== "receive" || mayChangeVote(event)) this.#lines.set(event, line);
+    if (!("sid" in event)) return;
+    const { sid } = event;
+    switch (event.type) {
+      case "receive":
+        this.#lastReceived.set(sid, event);
+        // An observer's notification does not restart finalizeWait, because lookForLeader never sees it
+        // (WorkerReceiver).
+        if (event.by !== "observer") this.#lastNews.set(sid, event.t);
+        break;
+      case "vote":
+        this.#noteVote(event, line);
+        break;
+      case "tally":
+        if (!event.quorum) this.#reached.delete(sid);
+        else if (!this.#reached.has(sid)) this.#reached.set(sid, event);
+        this.#lastNews.set(sid, event.t);
+        break;
+      case "timeout":
+        this.waits.push({ sid, ms: event.wait, line });
+        break;
+      case "decide": {
+        const since = this.#lastNews.get(sid);
+        if (since !== undefined) this.#quietBefore.set(event, event.t - since);
+        this.#leaders.set(sid, event.leader);
+        this.#leaderStates.set(event, this.#states.get(event.leader) ?? "DOWN");
+        const elected = this.#elected.get(event.leader);
+        if (elected) this.#electedAt.set(event, elected);
+        if (event.via === "quorum") this.#elected.set(event.leader, event.vote);
+        const initial = this.#initial.get(sid);
+        if (initial) this.#ownAt.set(event, initial);
+        break;
+      }
+      case "state": {
+        this.#states.set(sid, event.to);
+        const leader = this.#leaders.get(sid);
+        if (leader !== undefined && leader !== sid) this.#lostLeader.set(event, leader);
+        if (event.to === "LOOKING" || event.to === "DOWN") this.#forget(sid);
+        if (event.to === "LOOKING") append(this.looked, sid, { sid, ms: event.t, line });
+        break;
+      }
+    }
+  }
+
+  #noteVote(event: VoteEvent, line: number): void {
+    const { sid } = event;
+    if (event.by === "initial") this.#initial.set(sid, event);
+    append(this.votes, sid, { line });
+    const last = this.#lastReceived.get(sid);
+    const received = event.by !== "initial" && last && canHaveCaused(last, event) ? last : undefined;
+    if (received) this.#castOn.set(received, event);
+    const tally = this.#reached.get(sid);
+    // Record the notification as the cause only if the server adopted its vote. A server that joins a newer election
+    // may use its own initial vote instead.
+    const by = received && sameVote(received.vote, event.vote) ? received : undefined;
+    if (tally && isBetterVote(event.vote, tally.vote)) this.#broken.set(event, { tally, by });
+    this.#reached.delete(sid);
+  }
+
+  #forget(sid: number): void {
+    this.#leaders.delete(sid);
+    this.#initial.delete(sid);
+    this.#reached.delete(sid);
+    this.#lastReceived.delete(sid);
+    this.#lastNews.delete(sid);
+  }
+}
+
+function mayChangeVote({ outcome, rule }: ReceiveEvent): boolean {
+  return outcome === "adopted" || outcome === "joined" || rule !== undefined;
+}
+
+/** Checks whether a notification could have caused a vote. In an incomplete trace, the real cause may be missing. */
+function canHaveCaused({ outcome, rule, vote }: ReceiveEvent, cast: VoteEvent): boolean {
+  return rule === undefined ? outcome === "adopted" && sameVote(vote, cast.vote) : cast.by === "electionEpoch";
+}
+
+function append<Item>(lists: Map<number, Item[]>, sid: number, item: Item): void {
+  const list = lists.get(sid);
+  if (list) list.push(item);
+  else lists.set(sid, [item]);
+}

@@ -1,0 +1,98 @@
+import type { Support } from "../../trace/cluster/count-votes-toward-quorum.ts";
+import type { StateReason } from "../../trace/format/events.ts";
+import type { Fact } from "../explanation-types/explanation.ts";
+
+/** A placeholder for QuorumMaj.containsQuorum or QuorumHierarchical.containsQuorum, whichever the ensemble uses. */
+const verifier = "QuorumVerifier.containsQuorum";
+const verifiers = { votes: "QuorumMaj.containsQuorum", groups: "QuorumHierarchical.containsQuorum" };
+
+/** Maps each reason for becoming LOOKING to the Java methods that run as the server stops following or leading. */
+const methodsBeforeLooking: Partial<Record<StateReason, readonly string[]>> = {
+  "leader-lost": ["Learner.readPacket", "Follower.followLeader"],
+  "leader-silent": ["Learner.readPacket", "Follower.followLeader"],
+  "leader-unreachable": ["Learner.connectToLeader", "Follower.followLeader"],
+  "leader-behind": ["Learner.registerWithLeader", "Follower.followLeader"],
+  "sync-timeout": ["Learner.syncWithLeader", "Follower.followLeader"],
+  "quorum-lost": ["LearnerHandler.run", "Leader.lead"],
+  "quorum-never": ["Leader.getEpochToPropose", "Leader.waitForNewLeaderAck", "Leader.lead"],
+};
+
+/**
+ * Returns the ZooKeeper 3.8 Java methods that correspond to an explanation entry, in execution order.
+ *
+ * @param unit whether this ensemble counts quorums in votes or in groups
+ */
+export function javaReferencesOf(fact: Fact, unit: Support["unit"]): string[] {
+  const methods = [...precedingMethods(fact), ...methodsOf[fact.kind]];
+  return methods.map((name) => (name === verifier ? verifiers[unit] : name));
+}
+
+function precedingMethods(fact: Fact): readonly string[] {
+  if (fact.kind === "looking") {
+    const methods = methodsBeforeLooking[fact.reason] ?? [];
+    if (fact.from !== "OBSERVING") return methods;
+    return methods.map((name) => (name === "Follower.followLeader" ? "Observer.observeLeader" : name));
+  }
+  if (fact.kind !== "reported") return [];
+  const hears = ["FastLeaderElection.Messenger.WorkerReceiver.run", "FastLeaderElection.lookForLeader"];
+  return fact.state === "LEADING" ? [...hears, "FastLeaderElection.receivedLeadingNotification"] : hears;
+}
+
+const methodsOf: Record<Fact["kind"], readonly string[]> = {
+  // In this method, the other servers notice that their election connection to a crashed server has closed.
+  crashed: ["QuorumCnxManager.RecvWorker.run"],
+  looking: ["QuorumPeer.run", "FastLeaderElection.lookForLeader"],
+  "still-looking": ["FastLeaderElection.lookForLeader"],
+  "initial-vote": ["FastLeaderElection.updateProposal", "FastLeaderElection.sendNotifications"],
+  "vote-changed": [
+    "FastLeaderElection.lookForLeader",
+    "FastLeaderElection.totalOrderPredicate",
+    "FastLeaderElection.updateProposal",
+    "FastLeaderElection.sendNotifications",
+  ],
+  "election-joined": [
+    "FastLeaderElection.lookForLeader",
+    "FastLeaderElection.totalOrderPredicate",
+    "FastLeaderElection.updateProposal",
+    "FastLeaderElection.sendNotifications",
+  ],
+  "vote-lost": ["FastLeaderElection.lookForLeader", "FastLeaderElection.totalOrderPredicate"],
+  agreed: ["FastLeaderElection.lookForLeader", "FastLeaderElection.totalOrderPredicate"],
+  "older-election": ["FastLeaderElection.Messenger.WorkerReceiver.run", "FastLeaderElection.lookForLeader"],
+  "not-counted": ["FastLeaderElection.Messenger.WorkerReceiver.run", "FastLeaderElection.validVoter"],
+  reported: ["FastLeaderElection.receivedFollowingNotification"],
+  "quorum-reached": ["FastLeaderElection.getVoteTracker", "SyncedLearnerTracker.hasAllQuorums", verifier],
+  "wait-broken": ["FastLeaderElection.lookForLeader"],
+  decided: [
+    "SyncedLearnerTracker.hasAllQuorums",
+    verifier,
+    "FastLeaderElection.lookForLeader",
+    "FastLeaderElection.setPeerState",
+  ],
+  joined: [
+    "FastLeaderElection.receivedFollowingNotification",
+    "FastLeaderElection.checkLeader",
+    "FastLeaderElection.setPeerState",
+  ],
+  waited: [
+    "FastLeaderElection.lookForLeader",
+    "QuorumCnxManager.haveDelivered",
+    "FastLeaderElection.sendNotifications",
+    "QuorumCnxManager.connectAll",
+  ],
+  established: ["Leader.getEpochToPropose", "Leader.waitForNewLeaderAck", "QuorumPeer.updateElectionVote"],
+  committed: ["Leader.propose", "Leader.tryToCommit"],
+  discovered: ["Leader.getEpochToPropose", "Learner.registerWithLeader", "Leader.waitForEpochAck"],
+  refused: ["StateSummary.isMoreRecentThan", "Leader.waitForEpochAck"],
+  synchronized: ["LearnerHandler.syncFollower", "Learner.syncWithLeader"],
+  acknowledged: ["Learner.syncWithLeader", "Leader.waitForNewLeaderAck"],
+  logged: ["Leader.propose", "SyncRequestProcessor.run", "Leader.tryToCommit"],
+  survived: ["FastLeaderElection.totalOrderPredicate", "Leader.lead"],
+  lost: ["FastLeaderElection.totalOrderPredicate", "LearnerHandler.syncFollower"],
+  undone: ["FastLeaderElection.totalOrderPredicate", "Learner.syncWithLeader"],
+  "committed-lost": ["Leader.lead"],
+  kept: ["SyncedLearnerTracker.hasAllQuorums", verifier, "FastLeaderElection.totalOrderPredicate"],
+  "snapshot-vote": ["Leader.lead", "LearnerHandler.run", "FastLeaderElection.getInitLastLoggedZxid"],
+  short: ["SyncedLearnerTracker.hasAllQuorums", verifier],
+  "too-few": ["SyncedLearnerTracker.hasAllQuorums", verifier],
+};

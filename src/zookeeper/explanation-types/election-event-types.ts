@@ -1,0 +1,275 @@
+/** Types for the entries ("facts") in the explanation of an election, such as a vote change or a decision. */
+
+import type { GroupSupport, Support } from "../../trace/cluster/count-votes-toward-quorum.ts";
+import type { PeerState, Reason, Rule, ServerState, StateReason, Vote } from "../../trace/format/events.ts";
+import type { OfServer, Proven } from "./references-to-trace-lines.ts";
+import type { ZabFact } from "./zab-phase-types.ts";
+
+/** A comparison of two votes, field by field. In each pair, the first value is from the received vote. */
+export interface Comparison {
+  /** The rule that decided the comparison. */
+  readonly rule: Rule;
+  readonly peerEpoch: readonly [number, number];
+  readonly zxid: readonly [bigint, bigint];
+  /** The sids of the leaders that the two compared votes propose. */
+  readonly sid: readonly [number, number];
+}
+
+/** A server became LOOKING, which starts an election. */
+export interface LookingFact extends OfServer {
+  readonly kind: "looking";
+  readonly t: number;
+  readonly from: ServerState;
+  readonly reason: StateReason;
+  /** The leader that the server lost; null if it had none, or if the trace does not show which. */
+  readonly lost: number | null;
+  readonly electionEpoch: number;
+  /** The reason for becoming LOOKING, as written in the server's log. Present only if `reason` is "left". */
+  readonly detail?: string;
+}
+
+/** The server was already LOOKING when this scenario step or election began. */
+export interface StillLookingFact extends OfServer {
+  readonly kind: "still-looking";
+  readonly electionEpoch: number;
+  /** The server's current vote. */
+  readonly vote: Vote | null;
+}
+
+export interface CrashedFact extends OfServer {
+  readonly kind: "crashed";
+  readonly t: number;
+  /** The server's state before the crash. */
+  readonly from: ServerState;
+}
+
+interface InRound extends OfServer {
+  readonly t: number;
+  /** The voting round of this entry, as numbered in the `--messages` tables. */
+  readonly round: number;
+}
+
+export interface InitialVoteFact extends InRound {
+  readonly kind: "initial-vote";
+  readonly electionEpoch: number;
+  readonly vote: Vote;
+}
+
+/** A notification made the server change its vote. */
+export interface VoteChangedFact extends InRound {
+  readonly kind: "vote-changed";
+  /** The server whose notification caused the vote change; null if the trace does not show it. */
+  readonly from: number | null;
+  /** The server's new vote. `was` is its previous vote. */
+  readonly vote: Vote;
+  readonly was: Vote | null;
+  /** The comparison of the new vote with the previous one; absent if there was no previous vote. */
+  readonly comparison: Comparison | undefined;
+}
+
+/**
+ * The server received a vote from a newer election and joined that election. It discards the votes counted so far. Then
+ * it proposes the received vote or its own initial vote, whichever is better.
+ */
+export interface ElectionJoinedFact extends InRound {
+  readonly kind: "election-joined";
+  readonly from: number;
+  /** The electionEpoch of the newer election that the server joined. */
+  readonly electionEpoch: number;
+  /** The vote that the server received from the newer election. */
+  readonly received: Vote;
+  /** The vote that the server cast after joining the newer election; null if the trace does not show it. */
+  readonly vote: Vote | null;
+  /** How the received vote compares with the server's initial vote; absent if the initial vote is unknown. */
+  readonly comparison: Comparison | undefined;
+}
+
+/** A received vote lost against the receiver's own vote. */
+export interface VoteLostFact extends InRound {
+  readonly kind: "vote-lost";
+  readonly from: number;
+  readonly vote: Vote;
+  readonly against: Vote | null;
+  readonly comparison: Comparison | undefined;
+}
+
+/** A server received a vote equal to its own, and counted it towards a quorum. */
+export interface AgreedFact extends InRound {
+  readonly kind: "agreed";
+  readonly from: number;
+  readonly vote: Vote;
+}
+
+/** A server received a vote from an older election (a lower electionEpoch), and ignored it. */
+export interface OlderElectionFact extends InRound {
+  readonly kind: "older-election";
+  readonly from: number;
+  readonly vote: Vote;
+  /** The sender's election epoch. */
+  readonly electionEpoch: number;
+  /** Whether the receiver replied with its own vote. */
+  readonly answered: boolean;
+}
+
+/**
+ * A server did not count a notification as a vote. `reason` says why:
+ * `observer`: the sender or the receiver cannot vote.
+ * `member`: the sender or the proposed leader is not a voting member.
+ * `zxid-unknown`: the sender's or the receiver's zxid is -1.
+ */
+export interface NotCountedFact extends InRound {
+  readonly kind: "not-counted";
+  readonly from: number;
+  readonly reason: "observer" | "member" | "zxid-unknown";
+  /** Whether the receiver replied anyway, as it does to an observer. */
+  readonly answered: boolean;
+}
+
+/** A LOOKING server received a notification from a FOLLOWING or LEADING server, which reports the current leader. */
+export interface ReportedFact extends InRound {
+  readonly kind: "reported";
+  readonly from: number;
+  readonly state: PeerState;
+  readonly leader: number | null;
+  readonly peerEpoch: number;
+  /** Whether the receiver joined the reported leader because of this notification. */
+  readonly joined: boolean;
+  /**
+   * Why the receiver has not joined the reported leader yet. `quorum`: too few servers report this leader. `leader`:
+   * the leader itself has not confirmed that it leads. Other values are copied from the trace.
+   */
+  readonly reason: Reason;
+}
+
+/** The server counted a quorum for its current vote. */
+export interface QuorumReachedFact extends InRound {
+  readonly kind: "quorum-reached";
+  readonly vote: Vote;
+  readonly supporters: readonly number[];
+  readonly support: Support;
+}
+
+/** The server had a quorum, but a better vote arrived before finalizeWait ended. */
+export interface WaitBrokenFact extends InRound {
+  readonly kind: "wait-broken";
+  /** The sender of the better vote; null if the trace does not show it. */
+  readonly from: number | null;
+  /** The vote that had a quorum. `better` is the vote that replaced it. */
+  readonly vote: Vote;
+  readonly better: Vote;
+  /** How long the server had waited with a quorum before the better vote arrived, in ms. */
+  readonly waited: number;
+}
+
+/** The server chose a leader because it had a quorum of votes, and no better vote arrived during finalizeWait. */
+export interface DecidedFact extends OfServer {
+  readonly kind: "decided";
+  readonly t: number;
+  readonly electionEpoch: number;
+  /** The voting round in which the server cast its final vote. */
+  readonly round: number;
+  readonly leader: number;
+  readonly vote: Vote;
+  /** The supporters that the server had counted when it decided. More servers may have voted the same way. */
+  readonly supporters: readonly number[];
+  readonly support: Support;
+  /**
+   * How long the server waited before it decided, in ms. The wait begins when the server reaches a quorum, and restarts
+   * with each vote that arrives. Absent if the trace does not show the wait.
+   */
+  readonly waited: number | undefined;
+  /** The state of the chosen leader. It is normally LEADING. Example: it is DOWN if that server had already crashed. */
+  readonly leaderState: ServerState;
+}
+
+/** The server joined an existing leader. A quorum of servers, including the leader itself, had reported that leader. */
+export interface JoinedFact extends OfServer {
+  readonly kind: "joined";
+  readonly t: number;
+  readonly electionEpoch: number;
+  readonly leader: number;
+  /** The servers that told the joining server who the leader is. */
+  readonly told: readonly number[];
+  /**
+   * The joining server's initial vote for itself, which had no effect. Null for an observer, or if the trace does not
+   * show it.
+   */
+  readonly own: Vote | null;
+  /** The vote with which the leader was elected; null if the trace does not show it. */
+  readonly elected: Vote | null;
+  /** Whether the server's initial vote would have beaten the leader's; absent if either vote is unknown. */
+  readonly wouldHaveWon: boolean | undefined;
+}
+
+/** The server's wait for a notification timed out, so it resent its vote and doubled the wait. */
+export interface WaitedFact extends OfServer {
+  readonly kind: "waited";
+  /** The length of each timeout that expired while the server waited for notifications, in ms. */
+  readonly waits: readonly number[];
+}
+
+/** A quorum follows the leader, so its epoch is established. */
+export interface EstablishedFact extends OfServer {
+  readonly kind: "established";
+  readonly t: number;
+  readonly epoch: number;
+  /** The servers that serve in this epoch, including the leader. */
+  readonly sids: readonly number[];
+}
+
+export interface CommittedFact extends OfServer {
+  readonly kind: "committed";
+  readonly t: number;
+  readonly count: number;
+  readonly zxid: bigint;
+  readonly sids: readonly number[];
+}
+
+/** Some servers share a vote, but still have no leader when a scenario step or election ends. */
+export interface ShortFact extends Proven {
+  readonly kind: "short";
+  /** The LOOKING servers that hold this vote. */
+  readonly sids: readonly number[];
+  readonly vote: Vote;
+  /** The supporters that these servers have counted for the vote. If their counts differ, the largest is used. */
+  readonly supporters: readonly number[];
+  readonly support: Support;
+  /** For hierarchical quorums: the weight that supports the vote in each group, and the weight that the group needs. */
+  readonly groups?: readonly GroupSupport[];
+  /** True if the vote has a quorum, and the servers are only waiting for finalizeWait to end. */
+  readonly pending: boolean;
+  /** The longest time that one of these servers has been LOOKING, in ms. */
+  readonly ms: number;
+}
+
+/** Too few voting servers are running to form a quorum. */
+export interface TooFewFact extends Proven {
+  readonly kind: "too-few";
+  /** The voting servers that are running. */
+  readonly up: readonly number[];
+  readonly support: Support;
+  readonly groups?: readonly GroupSupport[];
+}
+
+export type Fact =
+  | LookingFact
+  | StillLookingFact
+  | CrashedFact
+  | InitialVoteFact
+  | VoteChangedFact
+  | ElectionJoinedFact
+  | VoteLostFact
+  | AgreedFact
+  | OlderElectionFact
+  | NotCountedFact
+  | ReportedFact
+  | QuorumReachedFact
+  | WaitBrokenFact
+  | DecidedFact
+  | JoinedFact
+  | WaitedFact
+  | EstablishedFact
+  | CommittedFact
+  | ShortFact
+  | TooFewFact
+  | ZabFact;

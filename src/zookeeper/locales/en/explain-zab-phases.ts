@@ -1,0 +1,214 @@
+import { plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
+import type { Support } from "../../../trace/cluster/count-votes-toward-quorum.ts";
+
+/** Says whether some servers are a quorum, as a sentence without its final full stop. */
+function quorum({ have, need, of: total, unit }: Support): string {
+  const share = `${have} of ${plural(total, unit === "groups" ? "group" : "voting server")}`;
+  return have >= need ? `That is a quorum (${share})` : `That is ${share}, but a quorum is ${need}`;
+}
+
+/** A set of transactions, formatted for a sentence. */
+export interface ZxidListText {
+  readonly count: number;
+  /** One or two zxids. If there are more transactions, these are the first and the last. */
+  readonly zxids: readonly string[];
+}
+
+function zxidsText({ count, zxids }: ZxidListText): string {
+  return count <= 2 ? zxids.join(" and ") : `${zxids[0]} to ${zxids.at(-1)}`;
+}
+
+/** Names transactions, such as "transactions 1:9 and 1:10" or "transactions 1:9 to 1:508 (500 in total)". */
+function transactions(txns: ZxidListText): string {
+  const many = txns.count > 2 ? ` (${txns.count} in total)` : "";
+  return `${pluralForm(txns.count, "transaction", "transactions")} ${zxidsText(txns)}${many}`;
+}
+
+const Transactions = (txns: ZxidListText) => `T${transactions(txns).slice(1)}`;
+const it = ({ count }: ZxidListText) => pluralForm(count, "it", "them");
+const was = ({ count }: ZxidListText) => pluralForm(count, "was", "were");
+const is = ({ count }: ZxidListText) => pluralForm(count, "is", "are");
+const theTransactions = ({ count }: ZxidListText) => pluralForm(count, "the transaction", "the transactions");
+
+/** Reports committed transactions that are lost because the disks of the servers in `wiped` were replaced. */
+const lostWithDisks = (txns: ZxidListText, wiped: readonly number[]) =>
+  `${Transactions(txns)} ${was(txns)} committed, but ${is(txns)} lost. ${servers(wiped)} had ${it(txns)}, but ${pluralForm(wiped, "its disk was replaced by an empty one", "their disks were replaced by empty ones")}.`;
+
+/** How a group of learners is synchronized, with the zxids formatted for a sentence. */
+export interface SyncDescription {
+  readonly sids: readonly number[];
+  readonly leader: number;
+  /** The learners' last zxid before synchronization. Undefined if the logs do not show it. */
+  readonly from: string | undefined;
+  readonly to: string | undefined;
+  readonly discarded: ZxidListText | undefined;
+  /**
+   * Transactions that TRUNC removed from a log but left in the data tree. For SNAP, the snapshot contains such
+   * transactions.
+   */
+  readonly inTree: ZxidListText | undefined;
+  readonly received: ZxidListText | undefined;
+}
+
+/**
+ * The servers that decide whether some transactions survive an election. `sids` had the transactions, `voters` elected
+ * the leader, and `both` are in both lists.
+ */
+export interface Electors {
+  readonly leader: number;
+  readonly sids: readonly number[];
+  readonly voters: readonly number[];
+  readonly both: readonly number[];
+}
+
+/** Says which of the servers that elected the leader had some transactions. `what` names the transactions. */
+function votersHad(what: string, { leader, voters, both }: Electors): string {
+  return both.length === voters.length
+    ? `All servers that elected S${leader} (${servers(voters)}) had ${what}.`
+    : `S${leader} was elected by ${servers(voters)}. Of these, ${servers(both)} had ${what}.`;
+}
+
+/** The full explanation's messages about the phases after an election, in English. */
+export const zab = {
+  /** Explains the new epoch when a server had already accepted a higher epoch than the one in the winning vote. */
+  epochSkipped: (epoch: number, highest: readonly number[], highestEpoch: number) =>
+    `The new epoch is ${epoch}, because ${servers(highest)} had already accepted epoch ${highestEpoch}. An epoch is never proposed twice.`,
+  epochRaised: (epoch: number, responders: readonly number[], highestEpoch: number) =>
+    `The highest epoch that ${servers(responders)} had accepted was ${highestEpoch}, so the new epoch is ${epoch}.`,
+  proposesEpoch: (
+    leader: number,
+    epoch: number,
+    responders: readonly number[],
+    highestEpoch: number,
+    accepted: readonly number[],
+  ) =>
+    `The highest epoch that ${servers(responders)} had accepted was ${highestEpoch}, so S${leader} proposes epoch ${epoch}. ${
+      accepted.length === 0
+        ? "No other server has accepted the new epoch yet."
+        : `${servers(accepted)} ${pluralForm(accepted, "accepts", "accept")} the new epoch, but S${leader} has not yet received acknowledgements from a quorum.`
+    }`,
+  refused: (leader: number, from: number, ahead: readonly [string, string] | undefined) =>
+    `S${leader} rejects S${from}, because S${from} has a newer epoch or newer data${ahead ? ` (${ahead[0]} > ${ahead[1]})` : ""}. A leader must have everything that its followers have.`,
+  acceptedAhead: (sids: readonly number[], leader: number) =>
+    `${servers(sids)} ${pluralForm(sids, "has", "have")} already accepted an epoch (acceptedEpoch) that is higher than the epoch of leader S${leader}. As long as S${leader} leads, every attempt of ${servers(sids)} to join is rejected.`,
+  epochSign: (epoch: number) => `epoch ${epoch}`,
+  zxidSign: (zxid: string) => `zxid ${zxid}`,
+
+  /** Describes a DIFF that sends missing transactions. Returns "" if none were missing. */
+  lacked: ({ sids, leader, received }: SyncDescription) =>
+    received
+      ? `${servers(sids)} ${pluralForm(sids, "lacks", "lack")} ${transactions(received)} and ${pluralForm(sids, "gets", "get")} ${it(received)} from S${leader} (DIFF).`
+      : "",
+  /** Describes a TRUNC, and the transactions that are sent after it, if any. */
+  truncated: ({ sids, leader, discarded, inTree, received, to }: SyncDescription) => {
+    const end = to === undefined ? "" : ` back to zxid ${to}`;
+    const cuts = `${pluralForm(sids, "truncates its log", "truncate their logs")}${end} (TRUNC)`;
+    const gets = received ? `, and ${pluralForm(sids, "gets", "get")} ${transactions(received)} instead` : "";
+    const keeps = inTree
+      ? ` But ${pluralForm(sids, "it keeps", "they keep")} ${transactions(inTree)} in ${pluralForm(sids, "its data tree", "their data trees")} permanently. TRUNC shortens only the log. The server then reloads its last snapshot, which still contains ${theTransactions(inTree)} (ZOOKEEPER-1549).`
+      : "";
+    return discarded
+      ? `${servers(sids)} ${pluralForm(sids, "has", "have")} ${transactions(discarded)}, which leader S${leader} never had. So ${servers(sids)} ${cuts}${gets}.${keeps}`
+      : `${servers(sids)} ${cuts}${gets}, to match leader S${leader}.${keeps}`;
+  },
+  /** Describes a SNAP, and why a DIFF or TRUNC was not possible. */
+  snapshot: ({ sids, leader, from, to, discarded, inTree }: SyncDescription, why: string | undefined) => {
+    const last = `The last zxid of ${servers(sids)}${from === undefined ? "" : ` (${from})`}`;
+    const reasons: Record<string, string> = {
+      "too-far": `${last} is too old: leader S${leader} can send only more recent transactions one by one`,
+      "other-epoch": `${last} is not in the log of leader S${leader}. S${leader} has already written in a later epoch and cannot use TRUNC`,
+      unknown: `${last} is unusable: leader S${leader} cannot continue the log from that zxid`,
+    };
+    const reason = why === undefined ? undefined : reasons[why];
+    const receives = `${pluralForm(sids, "receives", "receive")} leader S${leader}'s snapshot${to === undefined ? "" : `, up to zxid ${to}`} (SNAP)`;
+    const drops = discarded ? ` This discards ${transactions(discarded)}, which leader S${leader} never had.` : "";
+    const comes = inTree
+      ? ` The snapshot contains ${transactions(inTree)}. Earlier, S${leader} truncated ${it(inTree)} from its log, but kept ${it(inTree)} in its data tree.`
+      : "";
+    return reason === undefined
+      ? `${servers(sids)} ${receives}.${drops}${comes}`
+      : `${reason}. So ${servers(sids)} ${receives}.${drops}${comes}`;
+  },
+  snapshotZxid: (sids: readonly number[], zxid: string, epoch: number) =>
+    `The zxid ${zxid} marks the start of epoch ${epoch} and is not a transaction. ${servers(sids)} will vote with this zxid.`,
+  notWritten: (sids: readonly number[]) =>
+    `${servers(sids)} ${pluralForm(sids, "has", "have")} not written these changes to disk yet.`,
+
+  notEstablished: (leader: number, epoch: number, sids: readonly number[], support: Support) =>
+    support.have >= support.need
+      ? `${servers(sids)} ${pluralForm(sids, "has", "have")} written epoch ${epoch} to disk. ${quorum(support)}. But S${leader} has not yet received acknowledgements from a quorum, so the epoch does not begin.`
+      : `Only ${servers(sids)} ${pluralForm(sids, "has", "have")} written epoch ${epoch} to disk. ${quorum(support)}. So the epoch does not begin.`,
+  establishedLater: (leader: number, epoch: number) =>
+    `A quorum has now answered leader S${leader}, so epoch ${epoch} begins.`,
+
+  logged: (txns: ZxidListText, leader: number, sids: readonly number[], support: Support) => {
+    const enough = support.have >= support.need;
+    return enough
+      ? `${Transactions(txns)} ${is(txns)} logged on ${servers(sids)}. ${quorum(support)}. But leader S${leader} does not know this, and has not committed ${theTransactions(txns)}.`
+      : `${Transactions(txns)} ${is(txns)} logged only on ${servers(sids)}. ${quorum(support)}. Nothing is committed.`;
+  },
+  survived: (txns: ZxidListText, electors: Electors) =>
+    `${Transactions(txns)} ${was(txns)} logged on ${servers(electors.sids)}, but not committed. ${votersHad(theTransactions(txns), electors)} The highest zxid wins the election, so S${electors.leader} has ${it(txns)} too. S${electors.leader} commits ${theTransactions(txns)} when it starts to serve clients.`,
+  /**
+   * Explains why the new leader lacks some transactions. `doubt` is true if they may have been committed before the
+   * trace begins.
+   */
+  lost: (txns: ZxidListText, { leader, sids, voters, both }: Electors, doubt: boolean) =>
+    both.length === 0
+      ? `${Transactions(txns)} ${was(txns)} only on ${servers(sids)}, not on any server that elected S${leader} (${servers(voters)}). ${doubt ? `${pluralForm(txns.count, "It", "They")} may still have been committed before the trace begins.` : `${pluralForm(txns.count, "It was", "They were")} not committed, so no committed transaction is lost.`}`
+      : `${Transactions(txns)} ${was(txns)} on ${servers(sids)}. But ${servers(both)} still lost the election, because the epoch is compared before the zxid. Leader S${leader} starts without ${theTransactions(txns)}.`,
+  /**
+   * Reports committed transactions that are lost because the disks of the servers in `wiped` were replaced by empty
+   * ones.
+   */
+  committedLost: (txns: ZxidListText, leader: number, wiped: readonly number[]) =>
+    `${lostWithDisks(txns, wiped)} Leader S${leader} starts without ${theTransactions(txns)}. Committed transactions are safe only as long as a majority of the servers keep their disks.`,
+  kept: (zxid: string, electors: Electors) =>
+    `Nothing committed is lost. A quorum (${servers(electors.sids)}) had logged all transactions up to zxid ${zxid}, and any two quorums share a server. ${votersHad("these transactions", electors)} Within one epoch, a server without these transactions has a lower zxid and cannot win.`,
+  undone: (txns: ZxidListText, { leader, sids, voters, both }: Electors) =>
+    `${Transactions(txns)} ${was(txns)} logged by ${servers(sids)} and committed, but ${is(txns)} lost. S${leader} won without ${theTransactions(txns)}, because S${leader} has a newer epoch, and the epoch is compared before the zxid.${both.length === 0 ? "" : ` ${votersHad(theTransactions(txns), { leader, sids, voters, both })}`} In ZooKeeper up to 3.8.4 and 3.9.1, a server writes its currentEpoch first, and then the leader's transactions. If it crashes between these two writes, it appears more up to date than it is. Later releases write the transactions first (ZOOKEEPER-4643).`,
+  keptAgain: (zxid: string, { leader, both }: Electors) =>
+    `All committed transactions (up to zxid ${zxid}) are kept, because ${servers(both)} had them and voted for S${leader}.`,
+  snapshotVotes: (sids: readonly number[], zxid: string, leader: number, epoch: number) =>
+    `${servers(sids)} ${pluralForm(sids, "votes", "vote")} with zxid ${zxid} because ${pluralForm(sids, "it", "they")} received a snapshot from leader S${leader}. This zxid marks the start of epoch ${epoch} and is not a transaction. In contrast, a server that was synchronized by DIFF kept the zxid of its last transaction.`,
+
+  fates: {
+    lost: (
+      txns: ZxidListText,
+      leader: number,
+      sids: readonly number[],
+      dropped: readonly number[],
+      left: readonly number[],
+      inTree: readonly number[],
+      /** True if the transactions may have been committed before the trace begins. */
+      doubt: boolean,
+    ) => {
+      const logged = `${Transactions(txns)} ${was(txns)} logged only on ${servers(sids)}`;
+      const only = doubt
+        ? `${logged}, and ${is(txns)} lost. ${pluralForm(txns.count, "It", "They")} may have been committed before the trace begins.`
+        : `${logged}, and ${is(txns)} never committed.`;
+      const without = `${only} Leader S${leader} started without ${theTransactions(txns)}.`;
+      if (inTree.length > 0)
+        return `${only} ${servers(inTree)} ${pluralForm(inTree, "has", "have")} truncated ${theTransactions(txns)} from the log, but ${pluralForm(inTree, "keeps", "keep")} ${it(txns)} in the data tree.`;
+      if (left.length > 0 && dropped.length === 0) return without;
+      if (left.length > 0)
+        return `${only} ${servers(dropped)} ${pluralForm(dropped, "has", "have")} dropped ${theTransactions(txns)}, but ${servers(left)} still ${pluralForm(left, "has", "have")} ${it(txns)}.`;
+      if (doubt) return without;
+      const holders = dropped.length > 0 ? dropped : sids;
+      return `${only} ${pluralForm(txns.count, "It is", "They are")} dropped when ${servers(holders)} ${pluralForm(holders, "follows", "follow")} the new leader.`;
+    },
+    survived: (txns: ZxidListText, leader: number, sids: readonly number[]) =>
+      `${Transactions(txns)} ${was(txns)} logged on ${servers(sids)}, but not committed. The new leader, S${leader}, has ${theTransactions(txns)} and commits ${it(txns)}.`,
+    undone: (txns: ZxidListText, leader: number, sids: readonly number[]) =>
+      `${Transactions(txns)} ${was(txns)} committed on ${servers(sids)}, but ${is(txns)} lost. Leader S${leader} won with a newer epoch, and started without ${theTransactions(txns)}.`,
+    open: (txns: ZxidListText, sids: readonly number[], support: Support) =>
+      `${Transactions(txns)} ${is(txns)} logged only on ${servers(sids)}. ${quorum(support)}${support.have >= support.need ? `, but ${theTransactions(txns)} ${is(txns)} not committed yet` : ""}.`,
+    committedLost: lostWithDisks,
+    kept: (zxid: string) => `All committed transactions (up to zxid ${zxid}) are kept.`,
+    snapshot: (sids: readonly number[], zxid: string) =>
+      `No transaction has zxid ${zxid}. ${servers(sids)} received this zxid with a snapshot when ${pluralForm(sids, "it", "they")} joined.`,
+  },
+};
+
+/** The messages about the phases after an election that each language must provide. */
+export type ExplainPhasesMessages = typeof zab;

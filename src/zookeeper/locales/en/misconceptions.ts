@@ -1,0 +1,193 @@
+import type { MythGroup, MythId } from "../../teaching/content/misconceptions.ts";
+
+/** A common wrong claim and its correction. The quiz uses the first sentence of `truth` as the right choice. */
+interface MythText {
+  readonly claim: string;
+  readonly truth: string;
+}
+
+/** The English texts of the extra misconceptions that only `zk-elect rules --myths` lists. */
+export const en = {
+  title: "Common misconceptions",
+  note: "each with a command that demonstrates it",
+  groups: {
+    winning: "Who wins",
+    votes: "Votes",
+    data: "Data",
+    source: "In ZooKeeper's source",
+    others: "Other systems",
+  } satisfies Record<MythGroup, string>,
+
+  myths: {
+    "newest-for-speed": {
+      claim: "The newest write wins so that less data must be copied.",
+      truth:
+        "The newest write wins so that no confirmed write is lost: a server that has the write never votes for a server that lacks it.",
+    },
+    "second-to-start": {
+      claim: "The second server to start usually leads.",
+      truth:
+        "Once a majority is up, the running server with the newest write leads. On a tie, the highest id wins. If servers start in id order, S2 wins among three servers, but S3 wins among five.",
+    },
+    "half-survives": {
+      claim: "ZooKeeper works as long as half of the servers are up.",
+      truth: "ZooKeeper needs more than half of its servers. Two of four servers cannot elect a leader.",
+    },
+    "two-at-least": {
+      claim: "An ensemble needs at least two servers.",
+      truth:
+        "One server is enough: by default it runs without an election, or else it elects itself. Two servers are no safer than one, because both must be up for a majority.",
+    },
+    "last-one-goes-on": {
+      claim: "When the others have failed, the last server keeps serving.",
+      truth: "The last remaining server serves no clients. It cannot know whether the others are dead or only cut off.",
+    },
+    "every-failure-elects": {
+      claim: "Each failure starts an election.",
+      truth:
+        "A failure starts an election only if the leader fails or loses its majority. Any other failure changes nothing.",
+    },
+    "same-winner-always": {
+      claim: "Servers with the same data always elect the same leader.",
+      truth: "Timing can make another server win. A better vote that arrives after the 200 ms wait is too late.",
+    },
+    "only-one-elected": {
+      claim: "The election guarantees that only one server becomes LEADING.",
+      truth:
+        "If messages are slow, two servers can become LEADING. Each of them counts a majority for itself, but one of them counts a vote that has since changed.",
+    },
+    "majority-ends-it": {
+      claim: "The election is over as soon as one server has more than half of the votes.",
+      truth: "A server with enough votes still waits 200 ms. During that time a better vote can arrive and win.",
+    },
+    "result-is-sent": {
+      claim: "After the election, the result is sent to all servers.",
+      truth:
+        "No server sends a result: each one counts the votes that it receives. Afterwards it only replies to servers that are still LOOKING.",
+    },
+    "late-vote-loses": {
+      claim: "A server that starts late is outvoted by the others.",
+      truth:
+        "A late server's vote is not counted at all. The other servers report who leads, and the late server follows that leader.",
+    },
+    "held-vote-stays": {
+      claim: "A server that joins a newer election starts from its current vote.",
+      truth:
+        "A server that joins a newer election starts from its initial vote. It also discards the votes that it has counted.",
+    },
+    "round-is-epoch": {
+      claim: "The election round (n.round in logs) is the leader's epoch.",
+      truth:
+        "The election round and the leader's epoch are different numbers. The round increases when a server starts an election. The epoch increases when a leader has gathered its followers.",
+    },
+    "vote-has-two-rounds": {
+      claim: "A vote contains the sender's round and the proposed server's round.",
+      truth:
+        "A vote contains only the sender's round. The other number is the peerEpoch, which shows how recent the proposed server's data is.",
+    },
+    "zxid-is-checked": {
+      claim: "A vote is valid if its zxid is valid.",
+      truth:
+        "A vote is valid if both the sender and the proposed server are voters. The only zxid that is rejected is -1.",
+    },
+    "minority-writes-go": {
+      claim: "A new leader discards writes that only a minority has.",
+      truth:
+        "A new leader keeps every write in its own log. It sends these writes to the followers, and only followers discard writes.",
+    },
+    "logs-stay-apart": {
+      claim: "When an old leader returns, its log stays different forever.",
+      truth: "The old leader discards the writes that only it has, and copies the new leader's writes.",
+    },
+    "both-leaders-commit": {
+      claim: "If two servers are LEADING, both can commit writes.",
+      truth:
+        "Only a leader that a majority follows can commit writes. A server follows one leader at a time, so the other leader gets no majority and gives up.",
+    },
+    "reported-leader-commits": {
+      claim: "A server that reports Mode: leader can always commit writes.",
+      truth:
+        "A leader that is cut off still reports Mode: leader for a while. It commits nothing, and steps down after about syncLimit ticks. So ask all servers, not just one.",
+    },
+    "client-port": {
+      claim: "cnxnFactory.start() opens the network for the election.",
+      truth: "cnxnFactory.start() opens the client port. Votes use separate connections (QuorumCnxManager).",
+    },
+    "votes-by-nio": {
+      claim: "Servers send votes to each other with NIO.",
+      truth: "Servers send votes over blocking sockets, with two threads per connection. NIO is used for clients.",
+    },
+    "read-only": {
+      claim: "During an election, servers answer reads.",
+      truth:
+        "During an election, clients must wait. Servers answer reads only with -Dreadonlymode.enabled=true, and only after at least 2 s.",
+    },
+    "starts-each-time": {
+      claim: "Each election restarts FastLeaderElection.",
+      truth: "The election's threads start once, when the server starts. An election only calls lookForLeader().",
+    },
+    "server-leads": {
+      claim: "A leader runs new LeaderZooKeeperServer().lead().",
+      truth:
+        "LeaderZooKeeperServer has no lead() method. makeLeader() wraps the server in a Leader object, and Leader has lead().",
+    },
+    "one-election-only": {
+      claim: "lookForLeader compares every vote that it receives.",
+      truth:
+        "lookForLeader first checks the vote's election epoch. A vote from an older election is ignored, and a vote from a newer one restarts the election.",
+    },
+    "id-in-zoo-cfg": {
+      claim: "A server reads its id from zoo.cfg.",
+      truth: "A server reads its id from the myid file. zoo.cfg lists the address for each id.",
+    },
+    paxos: {
+      claim: "Zab and Raft are variants of Paxos.",
+      truth:
+        "Zab and Raft solve the same problem as Paxos in their own ways: both first elect a leader, which then orders all writes.",
+    },
+    "fast-paxos": {
+      claim: "ZooKeeper elects with basic Paxos or, by default, with fast Paxos.",
+      truth:
+        "ZooKeeper uses neither kind of Paxos. Its only algorithm is FastLeaderElection: servers adopt better votes until more than half have the same vote.",
+    },
+    "named-candidates": {
+      claim: "In Raft, an administrator chooses the candidates.",
+      truth: "Any server becomes a candidate if it has not heard from a leader for a while.",
+    },
+    "only-candidates": {
+      claim: "In Zab any server can win, but in Raft only candidates can.",
+      truth:
+        "Any server can win in both Zab and Raft. In Raft, a server only needs a log that is not behind. In Zab, all servers are candidates and the best vote wins.",
+    },
+    "kafka-no-herd": {
+      claim: "Kafka's controller election has no herd effect.",
+      truth:
+        "With ZooKeeper, all brokers watch the znode /controller, and all try to create it when it is deleted. But there is only one such znode, not one per partition. KRaft uses no znodes.",
+    },
+    "kafka-no-split-brain": {
+      claim: "Kafka never has two controllers.",
+      truth: "Kafka can have two controllers for a while. Brokers reject the old one, because its epoch is older.",
+    },
+    "offline-preferred": {
+      claim: "When a partition loses its leader, the preferred replica takes over.",
+      truth: "When a partition loses its leader, the first replica that is live and in sync takes over.",
+    },
+    "all-preferred": {
+      claim: "All five of Kafka's leader selectors pick the preferred replica.",
+      truth:
+        "Only one selector picks the preferred replica. The others pick a live, in-sync replica, and NoOpLeaderSelector is never called.",
+    },
+  } satisfies Record<MythId, MythText>,
+
+  /** The quiz question that asks the user to choose between a claim and its correction. */
+  which: "Which is right?",
+};
+
+/** The misconception messages that each language must provide. */
+export interface MythMessages {
+  readonly title: string;
+  readonly note: string;
+  readonly which: string;
+  readonly groups: Readonly<Record<MythGroup, string>>;
+  readonly myths: Readonly<Record<MythId, MythText>>;
+}

@@ -1,0 +1,70 @@
+import { anyServer, list, plural, servers } from "../../../locales/en/grammar.ts";
+import { formatThousands } from "../../../locales/message-helpers/format-numbers.ts";
+import type { CheckBounds, PropertyName } from "../../model-checking/result-types.ts";
+
+const count = (n: number, noun: string) => `${formatThousands(n)} ${noun}${n === 1 ? "" : "s"}`;
+
+function describeDelays({ wait, slow }: CheckBounds): string {
+  if (slow !== undefined)
+    return `at most ${plural(slow, "slow connection")} (the other connections deliver in a fixed order)`;
+  return {
+    any: "any delay",
+    own: "a server does not stop waiting until all messages sent to it have arrived",
+    all: "no server stops waiting until all messages in the network have arrived",
+  }[wait];
+}
+
+function describeFaults({ faults: { loss, timeout, crash } }: CheckBounds): string {
+  const allowed = [
+    ...(loss > 0 ? [plural(loss, "lost message")] : []),
+    ...(timeout > 0 ? [plural(timeout, "timeout")] : []),
+    ...(crash > 0 ? [plural(crash, "crash", "crashes")] : []),
+  ];
+  return allowed.length === 0 ? "no faults" : `at most ${list(allowed)}`;
+}
+
+/** English messages of `zk-elect check`. */
+export const en = {
+  /**
+   * The heading that names the checked election and its voters. `step` is undefined if the scenario has only one step.
+   */
+  election: (voters: readonly number[], step: number | undefined) =>
+    `Election${step === undefined ? "" : ` in step ${step}`}${voters.length === 0 ? "" : ` among ${servers(voters)}`}:`,
+  winners: (sids: readonly number[], complete: boolean): string => {
+    if (!complete) return sids.length === 0 ? "no winner was found." : `${anyServer(sids)} can win, and maybe others.`;
+    if (sids.length === 0) return "no server can win within the search bounds.";
+    return sids.length === 1 ? `only S${sids[0]} can win within the search bounds.` : `${anyServer(sids)} can win.`;
+  },
+  searched: (states: number) => `Searched all ${count(states, "state")}.`,
+  stopped: (states: number, depth: number) =>
+    `Incomplete: the search stopped after ${count(states, "state")}, at a depth of ${count(depth, "step")}.`,
+  walked: (walks: number, seed: number) =>
+    `Incomplete: the search tried only ${count(walks, "random walk")} (seed ${seed}).`,
+  bounds: (bounds: CheckBounds) => `Bounds: ${describeDelays(bounds)}, ${describeFaults(bounds)}.`,
+  ignoresNetwork: "The search uses these bounds instead of the scenario's latency and message loss.",
+
+  verdicts: { violated: "VIOLATED", holds: "holds within the bounds", unknown: "no violation found" },
+  properties: {
+    agreement: "all servers choose the same leader",
+    "one-leader": "at most one server is LEADING",
+    "best-vote": "the leader is as up to date as a quorum",
+  } satisfies Record<PropertyName, string>,
+
+  run: (property: PropertyName, steps: number, isShortest: boolean) =>
+    `${property} fails in ${plural(steps, "step")}${isShortest ? "" : " (shorter runs may exist)"}.`,
+  lost: (from: number, to: number) => `A vote from S${from} to S${to} is lost.`,
+  decidesEarly: (sid: number, better: number) => `S${sid} decides before any vote for S${better} reaches it.`,
+  costsTime:
+    "Clients wait longer, but lose no data. A leader without a quorum of followers never commits a write, and gives up after initLimit ticks.",
+  risksData: "A leader that is less up to date than a quorum may lack committed writes.",
+  traceHint: (property: PropertyName) => `To see how a run ends, add: --counterexample ${property} | zk-elect table`,
+  slowHint: "A property may still fail with more slow connections. Try --walks 100000.",
+  incompleteHint: "To search further, raise --states, or try --slow 2 or --walks 100000.",
+
+  noCounterexample: (property: PropertyName) => `no run that violates ${property} was found.`,
+  searching: (states: number, depth: number, megabytes: number) =>
+    `${count(states, "state")}, depth ${depth}, ${megabytes} MB`,
+  walking: (done: number, of: number) => `${formatThousands(done)} of ${count(of, "walk")}`,
+};
+
+export type CheckMessages = typeof en;

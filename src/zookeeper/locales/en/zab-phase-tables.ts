@@ -1,0 +1,148 @@
+import { capitalize, formatSupport, list, plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
+import { serverCell } from "../../../locales/message-helpers/format-server-lists.ts";
+import type { Support } from "../../../trace/cluster/count-votes-toward-quorum.ts";
+
+const transactions = (count: number) => plural(count, "transaction", "transactions");
+const groups = ({ unit }: Support) => (unit === "votes" ? "" : " groups");
+const needed = (support: Support) => `${support.need}${groups(support)} needed`;
+const are = (count: number) => pluralForm(count, "is", "are");
+
+/** Formats a number of writes for a narrow table cell. `count` is undefined if the trace does not show it. */
+const writes = (count: number | undefined) => (count === undefined ? "some writes" : plural(count, "write"));
+
+/** The messages for the Zab phases after an election (discovery, synchronization and broadcast), in English. */
+export const en = {
+  phases: { discovery: "Discovery", synchronization: "Synchronization", broadcast: "Broadcast" },
+  columns: {
+    lastZxid: "last zxid",
+    counted: "counted",
+    had: "had",
+    mode: "mode, why",
+    drops: "drops",
+    gets: "gets",
+    has: "has",
+    /** The heading of a column that shows a server's last zxid both before and after synchronization. */
+    hadAndHas: "had, has",
+    /** The column that shows whether the server acknowledged NEWLEADER. */
+    acknowledges: "ACK",
+    zxids: "zxids",
+    proposedBy: "proposed by",
+    loggedBy: "logged by",
+    /** The heading of the column with the time since the phase began. Shown only for real logs. */
+    after: "after",
+  },
+  ms: (ms: number) => `${ms} ms`,
+  leads: (sid: number) => `S${sid} leads`,
+
+  /**
+   * Explains how the new epoch was chosen. `highest` is the quorum's highest acceptedEpoch, or undefined if the
+   * scenario has an initial leader but gives no epoch.
+   */
+  newEpoch: (epoch: number, sids: readonly number[], highest: number | undefined) =>
+    highest === undefined
+      ? `epoch ${epoch}, because the scenario gives no epoch for the quorum (${serverCell(sids)})`
+      : `epoch ${epoch}, because the quorum (${serverCell(sids)}) had accepted up to epoch ${highest}`,
+  noEpoch: (leader: number) => `leader S${leader}: no quorum accepts a new epoch`,
+  inOffice: (leader: number, epoch: number | undefined) =>
+    epoch === undefined
+      ? `leader S${leader} is already serving`
+      : `leader S${leader} is already serving in epoch ${epoch}`,
+  notReached: (leader: number) => `leader S${leader} cannot be reached`,
+  under: (leader: number, epoch: number | undefined) =>
+    epoch === undefined ? `leader S${leader}` : `leader S${leader}, epoch ${epoch}`,
+  history: (leader: number, zxid: string) => `leader S${leader} has all transactions up to ${zxid}`,
+  serves: (leader: number, epoch: number) =>
+    `leader S${leader}, epoch ${epoch}; a write commits when a quorum acknowledges it`,
+
+  refused: (what: "epoch" | "zxid", its: string, leaders: string) => `refused, ${what} ${its} > ${leaders}`,
+  refusedAhead: "refused: newer than the leader",
+  later: "later",
+
+  snapshot: "a snapshot",
+  /**
+   * The reasons why a learner gets DIFF, TRUNC or SNAP. A `count` argument is undefined if the trace does not show it.
+   */
+  same: "up to date",
+  behind: (lacks: number | undefined) => (lacks === undefined ? "lacks transactions" : `lacks ${transactions(lacks)}`),
+  newEpochOnly: (zxid: string, lacks: number | undefined) =>
+    `${zxid} only marks the start of an epoch${lacks === undefined ? "" : `; lacks ${transactions(lacks)}`}`,
+  ahead: (count: number | undefined) => `${writes(count)} the leader lacks`,
+  diverged: (count: number | undefined) => `${writes(count)} in conflict with leader`,
+  otherEpoch: (count: number | undefined) =>
+    `has ${writes(count)} that the leader lacks, and the leader has written in a later epoch`,
+  tooFar: "too far behind to get transactions one by one",
+  /** The reason for SNAP when the leader has no recent transactions to send. `zxid` is the leader's last zxid. */
+  keepsNone: (zxid: string) => `the leader (zxid ${zxid}) has no recent transactions to send`,
+  unknown: "history unknown",
+  mode: (mode: string, why: string) => `${mode}, ${why}`,
+
+  /**
+   * States that servers acknowledge NEWLEADER. `support` counts the acknowledgements, and is undefined if the leader is
+   * already serving.
+   */
+  acknowledged: (sids: readonly number[], epoch: number, support: Support | undefined, isQuorum: boolean) => {
+    const many = sids.length > 1;
+    const says = `${servers(sids)} ${many ? "write" : "writes"} currentEpoch ${epoch} and ${many ? "acknowledge" : "acknowledges"} NEWLEADER`;
+    if (!support) return `${says}.`;
+    return `${says}: ${formatSupport(support)}, ${isQuorum ? "a quorum" : needed(support)}.`;
+  },
+  /**
+   * States that servers begin to serve clients. `same` is true if the previous sentence named these servers. The
+   * sentence then starts with "It" or "They".
+   */
+  serving: (sids: readonly number[], epoch: number | undefined, same: boolean) => {
+    const who = !same ? servers(sids) : sids.length > 1 ? "They" : "It";
+    return `${who} ${sids.length > 1 ? "serve" : "serves"}${epoch === undefined ? "" : ` in epoch ${epoch}`}.`;
+  },
+
+  committed: "committed",
+  onlyLogged: "only logged",
+  unheard: (leader: number) => `logged by a quorum, but leader S${leader} does not know yet`,
+  lostHere: "lost",
+  /** States that a new leader commits transactions because they are in its history. */
+  carriedOn: (zxids: string, count: number, leader: number) =>
+    `${zxids} ${are(count)} committed now: leader S${leader} has ${pluralForm(count, "it", "them")} in its history.`,
+  lost: (zxids: string, count: number, leader: number, on: readonly number[]) =>
+    `${zxids} ${are(count)} lost: leader S${leader} serves without ${pluralForm(count, "it", "them")}${on.length === 0 ? "" : `. Only ${servers(on)} still ${pluralForm(on, "has", "have")} ${pluralForm(count, "it", "them")}`}.`,
+  /** States that transactions are lost although they had been committed. */
+  undone: (zxids: string, count: number, leader: number, on: readonly number[]) =>
+    `${zxids} ${pluralForm(count, "was", "were")} committed but ${are(count)} lost: leader S${leader} serves without ${pluralForm(count, "it", "them")}${on.length === 0 ? "" : `. Only ${servers(on)} still ${pluralForm(on, "has", "have")} ${pluralForm(count, "it", "them")}`}.`,
+  drops: (sids: readonly number[], zxids: string, mode: string | undefined) =>
+    `${servers(sids)} ${pluralForm(sids, "drops", "drop")} ${zxids}${mode === undefined ? "" : ` (${mode})`}.`,
+  /** Marks a zxid that TRUNC removes from the log but leaves in the data tree. */
+  logOnly: (zxid: string) => `${zxid}, log only`,
+  keepsInTree: (sids: readonly number[], zxids: string, count: number) =>
+    `${servers(sids)} ${pluralForm(sids, "removes", "remove")} ${zxids} from ${pluralForm(sids, "its log", "their logs")} (TRUNC), but ${pluralForm(sids, "keeps", "keep")} ${pluralForm(count, "it", "them")} in ${pluralForm(sids, "its data tree", "their data trees")}, because the last snapshot contains ${pluralForm(count, "it", "them")}.`,
+  sendsSnapshot: (leader: number, sids: readonly number[]) =>
+    `Leader S${leader} sends its snapshot to ${servers(sids)} (SNAP).`,
+  onlyLoggedBy: (count: number, sids: readonly number[], support: Support) =>
+    `${capitalize(transactions(count))} ${are(count)} logged only on ${servers(sids)} (${formatSupport(support)}). A quorum is ${support.need}${groups(support)}, so nothing is committed.`,
+  unheardBy: (count: number, sids: readonly number[], support: Support, leader: number) =>
+    `${capitalize(transactions(count))} ${are(count)} logged on ${servers(sids)} (${formatSupport(support)}). That is a quorum, but leader S${leader} does not know this yet, so nothing is committed.`,
+  /** Summarizes all proposed transactions: how many were committed, and which were lost or are still uncommitted. */
+  fates: (
+    proposed: number,
+    committed: number,
+    lost: { readonly count: number; readonly zxids: string },
+    open: { readonly count: number; readonly zxids: string },
+    undone: { readonly count: number; readonly zxids: string },
+  ) => {
+    const parts = [
+      `${committed === proposed && proposed > 1 ? "all" : committed} ${are(committed)} committed`,
+      ...(undone.count > 0
+        ? [
+            `${undone.count} ${pluralForm(undone.count, "was", "were")} committed but ${are(undone.count)} lost (${undone.zxids})`,
+          ]
+        : []),
+      ...(lost.count > 0 ? [`${lost.count} ${are(lost.count)} lost (${lost.zxids})`] : []),
+      ...(open.count > 0 ? [`${open.count} ${are(open.count)} only logged (${open.zxids})`] : []),
+    ];
+    return `Of ${transactions(proposed)} proposed, ${list(parts)}.`;
+  },
+  /** Lists zxid ranges. `more` is the number of further ranges that are left out. */
+  zxids: (ranges: readonly string[], more: number) =>
+    more === 0 ? list(ranges) : `${ranges.join(", ")} and ${more} more`,
+};
+
+/** The phase messages that each language must provide. */
+export type PhaseMessages = typeof en;

@@ -1,0 +1,116 @@
+import type { Member } from "../../logs/membership/member-types.ts";
+import type { LogRecord } from "../../logs/model/log-record-types.ts";
+import type { PeerState, ServerState, Vote } from "../../trace/format/events.ts";
+import { compareVotes, sameVote } from "../election/vote.ts";
+import { InferredJoins } from "./infer-when-server-joined-leader.ts";
+import type { InferredLooking } from "./segments/infer-when-server-is-electing.ts";
+import type { Ballot, ReplayContext } from "./server/state-shared-by-all-servers.ts";
+
+/** Infers the state of servers whose logs are missing, from the notifications that other servers received from them. */
+export class InferredServers {
+  readonly #context: ReplayContext;
+  readonly #last = new Map<number, Ballot>();
+  readonly #joins: InferredJoins;
+
+  readonly #members: readonly Member[];
+  readonly #logged: ReadonlySet<number>;
+
+  /** @param logged the sids of the servers whose logs are available */
+  constructor(context: ReplayContext, members: readonly Member[], logged: ReadonlySet<number>) {
+    this.#context = context;
+    this.#joins = new InferredJoins(context);
+    this.#members = members;
+    this.#logged = logged;
+  }
+
+  /** Returns the last vote received from this server. */
+  lastVoteOf(sid: number): Ballot | undefined {
+    return this.#last.get(sid);
+  }
+
+  /** Updates the state and vote of a server whose log is missing, from a notification that it sent. */
+  handleNotification(sid: number, ballot: Ballot, state: PeerState, t: number, record: LogRecord): void {
+    const last = this.#last.get(sid);
+    if (last && last.electionEpoch > ballot.electionEpoch && state === "LOOKING") return;
+    if (state !== "LOOKING") this.#joins.emitJoin(sid);
+    const { electionEpoch, vote } = ballot;
+    const from = this.#context.states.get(sid) ?? "DOWN";
+    const isNewElection = state === "LOOKING" && last !== undefined && electionEpoch > last.electionEpoch;
+    // Ignore a late LOOKING vote: it was sent before the server decided, but arrived after the decision was known.
+    if (state === "LOOKING" && from !== "LOOKING" && from !== "DOWN" && !isNewElection) return;
+    this.#last.set(sid, ballot);
+    this.#joins.forget(sid);
+    if (from !== state || isNewElection) this.#enter(sid, state, electionEpoch, t, record);
+    if (state !== "LOOKING" || vote.leader === null) return;
+    const was = from === "LOOKING" && !isNewElection ? (last?.vote ?? null) : null;
+    if (was && sameVote(was, vote)) return;
+    this.#cast(sid, ballot, was, t, record);
+  }
+
+  /**
+   * Handles a server with a missing log that is LOOKING while the others already have a leader.
+   *
+   * @param leaderBallot the reply that the server gets: a vote for the existing leader
+   */
+  look(sid: number, ballot: Ballot, look: InferredLooking, leaderBallot: Ballot, t: number, record: LogRecord): void {
+    const { electionEpoch, vote } = ballot;
+    const from = this.#context.states.get(sid) ?? "DOWN";
+    const was = look === "first" || from !== "LOOKING" ? null : (this.#last.get(sid)?.vote ?? null);
+    this.#last.set(sid, ballot);
+    this.#joins.look(sid, ballot, leaderBallot, t, record);
+    if (was === null) this.#enter(sid, "LOOKING", electionEpoch, t, record);
+    else if (sameVote(was, vote)) return;
+    if (vote.leader !== null) this.#cast(sid, ballot, was, t, record);
+  }
+
+  /** Emits a join for each server with a missing log that has stopped sending LOOKING votes by `now`. */
+  settle(now: number): void {
+    this.#joins.emitCompletedJoins(now);
+  }
+
+  /**
+   * Applies an election result to the servers whose logs are missing. The winner becomes LEADING, and its voters become
+   * FOLLOWING.
+   */
+  applyDecision({ vote: { leader }, electionEpoch }: Ballot, t: number, record: LogRecord): void {
+    if (leader === null) return;
+    for (const { sid } of this.#members) {
+      if (this.#logged.has(sid) || this.#context.states.get(sid) === "DOWN") continue;
+      const last = this.#last.get(sid);
+      const agrees = last?.vote.leader === leader && last.electionEpoch === electionEpoch;
+      if (sid === leader) this.#become(sid, "LEADING", electionEpoch, t, record);
+      else if (agrees && this.#context.states.get(sid) === "LOOKING") {
+        this.#become(sid, "FOLLOWING", electionEpoch, t, record);
+      }
+    }
+  }
+
+  /** Marks a server as DOWN because other servers can no longer connect to it. */
+  markDown(sid: number, t: number, record: LogRecord): void {
+    this.#joins.forget(sid);
+    this.#become(sid, "DOWN", this.#last.get(sid)?.electionEpoch ?? 0, t, record);
+  }
+
+  #become(sid: number, to: ServerState, electionEpoch: number, t: number, record: LogRecord): void {
+    if ((this.#context.states.get(sid) ?? "DOWN") !== to) this.#enter(sid, to, electionEpoch, t, record);
+  }
+
+  /**
+   * Emits an inferred `state` event. The old and new state may be equal, for example if a LOOKING server starts a new
+   * election.
+   */
+  #enter(sid: number, to: ServerState, electionEpoch: number, t: number, record: LogRecord): void {
+    const from = this.#context.states.get(sid) ?? "DOWN";
+    this.#context.states.set(sid, to);
+    const reason = to === "DOWN" ? "crash" : "heard";
+    this.#context.emit({ type: "state", t, sid, electionEpoch, from, to, reason, inferred: true }, record);
+  }
+
+  #cast(sid: number, { vote, electionEpoch }: Ballot, was: Vote | null, t: number, record: LogRecord): void {
+    const { casts } = this.#context;
+    const round = casts.roundOf(sid, { vote, electionEpoch });
+    casts.cast(sid, { vote, electionEpoch }, round, t);
+    const by = was ? compareVotes(vote, was, 1).by : vote.leader === sid ? "initial" : "sid";
+    this.#context.emit({ type: "vote", t, sid, electionEpoch, round, vote, was, by, inferred: true }, record);
+  }
+}

@@ -1,0 +1,78 @@
+import type { LogRecord } from "../../logs/model/log-record-types.ts";
+import type { Ballot, ReplayContext } from "./server/state-shared-by-all-servers.ts";
+
+/** A LOOKING server is assumed to join an existing leader within this many ms. */
+const joinsWithinMs = 1000;
+
+/** A server with a missing log is trying to join the existing leader. This holds what other servers logged about it. */
+interface JoinAttempt {
+  readonly ballot: Ballot;
+  /** The vote for the existing leader, which the LOOKING server gets as a reply. */
+  readonly leaderBallot: Ballot;
+  readonly firstMs: number;
+  readonly lastMs: number;
+  /** The time between the last two notifications from the LOOKING server, in ms. */
+  readonly gapMs: number;
+  readonly record: LogRecord;
+}
+
+/** Infers when a server with a missing log joined the leader: at that time, its LOOKING votes stop arriving. */
+export class InferredJoins {
+  readonly #context: ReplayContext;
+  readonly #attempts = new Map<number, JoinAttempt>();
+
+  constructor(context: ReplayContext) {
+    this.#context = context;
+  }
+
+  /**
+   * Records a LOOKING notification from a server whose log is missing.
+   *
+   * @param leaderBallot the reply that the server gets: a vote for the existing leader
+   */
+  look(sid: number, ballot: Ballot, leaderBallot: Ballot, t: number, record: LogRecord): void {
+    const { firstMs, lastMs } = this.#attempts.get(sid) ?? { firstMs: t, lastMs: t };
+    this.#attempts.set(sid, { ballot, leaderBallot, firstMs, lastMs: t, gapMs: t - lastMs, record });
+  }
+
+  /** Forgets that a server was looking for the leader, because it has died or moved to another election. */
+  forget(sid: number): void {
+    this.#attempts.delete(sid);
+  }
+
+  /**
+   * Assumes that a server has joined the leader once it stops sending LOOKING votes. The gap between resent votes
+   * doubles each time, so a longer silence means that the server has stopped.
+   */
+  emitCompletedJoins(now: number): void {
+    for (const [sid, look] of this.#attempts) {
+      const { firstMs, lastMs, gapMs } = look;
+      if (lastMs - firstMs > joinsWithinMs && now - lastMs <= 2 * gapMs + joinsWithinMs) continue;
+      this.emitJoin(sid);
+    }
+  }
+
+  /** Emits the events in which server `sid` joins the existing leader, if that server was trying to join. */
+  emitJoin(sid: number): void {
+    const look = this.#attempts.get(sid);
+    if (!look) return;
+    this.#attempts.delete(sid);
+    const { ballot, leaderBallot, lastMs: t, record } = look;
+    const { vote, electionEpoch } = leaderBallot;
+    const { states, casts } = this.#context;
+    const { leader } = vote;
+    if (leader === null || leader === sid || states.get(sid) !== "LOOKING") return;
+    const supporters = [...states].flatMap(([other, state]) =>
+      state === "LEADING" || state === "FOLLOWING" ? [other] : [],
+    );
+    const round = casts.roundOf(sid, ballot);
+    const inferred = true;
+    this.#context.emit(
+      { type: "decide", t, sid, electionEpoch, leader, via: "joined", vote, round, supporters, inferred },
+      record,
+    );
+    states.set(sid, "FOLLOWING");
+    const [from, to] = ["LOOKING", "FOLLOWING"] as const;
+    this.#context.emit({ type: "state", t, sid, electionEpoch, from, to, reason: "joined", inferred }, record);
+  }
+}

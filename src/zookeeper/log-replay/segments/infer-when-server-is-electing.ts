@@ -1,0 +1,55 @@
+import type { TimedRecord } from "../../../logs/timeline/timestamped-log-record.ts";
+
+/** How long an election's votes may keep arriving after a server has decided, in ms. */
+const maxLateVoteMs = 1000;
+/** A LOOKING server resends its vote within this time, in ms: maxNotificationInterval plus a margin for delivery. */
+const maxResendIntervalMs = 65_000;
+
+/** Whether a server with a missing log is asking for the existing leader for the first time, or again. */
+export type InferredLooking = "first" | "again";
+
+/**
+ * Detects a server with a missing log that is LOOKING while the others have a leader. Such a server has restarted or
+ * lost the leader. Its votes are not late votes from the last election.
+ */
+export class InferredLookingTracker {
+  readonly #logged: ReadonlySet<number>;
+  /** The time at which each server found its leader, by sid. Infinity while the server has none. */
+  readonly #decidedAtMs = new Map<number, number>();
+  /** The time of each server's last attempt to find the existing leader, by sid. */
+  readonly #lastLookingMs = new Map<number, number>();
+
+  /** @param logged the sids of the servers whose logs are available */
+  constructor(logged: ReadonlySet<number>) {
+    this.#logged = logged;
+  }
+
+  /**
+   * Checks whether a log record shows a server with a missing log asking for the existing leader. Returns "first" or
+   * "again" if so.
+   */
+  take({ record: { sid, entry }, ms, claimant, died }: TimedRecord): InferredLooking | undefined {
+    if (died) for (const gone of died) this.#lastLookingMs.delete(gone);
+    if (claimant > 0) return undefined;
+    if (entry.kind === "look" || entry.kind === "start") this.#decidedAtMs.set(sid, Number.POSITIVE_INFINITY);
+    else if (entry.kind === "state" || entry.kind === "phase") this.#become(sid, entry.state !== "LOOKING", ms);
+    else if (entry.kind === "broken") this.#lastLookingMs.delete(entry.to);
+    if (entry.kind !== "notification") return undefined;
+    this.#become(sid, entry.myState !== "LOOKING", ms);
+    const isLate = ms - (this.#decidedAtMs.get(sid) ?? Number.NEGATIVE_INFINITY) <= maxLateVoteMs;
+    if (isLate || entry.state !== "LOOKING" || this.#logged.has(entry.from)) return undefined;
+    const since = ms - (this.#lastLookingMs.get(entry.from) ?? Number.NEGATIVE_INFINITY);
+    this.#lastLookingMs.set(entry.from, ms);
+    return since > maxResendIntervalMs ? "first" : "again";
+  }
+
+  #become(sid: number, hasLeader: boolean, ms: number): void {
+    const since = this.#decidedAtMs.get(sid);
+    if (!hasLeader) this.#decidedAtMs.set(sid, Number.POSITIVE_INFINITY);
+    else if (since === Number.POSITIVE_INFINITY) {
+      this.#decidedAtMs.set(sid, ms);
+      // Forget the LOOKING notifications seen so far: they belong to the election that has just ended.
+      if (this.#lastLookingMs.size > 0) this.#lastLookingMs.clear();
+    }
+  }
+}

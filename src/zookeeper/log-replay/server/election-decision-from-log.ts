@@ -1,0 +1,52 @@
+import type { PeerState } from "../../../trace/format/events.ts";
+import type { ServerState } from "../../election/server-state.ts";
+import type { ElectionEffect } from "../../election/state-machine-input-and-output-types.ts";
+import type { Vote } from "../../election/vote.ts";
+import type { VoteSet } from "../../election/vote-set.ts";
+import type { Ballot } from "./state-shared-by-all-servers.ts";
+
+export type DecidedEffect = Extract<ElectionEffect, { kind: "decided" }>;
+
+/**
+ * Works out which leader a server chose, if its log shows a decision that the replay did not predict.
+ *
+ * Normally this is the server that it last voted for. A follower cannot follow itself, so `reportedLeader` and then `leading`
+ * serve as fallbacks.
+ *
+ * @param reportedLeader the last vote received from a FOLLOWING or LEADING server during the election
+ * @param leading the server whose own log says that it leads, if any
+ * @param hasVotes false if the log has no votes for this election, so the supporters are unknown
+ */
+export function inferLoggedDecision(
+  sid: number,
+  before: ServerState,
+  peerState: PeerState,
+  reportedLeader: Ballot | null,
+  leading: number | undefined,
+  hasVotes: boolean,
+): { readonly state: ServerState; readonly decided: DecidedEffect } {
+  const { proposal, logicalClock, round, outofelection } = before;
+  const voteNamesNoLeader = peerState !== "LEADING" && (proposal.leader === sid || proposal.leader === null);
+  const joins = voteNamesNoLeader && reportedLeader !== null;
+  const leader = peerState === "LEADING" ? sid : voteNamesNoLeader ? (leading ?? null) : proposal.leader;
+  const vote = joins ? reportedLeader.vote : { ...proposal, leader };
+  const electionEpoch = joins ? reportedLeader.electionEpoch : logicalClock;
+  return {
+    state: { ...before, peerState, current: { vote, electionEpoch, round }, finalizing: false },
+    decided: joins
+      ? { kind: "decided", via: "joined", votes: outofelection, equality: "peerEpoch" }
+      : {
+          kind: "decided",
+          via: "quorum",
+          votes: hasVotes ? withOwnVote(sid, before, vote) : before.recvset,
+          equality: "all",
+        },
+  };
+}
+
+/** Returns recvset plus the server's own vote. A server always counts its own vote, even if the log omits it. */
+function withOwnVote(sid: number, { self, recvset, logicalClock, round }: ServerState, vote: Vote): VoteSet {
+  const [own, leader] = [self.verifier.indexOf(sid), self.verifier.indexOf(vote.leader ?? -1)];
+  if (own === undefined || leader === undefined) return recvset;
+  return recvset.put(own, leader, { from: sid, state: "LOOKING", round, vote, electionEpoch: logicalClock });
+}

@@ -1,0 +1,65 @@
+/**
+ * Detects notifications that a server handled later than its log suggests.
+ *
+ * If a better vote interrupts finalizeWait, ZooKeeper moves that vote to the end of the receive queue (`recvqueue.put`
+ * in lookForLeader). The log does not say how many notifications were ahead of it, but the server's next votes reveal
+ * that.
+ */
+import { stepElection } from "../../election/fast-leader-election.ts";
+import type { ServerState } from "../../election/server-state.ts";
+import { compareVotes, sameVote, type Vote } from "../../election/vote.ts";
+import type { Notification } from "../../election/vote-notification.ts";
+
+/** Checks whether a received vote interrupts finalizeWait, because it beats the server's own vote. */
+export function endsFinalizeWait({ finalizing, proposal, self }: ServerState, vote: Vote): boolean {
+  if (!finalizing || vote.leader === null) return false;
+  const index = self.verifier.indexOf(vote.leader);
+  return compareVotes(vote, proposal, index === undefined ? 0 : self.verifier.weightOf(index)).wins;
+}
+
+/**
+ * Counts the notifications that were ahead of `requeued` in the receive queue. Tries 0, 1, 2, … until the algorithm
+ * casts the same votes as the log shows. Returns 0 if no count fits.
+ *
+ * @param later the notifications logged after `requeued` in the same election, including the server's own votes
+ */
+export function countNotificationsAhead(
+  server: ServerState,
+  requeued: Notification,
+  later: readonly Notification[],
+): number {
+  const isNewOwnVote = ({ from, state, electionEpoch, vote }: Notification) =>
+    from === server.self.sid &&
+    state === "LOOKING" &&
+    electionEpoch === server.logicalClock &&
+    compareVotes(vote, server.proposal, 1).wins;
+  const own = later.filter(isNewOwnVote);
+  const logged = own.filter(({ vote }, index) => own.findIndex((other) => sameVote(other.vote, vote)) === index);
+  const last = logged.at(-1);
+  if (!last) return 0;
+  const inputs = later.slice(0, later.indexOf(last) + 1);
+  for (let count = 0; count < inputs.length; count++) {
+    if (castsVotes({ ...server, finalizing: false }, inputs.toSpliced(count, 0, requeued), logged)) return count;
+  }
+  return 0;
+}
+
+/**
+ * Checks whether the server would cast exactly the `logged` votes if it handled `inputs` in this order. The server must
+ * cast each vote before receiving its own copy of it.
+ */
+function castsVotes(server: ServerState, inputs: readonly Notification[], logged: readonly Notification[]): boolean {
+  let state = server;
+  let cast = 0;
+  for (const notification of inputs) {
+    const expected = logged[cast];
+    if (!expected) return true;
+    if (notification === expected || state.peerState !== "LOOKING") return false;
+    const before = state.proposal;
+    state = stepElection(state, { kind: "receive", notification }).state;
+    if (sameVote(before, state.proposal)) continue;
+    if (!sameVote(state.proposal, expected.vote)) return false;
+    cast++;
+  }
+  return false;
+}

@@ -1,0 +1,22 @@
+import type { LogRecord } from "../../../logs/model/log-record-types.ts";
+import type { PeerState, Vote } from "../../../trace/format/events.ts";
+
+/** A server's vote or decision, either as its log shows it or as the election algorithm predicts it. */
+export type Act =
+  | { readonly kind: "vote"; readonly vote: Vote; readonly electionEpoch: number }
+  | { readonly kind: "decide"; readonly state: PeerState; readonly leader: number | null }
+  | { readonly kind: "none" };
+
+/** A point where a server's log disagrees with the election algorithm. */
+export interface Divergence {
+  readonly sid: number;
+  /** The log record that disagrees with the election algorithm. */
+  readonly record: LogRecord;
+  readonly expected: Act;
+  readonly found: Act;
+  /**
+   * True if the logged vote or decision cannot be checked, because the log lacks the received votes or the membership
+   * list.
+   */
+  readonly unknown: boolean;
+}

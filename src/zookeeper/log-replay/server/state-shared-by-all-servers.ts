@@ -1,0 +1,140 @@
+import type { LogRecord } from "../../../logs/model/log-record-types.ts";
+import type { PeerState, ServerState, TraceEvent, Vote } from "../../../trace/format/events.ts";
+import type { QuorumVerifier } from "../../election/quorum.ts";
+import type { ServerConfig } from "../../election/server-state.ts";
+import { sameVote } from "../../election/vote.ts";
+import type { Divergence } from "./mismatch-between-log-and-algorithm.ts";
+
+/** The state and callbacks shared by all servers while their logs are replayed through the election algorithm. */
+export interface ReplayContext {
+  verifier: QuorumVerifier;
+  /**
+   * Returns the quorum rules that a server uses, and whether it votes. A non-member is assumed to think that it votes.
+   */
+  electorateOf(sid: number): Pick<ServerConfig, "verifier" | "canVote">;
+  readonly timing: ElectionTimeouts;
+  /** The state of every server according to the trace so far. */
+  readonly states: Map<number, ServerState>;
+  readonly casts: CastVoteRegistry;
+  /** The epoch that each leader has established, by the leader's sid. */
+  readonly established: Map<number, number>;
+  /** Called when a server has decided on a leader. */
+  decided(ballot: Ballot, t: number, record: LogRecord): void;
+  /**
+   * Returns the leader at about time `ms`, ignoring server `sid`. A server that logs LEADING shortly after also counts.
+   */
+  leaderBesides(sid: number, ms: number): number | undefined;
+  /** Called when a server becomes the leader through a reconfiguration, without an election. */
+  handedOver(sid: number, t: number, record: LogRecord): void;
+  emit(event: TraceEvent, record: LogRecord): void;
+  diverge(divergence: Divergence): void;
+}
+
+/** Timeouts in ms, named as in FastLeaderElection. */
+export interface ElectionTimeouts {
+  readonly minNotificationInterval: number;
+  readonly maxNotificationInterval: number;
+  readonly finalizeWait: number;
+}
+
+/** A vote and the election that it belongs to. */
+export interface Ballot {
+  readonly vote: Vote;
+  readonly electionEpoch: number;
+}
+
+const maxKept = 64;
+
+/** A vote that a server cast. `t` is when it was first cast, in ms since 1970. */
+interface Cast extends Ballot {
+  readonly round: number;
+  readonly t: number;
+}
+
+/** Stores the most recent votes of each server, with the time and round in which each was cast. */
+class Ballots {
+  /** Each server's recent votes, oldest first, by sid. */
+  readonly bySid = new Map<number, Cast[]>();
+  /** If true, comparisons ignore a vote's zxid and peerEpoch. The winning vote's peerEpoch rises after the election. */
+  readonly #isByLeader: boolean;
+
+  constructor(isByLeader: boolean) {
+    this.#isByLeader = isByLeader;
+  }
+
+  put(sid: number, ballot: Ballot, round: number, t: number): void {
+    const casts = this.bySid.get(sid) ?? [];
+    this.bySid.set(sid, casts);
+    if (casts.length >= maxKept) casts.splice(0, maxKept / 2);
+    const at = this.#placeIn(casts, ballot);
+    const known = at < 0 ? undefined : casts.splice(at, 1)[0];
+    // A resent vote keeps the time when it was first sent, because a receiver may have got that first copy.
+    casts.push(known?.round === round ? known : { vote: ballot.vote, electionEpoch: ballot.electionEpoch, round, t });
+  }
+
+  get(sid: number, ballot: Ballot): Cast | undefined {
+    const casts = this.bySid.get(sid);
+    const at = casts ? this.#placeIn(casts, ballot) : -1;
+    return at < 0 ? undefined : casts?.[at];
+  }
+
+  #placeIn(casts: readonly Cast[], { vote, electionEpoch }: Ballot): number {
+    for (let at = casts.length - 1; at >= 0; at--) {
+      const cast = casts[at] as Cast;
+      if (cast.electionEpoch !== electionEpoch || cast.vote.leader !== vote.leader) continue;
+      if (this.#isByLeader || sameVote(cast.vote, vote)) return at;
+    }
+    return -1;
+  }
+}
+
+/** Records which server cast each vote, when, and in which round. Real notifications do not include the round. */
+export class CastVoteRegistry {
+  readonly #cast = new Ballots(false);
+  readonly #decided = new Ballots(true);
+
+  cast(sid: number, ballot: Ballot, round: number, t: number): void {
+    this.#cast.put(sid, ballot, round, t);
+  }
+
+  decide(sid: number, ballot: Ballot, round: number, t: number): void {
+    this.#decided.put(sid, ballot, round, t);
+  }
+
+  /** Returns when server `from` first cast this vote, or undefined if its log does not show the vote. */
+  timeOf(from: number, ballot: Ballot, state: PeerState): number | undefined {
+    return (state === "LOOKING" ? this.#cast : this.#decided).get(from, ballot)?.t;
+  }
+
+  hasCast(sid: number, ballot: Ballot): boolean {
+    return this.#cast.get(sid, ballot) !== undefined;
+  }
+
+  /** Checks whether the server has chosen the leader that `ballot` names, in the same electionEpoch. */
+  hasDecided(sid: number, ballot: Ballot): boolean {
+    return this.#decided.get(sid, ballot) !== undefined;
+  }
+
+  /** Checks whether the server decided on this leader in any election. */
+  hasDecidedOn(sid: number, leader: number | null): boolean {
+    return this.#decided.bySid.get(sid)?.some(({ vote }) => vote.leader === leader) === true;
+  }
+
+  /** Returns the round in which server `from` cast this vote, or the lowest possible round if the logs omit that. */
+  roundOf(from: number, ballot: Ballot): number {
+    return this.#cast.get(from, ballot)?.round ?? this.#leastRound(from, ballot);
+  }
+
+  /**
+   * Returns the round in which server `from` cast its final vote, or the lowest possible round if the logs omit that.
+   */
+  roundOfDecision(from: number, ballot: Ballot): number {
+    return this.#decided.get(from, ballot)?.round ?? this.#leastRound(from, ballot);
+  }
+
+  #leastRound(from: number, ballot: Ballot): number {
+    if (ballot.vote.leader === from) return 1;
+    const known = [...this.#cast.bySid.keys()].flatMap((sid) => this.#cast.get(sid, ballot)?.round ?? []);
+    return known.length === 0 ? 2 : Math.min(...known) + 1;
+  }
+}

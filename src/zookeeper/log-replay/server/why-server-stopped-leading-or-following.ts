@@ -1,0 +1,23 @@
+import type { Entry } from "../../../logs/model/log-record-types.ts";
+import type { StateReason } from "../../../trace/format/events.ts";
+
+type Left = Extract<Entry, { kind: "left" }>;
+
+/**
+ * Determines from a log entry why a server stopped following or leading (Follower.followLeader, Observer.observeLeader,
+ * Leader.lead and Leader.shutdown).
+ *
+ * @param cause the exception logged with the entry
+ * @param served true if the leader ever had a quorum; the log says "Forcing shutdown" either way
+ */
+export function findLeaveReason({ role, reason }: Left, cause: string, served: boolean): StateReason {
+  if (role === "LEADING") {
+    if (/^Forcing shutdown/i.test(reason)) return served ? "quorum-lost" : "quorum-never";
+    if (/^(?:Waiting for a quorum|Timeout while waiting)/.test(reason)) return "quorum-never";
+    return /Not sufficient|not enough|Only \d+/i.test(reason) ? "quorum-lost" : "left";
+  }
+  if (/Read timed out/.test(cause)) return "leader-silent";
+  if (/ConnectException|NoRouteToHost|connect timed out|Connect timed out|Failed connect/.test(cause))
+    return "leader-unreachable";
+  return /EOFException|SocketException|Connection reset|ClosedChannel/.test(cause) ? "leader-lost" : "left";
+}

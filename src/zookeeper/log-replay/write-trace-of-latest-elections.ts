@@ -1,0 +1,67 @@
+import type { ElectionSummary } from "../../logs/model/election-summary.ts";
+import type { LogRecord } from "../../logs/model/log-record-types.ts";
+import type { TraceEvent, TraceLine } from "../../trace/format/events.ts";
+import type { EnsembleInfo, Snapshot } from "./ensemble-snapshot.ts";
+import type { ElectionListener } from "./find-elections-in-logs.ts";
+import { AllElections, SelectedElections } from "./select-elections-to-show.ts";
+import type { Divergence } from "./server/mismatch-between-log-and-algorithm.ts";
+
+/**
+ * Writes a trace of the latest elections in the logs. With live logs, it starts writing after reading the existing
+ * lines, then streams new events.
+ */
+export class LiveElections implements ElectionListener {
+  readonly #ensemble: EnsembleInfo;
+  readonly #write: (line: TraceLine) => void;
+  readonly #diverged: (divergence: Divergence) => void;
+  readonly #latestElections: SelectedElections;
+  #stream: AllElections | undefined;
+
+  constructor(known: EnsembleInfo, write: (line: TraceLine) => void, diverged: (divergence: Divergence) => void) {
+    this.#ensemble = known;
+    this.#write = write;
+    this.#diverged = diverged;
+    this.#latestElections = new SelectedElections(null, diverged);
+  }
+
+  /** The number of elections found in the logs so far. */
+  get elections(): number {
+    return this.#latestElections.elections + (this.#stream?.elections ?? 0);
+  }
+
+  /** The number of elections included in the trace. */
+  get shown(): number {
+    return this.#stream ? this.elections : this.#latestElections.shown;
+  }
+
+  begin(before: Snapshot): void {
+    (this.#stream ?? this.#latestElections).begin(before);
+  }
+
+  event(event: TraceEvent, record: LogRecord): void {
+    (this.#stream ?? this.#latestElections).event(event, record);
+  }
+
+  end(summary: ElectionSummary | undefined, after: Snapshot): void {
+    (this.#stream ?? this.#latestElections).end(summary, after);
+  }
+
+  divergence(divergence: Divergence): void {
+    this.#diverged(divergence);
+  }
+
+  pause(summary: ElectionSummary | undefined): void {
+    if (!this.#stream && (summary || this.#latestElections.shown > 0)) {
+      this.#stream = new AllElections(this.#ensemble, this.#write, this.#diverged);
+      const { before, events } = this.#latestElections.eventsSoFar(summary);
+      this.#stream.begin(before);
+      for (const { event, record } of events) this.#stream.event(event, record);
+      this.#stream.start();
+    }
+  }
+
+  finish(): void {
+    if (this.#stream) this.#stream.finish();
+    else for (const line of this.#latestElections.lines(this.#ensemble)) this.#write(line);
+  }
+}

@@ -1,0 +1,124 @@
+import { InputError } from "../../errors/input-error.ts";
+import {
+  bytesPerState,
+  type SearchOptions,
+  type SearchProgress,
+  searchBreadthFirst,
+} from "../../model-checker/breadth-first-search.ts";
+import { walkRandomly } from "../../model-checker/random-walks.ts";
+import type { Cluster } from "../../scenario/model/cluster.ts";
+import { createSeededRandom } from "../../simulation/seeded-random.ts";
+import { buildCounterexample, type Counterexample } from "./counterexample.ts";
+import { ElectionModel } from "./election-state-space.ts";
+import { findElectionStart } from "./find-election-to-check.ts";
+import {
+  type CheckBounds,
+  type CheckDocument,
+  type PropertyName,
+  propertyNames,
+  type WaitRule,
+} from "./result-types.ts";
+import { violationLabel, winnerLabel } from "./safety-properties.ts";
+
+/** The options of `zk-elect check`. Each field has the name of its command-line flag. */
+export interface CheckSettings {
+  /** Limits when a server's election timer may expire. The default, `any`, allows it at any time. */
+  readonly wait?: WaitRule | undefined;
+  /**
+   * How many connections may delay their messages. By default there is no limit. With five or more voters, the default
+   * is 2, unless `wait` or `walks` is set.
+   */
+  readonly slow?: number | undefined;
+  /** The maximum number of lost messages, resend timeouts and crashes in one run. Each defaults to 0. */
+  readonly faults?: Partial<CheckBounds["faults"]> | undefined;
+  /** The properties to check. Default: all. */
+  readonly property?: readonly PropertyName[] | undefined;
+  /** The maximum number of states to visit. Default: 8 million, reduced if necessary to fit in 500 MB. */
+  readonly states?: number | undefined;
+  /** If set, the check tries this many random runs instead of searching all runs. */
+  readonly walks?: number | undefined;
+  /** The seed for the random runs of `walks`. Default: 1. */
+  readonly seed?: number | undefined;
+}
+
+/** The document that `zk-elect check --json` prints, with the trace of each violation. */
+export interface CheckResult extends CheckDocument {
+  readonly violations: readonly Counterexample[];
+}
+
+interface CheckControl {
+  /** Whether the search stops at the first violation. A search that stops early is reported as incomplete. */
+  readonly stopsAtViolation?: boolean;
+  readonly onProgress?: (progress: SearchProgress | { readonly walks: number }) => void;
+}
+
+/**
+ * The maximum number of voters that `check` accepts. Memory per state grows with the square of this number. Each voter
+ * also needs one bit in the bit mask of LEADING servers.
+ */
+export const maxVoters = 15;
+/** With this many running voters or more, there are too many message orders to try them all. */
+const largeElection = 5;
+const defaultSlow = 2;
+const defaultStates = 8_000_000;
+const defaultBytes = 500_000_000;
+export const maxSearchBytes = 4_000_000_000;
+
+/**
+ * Model-checks the last election of a scenario, by trying the possible orders of its messages and timeouts.
+ *
+ * @throws InputError if the scenario has no election or too many voters, or the search would need too much memory
+ */
+export function checkElection(
+  cluster: Cluster,
+  settings: CheckSettings,
+  { stopsAtViolation = false, onProgress }: CheckControl = {},
+): CheckResult {
+  if (cluster.protocol !== undefined) throw new InputError([{ path: "check", fault: ["notIn", cluster.protocol] }]);
+  const configured = cluster.servers.filter(({ role }) => role === "participant").length;
+  if (configured > maxVoters) throw new InputError([{ fault: ["tooManyVoters", configured, maxVoters] }]);
+  const start = findElectionStart(cluster);
+  const voters = start.servers.map(({ state }) => state.self.sid);
+  const { wait, walks, seed = 1 } = settings;
+  const isLarge = voters.length >= largeElection && wait === undefined && walks === undefined;
+  const slow = settings.slow ?? (isLarge ? defaultSlow : undefined);
+  const { loss = 0, timeout = 0, crash = 0 } = settings.faults ?? {};
+  const bounds = { wait: wait ?? "any", ...(slow !== undefined && { slow }), faults: { loss, timeout, crash } };
+
+  const properties = propertyNames.filter((name) => settings.property?.includes(name) ?? true);
+  const stopAt = stopsAtViolation ? properties.reduce((mask, name) => mask | violationLabel(name), 0) : 0;
+
+  const createModel = () => new ElectionModel(start, bounds);
+  const { paths, ...counts } =
+    walks === undefined
+      ? search(createModel(), settings.states, { stopAt, onProgress })
+      : walkRandomly(createModel, walks, createSeededRandom(seed), (done) => onProgress?.({ walks: done }));
+
+  return {
+    type: "check",
+    version: 1,
+    step: start.position.step + 1,
+    voters,
+    bounds,
+    properties,
+    ...(walks !== undefined && { walks, seed }),
+    ...counts,
+    winners: voters.filter((_, server) => paths.has(winnerLabel(server))),
+    violations: properties.flatMap((property) => {
+      const path = paths.get(violationLabel(property));
+      return path ? [buildCounterexample(cluster, start, createModel(), property, path)] : [];
+    }),
+  };
+}
+
+function search(model: ElectionModel, states: number | undefined, options: Omit<SearchOptions, "maxStates">) {
+  const statesIn = (bytes: number) => Math.floor(bytes / bytesPerState(model));
+  if (states !== undefined && states > statesIn(maxSearchBytes)) {
+    const expected = ["integer", 1, statesIn(maxSearchBytes)] as const;
+    throw new InputError([{ path: "--states", fault: ["expected", expected, ["written", `"${states}"`]] }]);
+  }
+  return searchBreadthFirst(model, {
+    ...options,
+    maxStates: states ?? Math.min(defaultStates, statesIn(defaultBytes)),
+  });
+}

@@ -1,0 +1,253 @@
+import { IdTable, type Model } from "../../model-checker/model-interface.ts";
+import { down, noMessage, type ServerEntry, ServerTable, type Transition } from "./deduplicate-server-states.ts";
+import type { ElectionStart } from "./find-election-to-check.ts";
+import type { CheckAction, CheckBounds, FaultKind } from "./result-types.ts";
+import { createLabeller } from "./safety-properties.ts";
+
+/**
+ * The messages in flight on one connection, oldest first. `rest` is the id of this queue without its oldest message.
+ */
+interface Queue {
+  readonly messages: readonly number[];
+  readonly rest: number;
+  /** A cache: `afterAppend[m]` is the id of this queue with message `m` appended. */
+  readonly afterAppend: number[];
+}
+
+/** How many more faults a run may have, and which connections have already delayed a message. */
+interface Budget {
+  readonly faults: CheckBounds["faults"];
+  readonly slow: readonly number[];
+  /** Caches the id of the limits that remain after one more fault or slow connection. */
+  readonly next: Map<FaultKind | number, number>;
+}
+
+/**
+ * An action of the model checker, such as a delivery or a crash. `server` and `connection` are array indexes.
+ * `connection` is -1 if the action involves no message.
+ */
+interface IndexedAction {
+  readonly kind: CheckAction["kind"];
+  readonly server: number;
+  readonly connection: number;
+}
+
+const emptyQueue = 0;
+/** Returned if an action would exceed the limit on faults or on slow connections. */
+const exceeded = -1;
+
+/**
+ * Models one election as a state machine for the model checker. A state is an array of numeric ids for:
+ *
+ * - the state of each server;
+ * - the message queue of each connection;
+ * - the budget, which holds the faults that are still allowed;
+ * - if servers may crash, the last message on each connection, which is sent again when its receiver restarts.
+ */
+export class ElectionModel implements Model {
+  readonly initial: Uint16Array;
+  readonly actionCount: number;
+  readonly labelsOf: (state: Uint16Array) => number;
+  readonly #start: ElectionStart;
+  readonly #bounds: CheckBounds;
+  readonly #actions: readonly IndexedAction[];
+  readonly #servers = new ServerTable();
+  readonly #queues = new IdTable<Queue>();
+  readonly #budgets = new IdTable<Budget>();
+  readonly #restarts: readonly Transition[];
+  /** The outgoing connections of each server. `to` is the receiver's index, and `sid` is the receiver's sid. */
+  readonly #outgoing: readonly (readonly { connection: number; to: number; sid: number }[])[];
+  /** The index in a state array at which the ids of the message queues begin. */
+  readonly #queuesAt: number;
+  readonly #budgetAt: number;
+  readonly #lastSentAt: number;
+
+  constructor(start: ElectionStart, bounds: CheckBounds) {
+    const { servers, connections } = start;
+    const table = this.#servers;
+    this.#start = start;
+    this.#bounds = bounds;
+    this.#actions = listActions(start, bounds);
+    this.actionCount = this.#actions.length;
+    this.#queuesAt = servers.length;
+    this.#budgetAt = servers.length + connections.length;
+    this.#lastSentAt = this.#budgetAt + 1;
+    this.#outgoing = servers.map((_, server) =>
+      connections.flatMap(({ from, to }, connection) =>
+        from === server ? [{ connection, to, sid: this.#sidOf(to) }] : [],
+      ),
+    );
+    this.#queueOf([]);
+    const ids = [
+      ...servers.map(({ state, data }) => table.idOf({ state, data, leader: undefined })),
+      ...connections.map(({ inFlight }) => this.#queueOf(inFlight.map((message) => table.idOfMessage(message)))),
+      this.#budgetOf(bounds.faults, []),
+      ...(bounds.faults.crash > 0 ? connections.map(({ lastSent }) => table.idOfMessage(lastSent)) : []),
+    ];
+    this.initial = Uint16Array.from(ids.length % 2 === 0 ? ids : [...ids, 0]);
+    this.#restarts = servers.map(({ state, dataOnDisk }) => table.restart(state, dataOnDisk));
+    this.labelsOf = createLabeller(start, (state, server) => this.serverIn(state, server));
+  }
+
+  /** Returns the state of the server with this index, or undefined if it has crashed. */
+  serverIn(state: Uint16Array, server: number): ServerEntry | undefined {
+    return this.#servers.get(state[server]);
+  }
+
+  describe(action: number): CheckAction {
+    const { kind, server, connection } = this.#actions[action] as IndexedAction;
+    const sid = this.#sidOf(server);
+    if (kind !== "deliver" && kind !== "loss") return { kind, sid };
+    return { kind, sid, from: this.#sidOf(this.#start.connections[connection]?.from) };
+  }
+
+  apply(state: Uint16Array, action: number, next: Uint16Array): boolean {
+    const { kind, server, connection } = this.#actions[action] as IndexedAction;
+    if (connection >= 0 ? state[this.#queuesAt + connection] === emptyQueue : !this.#canAct(state, kind, server))
+      return false;
+    let budget = state[this.#budgetAt] as number;
+    if (kind === "loss" || kind === "timeout" || kind === "crash") budget = this.#spend(budget, kind);
+    if (kind !== "crash" && kind !== "restart") budget = this.#markSkippedAsSlow(state, budget, connection);
+    if (budget === exceeded) return false;
+
+    for (let at = 0; at < state.length; at++) next[at] = state[at] as number;
+    next[this.#budgetAt] = budget;
+    if (kind === "crash") this.#crash(next, server);
+    else if (kind === "restart") this.#restart(next, server);
+    else {
+      const message = connection < 0 ? noMessage : this.#dequeue(next, connection);
+      if (kind !== "loss") this.#perform(next, server, this.#servers.step(next[server] as number, message));
+    }
+    if (this.#bounds.faults.crash > 0) this.#forgetLastSent(next);
+    return true;
+  }
+
+  /** Checks whether a crash, a restart or a timer expiry is possible for this server in this state. */
+  #canAct(state: Uint16Array, kind: IndexedAction["kind"], server: number): boolean {
+    const election = this.serverIn(state, server)?.state;
+    if (kind === "crash" || kind === "restart") return (election === undefined) === (kind === "restart");
+    if (election?.peerState !== "LOOKING" || election.finalizing !== (kind === "decide")) return false;
+    const { wait } = this.#bounds;
+    return wait === "any" || this.#hasNothingInFlight(state, wait === "own" ? server : undefined);
+  }
+
+  /** Returns true if no message is in flight to `server`. If `server` is undefined, all servers are checked. */
+  #hasNothingInFlight(state: Uint16Array, server: number | undefined): boolean {
+    return this.#start.connections.every(
+      ({ to }, index) => state[this.#queuesAt + index] === emptyQueue || to !== (server ?? to),
+    );
+  }
+
+  /**
+   * Marks the connections that had to wait for this action as slow, and returns the id of the remaining limits.
+   *
+   * Normally, connections deliver in index order, and timers expire last. Example: if connection 2 delivers while
+   * connection 0 still holds a message, 0 becomes slow. A slow connection may deliver at any time.
+   *
+   * @param connection the connection that delivers, or -1 for a timer
+   */
+  #markSkippedAsSlow(state: Uint16Array, budget: number, connection: number): number {
+    if (this.#bounds.slow === undefined || budget === exceeded) return budget;
+    if (this.#budgets.get(budget).slow.includes(connection)) return budget;
+    const ahead = connection < 0 ? this.#start.connections.length : connection;
+    let after = budget;
+    for (let other = 0; other < ahead && after !== exceeded; other++) {
+      if (state[this.#queuesAt + other] !== emptyQueue) after = this.#spend(after, other);
+    }
+    return after;
+  }
+
+  /** Counts one more fault or slow connection. Returns the id of the remaining limits, or `exceeded`. */
+  #spend(budget: number, on: FaultKind | number): number {
+    const { faults, slow, next } = this.#budgets.get(budget);
+    let after = next.get(on);
+    if (after !== undefined) return after;
+    if (typeof on === "number") {
+      const all = [...new Set([...slow, on])].sort((a, b) => a - b);
+      after = all.length > (this.#bounds.slow ?? 0) ? exceeded : this.#budgetOf(faults, all);
+    } else after = faults[on] === 0 ? exceeded : this.#budgetOf({ ...faults, [on]: faults[on] - 1 }, slow);
+    next.set(on, after);
+    return after;
+  }
+
+  #perform(state: Uint16Array, server: number, transition: Transition): void {
+    state[server] = transition.server;
+    for (const { to: receiver, message } of transition.sends) {
+      for (const { connection, to, sid } of this.#outgoing[server] ?? []) {
+        if (receiver !== undefined && receiver !== sid) continue;
+        if (this.#bounds.faults.crash > 0) state[this.#lastSentAt + connection] = message;
+        if (state[to] !== down) this.#enqueue(state, connection, message);
+      }
+    }
+  }
+
+  /** Stops a server. The messages in flight to and from it are lost. */
+  #crash(state: Uint16Array, server: number): void {
+    state[server] = down;
+    this.#start.connections.forEach(({ from, to }, connection) => {
+      if (from === server || to === server) state[this.#queuesAt + connection] = emptyQueue;
+      if (from === server) state[this.#lastSentAt + connection] = noMessage;
+    });
+  }
+
+  /** Restarts a crashed server. Each other server reconnects and resends its last message (SendWorker.run). */
+  #restart(state: Uint16Array, server: number): void {
+    this.#start.connections.forEach(({ to }, connection) => {
+      const message = state[this.#lastSentAt + connection] as number;
+      if (to === server && message !== noMessage) this.#enqueue(state, connection, message);
+    });
+    this.#perform(state, server, this.#restarts[server] as Transition);
+  }
+
+  /**
+   * A connection's last message is resent only if its receiver restarts. Forgets that message once no restart is
+   * possible, so that the search can merge more states.
+   */
+  #forgetLastSent(state: Uint16Array): void {
+    if (this.#budgets.get(state[this.#budgetAt]).faults.crash > 0) return;
+    this.#start.connections.forEach(({ to }, connection) => {
+      if (state[to] !== down) state[this.#lastSentAt + connection] = noMessage;
+    });
+  }
+
+  #enqueue(state: Uint16Array, connection: number, message: number): void {
+    const { messages, afterAppend } = this.#queues.get(state[this.#queuesAt + connection]);
+    afterAppend[message] ??= this.#queueOf([...messages, message]);
+    state[this.#queuesAt + connection] = afterAppend[message];
+  }
+
+  #dequeue(state: Uint16Array, connection: number): number {
+    const { messages, rest } = this.#queues.get(state[this.#queuesAt + connection]);
+    state[this.#queuesAt + connection] = rest;
+    return messages[0] as number;
+  }
+
+  #queueOf(messages: readonly number[]): number {
+    const rest = messages.length > 0 ? this.#queueOf(messages.slice(1)) : emptyQueue;
+    return this.#queues.idOf(String(messages), { messages, rest, afterAppend: [] });
+  }
+
+  #budgetOf(faults: Budget["faults"], slow: readonly number[]): number {
+    return this.#budgets.idOf(JSON.stringify([faults, slow]), { faults, slow, next: new Map() });
+  }
+
+  #sidOf(server: number | undefined): number {
+    return this.#start.servers[server ?? -1]?.state.self.sid ?? -1;
+  }
+}
+
+/**
+ * Lists all actions that the model checker can try. Deliveries come first, so counterexamples deliver messages early.
+ */
+function listActions({ servers, connections }: ElectionStart, { faults }: CheckBounds): IndexedAction[] {
+  const perConnection = (kind: "deliver" | "loss") =>
+    connections.map(({ to }, connection) => ({ kind, server: to, connection }));
+  const perServer = (kind: IndexedAction["kind"]) => servers.map((_, server) => ({ kind, server, connection: -1 }));
+  return [
+    ...perConnection("deliver"),
+    ...(faults.loss > 0 ? perConnection("loss") : []),
+    ...perServer("decide"),
+    ...(faults.timeout > 0 ? perServer("timeout") : []),
+    ...(faults.crash > 0 ? [...perServer("crash"), ...perServer("restart")] : []),
+  ];
+}

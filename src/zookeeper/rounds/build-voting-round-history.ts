@@ -1,0 +1,291 @@
+import { applyMembershipToCluster } from "../../trace/cluster/apply-membership-change.ts";
+import { initialServerStates } from "../../trace/cluster/initial-states.ts";
+import type {
+  Header,
+  PhaseEvent,
+  ReceiveEvent,
+  ResultEvent,
+  StateEvent,
+  StepEvent,
+  TraceCluster,
+  TraceEvent,
+} from "../../trace/format/events.ts";
+import { condenseThreshold } from "../../trace/query/large-cluster-threshold.ts";
+import { groupIntoRounds } from "./group-votes-into-rounds.ts";
+import { type OnDiscard, ServerProgress } from "./per-server-election-progress.ts";
+import type { Batch } from "./transactions-proposed-together.ts";
+import { type RoundLog, type Section, simultaneousCrashMs } from "./voting-round-types.ts";
+import { HistoryTracker } from "./zxid-and-epoch-tracker.ts";
+
+/** A section of the output (one scenario step or election), with its sequence number. */
+interface NumberedSection {
+  readonly section: Section;
+  readonly number: number;
+}
+
+/**
+ * Groups trace events for the vote tables: first by scenario step or election, then by round. For a large ensemble,
+ * drops most events to limit memory use.
+ */
+export class RoundLogBuilder {
+  readonly #header: Header;
+  #cluster: TraceCluster;
+  readonly #condensed: boolean;
+  readonly #onDiscard: OnDiscard | undefined;
+  readonly #history: HistoryTracker;
+  readonly #progress = new Map<number, ServerProgress>();
+  readonly #sections: Section[] = [];
+  /**
+   * The output section (a scenario step or election) that shows each server's Zab events, by sid. The events stay in
+   * the section where discovery began, even if another election starts meanwhile.
+   */
+  readonly #homes = new Map<number, NumberedSection>();
+  /** The sids of the leaders that are serving. */
+  readonly #served = new Set<number>();
+  #opened = 0;
+  #section: Section;
+
+  /** @param condenses if true, the notifications of a large ensemble are counted instead of kept */
+  constructor(header: Header, condenses: boolean, onDiscard?: OnDiscard) {
+    this.#onDiscard = onDiscard;
+    this.#header = header;
+    this.#cluster = header.cluster;
+    this.#history = new HistoryTracker(header);
+    this.#condensed = condenses && header.cluster.servers.length > condenseThreshold;
+    for (const [sid, state] of initialServerStates(header.cluster))
+      this.#progress.set(sid, new ServerProgress(sid, state, onDiscard));
+    this.#section = this.#newSection(0, undefined);
+  }
+
+  /** The transactions and their current outcomes, except those already committed when the trace began. */
+  get batches(): readonly Batch[] {
+    return this.#history.batches();
+  }
+
+  add(line: TraceEvent): void {
+    this.#section.end = line.t;
+    this.#section.at ??= line.at;
+    switch (line.type) {
+      case "step":
+        this.#open(line, line);
+        break;
+      case "state":
+        this.#addState(line);
+        break;
+      case "vote":
+        this.#server(line.sid).cast(line, !this.#condensed);
+        break;
+      case "receive":
+        this.#addReceive(line);
+        break;
+      case "tally":
+        this.#server(line.sid).count(line);
+        break;
+      case "timeout":
+        this.#addTimeout(line.sid, line.wait);
+        break;
+      case "decide":
+        this.#section.decisions.push(line);
+        break;
+      case "phase":
+        this.#addPhase(line);
+        break;
+      case "epoch":
+        this.#follow(line.sid, line.leader);
+        this.#home(line.sid).epochs.push(line);
+        break;
+      case "refuse":
+        this.#home(line.from).refusals.push(line);
+        break;
+      case "propose":
+      case "logged":
+        this.#section.written.push(line);
+        break;
+      case "commit":
+        this.#section.commits.push(line);
+        break;
+      case "members":
+        this.#cluster = applyMembershipToCluster(this.#cluster, line);
+        if (this.#section.decisions.length === 0) this.#section.cluster = this.#cluster;
+        break;
+      case "settled":
+        if (line.repeats !== undefined) this.#section.repeats = line.repeats;
+        break;
+    }
+    // Track transactions last: if this event begins a new scenario step or election, its changes belong there.
+    this.#history.add(line);
+  }
+
+  /** Returns the whole trace, grouped by scenario step or election and then by round. */
+  finish(result: ResultEvent): RoundLog {
+    return { header: this.#header, sections: this.close(result.t), batches: this.batches, result };
+  }
+
+  /**
+   * Finishes reading and returns the trace's sections, one per scenario step or election. Also works for a trace that
+   * has no result event.
+   *
+   * @param end the end time in ms, if it is later than the last event
+   */
+  close(end = 0): Section[] {
+    this.#section.end = Math.max(this.#section.end, end);
+    this.#close();
+    return this.#sections;
+  }
+
+  #server(sid: number): ServerProgress {
+    const progress = this.#progress.get(sid) ?? new ServerProgress(sid, "DOWN", this.#onDiscard);
+    this.#progress.set(sid, progress);
+    return progress;
+  }
+
+  #addPhase(event: PhaseEvent): void {
+    const { sid, phase, detail } = event;
+    if (phase === "discovery") this.#begin(sid, detail.leader);
+    else this.#follow(sid, detail.leader);
+    if (phase === "broadcast" && sid === detail.leader) {
+      this.#section.serving.push(event);
+      this.#served.add(sid);
+    }
+    this.#home(sid).phases.push(event);
+  }
+
+  /**
+   * Decides under which election a server's Zab events are shown: normally under its leader's election. If the leader
+   * already serves, they are shown under the current one.
+   */
+  #begin(sid: number, leader: number): void {
+    const leaderSection = sid === leader || this.#served.has(leader) ? undefined : this.#homes.get(leader);
+    this.#homes.set(sid, leaderSection ?? { section: this.#section, number: this.#opened });
+  }
+
+  /**
+   * If the leader's Zab events are shown under a later election than this server's, shows the server's next events
+   * there too.
+   */
+  #follow(sid: number, leader: number): void {
+    const [own, leaderSection] = [this.#homes.get(sid), this.#homes.get(leader)];
+    if (leaderSection && own && leaderSection.number > own.number) this.#homes.set(sid, leaderSection);
+  }
+
+  #home(sid: number): Section {
+    return this.#homes.get(sid)?.section ?? this.#section;
+  }
+
+  #looking(): ServerProgress[] {
+    return [...this.#progress.values()].filter((server) => server.state === "LOOKING");
+  }
+
+  #newSection(start: number, step: StepEvent | undefined): Section {
+    return {
+      step,
+      cluster: this.#cluster,
+      start,
+      at: undefined,
+      end: start,
+      looking: [],
+      stillLooking: this.#looking().map((server) => server.proposal),
+      crashed: [],
+      rounds: [],
+      waits: [],
+      decisions: [],
+      phases: [],
+      serving: [],
+      epochs: [],
+      refusals: [],
+      written: [],
+      commits: [],
+      batches: [],
+      standings: new Map(),
+      states: new Map(),
+      proposals: [],
+    };
+  }
+
+  /** Returns true if the current election is over: a server has decided, and no server is still LOOKING. */
+  #isOver(): boolean {
+    return this.#section.decisions.length > 0 && this.#looking().length === 0;
+  }
+
+  /**
+   * Checks whether a server is LOOKING again after deciding in the current election. Only for real logs, where
+   * elections can overlap.
+   */
+  #looksAgain({ sid }: StateEvent): boolean {
+    if (this.#header.source !== "log") return false;
+    return this.#section.decisions.some((decision) => decision.sid === sid);
+  }
+
+  /** Starts a new section of the output at a leader's crash. Other servers that crashed just before move to it too. */
+  #openCrash(event: StateEvent): void {
+    const { crashed, decisions } = this.#section;
+    const since = Math.max(event.t - simultaneousCrashMs, ...decisions.map(({ t }) => t));
+    const first = crashed.findIndex(({ t }) => t > since);
+    const simultaneous = first < 0 ? [] : crashed.splice(first);
+    this.#open(simultaneous[0] ?? event);
+    this.#section.crashed.push(...simultaneous);
+  }
+
+  #open({ t, at }: StateEvent | StepEvent, step?: StepEvent): void {
+    this.#close();
+    this.#section = this.#newSection(t, step);
+    this.#opened++;
+    this.#section.at = at;
+  }
+
+  #close(): void {
+    const section = this.#section;
+    const servers = [...this.#progress.values()];
+    section.rounds = groupIntoRounds(servers.flatMap((server) => server.takeRows()));
+    section.states = new Map(servers.map((server) => [server.sid, server.state]));
+    section.proposals = this.#looking().map((server) => server.proposal);
+    section.standings = this.#history.standings;
+    if (!section.step && section.looking.length === 0) {
+      // This part of the trace has no scenario step and no election, so do not show it.
+      for (const [sid, home] of this.#homes) if (home.section === section) this.#homes.delete(sid);
+      return;
+    }
+    section.batches = this.#history.takeChanged();
+    this.#sections.push(section);
+  }
+
+  #addState(event: StateEvent): void {
+    const server = this.#server(event.sid);
+    if (event.to === "LOOKING") {
+      // If the previous election has ended, this server starts a new one, which gets its own section in the output.
+      if (this.#isOver() || this.#looksAgain(event)) this.#open(event);
+      this.#section.looking.push(event);
+    }
+    if (event.to === "DOWN") {
+      // Logs have no scenario steps to divide the output into sections, so a leader's crash starts a new section.
+      if (this.#header.source === "log" && event.from === "LEADING" && this.#isOver()) this.#openCrash(event);
+      this.#section.crashed.push(event);
+    }
+    if (event.to === "LOOKING" || event.to === "DOWN") {
+      server.begin(event.electionEpoch);
+      this.#homes.delete(event.sid);
+      this.#served.delete(event.sid);
+    }
+    server.state = event.to;
+  }
+
+  #addReceive(event: ReceiveEvent): void {
+    // Skip notifications that had no effect, such as the server's own vote or a vote that arrived after its decision.
+    if (event.from === event.sid || event.claimed || event.by === "decided") return;
+    const server = this.#server(event.sid);
+    if (server.state !== "LOOKING") return;
+    if (!this.#condensed && !server.isNews(event)) return;
+    const castHere = event.state === "LOOKING" && this.#server(event.from).hasCast(event.round);
+    server.hear(event, castHere, !this.#condensed);
+  }
+
+  #addTimeout(sid: number, ms: number): void {
+    const waits = this.#section.waits.find((known) => known.sid === sid);
+    if (!waits) {
+      this.#section.waits.push({ sid, least: ms, most: ms });
+      return;
+    }
+    waits.least = Math.min(waits.least, ms);
+    waits.most = Math.max(waits.most, ms);
+  }
+}

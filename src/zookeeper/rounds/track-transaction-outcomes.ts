@@ -1,0 +1,153 @@
+import type { CommitEvent, PhaseEvent, ProposeEvent, ZxidRange } from "../../trace/format/events.ts";
+import { epochOf } from "../../zxid.ts";
+import type { Batch } from "./transactions-proposed-together.ts";
+
+/** The mutable form of `Batch`: transactions that were proposed together, and their outcome so far. */
+interface Entry {
+  first: bigint;
+  last: bigint;
+  readonly proposed: ProposeEvent | undefined;
+  committed: CommitEvent | PhaseEvent | undefined;
+  lost: PhaseEvent | undefined;
+  dropped: readonly PhaseEvent[];
+}
+
+type Holders = (range: ZxidRange) => number[];
+
+/**
+ * Tracks what happens to each batch of transactions (a zxid range proposed together), in zxid order. A batch is split
+ * when an event affects only some of its transactions.
+ */
+export class Batches {
+  readonly #entries: Entry[] = [];
+  /** The batches of transactions that are neither committed nor lost yet. This set stays small even in a long trace. */
+  readonly #open = new Set<Entry>();
+  #changed = new Set<Entry>();
+
+  /** @param before the zxid ranges that may be uncommitted when the trace begins */
+  constructor(before: readonly ZxidRange[]) {
+    for (const range of before) this.propose(range, undefined, undefined);
+    this.#changed.clear();
+  }
+
+  /**
+   * Returns all batches of transactions in zxid order.
+   *
+   * @param logged returns the servers that have a zxid range in their log
+   * @param inTree returns the servers that have a zxid range only in their data tree
+   */
+  all(logged: Holders, inTree: Holders): Batch[] {
+    return this.#entries.map((entry) => batchOf(entry, logged, inTree));
+  }
+
+  takeChanged(logged: Holders, inTree: Holders): Batch[] {
+    const changed = [...this.#changed].sort((a, b) => (a.first < b.first ? -1 : 1));
+    this.#changed = new Set();
+    return changed.map((entry) => batchOf(entry, logged, inTree));
+  }
+
+  propose([first, last]: ZxidRange, proposed: ProposeEvent | undefined, lost: PhaseEvent | undefined): void {
+    const entry = { first, last, proposed, committed: undefined, lost, dropped: [] };
+    this.#entries.splice(this.#indexAfter(first), 0, entry);
+    if (!lost) this.#open.add(entry);
+    this.#changed.add(entry);
+  }
+
+  logged(range: ZxidRange): void {
+    for (const entry of this.#within(range)) if (!entry.committed) this.#changed.add(entry);
+  }
+
+  dropped(range: ZxidRange, event: PhaseEvent): void {
+    for (const entry of this.#within(range)) {
+      entry.dropped = [...entry.dropped, event];
+      this.#changed.add(entry);
+    }
+  }
+
+  keptInTree(range: ZxidRange): void {
+    for (const entry of this.#within(range)) this.#changed.add(entry);
+  }
+
+  /** Marks a zxid range as committed. Returns false if none of its transactions is known to have been proposed. */
+  commit(range: ZxidRange, event: CommitEvent): boolean {
+    const entries = this.#within(range);
+    for (const entry of entries) this.#settle(entry, event, undefined);
+    return entries.length > 0;
+  }
+
+  /**
+   * Decides the fate of uncommitted transactions when a leader starts serving. Those that the leader has are committed.
+   * The rest are lost if they are from an earlier epoch.
+   */
+  settle(event: PhaseEvent, epoch: number, has: (range: ZxidRange) => boolean): void {
+    for (const entry of this.#open) {
+      if (has([entry.first, entry.last])) this.#settle(entry, event, undefined);
+      else if (epochOf(entry.last) < epoch) this.#settle(entry, undefined, event);
+    }
+    this.#undo(event, epoch, has);
+  }
+
+  /**
+   * Marks committed transactions as lost if the new leader lacks them. Searches backwards and stops at the first one
+   * that the leader has, since it then has all older ones.
+   */
+  #undo(event: PhaseEvent, epoch: number, has: (range: ZxidRange) => boolean): void {
+    for (let at = this.#entries.length - 1; at >= 0; at--) {
+      const entry = this.#entries[at];
+      if (!entry?.committed || entry.lost || epochOf(entry.last) >= epoch) continue;
+      if (has([entry.first, entry.last])) return;
+      entry.lost = event;
+      this.#changed.add(entry);
+    }
+  }
+
+  #settle(entry: Entry, committed: Entry["committed"], lost: Entry["lost"]): void {
+    entry.committed ??= committed;
+    entry.lost = entry.committed ? undefined : lost;
+    this.#open.delete(entry);
+    this.#changed.add(entry);
+  }
+
+  /** Returns the batches of transactions inside a zxid range. First splits any batch that is only partly inside. */
+  #within([first, last]: ZxidRange): Entry[] {
+    this.#cut(first - 1n);
+    this.#cut(last);
+    const from = this.#indexAfter(first - 1n);
+    const found: Entry[] = [];
+    for (let at = from; at < this.#entries.length; at++) {
+      const entry = this.#entries[at];
+      if (!entry || entry.first > last) break;
+      found.push(entry);
+    }
+    return found;
+  }
+
+  /** Splits a batch of transactions after this zxid. Example: cutting 1-5 at 3 gives 1-3 and 4-5. */
+  #cut(zxid: bigint): void {
+    const at = this.#indexAfter(zxid);
+    const entry = this.#entries[at - 1];
+    if (!entry || entry.last <= zxid) return;
+    const rest = { ...entry, first: zxid + 1n };
+    entry.last = zxid;
+    this.#entries.splice(at, 0, rest);
+    if (this.#open.has(entry)) this.#open.add(rest);
+    if (this.#changed.has(entry)) this.#changed.add(rest);
+  }
+
+  /** Returns the index of the first batch of transactions that starts after this zxid (binary search). */
+  #indexAfter(zxid: bigint): number {
+    let low = 0;
+    let high = this.#entries.length;
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      if ((this.#entries[middle]?.first ?? 0n) <= zxid) low = middle + 1;
+      else high = middle;
+    }
+    return low;
+  }
+}
+
+function batchOf({ first, last, proposed, committed, lost, dropped }: Entry, logged: Holders, inTree: Holders): Batch {
+  const range: ZxidRange = [first, last];
+  return { range, proposed, servers: logged(range), inTree: inTree(range), dropped, committed, lost };
+}

@@ -1,0 +1,73 @@
+import { supportOf } from "../../trace/cluster/count-votes-toward-quorum.ts";
+import type { Timeline } from "../timeline/build-election-timeline.ts";
+import { narrateSteps } from "./extract-main-events-from-timeline.ts";
+import type { StepStatement } from "./main-event-types.ts";
+
+/** Returns the items of the short explanation's "What happened" list, in order, without endless repetitions. */
+export function describeWhatHappened(timeline: Timeline): StepStatement[] {
+  return addQuorumSize(dropRepetitions(narrateSteps(timeline)), timeline);
+}
+
+/** If the "What happened" list has more items than this, only its last election is shown in detail. */
+const maxDetailed = 24;
+
+/** Shortens a long "What happened" list: for all elections but the last, keeps the result and drops the votes. */
+export function shortenEarlierSteps(statements: readonly StepStatement[]): readonly StepStatement[] {
+  const last = statements.findLast(({ kind }) => kind === "elected")?.step ?? 0;
+  if (statements.length <= maxDetailed) return statements;
+  return statements.filter((one) => {
+    if (one.step >= last) return true;
+    if (one.kind === "looking") return one.from === "LEADING";
+    return !detailKinds.has(one.kind);
+  });
+}
+
+const detailKinds: ReadonlySet<StepStatement["kind"]> = new Set([
+  "quorum-size",
+  "vote-changed",
+  "votes-changed",
+  "wait-broken",
+  "waited",
+  "follows",
+  "serves",
+  "outage",
+] as const);
+
+/**
+ * Removes repeated items from the "What happened" list if a scenario step loops. Example: a server keeps joining and
+ * leaving a leader.
+ */
+function dropRepetitions(statements: readonly StepStatement[]): StepStatement[] {
+  const isLoop = (one: StepStatement) =>
+    one.kind === "repeats" || (one.kind === "looking" && one.reason === "leader-behind");
+  const looping = new Set(statements.flatMap((one) => (one.step > 0 && isLoop(one) ? [one.step] : [])));
+  const known = new Set<string>();
+  return statements.filter((one) => {
+    if (!looping.has(one.step) || one.kind === "two-leaders" || one.kind === "serves" || one.kind === "outage")
+      return true;
+    const key = JSON.stringify(
+      {
+        ...one,
+        step: one.kind === "step" || one.kind === "repeats" ? one.step : 0,
+        t: 0,
+        events: [],
+        ms: 0,
+        newerElection: 0,
+      },
+      (_, value) => (typeof value === "bigint" ? String(value) : value),
+    );
+    return !known.has(key) && known.add(key);
+  });
+}
+
+/** Inserts an item that gives the quorum size into the "What happened" list, after the first votes. */
+function addQuorumSize(statements: StepStatement[], { view }: Timeline): StepStatement[] {
+  const first = statements.findIndex((one) => one.kind === "looking" && one.votes.length > 0);
+  const statement = statements[first];
+  if (!statement) return statements;
+  const { t, at, step } = statement;
+  const changed = view.ofType("members").findLast(({ line }) => line < (statement.events[0] ?? 0));
+  const support = supportOf(view.clusterAt((changed?.index ?? -1) + 1), []);
+  const size: StepStatement = { kind: "quorum-size", support, t, at, step, events: changed ? [changed.line] : [] };
+  return [...statements.slice(0, first + 1), size, ...statements.slice(first + 1)];
+}

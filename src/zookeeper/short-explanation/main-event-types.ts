@@ -1,0 +1,127 @@
+/**
+ * The types of the items in the short explanation's "What happened" list. Each item has the trace lines that prove it.
+ */
+
+import type { Support } from "../../trace/cluster/count-votes-toward-quorum.ts";
+import type { PeerState, ServerState, StateReason, StepAction, Vote } from "../../trace/format/events.ts";
+import type { Outage } from "../../trace/trackers/outages.ts";
+import type { Proven } from "../explanation-types/references-to-trace-lines.ts";
+
+/**
+ * Why a server changed its vote: the field in which the new vote is better. "restart" means that a new election made
+ * the server go back to a worse vote.
+ */
+export type VoteRule = "peerEpoch" | "zxid" | "sid" | "restart";
+
+export type StepClaim =
+  /** A step of the scenario. `leader` is the server that is LEADING just before it. */
+  | { readonly kind: "step"; readonly action: StepAction; readonly leader: number | undefined }
+  /** Servers become LOOKING, all for the same reason. `votes` are their first votes, each for itself. */
+  | {
+      readonly kind: "looking";
+      readonly sids: readonly number[];
+      readonly from: ServerState;
+      readonly reason: StateReason;
+      /** The leader that the servers followed before they became LOOKING, if the trace shows it. */
+      readonly leader: number | undefined;
+      readonly votes: readonly Vote[];
+      /**
+       * The followers that the leader no longer hears from. Set only in real logs, for a leader that lost its quorum.
+       */
+      readonly silent: readonly number[];
+    }
+  | { readonly kind: "quorum-size"; readonly support: Support }
+  /** Servers have changed their vote to `vote`. Intermediate votes are left out. */
+  | {
+      readonly kind: "vote-changed";
+      readonly sids: readonly number[];
+      readonly vote: Vote;
+      /** The servers' previous votes, as last mentioned in the explanation. Empty if none was mentioned. */
+      readonly was: readonly Vote[];
+      /** Why the new vote replaced the previous one. Undefined for a first or unchanged vote. */
+      readonly rule: VoteRule | undefined;
+      /**
+       * Set if the servers changed their vote because they joined a newer election: the electionEpoch of that election.
+       */
+      readonly newerElection: number | undefined;
+    }
+  /** A summary of vote changes that are too many to list. */
+  | { readonly kind: "votes-changed"; readonly sids: readonly number[] }
+  /** A server had a quorum for `candidate`, but a better vote arrived `ms` later, before the server decided. */
+  | { readonly kind: "wait-broken"; readonly sid: number; readonly candidate: number; readonly ms: number }
+  /** How many ms a server waited between reaching a quorum and deciding. */
+  | { readonly kind: "waited"; readonly sid: number; readonly ms: number }
+  | {
+      readonly kind: "elected";
+      readonly leader: number;
+      /**
+       * How the leader learned that it won. "quorum": it counted a quorum of votes. "joined": its followers reported it
+       * as leader.
+       */
+      readonly via: "quorum" | "joined";
+      readonly voters: readonly number[];
+      readonly support: Support;
+      /** The servers that had already changed their vote when their old vote for the leader was counted. */
+      readonly outdated: readonly number[];
+      readonly followers: readonly number[];
+    }
+  /**
+   * Servers count a quorum of votes for `leader` and follow it. `leaderState` is the state of `leader` at that moment.
+   */
+  | {
+      readonly kind: "follows";
+      readonly sids: readonly number[];
+      readonly leader: number;
+      readonly leaderState: ServerState | undefined;
+      readonly observes: boolean;
+      /** True if the trace shows which votes these servers counted. */
+      readonly isCounted: boolean;
+    }
+  /** Servers learn of an existing leader, and follow or observe it without an election. */
+  | { readonly kind: "joins"; readonly sids: readonly number[]; readonly leader: number; readonly observes: boolean }
+  /** A leader starts to serve. For the cluster's first leader, `afterMs` is the time since the election began. */
+  | { readonly kind: "serves"; readonly leader: number; readonly afterMs: number | undefined }
+  /** An outage ends. `isResumed` is true if it ended because the paused leader resumed, without a new election. */
+  | { readonly kind: "outage"; readonly outage: Outage; readonly isResumed: boolean }
+  | TwoLeadersClaim
+  /**
+   * Servers are still LOOKING at the end of a scenario step. `support` is the highest vote count that any of them has.
+   */
+  | { readonly kind: "no-quorum"; readonly sids: readonly number[]; readonly support: Support }
+  /** Servers go down, other than by a `fail` step of the scenario. */
+  | {
+      readonly kind: "down";
+      readonly sids: readonly number[];
+      readonly reason: StateReason;
+      readonly wasLeading: boolean;
+    }
+  /** The logs show servers in a state, but not how they reached it. */
+  | { readonly kind: "seen"; readonly sids: readonly number[]; readonly state: PeerState }
+  | { readonly kind: "members"; readonly sids: readonly number[] }
+  /** A server becomes the leader through a reconfiguration. */
+  | { readonly kind: "takes-over"; readonly leader: number }
+  /** The scenario step never ends: the same events repeat every `ms` milliseconds. */
+  | { readonly kind: "repeats"; readonly ms: number };
+
+/**
+ * Several servers are LEADING at the same time, for `ms` milliseconds. `isOver` is false if they still are when the
+ * trace ends.
+ */
+export interface TwoLeadersClaim {
+  readonly kind: "two-leaders";
+  readonly sids: readonly number[];
+  readonly ms: number;
+  /** True if `ms` is the sum of several separate periods in which the servers were LEADING together. */
+  readonly isTotal?: boolean;
+  readonly isOver: boolean;
+}
+
+export type StepStatement = StepClaim &
+  Proven & {
+    /** When the item's first event happened, in ms. */
+    readonly t: number;
+    /** The log timestamp of the item's first event. Undefined for a simulation. */
+    readonly at: string | undefined;
+    /** The 1-based number of the scenario step, or 0 in a trace from logs. */
+    readonly step: number;
+  };

@@ -1,0 +1,133 @@
+import type { ServerState, StateReason, TraceEvent } from "../../trace/format/events.ts";
+import type { ServerState as Election, ServerConfig } from "../election/server-state.ts";
+import type { ElectionEffect } from "../election/state-machine-input-and-output-types.ts";
+import { sameVote, type Vote } from "../election/vote.ts";
+import type { Notification } from "../election/vote-notification.ts";
+import type { VoteSet } from "../election/vote-set.ts";
+
+type Decided = Extract<ElectionEffect, { kind: "decided" }>;
+
+/** The fields of a simulated server that are needed to write its election events to the trace. */
+export interface ReportedServer {
+  readonly sid: number;
+  readonly self: ServerConfig;
+  /** The server's FastLeaderElection state, or null while the process is down. */
+  readonly fle: Election | null;
+}
+
+/** The vote count last written to the trace for a server. It is kept so that only changes are written. */
+interface LastTally {
+  readonly vote: Vote;
+  readonly electionEpoch: number;
+  readonly votes: VoteSet;
+  readonly supporters: readonly number[];
+}
+
+/** Converts election effects and server state changes into trace events. */
+export class TraceReporter {
+  readonly #emit: (event: TraceEvent) => void;
+  readonly #lastTallies = new Map<ReportedServer, LastTally>();
+
+  constructor(emit: (event: TraceEvent) => void) {
+    this.#emit = emit;
+  }
+
+  event(event: TraceEvent): void {
+    this.#emit(event);
+  }
+
+  /**
+   * Emits a state change.
+   *
+   * @param zxid the last zxid on disk, if the server crashed during synchronization
+   */
+  state(
+    t: number,
+    node: ReportedServer,
+    electionEpoch: number,
+    from: ServerState,
+    reason: StateReason,
+    zxid?: bigint,
+  ): void {
+    const to = node.fle?.peerState ?? "DOWN";
+    const onDisk = zxid !== undefined && { zxid };
+    this.#emit({ type: "state", t, sid: node.sid, electionEpoch, from, to, reason, ...onDisk });
+  }
+
+  send(t: number, to: number, notification: Notification, lost: boolean): void {
+    const { from: sid, electionEpoch, round, vote, state } = notification;
+    this.#emit({ type: "send", t, sid, to, electionEpoch, round, vote, state, ...(lost && { lost }) });
+  }
+
+  /**
+   * Emits trace events for what the election state machine did in response to one input.
+   *
+   * @param before the server's state before the input
+   * @param notification the input, if it was a notification
+   */
+  effects(
+    t: number,
+    node: ReportedServer,
+    before: Election,
+    effects: readonly ElectionEffect[],
+    notification?: Notification,
+  ): void {
+    const { fle } = node;
+    if (!fle) return;
+    const electionEpoch = fle.logicalClock;
+    for (const effect of effects) {
+      if (effect.kind === "handled" && notification) {
+        const { from, vote, state, round } = notification;
+        this.#emit({
+          type: "receive",
+          t,
+          sid: node.sid,
+          from,
+          electionEpoch: notification.electionEpoch,
+          round,
+          vote,
+          state,
+          outcome: effect.outcome,
+          by: effect.by,
+          ...(effect.rule && { rule: effect.rule }),
+        });
+      } else if (effect.kind === "vote") {
+        const was = effect.by === "initial" ? null : before.proposal;
+        const { round, proposal: vote } = fle;
+        this.#emit({ type: "vote", t, sid: node.sid, electionEpoch, round, vote, was, by: effect.by });
+      } else if (effect.kind === "backoff") {
+        this.#emit({ type: "timeout", t, sid: node.sid, electionEpoch, wait: effect.waited });
+      } else if (effect.kind === "decided") {
+        this.#decided(t, node, fle, effect);
+      }
+    }
+  }
+
+  #decided(t: number, node: ReportedServer, fle: Election, { via, votes, equality }: Decided): void {
+    const { vote, electionEpoch, round } = fle.current;
+    const leader = vote.leader ?? -1;
+    const supporters = votes.supporters(vote, electionEpoch, equality);
+    this.#emit({ type: "decide", t, sid: node.sid, electionEpoch, leader, via, vote, round, supporters });
+  }
+
+  /** Emits the supporters of a LOOKING server's vote if they have changed. Called before virtual time advances. */
+  tally(t: number, node: ReportedServer): void {
+    const { fle } = node;
+    if (fle?.peerState !== "LOOKING" || fle.proposal.leader === null) return;
+    const { proposal: vote, logicalClock: electionEpoch, recvset: votes } = fle;
+    const lastTally = this.#lastTallies.get(node);
+    if (lastTally?.votes === votes && lastTally.vote === vote && lastTally.electionEpoch === electionEpoch) return;
+    const supporters = votes.supporters(vote, electionEpoch, "all");
+    this.#lastTallies.set(node, { vote, electionEpoch, votes, supporters });
+    const old =
+      lastTally?.electionEpoch === electionEpoch && sameVote(lastTally.vote, vote) ? lastTally.supporters : [];
+    if (supporters.length === old.length && supporters.every((sid, at) => sid === old[at])) return;
+    const quorum = node.self.verifier.containsQuorum(supporters);
+    this.#emit({ type: "tally", t, sid: node.sid, electionEpoch, vote, supporters, quorum });
+  }
+
+  /** Forgets the vote count last written to the trace for a server. Called when the server starts a new election. */
+  forget(node: ReportedServer): void {
+    this.#lastTallies.delete(node);
+  }
+}

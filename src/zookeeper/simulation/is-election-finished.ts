@@ -1,0 +1,51 @@
+import { decisionNotification, observerReply, proposalNotification } from "../election/server-state.ts";
+import { sameVote } from "../election/vote.ts";
+import type { Notification } from "../election/vote-notification.ts";
+import type { Network } from "./network-for-election-messages.ts";
+import type { Node } from "./simulated-server.ts";
+
+/**
+ * Checks whether the election can make no more progress. Assumes that no notification is in flight. All of these must
+ * hold:
+ * - No server is about to decide.
+ * - Every LOOKING server has resent its vote since the last state change.
+ * - On a lossy network, every LOOKING server has exchanged its latest vote with all servers that it can reach.
+ */
+export function isSettled(
+  nodes: readonly Node[],
+  network: Network,
+  heard: (node: Node, sender: Node) => Notification | undefined,
+  sentAgain: (node: Node) => boolean,
+): boolean {
+  const looking = nodes.filter((node) => node.fle?.peerState === "LOOKING" && !node.paused);
+  if (!looking.every((node) => !node.fle?.finalizing && sentAgain(node))) return false;
+  return !network.lossy || looking.every((node) => allHeard(node));
+
+  function allHeard(node: Node): boolean {
+    return nodes.every((other) => {
+      if (other === node || !other.fle || other.paused) return true;
+      return hasHeard(other, node) && hasHeard(node, other);
+    });
+  }
+
+  function hasHeard(node: Node, sender: Node): boolean {
+    const newest = newestFor(node, sender);
+    if (!newest || !network.isLinkIntact(sender.index, node.index)) return true;
+    // A server that has decided sends only replies. If `node` cannot reach that server, no reply will come.
+    if (sender.fle?.peerState !== "LOOKING" && !network.isLinkIntact(node.index, sender.index)) return true;
+    const last = heard(node, sender);
+    return (
+      last?.state === newest.state && last.electionEpoch === newest.electionEpoch && sameVote(last.vote, newest.vote)
+    );
+  }
+}
+
+/** Returns the notification that `sender` would send to `node` now, or undefined if it would send none. */
+function newestFor(node: Node, sender: Node): Notification | undefined {
+  if (!sender.fle) return undefined;
+  // Servers send to an observer only in reply, and an observer asks only while it is LOOKING.
+  if (node.voter === undefined && node.fle?.peerState !== "LOOKING") return undefined;
+  if (node.voter === undefined) return sender.voter === undefined ? undefined : observerReply(sender.fle);
+  if (sender.fle.peerState === "LOOKING") return proposalNotification(sender.fle);
+  return sender.voter === undefined ? undefined : decisionNotification(sender.fle);
+}

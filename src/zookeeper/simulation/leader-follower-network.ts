@@ -1,0 +1,138 @@
+import type { Network as Conditions } from "../../scenario/model/cluster.ts";
+import { Timeline } from "../../simulation/event-queue.ts";
+import { createSeededRandom } from "../../simulation/seeded-random.ts";
+import { type Channel, type ChannelConditionsLookup, Channels } from "../../simulation/tcp-channel.ts";
+import { epochOf } from "../../zxid.ts";
+import type { Packet } from "../zab/packets.ts";
+import { lastZxidOf } from "../zab/transaction-log.ts";
+import type { Node } from "./simulated-server.ts";
+
+/** One direction of the connection between a leader and a learner. Packets arrive in order. */
+interface Stream {
+  readonly to: Node;
+  readonly channel: Channel;
+  /** Packets that the receiver has not read yet because it is paused or unreachable. */
+  readonly waiting: Packet[];
+  /** If set, delivery stops at the first packet about this zxid or a later one, until the next scenario step. */
+  heldFrom: bigint | null;
+}
+
+/** A two-way connection between a leader and a learner. It keeps the order and loses no packets while it is open. */
+export interface Link {
+  readonly leader: Node;
+  readonly learner: Node;
+  readonly toLeader: Stream;
+  readonly toLearner: Stream;
+  /** False once the leader or the learner has closed the connection. */
+  open: boolean;
+}
+
+interface Transit {
+  readonly link: Link;
+  readonly stream: Stream;
+  readonly packet: Packet;
+}
+
+/** XORed into the scenario's seed, so that Zab has its own random numbers and does not change the election's. */
+const seedOfQuorumNetwork = 0x5ab;
+
+/** Simulates the connections between leaders and learners, and the packets in flight on them. */
+export class QuorumNetwork {
+  readonly #channels: Channels<Node>;
+  readonly #cut: (from: Node, to: Node) => boolean;
+  readonly #inFlight = new Timeline<Transit>();
+  readonly #waiting = new Map<Stream, Link>();
+
+  /**
+   * @param cut checks whether packets are currently blocked by a pause or a partition
+   * @param conditionsOf per-link conditions; if omitted, all links are the same
+   */
+  constructor(
+    conditions: Conditions,
+    cut: (from: Node, to: Node) => boolean,
+    conditionsOf?: ChannelConditionsLookup<Node>,
+  ) {
+    const random = createSeededRandom((conditions.seed ^ seedOfQuorumNetwork) >>> 0);
+    this.#channels = new Channels(conditions, random, conditionsOf);
+    this.#cut = cut;
+  }
+
+  open(leader: Node, learner: Node): Link {
+    const stream = (from: Node, to: Node): Stream => {
+      return { to, channel: this.#channels.open(from, to), waiting: [], heldFrom: null };
+    };
+    return { leader, learner, toLeader: stream(learner, leader), toLearner: stream(leader, learner), open: true };
+  }
+
+  /** Closes the link. Packets in flight are lost. */
+  close(link: Link): void {
+    link.open = false;
+    for (const stream of [link.toLeader, link.toLearner]) this.#waiting.delete(stream);
+  }
+
+  send(now: number, link: Link, to: Node, packet: Packet): void {
+    if (!link.open) return;
+    const stream = to === link.leader ? link.toLeader : link.toLearner;
+    const due = stream.channel.arrivalOverTcp(now, true);
+    if (due !== undefined) this.#inFlight.add(due, { link, stream, packet });
+  }
+
+  /** Returns the arrival time of the next packet, or Infinity if none is in flight. */
+  nextArrival(): number {
+    return this.#inFlight.next();
+  }
+
+  /** Removes and returns the packets that arrive next. Packets that the receiver cannot read yet are buffered. */
+  arrivals(): { readonly link: Link; readonly to: Node; readonly packet: Packet }[] {
+    const readable: { link: Link; to: Node; packet: Packet }[] = [];
+    for (const { link, stream, packet } of this.#inFlight.take()) {
+      if (!link.open) continue;
+      if (stream.waiting.length > 0 || this.#blocked(link, stream, packet)) {
+        stream.waiting.push(packet);
+        this.#waiting.set(stream, link);
+      } else readable.push({ link, to: stream.to, packet });
+    }
+    return readable;
+  }
+
+  /** Schedules the immediate delivery of buffered packets whose connection is no longer blocked. */
+  unblock(now: number): void {
+    for (const [stream, link] of this.#waiting) {
+      const [first] = stream.waiting;
+      if (!first || this.#blocked(link, stream, first)) continue;
+      this.#waiting.delete(stream);
+      for (const packet of stream.waiting.splice(0)) this.#inFlight.add(now, { link, stream, packet });
+    }
+  }
+
+  #blocked(link: Link, { to, heldFrom }: Stream, packet: Packet): boolean {
+    const from = to === link.leader ? link.learner : link.leader;
+    return this.#cut(from, to) || (heldFrom !== null && isFrom(heldFrom, lastZxid(packet)));
+  }
+
+  /**
+   * Holds back the packets for server `to` that are about zxid `from` or later. Pass null as `from` to release them.
+   */
+  hold(link: Link, to: Node, from: bigint | null): void {
+    (to === link.leader ? link.toLeader : link.toLearner).heldFrom = from;
+  }
+}
+
+/** Checks whether `zxid` is at least `first` and has the same epoch. */
+function isFrom(first: bigint, zxid: bigint): boolean {
+  return zxid >= first && epochOf(zxid) === epochOf(first);
+}
+
+/** Returns the last zxid that a packet refers to, or -1 if it is not about a transaction. */
+function lastZxid(packet: Packet): bigint {
+  switch (packet.kind) {
+    case "PROPOSAL":
+    case "INFORM":
+      return lastZxidOf(packet.log);
+    case "COMMIT":
+    case "ACK":
+      return packet.zxid;
+    default:
+      return -1n;
+  }
+}

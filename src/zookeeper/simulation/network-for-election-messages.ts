@@ -1,0 +1,284 @@
+import type { Network as Conditions, LinkEnds } from "../../scenario/model/cluster.ts";
+import { Timeline } from "../../simulation/event-queue.ts";
+import type { Links } from "../../simulation/network-links.ts";
+import { createSeededRandom } from "../../simulation/seeded-random.ts";
+import { Channels } from "../../simulation/tcp-channel.ts";
+import type { Notification } from "../election/vote-notification.ts";
+
+/** A notification in flight, with all recipients that receive it at the same time. Servers are given by index. */
+export interface Delivery {
+  readonly from: number;
+  readonly to: readonly number[];
+  readonly notification: Notification;
+}
+
+/** Called for each notification sent. `lost` is true if the network drops it. */
+export type OnSend = (to: number, notification: Notification, lost: boolean) => void;
+
+/** The notifications that one server is about to send: at most one broadcast, and direct replies by recipient. */
+interface Queued {
+  broadcast: Notification | undefined;
+  direct: Map<number, Notification> | undefined;
+}
+
+/**
+ * Simulates the election connections as QuorumCnxManager manages them. Only the newest unsent notification is kept for
+ * each destination. On reconnection, the last notification is resent if nothing is queued.
+ */
+export class Network {
+  readonly #size: number;
+  readonly #sids: readonly number[];
+  readonly #channels: Channels<number>;
+  /** True if the network randomly drops votes, so an idle network does not mean that every vote arrived. */
+  readonly lossy: boolean;
+  readonly #up: boolean[];
+  readonly #paused: boolean[];
+  #groups: ReadonlySet<number>[] | null = null;
+  #links: Links | null;
+  readonly #unsent: (Notification | undefined)[][] = [];
+  readonly #lastSent: (Notification | undefined)[][] = [];
+  /** The notifications that each server is about to send, by server index. A broadcast is addressed to every voter. */
+  readonly #queued: Queued[] = [];
+  readonly #voters: readonly number[];
+  readonly #isVoter: boolean[];
+  #dirty = false;
+  readonly #inFlight = new Timeline<Delivery>();
+
+  /**
+   * @param sids the sid of each server, by index
+   * @param voters the indexes of the servers that receive broadcasts
+   * @param links per-link conditions, or null if all links are the same
+   */
+  constructor(sids: readonly number[], voters: readonly number[], conditions: Conditions, links: Links | null) {
+    const size = sids.length;
+    this.#size = size;
+    this.#sids = sids;
+    this.#links = links;
+    const conditionsOf = links && ((from: number, to: number) => links.conditions(this.#sid(from), this.#sid(to)));
+    this.#channels = new Channels(conditions, createSeededRandom(conditions.seed), conditionsOf ?? undefined);
+    this.lossy = (conditions.loss > 0 && conditions.loss < 1) || links?.isLossy === true;
+    this.#up = new Array(size).fill(false);
+    this.#paused = new Array(size).fill(false);
+    this.#voters = voters;
+    this.#isVoter = new Array(size).fill(false);
+    for (let server = 0; server < size; server++) this.#reset(server);
+    for (const voter of voters) this.#isVoter[voter] = true;
+  }
+
+  #reset(server: number): void {
+    this.#unsent[server] = [];
+    this.#lastSent[server] = [];
+    this.#queued[server] = { broadcast: undefined, direct: undefined };
+  }
+
+  #sid(server: number): number {
+    return this.#sids[server] ?? -1;
+  }
+
+  /** Checks whether the link from `from` to `to` is intact, regardless of whether the servers are up. */
+  isLinkIntact(from: number, to: number): boolean {
+    if (this.#groups === null && this.#links === null) return true;
+    return this.#carriesAmong(this.#groups, this.#links, from, to);
+  }
+
+  #carriesAmong(groups: readonly ReadonlySet<number>[] | null, links: Links | null, from: number, to: number): boolean {
+    if (groups !== null && !groups.some((group) => group.has(from) && group.has(to))) return false;
+    return links === null || links.carries(this.#sid(from), this.#sid(to));
+  }
+
+  /** Connects a starting server to every reachable server, in both directions. */
+  open(server: number): void {
+    this.#up[server] = true;
+    for (let other = 0; other < this.#size; other++) {
+      this.#connect(server, other);
+      this.#connect(other, server);
+    }
+  }
+
+  /** Disconnects a crashed server and drops its queued notifications and those in flight to and from it. */
+  close(server: number): void {
+    this.#up[server] = false;
+    this.#paused[server] = false;
+    this.#reset(server);
+    this.#drop((from, to) => from === server || to === server);
+  }
+
+  /** Pauses a server without closing its connections. It sends nothing until it resumes. */
+  pause(server: number): void {
+    this.#paused[server] = true;
+  }
+
+  resume(server: number): void {
+    this.#paused[server] = false;
+    this.#dirty = true;
+  }
+
+  /** Partitions the network: only servers in the same group reach each other. Notifications between groups are lost. */
+  partition(groups: readonly ReadonlySet<number>[]): void {
+    this.#change([...groups], this.#links);
+    this.#drop((from, to) => !this.isLinkIntact(from, to));
+  }
+
+  /** Cuts these links and drops the notifications in flight on them. */
+  cut(links: readonly LinkEnds[]): void {
+    this.#change(this.#groups, this.#links?.cut(links) ?? null);
+    this.#drop((from, to) => !this.isLinkIntact(from, to));
+  }
+
+  /** Ends the network partition and restores the links that the scenario's `cut` steps have cut. */
+  heal(): void {
+    this.#change(null, this.#links?.healed() ?? null);
+  }
+
+  /** Drops the notifications in flight on the matching connections. */
+  #drop(matches: (from: number, to: number) => boolean): void {
+    this.#inFlight.replace((delivery) => {
+      const to = delivery.to.filter((server) => !matches(delivery.from, server));
+      return to.length > 0 ? { ...delivery, to } : undefined;
+    });
+  }
+
+  /** Changes which servers can reach each other, and opens the connections that have become possible. */
+  #change(groups: ReadonlySet<number>[] | null, links: Links | null): void {
+    const [oldGroups, oldLinks] = [this.#groups, this.#links];
+    this.#groups = groups;
+    this.#links = links;
+    for (let from = 0; from < this.#size; from++) {
+      for (let to = 0; to < this.#size; to++) {
+        if (!this.#carriesAmong(oldGroups, oldLinks, from, to)) this.#connect(from, to);
+      }
+    }
+  }
+
+  /** Opens one direction of a connection, if the servers can reach each other. */
+  #connect(from: number, to: number): void {
+    if (this.#linked(from, to)) this.#resend(from, to);
+  }
+
+  #linked(from: number, to: number): boolean {
+    return from !== to && this.#up[from] === true && this.#up[to] === true && this.isLinkIntact(from, to);
+  }
+
+  /** Returns the newest notification from one server to another, even if it is still waiting for a connection. */
+  lastSent(from: number, to: number): Notification | undefined {
+    return this.#unsent[from]?.[to] ?? this.#lastSent[from]?.[to];
+  }
+
+  /** Sends the newest notification when a connection opens, even if it was sent before (start of SendWorker.run). */
+  #resend(from: number, to: number): void {
+    const notification = this.lastSent(from, to);
+    if (notification && !this.#hasQueued(from, to)) this.queue(from, to, notification);
+  }
+
+  #hasQueued(from: number, to: number): boolean {
+    const queued = this.#queued[from];
+    if (!queued) return false;
+    return (queued.broadcast !== undefined && this.#isVoter[to] === true) || queued.direct?.has(to) === true;
+  }
+
+  /** Queues a notification for one server, replacing any that has not been sent yet. */
+  queue(from: number, to: number, notification: Notification): void {
+    const queued = this.#queued[from];
+    if (!queued) return;
+    queued.direct ??= new Map();
+    queued.direct.set(to, notification);
+    this.#dirty = true;
+  }
+
+  /** Queues a notification for every other voter, replacing any that have not been sent yet. */
+  broadcast(from: number, notification: Notification): void {
+    const queued = this.#queued[from];
+    if (!queued) return;
+    queued.broadcast = notification;
+    if (queued.direct) for (const to of this.#voters) queued.direct.delete(to);
+    this.#dirty = true;
+  }
+
+  /** Checks whether the send queue to at least one other voter is empty (QuorumCnxManager.haveDelivered). */
+  haveDelivered(from: number): boolean {
+    return this.#voters.some((to) => to !== from && this.#unsent[from]?.[to] === undefined);
+  }
+
+  get hasUnsent(): boolean {
+    return this.#dirty;
+  }
+
+  /** Sends the queued notifications on every open connection, in sender order. */
+  flush(now: number, onSend: OnSend | undefined): void {
+    this.#dirty = false;
+    for (let from = 0; from < this.#size; from++) {
+      const queued = this.#queued[from];
+      if (!queued || this.#paused[from]) continue;
+      const { broadcast, direct } = queued;
+      if (broadcast) {
+        queued.broadcast = undefined;
+        this.#sendToVoters(now, from, broadcast, direct, onSend);
+      }
+      if (!direct) continue;
+      queued.direct = undefined;
+      for (const [to, notification] of direct) {
+        if (!broadcast || !this.#isVoter[to]) this.#sendOne(now, from, to, notification, onSend);
+      }
+    }
+  }
+
+  /**
+   * Sends a notification to all other voters. Copies that arrive at the same time share one `Delivery` where possible.
+   */
+  #sendToVoters(
+    now: number,
+    from: number,
+    broadcast: Notification,
+    direct: ReadonlyMap<number, Notification> | undefined,
+    onSend: OnSend | undefined,
+  ): void {
+    const together = new Map<number, number[]>();
+    for (const to of this.#voters) {
+      if (to === from) continue;
+      const other = direct?.get(to);
+      const channel = this.#channels.between(from, to);
+      if (other || !channel.hasConstantLatency) this.#sendOne(now, from, to, other ?? broadcast, onSend);
+      else if (this.#recordSend(from, to, broadcast, onSend)) {
+        const due = channel.arrival(now);
+        const others = together.get(due);
+        if (others) others.push(to);
+        else together.set(due, [to]);
+      }
+    }
+    for (const [due, to] of together) this.#inFlight.add(due, { from, to, notification: broadcast });
+  }
+
+  #sendOne(now: number, from: number, to: number, notification: Notification, onSend: OnSend | undefined): void {
+    if (!this.#recordSend(from, to, notification, onSend)) return;
+    this.#inFlight.add(this.#channels.between(from, to).arrival(now), { from, to: [to], notification });
+  }
+
+  /**
+   * Records an attempt to send a notification, and returns true if it will arrive. If there is no connection, the
+   * notification is kept for later.
+   */
+  #recordSend(from: number, to: number, notification: Notification, onSend: OnSend | undefined): boolean {
+    const unsent = this.#unsent[from];
+    const lastSent = this.#lastSent[from];
+    if (!unsent || !lastSent) return false;
+    if (!this.#linked(from, to)) {
+      unsent[to] = notification;
+      return false;
+    }
+    unsent[to] = undefined;
+    lastSent[to] = notification;
+    const lost = this.#channels.between(from, to).loses();
+    onSend?.(to, notification, lost);
+    return !lost;
+  }
+
+  /** Returns the arrival time of the next notification, or Infinity if none is in flight. */
+  nextArrival(): number {
+    return this.#inFlight.next();
+  }
+
+  /** Removes and returns the notifications that arrive next, in the order they were sent. */
+  arrivals(): Delivery[] {
+    return this.#inFlight.take();
+  }
+}

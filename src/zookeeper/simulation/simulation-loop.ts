@@ -1,0 +1,417 @@
+import { InputError } from "../../errors/input-error.ts";
+import type { Action, Cluster, CrashPoint, Step } from "../../scenario/model/cluster.ts";
+import { serializeStep } from "../../scenario/normalize/cluster-to-scenario-json.ts";
+import { WaitForecast } from "../../simulation/estimate-number-of-events.ts";
+import { Links } from "../../simulation/network-links.ts";
+import type { ResultEvent, StateReason, TraceEvent } from "../../trace/format/events.ts";
+import { epochOf } from "../../zxid.ts";
+import { QuorumVerifier } from "../election/quorum.ts";
+import { initialServer } from "../election/server-state.ts";
+import type { Notification } from "../election/vote-notification.ts";
+import { type History, loadDatabase } from "../zab/transaction-history.ts";
+import { lastZxidOf } from "../zab/transaction-log.ts";
+import { type Clock, ElectionRunner } from "./election-runner.ts";
+import { TraceReporter } from "./emit-trace-events.ts";
+import { buildInitialHistories, emptyHistory } from "./initial-transaction-logs.ts";
+import { LeaderConnections } from "./leader-connections.ts";
+import { LivelockDetector } from "./livelock-detector.ts";
+import { Network } from "./network-for-election-messages.ts";
+import { type Node, newNode, reportedVote, startProcess } from "./simulated-server.ts";
+
+/** Livelock detection starts after this many abandoned leaders per server, on average, in one scenario step. */
+const electionsBeforeSampling = 1;
+
+/** The simulation's internals, exposed so that the `check` command can choose the order of messages and timeouts. */
+export interface SimulationParts {
+  readonly nodes: readonly Node[];
+  readonly network: Network;
+  readonly processes: ElectionRunner;
+  readonly clock: Clock;
+  readonly report: TraceReporter | undefined;
+  /** Performs the action of a step, without handling the events that it causes. */
+  act(action: Action): void;
+}
+
+/** Simulates a ZooKeeper cluster in virtual time: its servers, its network and the scenario steps that affect them. */
+export class Simulation {
+  readonly #cluster: Cluster;
+  readonly #nodes: readonly Node[];
+  readonly #bySid: ReadonlyMap<number, Node>;
+  readonly #network: Network;
+  readonly #ensemble: LeaderConnections;
+  readonly #report: TraceReporter | undefined;
+  readonly #clock: Clock = { now: 0 };
+  readonly #processes: ElectionRunner;
+  #ensembleNeedsUpdate = false;
+  /**
+   * True once a server has reached the point in its synchronization where the next scenario step crashes it. The
+   * current step then ends early.
+   */
+  #reachedCrashPoint = false;
+  /** How many times servers have abandoned their chosen leader in the current scenario step. */
+  #abandonedLeaders = 0;
+  /**
+   * Servers that the simulation has paused to avoid an endless loop. Their acceptedEpoch is higher than the leader's
+   * epoch, so they would join and leave the leader forever.
+   */
+  readonly #suspended = new Set<Node>();
+  readonly #beforeEvents: (() => void) | undefined;
+
+  /** @param beforeEvents called whenever the simulation is about to deliver messages and fire timers */
+  constructor(cluster: Cluster, emit?: (event: TraceEvent) => void, beforeEvents?: (parts: SimulationParts) => void) {
+    this.#cluster = cluster;
+    const participants = cluster.servers
+      .filter((server) => server.role === "participant")
+      .map(({ sid, weight = 1, group = 0 }) => ({ sid, weight, group }));
+    const verifier = new QuorumVerifier(participants);
+    const histories = buildInitialHistories(cluster);
+    this.#nodes = cluster.servers.map((server, index) => {
+      return newNode(index, server, histories.get(server.sid) as History, verifier, cluster.timing);
+    });
+    this.#bySid = new Map(this.#nodes.map((node) => [node.sid, node]));
+    const voters = this.#nodes.filter((node) => node.voter !== undefined).map((node) => node.index);
+    const sids = this.#nodes.map(({ sid }) => sid);
+    this.#network = new Network(sids, voters, cluster.network, Links.of(cluster));
+    this.#report = emit && new TraceReporter(emit);
+    this.#processes = new ElectionRunner(this.#nodes, this.#network, this.#clock, this.#report, (node) => {
+      this.#ensemble.decided(node);
+      this.#ensembleNeedsUpdate = true;
+    });
+    const carries = (from: number, to: number) => this.#network.isLinkIntact(from, to);
+    this.#ensemble = new LeaderConnections(this.#nodes, verifier, cluster, this.#clock, carries, this.#report, {
+      look: (node, reason) => this.#startElection(node, reason),
+      stops: (node) => {
+        this.#processes.pause(node);
+        this.#reachedCrashPoint = true;
+      },
+      serves: (node, epoch) => this.#processes.establish(node, epoch),
+    });
+    const parts = { nodes: this.#nodes, network: this.#network, processes: this.#processes, clock: this.#clock };
+    this.#beforeEvents =
+      beforeEvents && (() => beforeEvents({ ...parts, report: this.#report, act: (action) => this.#act(action) }));
+    if (cluster.leader !== null) this.#installInitialLeader(cluster.leader);
+  }
+
+  /**
+   * Runs one scenario step: performs its action, such as a crash, then simulates until nothing new happens or the
+   * step's time limit is reached.
+   */
+  run(step: Step, index: number): void {
+    const { action, forMs } = step;
+    this.#report?.event({ type: "step", t: this.#clock.now, index, action: serializeStep(this.#effectiveStep(step)) });
+    this.#reachedCrashPoint = false;
+    const begin = this.#clock.now;
+    const next = this.#cluster.steps[index + 1]?.action;
+    this.#setCrashPoint(next, next?.kind === "fail" ? next.at : undefined);
+    this.#processes.beginStep(action.kind !== "write" && action.kind !== "wait");
+    this.#ensembleNeedsUpdate = true;
+    this.#abandonedLeaders = 0;
+    this.#resumeSuspended(action.kind === "pause" || action.kind === "fail" ? action.sids : []);
+    this.#begin(action);
+    this.#runDueEvents();
+    if (action.kind === "wait") this.#advance(index, begin, action.ms);
+    if (forMs !== undefined) this.#advance(index, begin, forMs);
+    else this.#settle();
+    this.#setCrashPoint(next, undefined);
+  }
+
+  /**
+   * Returns a scenario step as the trace should show it. If a crash was planned `at` a point that was never reached,
+   * omits `at`.
+   */
+  #effectiveStep(step: Step): Step {
+    const { action } = step;
+    if (action.kind !== "fail" || this.#reachedCrashPoint) return step;
+    return { ...step, action: { kind: "fail", sids: action.sids } };
+  }
+
+  /** If the next scenario step crashes servers during synchronization, tells those servers where to stop. */
+  #setCrashPoint(next: Action | undefined, at: CrashPoint | undefined): void {
+    if (next?.kind !== "fail") return;
+    for (const sid of next.sids) this.#node(sid).failsAt = at ?? null;
+  }
+
+  result(): ResultEvent {
+    const leader = this.#ensemble.leader()?.sid ?? null;
+    const { expect } = this.#cluster;
+    const electionEpoch = this.#lastElection(leader);
+    return {
+      type: "result",
+      leader,
+      electionEpoch,
+      rounds: this.#processes.highestRound(electionEpoch),
+      notifications: this.#processes.notifications,
+      t: this.#clock.now,
+      ...(expect && { expect: expect.leader === leader ? "met" : "failed" }),
+      servers: this.#nodes.map((node) => {
+        const { vote, electionEpoch } = reportedVote(node);
+        const state = node.fle?.peerState ?? "DOWN";
+        return { sid: node.sid, state, ...vote, electionEpoch, ...diskOf(node) };
+      }),
+    };
+  }
+
+  #lastElection(leader: number | null): number {
+    if (leader !== null) return this.#bySid.get(leader)?.decided?.electionEpoch ?? 0;
+    return Math.max(0, ...this.#nodes.map((node) => node.fle?.logicalClock ?? 0));
+  }
+
+  #installInitialLeader(sid: number): void {
+    const late = new Set(this.#cluster.steps.flatMap(({ action }) => (action.kind === "start" ? action.sids : [])));
+    const leader = this.#node(sid);
+    const up = this.#nodes.filter((node) => !late.has(node.sid));
+    for (const node of up) {
+      const vote = { leader: sid, zxid: leader.history.zxid, peerEpoch: leader.history.currentEpoch };
+      const current = { vote, electionEpoch: node.startClock, round: 1 };
+      node.fle = initialServer(node.self, current);
+      node.decided = current;
+      // The server is already running, so its next write goes into the current log file. A new file begins only after a
+      // snapshot.
+      const { log, snapshot } = node.history;
+      node.history = { ...node.history, beginsFile: lastZxidOf(log) <= snapshot };
+      this.#network.open(node.index);
+    }
+    this.#ensemble.install(
+      leader,
+      up.filter((node) => node !== leader),
+      this.#cluster.committed,
+    );
+  }
+
+  #node(sid: number): Node {
+    const node = this.#bySid.get(sid);
+    if (!node) throw new Error(`no server ${sid}`);
+    return node;
+  }
+
+  /**
+   * Performs a scenario step's action, and releases the packets that the previous step held back. A crash or partition
+   * happens before the release, so it can destroy those packets.
+   */
+  #begin(action: Action): void {
+    if (action.kind !== "write") {
+      this.#act(action);
+      this.#ensemble.release();
+      return;
+    }
+    this.#ensemble.release();
+    this.#runDueEvents();
+    this.#act(action);
+    // Check the connections after a write, because a leader that has used up its epoch's zxids steps down.
+    this.#ensembleNeedsUpdate = true;
+  }
+
+  #act(action: Action): void {
+    const network = this.#network;
+    switch (action.kind) {
+      case "start":
+      case "restart":
+        for (const sid of action.sids) this.#start(this.#node(sid), action.kind);
+        break;
+      case "fail":
+        for (const node of this.#running(action.sids)) this.#crash(node);
+        break;
+      case "wipe":
+        for (const sid of action.sids) this.#wipe(this.#node(sid));
+        break;
+      case "pause":
+        for (const node of this.#running(action.sids)) this.#processes.pause(node);
+        break;
+      case "resume":
+        for (const node of this.#running(action.sids)) this.#processes.resume(node);
+        break;
+      case "partition":
+        network.partition(action.groups.map((group) => new Set(group.map((sid) => this.#node(sid).index))));
+        break;
+      case "cut":
+        network.cut(action.links);
+        break;
+      case "heal":
+        network.heal();
+        break;
+      case "write":
+        this.#ensemble.write(action.count, action.reach);
+        break;
+      case "wait":
+      // A `command` step controls another protocol, so ZooKeeper ignores it.
+      case "command":
+        break;
+    }
+  }
+
+  /** Returns the servers among `sids` that are running. A server that the scenario started may have exited at once. */
+  #running(sids: readonly number[]): Node[] {
+    return sids.map((sid) => this.#node(sid)).filter(({ fle }) => fle !== null);
+  }
+
+  #start(node: Node, reason: "start" | "restart"): void {
+    // The server is still running if the scenario stopped it with another protocol's command. Crash it first.
+    if (node.fle) this.#crash(node);
+    const { zxid, currentEpoch } = node.history;
+    if (this.#cluster.until === "established" && epochOf(zxid) > currentEpoch) {
+      // QuorumPeer.loadDataBase fails with "The current epoch, 1, is older than the last zxid, …" and the process
+      // exits.
+      this.#report?.state(this.#clock.now, node, node.startClock, "DOWN", "epoch-behind", zxid);
+      return;
+    }
+    startProcess(node);
+    this.#network.open(node.index);
+    this.#startElection(node, reason);
+  }
+
+  #crash(node: Node): void {
+    this.#ensemble.closeConnections(node);
+    this.#processes.crash(node);
+    node.history = loadDatabase(node.history, this.#cluster.commitLogCount);
+  }
+
+  #wipe(node: Node): void {
+    // The server is still running if the scenario stopped it with another protocol's command. Crash it first.
+    if (node.fle) this.#crash(node);
+    node.history = emptyHistory(this.#cluster.commitLogCount);
+    node.decided = null;
+    node.startClock = 0;
+  }
+
+  #startElection(node: Node, reason: StateReason): void {
+    if (reason !== "start" && reason !== "restart") this.#abandonedLeaders++;
+    const isFutile = reason === "leader-behind" && this.#serves(node.learner?.leader);
+    this.#ensemble.closeConnections(node);
+    this.#ensembleNeedsUpdate = true;
+    this.#processes.startElection(node, reason);
+    if (isFutile) this.#suspend(node);
+    else this.#resumeSuspended([]);
+  }
+
+  #serves(sid: number | undefined): boolean {
+    return sid !== undefined && this.#node(sid).leader?.stage === "broadcast";
+  }
+
+  /**
+   * Suspends a server whose acceptedEpoch is higher than the leader's epoch. It would otherwise join and leave that
+   * leader forever. It resumes at the next step, or when another server starts an election.
+   */
+  #suspend(node: Node): void {
+    this.#suspended.add(node);
+    this.#processes.pause(node);
+  }
+
+  #resumeSuspended(exceptSids: readonly number[]): void {
+    for (const node of this.#suspended) {
+      if (node.paused && !exceptSids.includes(node.sid)) this.#processes.resume(node);
+    }
+    this.#suspended.clear();
+  }
+
+  /**
+   * Handles all events that are due now, including any new ones that they cause. Then writes changed vote counts to the
+   * trace.
+   */
+  #runDueEvents(): void {
+    const onSend =
+      this.#report &&
+      ((to: number, notification: Notification, lost: boolean) =>
+        this.#report?.send(this.#clock.now, this.#nodes[to]?.sid ?? -1, notification, lost));
+    let again = true;
+    while (again) {
+      this.#beforeEvents?.();
+      if (this.#network.nextArrival() <= this.#clock.now) this.#processes.deliverArrivals();
+      this.#processes.fireTimeouts();
+      if (this.#network.hasUnsent) this.#network.flush(this.#clock.now, onSend);
+      this.#processes.deliverLoopback();
+      if (this.#ensemble.nextArrival() <= this.#clock.now) {
+        this.#ensemble.deliver();
+        this.#ensembleNeedsUpdate = true;
+      }
+      this.#updateEnsemble();
+      again = this.#network.hasUnsent || this.#processes.hasLoopback || this.#nextArrival() <= this.#clock.now;
+    }
+    this.#ensemble.reportCommits();
+    if (this.#report) for (const node of this.#nodes) this.#report.tally(this.#clock.now, node);
+  }
+
+  #updateEnsemble(): void {
+    const { now } = this.#clock;
+    if (!this.#ensembleNeedsUpdate && this.#ensemble.nextDeadline() > now && this.#ensemble.nextAckTimeout() > now)
+      return;
+    this.#ensembleNeedsUpdate = false;
+    this.#ensemble.update();
+  }
+
+  #nextArrival(): number {
+    return Math.min(this.#network.nextArrival(), this.#ensemble.nextArrival());
+  }
+
+  #nextTime(): number {
+    const limit = Math.min(this.#ensemble.nextDeadline(), this.#ensemble.nextAckTimeout());
+    return Math.min(this.#nextArrival(), limit, this.#processes.nextTimeout());
+  }
+
+  /**
+   * Runs the simulation until virtual time `begin + ms`.
+   *
+   * @param index the 0-based number of the current scenario step, for the error message
+   * @throws InputError as soon as it is clear that the wait would produce too many events
+   */
+  #advance(index: number, begin: number, ms: number): void {
+    const until = begin + ms;
+    const processes = this.#processes;
+    const { tickTime, initLimit, syncLimit, maxNotificationInterval } = this.#cluster.timing;
+    const quietMs = 2 * Math.max(maxNotificationInterval, tickTime * Math.max(initLimit, syncLimit));
+    const forecast = new WaitForecast(this.#clock.now, until, quietMs, processes.maxInputs);
+    for (let next = this.#nextTime(); next <= until && !this.#reachedCrashPoint; next = this.#nextTime()) {
+      this.#clock.now = next;
+      this.#runDueEvents();
+      if (forecast.exceedsLimit(next, processes.inputs, processes.lastProgressMs)) {
+        throw new InputError([{ fault: ["waitTooLong", index + 1, ms, processes.maxInputs] }]);
+      }
+    }
+    if (this.#reachedCrashPoint) return;
+    this.#clock.now = Math.max(this.#clock.now, until);
+  }
+
+  /** Advances virtual time until the servers would only resend their votes, or until a livelock is detected. */
+  #settle(): void {
+    let livelockDetector: LivelockDetector | undefined;
+    let repeats: number | undefined;
+    let givenUp = this.#abandonedLeaders;
+    while (!this.#reachedCrashPoint && repeats === undefined && !this.#settled()) {
+      this.#clock.now = this.#nextTime();
+      this.#runDueEvents();
+      if (this.#abandonedLeaders === givenUp) continue;
+      givenUp = this.#abandonedLeaders;
+      // Do not look for a livelock yet: it is normal for each server to abandon a leader once in a scenario step.
+      if (givenUp <= electionsBeforeSampling * this.#nodes.length) continue;
+      livelockDetector ??= this.#createLivelockDetector();
+      repeats = livelockDetector.check(this.#clock.now);
+    }
+    if (this.#reachedCrashPoint) return;
+    const leader = this.#ensemble.leader()?.sid ?? null;
+    this.#report?.event({ type: "settled", t: this.#clock.now, leader, ...(repeats !== undefined && { repeats }) });
+  }
+
+  #createLivelockDetector(): LivelockDetector {
+    const { latency, loss, slow = [] } = this.#cluster.network;
+    const isRandom = [{ latency, loss }, ...slow].some(
+      (link) => (link.latency && link.latency.min < link.latency.max) || (link.loss ?? 0) > 0,
+    );
+    const { tickTime, initLimit, syncLimit } = this.#cluster.timing;
+    const longestMs = tickTime * Math.max(initLimit, syncLimit);
+    const carries = (from: Node, to: Node) => this.#network.isLinkIntact(from.index, to.index);
+    return new LivelockDetector(
+      this.#nodes,
+      (a, b) => carries(a, b) || carries(b, a),
+      (node) => this.#ensemble.timeUntilTimeout(node),
+      isRandom ? 2 * longestMs : undefined,
+    );
+  }
+
+  #settled(): boolean {
+    if (this.#nextArrival() < Number.POSITIVE_INFINITY) return false;
+    return this.#ensemble.nextDeadline() === Number.POSITIVE_INFINITY && this.#processes.settled();
+  }
+}
+
+function diskOf({ history: { currentEpoch, acceptedEpoch, zxid } }: Node) {
+  return { currentEpoch, acceptedEpoch, lastZxid: zxid };
+}

@@ -1,0 +1,383 @@
+/**
+ * The language-independent data of a glossary term: its names, its place in the Java source, and a command that
+ * demonstrates it. Definitions and translated names are in each language's `glossary.ts`, or on the rules page.
+ */
+interface Term {
+  /** Synonyms of the term. */
+  readonly names: readonly string[];
+  /** Search keywords that are related but not synonyms, such as "snapshot" for SNAP. Several terms may share one. */
+  readonly found?: readonly string[];
+  /** The Java classes or members that implement the term. */
+  readonly java?: readonly string[];
+  /** The arguments to `zk-elect` that demonstrate the term. */
+  readonly run: string;
+}
+
+const clockNames = ["logicalclock", "logical clock", "logical time", "clock", "n.round", "election round"];
+
+export const terms = {
+  election: {
+    names: ["leader election"],
+    found: ["elect"],
+    java: ["FastLeaderElection.lookForLeader"],
+    run: "simulate",
+  },
+
+  // Glossary terms for servers and their roles.
+  server: {
+    names: ["node", "peer"],
+    found: ["QuorumPeer", "machine", "instance", "host"],
+    java: ["QuorumPeer"],
+    run: "simulate",
+  },
+  ensemble: { names: ["cluster"], java: ["QuorumPeer.getView"], run: "simulate --servers 5" },
+  sid: {
+    names: ["myid", "server id"],
+    found: ["id"],
+    java: ["QuorumPeer.getId"],
+    run: "simulate five-server-zxid-wins",
+  },
+  role: { names: ["server role"], java: ["QuorumPeer.ServerState"], run: "simulate observer" },
+  participant: { names: ["voter", "voting member"], java: ["QuorumPeer.LearnerType"], run: "simulate observer" },
+  leader: { names: ["master", "primary"], found: ["coordinator"], java: ["Leader.lead"], run: "simulate" },
+  follower: { names: [], found: ["learner", "slave"], java: ["Follower.followLeader"], run: "simulate" },
+  observer: { names: [], found: ["learner"], java: ["Observer.observeLeader"], run: "simulate observer" },
+  weight: { names: [], java: ["QuorumHierarchical.getWeight"], run: "simulate hierarchical-groups" },
+  groups: {
+    names: [],
+    found: ["group", "QuorumHierarchical"],
+    java: ["QuorumHierarchical.containsQuorum"],
+    run: "simulate hierarchical-groups",
+  },
+
+  // Glossary terms for server states.
+  state: {
+    names: ["server state"],
+    found: ["ServerState"],
+    java: ["QuorumPeer.ServerState"],
+    run: "explain five-server-restart --full",
+  },
+  looking: { names: [], java: ["FastLeaderElection.lookForLeader"], run: "simulate no-quorum" },
+  following: { names: [], java: ["QuorumPeer.makeFollower", "Follower.followLeader"], run: "simulate" },
+  decided: { names: [], java: ["QuorumPeer.makeLeader", "Leader.lead"], run: "simulate" },
+  observing: { names: [], java: ["QuorumPeer.makeObserver", "Observer.observeLeader"], run: "simulate observer" },
+
+  // Glossary terms for votes and notifications.
+  vote: { names: ["ballot"], found: ["voting"], java: ["Vote"], run: "simulate" },
+  notification: {
+    names: [],
+    found: ["message"],
+    java: ["FastLeaderElection.Notification"],
+    run: "simulate --messages",
+  },
+  "external-vote": { names: ["received vote"], java: ["FastLeaderElection.Notification"], run: "simulate --messages" },
+  "internal-vote": {
+    names: ["own vote"],
+    java: ["FastLeaderElection.proposedLeader", "FastLeaderElection.updateProposal"],
+    run: "simulate --messages",
+  },
+  pk: {
+    names: ["to beat"],
+    found: [
+      "beats",
+      "compare votes",
+      "vote order",
+      "total order",
+      "tie",
+      "tie break",
+      "tie breaker",
+      "tiebreaker",
+      "ties broken",
+    ],
+    java: ["FastLeaderElection.totalOrderPredicate"],
+    run: "explain five-server-restart --full",
+  },
+  round: { names: ["exchange"], run: "simulate five-server-restart" },
+  "same-election": { names: [], found: ["same"], java: ["FastLeaderElection.lookForLeader"], run: "simulate" },
+  "newer-election": {
+    names: [],
+    found: ["newer"],
+    java: ["FastLeaderElection.lookForLeader"],
+    run: "simulate higher-clock-loses",
+  },
+  "older-election": {
+    names: [],
+    found: ["older"],
+    java: ["FastLeaderElection.lookForLeader"],
+    run: "simulate higher-clock-loses",
+  },
+
+  // Glossary terms for zxids and epochs.
+  zxid: {
+    names: ["transaction id"],
+    found: ["last write", "last zxid", "lastLoggedZxid", "lastProcessedZxid"],
+    java: ["Vote.zxid"],
+    run: "simulate epoch-beats-zxid",
+  },
+  electionEpoch: {
+    names: ["election epoch", ...clockNames],
+    java: ["FastLeaderElection.logicalclock"],
+    run: "simulate higher-clock-loses",
+  },
+  peerEpoch: { names: ["peer epoch"], java: ["Vote.peerEpoch"], run: "simulate old-epoch-loses" },
+  currentEpoch: {
+    names: ["current epoch"],
+    java: ["QuorumPeer.getCurrentEpoch"],
+    run: "simulate old-epoch-loses --phases",
+  },
+  acceptedEpoch: {
+    names: ["accepted epoch"],
+    java: ["QuorumPeer.getAcceptedEpoch"],
+    run: "simulate leader-dies-in-discovery --phases",
+  },
+
+  // Glossary terms for counting votes and deciding.
+  recvset: { names: ["received votes"], java: ["FastLeaderElection.lookForLeader"], run: "explain --full" },
+  outofelection: {
+    names: ["out of election"],
+    java: ["FastLeaderElection.receivedFollowingNotification"],
+    run: "explain late-joiner --full",
+  },
+  majority: {
+    names: ["quorum", "more than half"],
+    found: ["minority", "QuorumMaj", "fault tolerance", "2n+1", "n/2+1"],
+    java: ["QuorumMaj.containsQuorum"],
+    run: "simulate no-quorum",
+  },
+  tally: {
+    names: [],
+    found: ["count", "voteSet"],
+    java: ["FastLeaderElection.getVoteTracker", "SyncedLearnerTracker.hasAllQuorums"],
+    run: "simulate --messages",
+  },
+  validity: {
+    names: ["valid vote", "validity check"],
+    java: ["FastLeaderElection.validVoter"],
+    run: "explain observer --full",
+  },
+  finalizeWait: {
+    names: ["finalize wait"],
+    found: ["200 ms", "200 毫秒", "wait", "delay"],
+    java: ["FastLeaderElection.finalizeWait"],
+    run: "simulate better-vote-in-time",
+  },
+  notTimeout: {
+    names: ["notification timeout"],
+    found: ["backoff", "timeout"],
+    java: ["FastLeaderElection.minNotificationInterval", "FastLeaderElection.maxNotificationInterval"],
+    run: "simulate no-quorum --messages",
+  },
+  "late-server": {
+    names: ["late joiner"],
+    found: ["joins"],
+    java: ["FastLeaderElection.checkLeader"],
+    run: "simulate late-joiner",
+  },
+  FastLeaderElection: {
+    names: ["FLE", "fast leader election"],
+    found: [
+      "electionAlg",
+      "election algorithm",
+      "LeaderElection",
+      "AuthFastLeaderElection",
+      "basic paxos",
+      "fast paxos",
+    ],
+    java: ["QuorumPeer.createElectionAlgorithm"],
+    run: "rules --source",
+  },
+
+  // Glossary terms for sending and receiving votes.
+  Messenger: {
+    names: [],
+    found: ["WorkerSender", "WorkerReceiver", "sendqueue", "recvqueue of FastLeaderElection"],
+    java: ["FastLeaderElection.Messenger", "FastLeaderElection.sendqueue", "FastLeaderElection.recvqueue"],
+    run: "explain --source",
+  },
+  queueSendMap: {
+    names: ["send queue"],
+    found: ["SendWorker", "lastMessageSent"],
+    java: ["QuorumCnxManager.queueSendMap", "QuorumCnxManager.lastMessageSent"],
+    run: "explain five-server-cold-start --full",
+  },
+  recvQueue: {
+    names: ["receive queue"],
+    found: ["RecvWorker"],
+    java: ["QuorumCnxManager.recvQueue", "QuorumCnxManager.RecvWorker"],
+    run: "explain --source",
+  },
+  QuorumCnxManager: {
+    names: [],
+    found: ["NIO", "Listener"],
+    java: ["QuorumCnxManager.toSend", "QuorumCnxManager.Listener"],
+    run: "explain --source",
+  },
+  ports: {
+    names: [],
+    found: ["port", "2181", "2888", "3888", "election port", "quorum port", "clientPort"],
+    java: ["QuorumPeer.QuorumServer"],
+    run: "rules --source",
+  },
+
+  // Glossary terms for the phases after the election.
+  recovery: {
+    names: ["crash recovery", "recovery mode"],
+    found: ["crash", "failure", "failover", "high availability"],
+    run: "simulate --phases",
+  },
+  discovery: { names: [], java: ["Leader.getEpochToPropose"], run: "simulate --phases" },
+  synchronization: { names: ["sync"], java: ["LearnerHandler.syncFollower"], run: "simulate far-behind --phases" },
+  broadcast: {
+    names: ["atomic broadcast"],
+    found: ["proposal", "data consistency"],
+    java: ["Leader.propose", "Leader.tryToCommit"],
+    run: "simulate --phases",
+  },
+  established: { names: [], java: ["Leader.waitForNewLeaderAck"], run: "simulate --phases" },
+  DIFF: {
+    names: [],
+    found: ["committedLog", "commitLogCount"],
+    java: ["LearnerHandler.syncFollower"],
+    run: "simulate --phases",
+  },
+  TRUNC: {
+    names: [],
+    found: ["truncate"],
+    java: ["LearnerHandler.syncFollower"],
+    run: "simulate deposed-leader --phases",
+  },
+  SNAP: { names: [], found: ["snapshot"], java: ["LearnerHandler.syncFollower"], run: "simulate far-behind --phases" },
+  NEWLEADER: { names: [], java: ["Leader.NEWLEADER", "Leader.waitForNewLeaderAck"], run: "simulate --phases" },
+  UPTODATE: { names: [], java: ["Leader.UPTODATE", "Learner.syncWithLeader"], run: "simulate --phases" },
+  commit: {
+    names: ["committed"],
+    found: ["confirmed", "ack", "acknowledgement"],
+    java: ["Leader.tryToCommit"],
+    run: "simulate leader-fails-after-commit",
+  },
+  "two-phase-commit": {
+    names: ["2PC"],
+    found: ["two phases"],
+    java: ["Leader.propose", "Leader.processAck", "Leader.commit"],
+    run: "simulate leader-fails-after-commit",
+  },
+  tickTime: {
+    names: ["tick"],
+    found: ["initLimit", "syncLimit", "heartbeat", "ping", "timeout"],
+    java: ["QuorumPeer.getTickTime", "QuorumPeer.getInitLimit", "QuorumPeer.getSyncLimit"],
+    run: "simulate paused-leader",
+  },
+  Zab: { names: ["ZAB protocol", "ZooKeeper atomic broadcast"], found: ["Paxos", "consensus"], run: "compare" },
+
+  // Glossary terms for clients and other systems.
+  partition: { names: ["network split"], found: ["CAP", "CP", "AP", "consistency"], run: "simulate partition" },
+  "split-brain": { names: [], found: ["two leaders", "gc pause"], run: "simulate paused-leader" },
+  fencing: { names: ["fencing token"], found: ["fence", "lease"], run: "simulate latch-suspended" },
+  "herd-effect": { names: ["thundering herd"], found: ["herd"], run: "simulate znode-herd" },
+  znode: {
+    names: [],
+    found: [
+      "ephemeral",
+      "ephemeral node",
+      "ephemeral sequential",
+      "sequential",
+      "persistent",
+      "sequential node",
+      "sequence number",
+    ],
+    run: "simulate latch-without-herd",
+  },
+  watch: { names: ["watcher"], run: "simulate znode-herd" },
+  session: { names: [], found: ["timeout", "heartbeat"], run: "simulate latch-suspended" },
+  LeaderLatch: {
+    names: ["latch"],
+    found: ["CloseMode", "SILENT", "NOTIFY_LEADER", "hasLeadership", "await", "isLeader", "notLeader"],
+    java: ["LeaderLatch.hasLeadership", "LeaderLatch.await", "LeaderLatch.CloseMode", "LeaderLatchListener.notLeader"],
+    run: "simulate latch-closes",
+  },
+  LeaderSelector: {
+    names: ["selector"],
+    found: ["takeLeadership", "requeue", "autoRequeue"],
+    java: ["LeaderSelectorListener.takeLeadership", "LeaderSelector.autoRequeue", "LeaderSelector.requeue"],
+    run: "simulate selector-in-turns",
+  },
+  controller: {
+    names: ["Kafka controller"],
+    found: ["controller epoch", "StaleControllerEpoch"],
+    run: "simulate kafka-controller-fails",
+  },
+  ISR: { names: ["in-sync replicas"], run: "simulate kafka-offline-partition" },
+  KRaft: {
+    names: ["Kafka Raft"],
+    found: ["process.roles", "controller.quorum.voters", "quorum controller"],
+    run: "simulate raft-leader-fails",
+  },
+  PartitionLeaderSelector: {
+    names: [],
+    found: [
+      "NoOp",
+      "OfflinePartition",
+      "ReassignedPartition",
+      "PreferredReplica",
+      "ControlledShutdown",
+      "NoOpLeaderSelector",
+      "OfflinePartitionLeaderSelector",
+      "ReassignedPartitionLeaderSelector",
+      "PreferredReplicaPartitionLeaderSelector",
+      "ControlledShutdownLeaderSelector",
+      "preferred replica",
+    ],
+    run: "simulate kafka-preferred-replica",
+  },
+  candidate: { names: [], found: ["Raft term", "term"], run: "simulate raft-leader-fails" },
+  "pre-vote": { names: ["preVote"], run: "simulate raft-pre-vote" },
+  "zen-discovery": { names: ["Zen"], found: ["elected master"], run: "simulate elasticsearch-master-fails" },
+  minimum_master_nodes: {
+    names: ["discovery.zen.minimum_master_nodes"],
+    found: ["master-eligible"],
+    run: "simulate elasticsearch-two-masters",
+  },
+} as const satisfies Record<string, Term>;
+
+export type TermId = keyof typeof terms;
+
+export function termOf(id: TermId): Term {
+  return terms[id];
+}
+
+/** Normalizes a term for lookup: ignores case and a trailing `()`, and treats spaces, dashes and underscores alike. */
+export function normalizeTermName(name: string): string {
+  return name
+    .toLowerCase()
+    .replace(/\(\)$/, "")
+    .replace(/[\s_-]+/g, " ")
+    .trim();
+}
+
+/**
+ * Extracts the substrings of a phrase that could be glossary names, starting with the whole phrase. For example, `sid
+ * (myid)` also yields `sid` and `myid`.
+ */
+export function extractCandidateNames(phrase: string): string[] {
+  const parts = phrase.replaceAll("#", ".").split(/[(),/|，、（）]+/);
+  const names = parts.flatMap((part) => {
+    const identifiers = part.match(/[A-Za-z_][\w.]*/g) ?? [];
+    const words = adjacentRuns(part.trim().split(/\s+/)).map((run) => run.join(" "));
+    return [part, ...words, ...identifiers, ...identifiers.flatMap((name) => name.split(".").reverse())];
+  });
+  // Chinese has no spaces between words, so try every sequence of adjacent characters.
+  const chinese = (phrase.match(/\p{Script=Han}+/gu) ?? []).flatMap((text) => adjacentRuns([...text]));
+  const all = [phrase, ...names, ...chinese.map((run) => run.join(""))];
+  return [...new Set(all.map((name) => name.trim()))].filter((name) => name !== "");
+}
+
+/** The maximum length of a term's name, in words or Chinese characters. */
+const maxNameLength = 8;
+
+/** Returns all slices of 2 to `maxNameLength` items, longest first. Example: a, b, c gives abc, ab and bc. */
+function adjacentRuns(all: readonly string[]): string[][] {
+  const longest = Math.min(all.length, maxNameLength);
+  return Array.from({ length: Math.max(0, longest - 1) }, (_, shorter) => longest - shorter).flatMap((length) =>
+    Array.from({ length: all.length - length + 1 }, (_, at) => all.slice(at, at + length)),
+  );
+}

@@ -1,0 +1,200 @@
+/**
+ * Finds the FAQ entry that answers a question. Matching uses each word's "meaning": a language-independent category
+ * such as `why` or `fails`.
+ */
+import { en, type FaqMessages } from "../../locales/en/faq.ts";
+import type { QuorumCounts } from "../../locales/en/quorum-size-answers.ts";
+import type { TermId } from "../content/glossary-terms.ts";
+import { type FaqEntry, faqAnswers } from "./question-patterns.ts";
+import { isNumeral } from "./quorum-size-questions.ts";
+import type { Token } from "./tokenize.ts";
+
+type WordCategory = keyof FaqMessages;
+type Meaning = WordCategory | TermId | "epoch";
+
+/** Word categories that may appear in any question without affecting which FAQ entry matches. */
+const neutralMeanings: readonly Meaning[] = ["filler", "how", "what", "needs", "and", "server", "ensemble"];
+
+/** Word categories that may appear in a request for a definition, such as "what is a zxid". */
+const definitionMeanings: readonly WordCategory[] = [
+  "filler",
+  "how",
+  "what",
+  "needs",
+  "and",
+  "acts",
+  "purpose",
+  "differ",
+];
+/** Terms such as "server" that are too common to show what a question is about. The most common group comes first. */
+const generalTerms: readonly (readonly string[])[] = [
+  ["server", "ensemble"],
+  ["leader", "follower", "election", "vote", "Zab"],
+  ["state", "role"],
+];
+
+/** A parsed question pattern. Example: [["why", "purpose"], ["majority"]] means (why or purpose) and majority. */
+type Pattern = readonly (readonly string[])[];
+
+/**
+ * Returns the FAQ entry with the longest pattern that matches the question. The `fits` callback can reject a pattern.
+ */
+function findBestEntry(
+  words: readonly Token[],
+  fits: (parts: Pattern, besides: readonly string[]) => boolean,
+): FaqEntry | undefined {
+  const fitting = faqAnswers.flatMap(({ entry, patterns, alsoAllowed = "" }) =>
+    patterns
+      .map(parsePattern)
+      .filter((parts) => parts.every((part) => words.some((word) => canMean(word, part))))
+      .filter((parts) => fits(parts, alsoAllowed.split(" ")))
+      .map((parts) => ({ entry, parts: parts.length })),
+  );
+  const [best] = fitting.toSorted((a, b) => b.parts - a.parts);
+  return best?.entry;
+}
+
+/** Returns the FAQ entry that matches a question exactly, with no word left over, or undefined. */
+export function findFaqEntry(words: readonly Token[]): FaqEntry | undefined {
+  if (words.some(({ meanings }) => meanings.size === 0)) return undefined;
+  const best = findBestEntry(words, (parts, besides) =>
+    words.every((word) => canMean(word, [...parts.flat(), ...besides, ...neutralMeanings])),
+  );
+  return best ?? findDefinitionEntry(words);
+}
+
+/**
+ * Ranks the FAQ entries for a question, best first. An entry scores if one of its patterns matches, and for each rare
+ * word that it shares with the question.
+ */
+export function rankFaqEntries(question: readonly Token[]): FaqEntry[] {
+  const words = withoutNumerals(question);
+  const common = [...neutralMeanings, ...generalTerms.flat(), ...questionMeanings, "elects", "not"];
+  const specific = words.filter((word) => !canMean(word, common));
+  const scored = faqAnswers.map(({ entry, patterns: asked, alsoAllowed = "" }) => {
+    const patterns = asked.map(parsePattern);
+    const matching = patterns.filter((parts) => parts.every((part) => words.some((word) => canMean(word, part))));
+    const longest = Math.max(0, ...matching.map(({ length }) => length));
+    const named = specific.filter((word) => canMean(word, patterns.flat(2)));
+    const rarity = named.reduce((sum, word) => sum + 2 / countEntriesWith(word), 0);
+    const covered = words.filter((word) => canMean(word, [...patterns.flat(2), ...alsoAllowed.split(" ")])).length;
+    return { entry, score: longest + rarity + covered / (4 * words.length) };
+  });
+  return scored
+    .filter(({ score }) => score > 0)
+    .toSorted((a, b) => b.score - a.score)
+    .map(({ entry }) => entry);
+}
+
+/** Drops the numbers from a question. A question that mentions "5 servers" need not be about the number of servers. */
+function withoutNumerals(words: readonly Token[]): readonly Token[] {
+  return words.filter(({ text }) => !isNumeral(text));
+}
+
+function countEntriesWith(word: Token): number {
+  return faqAnswers.filter(({ patterns }) => canMean(word, patterns.flatMap(parsePattern).flat())).length;
+}
+
+function parsePattern(pattern: string): Pattern {
+  return pattern.split(" ").map((part) => part.split("|"));
+}
+
+/** The FAQ entries that may be printed below a calculation such as "3 of 7 servers may fail". */
+const quorumEntryIds: readonly string[] = ["service", "odd", "majority", "two-at-least", "half-survives"];
+const quorumMeanings: readonly Meaning[] = ["howMany", "majority", "fails", "works", "acts", "needs", "tally", "least"];
+
+/**
+ * Returns the FAQ entry to print below a computed quorum size. Returns undefined if the question is not about quorum
+ * sizes.
+ *
+ * @param entry the entry that the question's words match, if any
+ */
+export function findQuorumFaqEntry(
+  entry: FaqEntry | undefined,
+  counts: readonly QuorumCounts[],
+  words: readonly Token[],
+): FaqEntry | undefined {
+  const id = entry && ("question" in entry ? entry.question : "myth" in entry ? entry.myth : "");
+  const isAsked =
+    withoutNumerals(words).some((word) => canMean(word, quorumMeanings)) &&
+    !words.some((word) => canMean(word, ["who", "why", "howLong"]));
+  if (entry ? !quorumEntryIds.includes(id ?? "") : !isAsked) return undefined;
+  if (counts.every(({ servers }) => servers <= 2)) return { myth: "two-at-least" };
+  return entry && id !== "two-at-least" ? entry : { question: "service" };
+}
+
+/**
+ * Finds an FAQ entry for a question that has no exact match. Returns the best partial match, or else the glossary terms
+ * in the question, or else undefined.
+ */
+export function findClosestFaqEntry(words: readonly Token[]): FaqEntry | undefined {
+  if (!words.some((word) => canMean(word, questionMeanings))) return undefined;
+  const best = findBestEntry(withoutNumerals(words), (parts) => parts.length > 1 || isSpecific(parts));
+  const terms = [...new Set(findSubjectTerms(words).flatMap(({ meanings }) => termsAmong(meanings)))];
+  return best ?? (terms.length > 0 ? { terms: terms.slice(0, maxTerms) } : undefined);
+}
+
+/** Word categories that alone show what a question is about, such as `paxos`. */
+const specificMeanings = "firstStart ties sites grows speed consistent sequence paxos odd leadsNow uncommitted".split(
+  " ",
+);
+
+function isSpecific(parts: Pattern): boolean {
+  return parts.flat().every((part) => specificMeanings.includes(part));
+}
+
+/** The maximum number of terms shown as the closest match. A longer list would not help the reader. */
+const maxTerms = 3;
+/** Word categories that show that a phrase is a question, such as `why` and `how`. */
+const questionMeanings: readonly WordCategory[] = [
+  "why",
+  "what",
+  "how",
+  "when",
+  "who",
+  "howLong",
+  "howMany",
+  "differ",
+  "handles",
+  "filler",
+];
+
+/** Returns the glossary terms to show if the question only asks for their definitions. */
+function findDefinitionEntry(words: readonly Token[]): FaqEntry | undefined {
+  const subjects = findSubjectTerms(words);
+  const isAsked = (word: Token) =>
+    subjects.includes(word) || canMean(word, [...definitionMeanings, ...generalTerms.flat()]);
+  const terms = [...new Set(subjects.map(({ meanings }) => termsAmong(meanings).join(" ")))];
+  if (terms.length === 0 || (terms.length > 1 && !isList(words)) || !words.every(isAsked)) return undefined;
+  return { terms: [...new Set(terms.flatMap((one) => one.split(" ")))] };
+}
+
+/**
+ * Returns the glossary terms that a phrase is about. Ignores general terms such as "server" if it has more specific
+ * ones.
+ */
+export function findSubjectTerms(words: readonly Token[]): readonly Token[] {
+  const named = words.filter(({ meanings }) => termsAmong(meanings).length > 0);
+  const tests = [
+    (word: Token) => !canMean(word, definitionMeanings),
+    ...(isList(words) ? generalTerms.slice(0, 1) : generalTerms).map(
+      (ids) => (word: Token) => !termsAmong(word.meanings).every((id) => ids.includes(id)),
+    ),
+  ];
+  return tests.reduce((remaining, test) => (remaining.some(test) ? remaining.filter(test) : remaining), named);
+}
+
+/** Checks whether a phrase asks about several terms together, as in `leader / follower` or `zxid 和 epoch 的区别`. */
+function isList(words: readonly Token[]): boolean {
+  return (
+    words.every(({ meanings }) => termsAmong(meanings).length > 0) || words.some((w) => canMean(w, ["differ", "and"]))
+  );
+}
+
+function termsAmong(means: ReadonlySet<string>): string[] {
+  return [...means].filter((one) => !Object.hasOwn(en, one));
+}
+
+function canMean({ meanings: means }: Token, meanings: readonly string[]): boolean {
+  return meanings.some((one) => means.has(one));
+}

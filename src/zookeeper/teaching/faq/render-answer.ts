@@ -1,0 +1,158 @@
+/** The output of `zk-elect rules TERM`, as blocks for display and as data for JSON. */
+import { type Language, languages } from "../../../locales/languages.ts";
+import type { Block } from "../../../render/document-element-types.ts";
+import type { QuorumCounts } from "../../locales/en/quorum-size-answers.ts";
+import {
+  glossaryMessagesOf,
+  mythMessagesOf,
+  quorumAnswerMessagesOf,
+  rulesMessagesOf,
+  sourceTourMessagesOf,
+} from "../../locales/translations.ts";
+import { findTourStop, type TourStop } from "../content/source-code-tour.ts";
+import {
+  buildRulesData,
+  findRulesForTerm,
+  type RulesData,
+  renderTermRules,
+} from "../reference-pages/election-rules-overview.ts";
+import {
+  type Entry,
+  findTermsByName,
+  getGlossaryEntry,
+  renderGlossaryEntry,
+} from "../reference-pages/render-glossary-term.ts";
+import { listMyths, type MythEntry, renderMyths } from "../reference-pages/render-misconceptions.ts";
+import { renderTourStop } from "../reference-pages/render-source-code-tour.ts";
+import type { FaqEntry } from "./question-patterns.ts";
+
+export interface FaqPage {
+  readonly blocks: readonly Block[];
+  readonly data: RulesData & {
+    readonly terms: readonly Entry[];
+    readonly myths: readonly MythEntry[];
+    readonly counted?: readonly Counted[];
+    readonly nearest?: true;
+    readonly related?: readonly RelatedEntry[];
+  };
+}
+
+/** An FAQ entry that is suggested below the main answer, because it also matches the question. */
+export interface RelatedEntry {
+  readonly heading: string;
+  /** The command that shows the entry. */
+  readonly command: string;
+}
+
+/** An answer that is computed from the numbers in a question, such as how many of 7 servers may fail. */
+export interface Counted extends QuorumCounts {
+  readonly answer: string;
+  readonly why: string;
+  /** A command that demonstrates the answer. Absent for more than 15 servers. */
+  readonly command?: string;
+}
+
+/**
+ * Builds a page from all glossary terms, election rules and Java methods that match these names, or returns undefined.
+ */
+export function buildPageForNames(names: readonly string[], language: Language): FaqPage | undefined {
+  const rules = rulesMessagesOf(language);
+  const { rules: lines, epochs } = buildRulesData(rules);
+  const ids = [...new Set(names.flatMap((name) => findTermsByName(name, languages.map(glossaryMessagesOf))))];
+  const about = findRulesForTerm(rules, ...names, ...(ids.length === 1 ? ids : []));
+  const entries = ids.map((id) => getGlossaryEntry(id, glossaryMessagesOf(language), [...lines, ...epochs]));
+  const [name = ""] = names;
+  const place = ids.length === 0 ? findTourStop(name) : undefined;
+  if (entries.length === 0 && !place && Object.values(about).every((found) => found.length === 0)) return undefined;
+  const myths = ids.length === 1 ? listMyths(mythMessagesOf(language), ids[0]) : [];
+  return buildPage({ about, entries, place, myths }, language);
+}
+
+/** Builds the page for an FAQ entry, including related content. */
+export function buildPageForEntry(entry: FaqEntry, language: Language): FaqPage | undefined {
+  if ("terms" in entry) {
+    const page = buildPageForNames(entry.terms, language);
+    const first = entry.question && buildPageForEntry({ question: entry.question }, language);
+    return page && first ? joinPages(first, page) : page;
+  }
+  if ("myth" in entry) {
+    const myths = listMyths(mythMessagesOf(language)).filter(({ id }) => id === entry.myth);
+    return buildPage({ about: findRulesForTerm(rulesMessagesOf(language)), entries: [], myths }, language);
+  }
+  const id = "question" in entry ? entry.question : entry.misunderstanding;
+  const found = findRulesForTerm(rulesMessagesOf(language), id);
+  const questions = found.questions.filter((one) => one.id === id);
+  const page = buildPage({ about: { ...found, rules: [], epochs: [], questions }, entries: [], myths: [] }, language);
+  // The page has only one question, so use that as the heading instead of "Common questions".
+  return questions.length > 0 ? { ...page, blocks: page.blocks.slice(1) } : page;
+}
+
+function joinPages(first: FaqPage, { blocks, data }: FaqPage): FaqPage {
+  const questions = [...first.data.questions, ...data.questions.filter(({ id }) => id !== first.data.questions[0]?.id)];
+  return { blocks: [...first.blocks, ...blocks], data: { ...data, questions } };
+}
+
+/** Adds computed answers, such as how many of 7 servers may fail, to the top of an FAQ page. */
+export function prependQuorumAnswers(
+  counts: readonly QuorumCounts[],
+  { blocks, data }: FaqPage,
+  language: Language,
+): FaqPage {
+  const { describe } = quorumAnswerMessagesOf(language);
+  const counted = counts.map((one): Counted => ({ ...one, ...describe(one), ...commandFor(one) }));
+  return {
+    blocks: [
+      ...counted.flatMap(({ answer, why, command }): Block[] => [
+        { kind: "subheading", text: answer, ...(command !== undefined && { note: command }) },
+        { kind: "line", text: why },
+      ]),
+      ...blocks,
+    ],
+    data: { ...data, counted },
+  };
+}
+
+/** The largest ensemble for which a command is suggested. Longer lists of sids are hard to read. */
+const maxServersInCommand = 15;
+
+/** Builds a `simulate` command in which the servers with the highest ids fail, including the leader. */
+function commandFor({ servers, mayFail, failed = mayFail }: QuorumCounts): Pick<Counted, "command"> {
+  if (servers > maxServersInCommand) return {};
+  const last = Array.from({ length: failed }, (_, at) => servers - failed + 1 + at);
+  const failing = failed > 0 ? ` --leader ${servers} --fail ${last.join()}` : "";
+  return { command: `zk-elect simulate --servers ${servers}${failing}` };
+}
+
+/** Prepends a notice that the FAQ answer is only the closest match and may not fit the user's question. */
+export function markAsClosestMatch({ blocks, data }: FaqPage, language: Language): FaqPage {
+  const { nearest } = rulesMessagesOf(language);
+  return { blocks: [{ kind: "line", text: nearest }, ...blocks], data: { ...data, nearest: true } };
+}
+
+/** Prepends a notice that the FAQ answer is the best search result for the user's question. */
+export function markAsBestMatch({ blocks, data }: FaqPage, language: Language): FaqPage {
+  return { blocks: [{ kind: "line", text: rulesMessagesOf(language).bestMatch }, ...blocks], data };
+}
+
+interface Found {
+  /** The rules, questions and misconceptions that match the user's search. */
+  readonly about: RulesData;
+  readonly entries: readonly Entry[];
+  readonly place?: TourStop | undefined;
+  readonly myths: readonly MythEntry[];
+}
+
+function buildPage({ about, entries, place, myths }: Found, language: Language): FaqPage {
+  const rules = rulesMessagesOf(language);
+  // Leave out rules that a glossary entry already shows.
+  const rest = { ...about, rules: about.rules.filter((rule) => !entries.some(({ id }) => id === rule.id)) };
+  const isHeaded = rest.misunderstandings.length > 0 || myths.length === 0;
+  const blocks: Block[] = [
+    ...entries.flatMap((entry) => renderGlossaryEntry(entry, glossaryMessagesOf(language), entries.length > 1)),
+    ...(place ? renderTourStop(place, sourceTourMessagesOf(language)) : []),
+    ...renderTermRules(rules, rest),
+    ...(isHeaded ? [] : [{ kind: "heading", text: rules.notTrue.title } as const]),
+    ...renderMyths(myths, rules.quoted),
+  ];
+  return { blocks, data: { ...about, terms: entries, myths } };
+}

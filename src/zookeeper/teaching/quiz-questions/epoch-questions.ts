@@ -1,0 +1,79 @@
+/** Builds quiz questions about two numbers that are often confused: a leader's epoch and the election epoch. */
+import type { DecideEvent, ReceiveEvent, StateEvent, VoteEvent } from "../../../trace/format/events.ts";
+import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
+import { buildChoices, type ClockQuestion, type EpochQuestion } from "./question-types.ts";
+
+const ascending = (a: number, b: number) => a - b;
+
+export function epochQuestions(view: ZooKeeperView): EpochQuestion[] {
+  return view.ofType("epoch").flatMap(({ event, index, line }) => {
+    const { sid, leader, file, epoch, heard } = event;
+    if (sid !== leader || file !== "acceptedEpoch" || !heard) return [];
+    const accepted = Math.max(...heard.map((one) => one.epoch));
+    const decisions = view.ofType("decide", { from: 0, to: index });
+    const decision = decisions.findLast(({ event }) => event.sid === sid);
+    const election = decision?.event.electionEpoch;
+    const choices = buildChoices<number>(
+      epoch,
+      [
+        ["epoch-is-clock", election],
+        ["epoch-stays", accepted],
+      ],
+      ascending,
+    );
+    return choices ? [{ kind: "epoch", leader, accepted, choices, before: index, lines: [line] }] : [];
+  });
+}
+
+/** Tracks a LOOKING server's election epoch and vote changes, to build a quiz question from them. */
+interface LookingServer {
+  readonly was: number;
+  changes: number;
+  clock: number;
+  newer: ClockQuestion["newer"];
+  /** The event index of the server's latest vote, which shows its election epoch. */
+  last: number;
+}
+
+export function clockQuestions(view: ZooKeeperView): ClockQuestion[] {
+  const questions: ClockQuestion[] = [];
+  const lookingServers = new Map<number, LookingServer>();
+  view.trace.events.forEach((event, index) => {
+    if (event.type === "state") begin(event, index);
+    if (event.type === "vote" && event.by !== "initial") change(event, index);
+    if (event.type === "receive" && event.by === "electionEpoch" && event.outcome !== "replied") hear(event);
+    if (event.type === "decide" && event.via === "quorum") ask(event, index);
+  });
+  return questions;
+
+  function begin({ sid, to, electionEpoch: clock }: StateEvent, last: number): void {
+    if (to === "LOOKING") lookingServers.set(sid, { was: clock - 1, changes: 0, clock, newer: undefined, last });
+    else lookingServers.delete(sid);
+  }
+
+  function change({ sid, electionEpoch }: VoteEvent, index: number): void {
+    const looking = lookingServers.get(sid);
+    if (!looking) return;
+    looking.clock = electionEpoch;
+    looking.changes++;
+    looking.last = index;
+  }
+
+  function hear({ sid, from, electionEpoch }: ReceiveEvent): void {
+    const looking = lookingServers.get(sid);
+    if (looking) looking.newer = { sid: from, electionEpoch };
+  }
+
+  function ask({ sid }: DecideEvent, before: number): void {
+    const looking = lookingServers.get(sid);
+    if (!looking || looking.changes === 0) return;
+    const { was, changes, clock, newer, last } = looking;
+    const choices = buildChoices<number>(
+      clock,
+      [newer ? ["clock-counts-up", was + 1] : ["epoch-per-vote", was + 1 + changes], ["clock-stays", was]],
+      ascending,
+    );
+    const asked = { before, lines: [view.lineOf(last)] };
+    if (choices) questions.push({ kind: "clock", sid, was, changes, newer, choices, ...asked });
+  }
+}

@@ -1,0 +1,84 @@
+import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
+import { clockQuestions, epochQuestions } from "./epoch-questions.ts";
+import { decisionQuestions, leaderQuestions } from "./leader-questions.ts";
+import type { Question } from "./question-types.ts";
+import { dataQuestions, lastWriteQuestions } from "./questions-about-lost-writes.ts";
+import { voteQuestions } from "./vote-questions.ts";
+
+/**
+ * Builds every possible quiz question about an election, in chronological order.
+ *
+ * @param view a complete ZooKeeper trace that includes notifications
+ */
+export function buildQuestions(view: ZooKeeperView): Question[] {
+  const all: Question[] = [
+    ...leaderQuestions(view),
+    ...voteQuestions(view),
+    ...decisionQuestions(view),
+    ...clockQuestions(view),
+    ...epochQuestions(view),
+    ...lastWriteQuestions(view),
+    ...dataQuestions(view),
+  ];
+  return all
+    .map((question, at) => ({ question, at }))
+    .sort(byTime)
+    .map(({ question }) => question);
+}
+
+interface IndexedQuestion {
+  readonly question: Question;
+  readonly at: number;
+}
+
+function byTime(a: IndexedQuestion, b: IndexedQuestion): number {
+  return a.question.before - b.question.before || a.at - b.at;
+}
+
+/** How often the quiz has used each kind of question, and each misconception. */
+export type QuestionCounts = Map<string, number>;
+
+/**
+ * Selects the most instructive quiz questions. Prefers question kinds and misconceptions that have not appeared yet.
+ *
+ * @param maxCount the maximum number of questions
+ * @param asked the counts from earlier elections; updated with the selected questions
+ */
+export function selectQuestions(
+  questions: readonly Question[],
+  maxCount: number,
+  asked: QuestionCounts = new Map(),
+): Question[] {
+  const remaining = new Set(questions);
+  const chosen: Question[] = [];
+  while (chosen.length < maxCount && remaining.size > 0) {
+    const next = [...remaining].reduce((best, one) =>
+      scoreQuestion(one, asked) > scoreQuestion(best, asked) ? one : best,
+    );
+    remaining.delete(next);
+    // Skip a question if a selected question of the same kind already tests the same misconceptions.
+    if (chosen.some((other) => signatureOf(other) === signatureOf(next))) continue;
+    for (const key of keysOf(next)) asked.set(key, (asked.get(key) ?? 0) + 1);
+    chosen.push(next);
+  }
+  return questions.filter((question) => chosen.includes(question));
+}
+
+function signatureOf({ kind, choices }: Question): string {
+  return [kind, ...choices.map(({ mistake }) => mistake ?? "")].sort().join();
+}
+
+function keysOf(question: Question): string[] {
+  return [question.kind, ...question.choices.flatMap(({ mistake }) => mistake ?? []), signatureOf(question)];
+}
+
+/** Kinds of question with a higher weight are selected first. */
+const weights: Record<Question["kind"], number> = {
+  ...{ vote: 6, leader: 5, "last-write": 4, decision: 4, needed: 3, data: 3, epoch: 2, clock: 2 },
+};
+
+function scoreQuestion(question: Question, asked: ReadonlyMap<string, number>): number {
+  const novelty = (key: string) => 1 / (1 + (asked.get(key) ?? 0));
+  const mistakes = question.choices.flatMap(({ mistake }) => mistake ?? []);
+  return weights[question.kind] * novelty(question.kind) + mistakes.reduce((sum, mistake) => sum + novelty(mistake), 0);
+}

@@ -1,0 +1,170 @@
+/** Builds quiz questions about which server wins, how many votes it needs, and when it decides. */
+
+import { isBetterVote } from "../../../trace/cluster/compare-votes.ts";
+import { majorityOf, supportOf } from "../../../trace/cluster/count-votes-toward-quorum.ts";
+import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
+import type { SettledEvent, TraceEvent, Vote } from "../../../trace/format/events.ts";
+import type { Occurrence } from "../../../trace/query/event-with-line-number.ts";
+import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
+import { pickBestVote, winsBySid, winsByZxid, winsByZxidThenSid } from "./generate-wrong-answers.ts";
+import {
+  buildChoices,
+  type DecisionQuestion,
+  type DecisionTiming,
+  type LeaderQuestion,
+  type Mistake,
+  type NeededQuestion,
+} from "./question-types.ts";
+
+/** A server that could win an election. `vote` is its latest vote for itself. */
+interface Candidate {
+  readonly sid: number;
+  readonly vote: Vote;
+  readonly electionEpoch: number;
+  readonly isLooking: boolean;
+}
+
+/** Builds two kinds of quiz question: who leads after each scenario step, and how many votes a leader needs. */
+export function leaderQuestions(view: ZooKeeperView): (LeaderQuestion | NeededQuestion)[] {
+  const initialVotes = new Map<number, Omit<Candidate, "sid" | "isLooking">>();
+  const votesWithQuorum = new Map<number, Vote>();
+  return view.segments.flatMap((segment) => {
+    const decided = [...votesWithQuorum.values()].at(-1);
+    for (const event of segment.events) {
+      if (event.type === "state") votesWithQuorum.delete(event.sid);
+      if (event.type === "tally" && event.quorum) votesWithQuorum.set(event.sid, event.vote);
+      if (event.type !== "vote" || event.by !== "initial" || event.vote.leader === null) continue;
+      initialVotes.set(event.sid, { vote: event.vote, electionEpoch: event.electionEpoch });
+    }
+    const before = findFirstExchange(segment);
+    const settled = segment.settled;
+    if (before === undefined || !settled || settled.event.repeats !== undefined) return [];
+    const candidates = [...initialVotes].flatMap(([sid, vote]) => {
+      const { presence, state } = view.servers.of(sid, before) ?? {};
+      return presence === "up" ? [{ sid, ...vote, isLooking: state === "LOOKING" }] : [];
+    });
+    const asked = { before, lines: [settled.line] };
+    const leads = view.leadersAt(before)[0]?.sid;
+    return [
+      ...buildNeededQuestion(view, segment, before),
+      ...buildLeaderQuestion(view, settled, { ...asked, leads }, candidates, decided),
+    ];
+  });
+}
+
+/**
+ * Returns the index of the event at which servers begin to react to each other's votes. The quiz hides the events from
+ * there on, because they reveal the answer.
+ */
+function findFirstExchange({ events, from }: ZooKeeperSegment): number | undefined {
+  const needsNoOtherServer = (event: TraceEvent) => {
+    if (event.type === "receive") return event.from === event.sid;
+    if (event.type === "vote") return event.by === "initial";
+    return ["step", "state", "send", "tally", "timeout"].includes(event.type);
+  };
+  const firstVoteIndex = events.findIndex((event) => {
+    return event.type === "vote" && event.by === "initial" && event.vote.leader !== null;
+  });
+  if (firstVoteIndex < 0) return undefined;
+  const next = events.findIndex((event, at) => at > firstVoteIndex && !needsNoOtherServer(event));
+  return next < 0 ? undefined : from + next;
+}
+
+const bySidOrNobody = (a: number | null, b: number | null) => (a ?? Infinity) - (b ?? Infinity) || (a === b ? 0 : 1);
+
+function buildLeaderQuestion(
+  view: ZooKeeperView,
+  settled: Occurrence<SettledEvent>,
+  asked: Pick<LeaderQuestion, "before" | "lines" | "leads">,
+  candidates: readonly Candidate[],
+  decided: Vote | undefined,
+): LeaderQuestion[] {
+  const { leader } = settled.event;
+  // Ask nothing if the step ends with a paused leader, because it may or may not lead again.
+  if (leader === null && view.leadersAt(settled.index).length > 0) return [];
+  const looking = candidates.filter(({ isLooking }) => isLooking);
+  const [first, ...others] = looking.map(({ vote }) => vote);
+  if (!first) return [];
+  const stays = asked.leads !== undefined && asked.leads === leader;
+  const all = view.trace.header.cluster.servers.filter(({ role }) => role === "participant");
+  const clocks = [...looking].sort((a, b) => b.electionEpoch - a.electionEpoch);
+  const [latest, second] = clocks;
+  const winner = (wins: typeof isBetterVote) => pickBestVote(wins, first, others).leader;
+  const epochs = new Set(looking.map(({ vote }) => vote.peerEpoch));
+  const wrong: (readonly [Mistake, number | null | undefined])[] = stays
+    ? [["takeover", winner(isBetterVote)]]
+    : [
+        ["old-leader-stays", asked.leads],
+        ["at-once", decided?.leader ?? undefined],
+        ["those-up", leader === null ? winner(isBetterVote) : undefined],
+        ["clock", latest && second && latest.electionEpoch > second.electionEpoch ? latest.sid : undefined],
+        ["epoch-ignored", epochs.size > 1 ? winner(winsByZxidThenSid) : undefined],
+        ["largest-sid", winner(winsBySid)],
+        ["zxid-alone", winner(winsByZxid)],
+        ["all-needed", leader !== null && candidates.length < all.length ? null : undefined],
+      ];
+  const choices = buildChoices(leader, wrong, bySidOrNobody);
+  const elected = looking.find(({ sid }) => sid === leader);
+  const canWin = (sid: number) => all.some((server) => server.sid === sid && server.weight !== 0);
+  const unheard = looking.filter(({ sid, vote }) => elected && canWin(sid) && isBetterVote(vote, elected.vote));
+  return choices
+    ? [
+        {
+          kind: "leader",
+          ...asked,
+          votes: looking.map(({ vote }) => vote),
+          choices,
+          unheard: elected && sidsOf(unheard),
+        },
+      ]
+    : [];
+}
+
+/** Builds the quiz question "How many votes does a leader need?", but only if some voters are down. */
+function buildNeededQuestion(view: ZooKeeperView, segment: ZooKeeperSegment, before: number): NeededQuestion[] {
+  const { cluster } = view.trace.header;
+  const { unit, need, of } = supportOf(cluster, []);
+  const tally = view.ofType("tally", segment)[0];
+  const voters = cluster.servers.filter(({ role }) => role === "participant");
+  const up = voters.filter(({ sid }) => view.servers.of(sid, before)?.presence === "up").length;
+  if (unit !== "votes" || !tally || up === of || view.leadersAt(before).length > 0) return [];
+  const choices = buildChoices<number>(
+    need,
+    [
+      ["half-is-enough", of % 2 === 0 ? of / 2 : undefined],
+      ["those-up", majorityOf(up)],
+      ["all-needed", of],
+    ],
+    (a, b) => a - b,
+  );
+  return choices ? [{ kind: "needed", voters: of, up, choices, before, lines: [tally.line] }] : [];
+}
+
+const timingOrder: readonly DecisionTiming[] = ["at-once", "after-wait", "all-voted"];
+
+/** Builds quiz questions that ask: a server has a quorum of votes, so when does it become leader? */
+export function decisionQuestions(view: ZooKeeperView): DecisionQuestion[] {
+  const { cluster } = view.trace.header;
+  return view.ofType("decide").flatMap(({ event: decision, index, line }) => {
+    const { sid, leader, via, t } = decision;
+    if (via !== "quorum" || sid !== leader) return [];
+    const tallies = view.ofType("tally", { from: 0, to: index }).filter(({ event }) => event.sid === sid);
+    const last = tallies.at(-1);
+    if (!last?.event.quorum || t <= last.event.t) return [];
+    const support = supportOf(cluster, last.event.supporters);
+    const order = (a: DecisionTiming, b: DecisionTiming) => timingOrder.indexOf(a) - timingOrder.indexOf(b);
+    const choices = buildChoices<DecisionTiming>(
+      "after-wait",
+      [
+        ["at-once", "at-once"],
+        ["all-needed", support.have < support.of ? "all-voted" : undefined],
+      ],
+      order,
+    );
+    if (!choices) return [];
+    const waitMs = t - last.event.t;
+    const asked = { before: last.index + 1, lines: [last.line, line] };
+    const voters = cluster.servers.filter(({ role }) => role === "participant").length;
+    return [{ kind: "decision", sid, leader, support, voters, waitMs, choices, ...asked }];
+  });
+}

@@ -1,0 +1,128 @@
+import { sameVote } from "../../../trace/cluster/compare-votes.ts";
+import type { ReceiveEvent, Vote } from "../../../trace/format/events.ts";
+import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
+import { mistakenVotes } from "./generate-wrong-answers.ts";
+import { buildChoices, type IncomingVote, type VoteQuestion } from "./question-types.ts";
+
+/** One quiz question lists at most this many received votes. */
+const maxReceivedVotes = 3;
+
+/** Collects the votes that one server receives, to build the quiz question "What does it vote for now?". */
+class VoteQuestionBuilder {
+  readonly sid: number;
+  readonly #initial: Vote;
+  #held: Vote;
+  #clock: number;
+  #hasQuorum = false;
+  #stateAtBegin: { readonly holds: Vote; readonly clock: number; readonly hasQuorum: boolean } | undefined;
+  #heard: (IncomingVote & { readonly index: number })[] = [];
+  /** The event index of the first vote change since `begin()` was called. The quiz hides that event and later ones. */
+  #changedAt: number | undefined;
+
+  constructor(sid: number, vote: Vote, clock: number) {
+    this.sid = sid;
+    this.#initial = vote;
+    this.#held = vote;
+    this.#clock = clock;
+    this.begin();
+  }
+
+  begin(): void {
+    this.#stateAtBegin = { holds: this.#held, clock: this.#clock, hasQuorum: this.#hasQuorum };
+    this.#heard = [];
+    this.#changedAt = undefined;
+  }
+
+  /** Records that some server changed its vote at this event index. */
+  recordVoteChange(index: number): void {
+    this.#changedAt ??= index;
+  }
+
+  setHasQuorum(quorum: boolean): void {
+    this.#hasQuorum = quorum;
+  }
+
+  setVote(vote: Vote, clock: number): void {
+    this.#held = vote;
+    this.#clock = clock;
+    this.#hasQuorum = false;
+  }
+
+  /** Adds a received vote to the quiz question that is being built. Returns false if the question cannot take it. */
+  addReceivedVote({ from, vote, electionEpoch }: ReceiveEvent, index: number): boolean {
+    if (!this.#stateAtBegin || this.#heard.length === maxReceivedVotes || this.#heard.some((one) => one.from === from))
+      return false;
+    this.#heard.push({ from, vote, electionEpoch, index });
+    return true;
+  }
+
+  /** Finishes the quiz question that is being built, and returns it. Undefined if there is nothing to ask. */
+  end(lineOf: (index: number) => number): VoteQuestion | undefined {
+    const [since, heard] = [this.#stateAtBegin, this.#heard];
+    this.#stateAtBegin = undefined;
+    this.#heard = [];
+    const last = heard.at(-1);
+    if (!since || !last) return undefined;
+    const { holds, clock: electionEpoch, hasQuorum } = since;
+    const heardVotes = heard.map(({ from, vote, electionEpoch }) => ({ from, vote, electionEpoch }));
+    const asked = { initial: this.#initial, holds, electionEpoch, hasQuorum, heard: heardVotes };
+    const choices = buildChoices(this.#held, mistakenVotes(asked), voteOrder);
+    if (!choices) return undefined;
+    return {
+      ...{ kind: "vote", sid: this.sid, ...asked, choices },
+      before: Math.min(this.#changedAt ?? last.index, last.index),
+      lines: heard.map(({ index }) => lineOf(index)),
+    };
+  }
+}
+
+export function voteQuestions(view: ZooKeeperView): VoteQuestion[] {
+  const { events, header } = view.trace;
+  const voters = new Set(header.cluster.servers.flatMap(({ sid, role }) => (role === "participant" ? [sid] : [])));
+  const listeners = new Map<number, VoteQuestionBuilder>();
+  const questions: VoteQuestion[] = [];
+  const end = (sid: number) => {
+    const question = listeners.get(sid)?.end((index) => view.lineOf(index));
+    if (question) questions.push(question);
+  };
+  events.forEach((event, index) => {
+    if (event.type === "step") {
+      for (const [sid, listener] of listeners) {
+        end(sid);
+        listener.begin();
+      }
+      return;
+    }
+    if (!("sid" in event) || !voters.has(event.sid)) return;
+    const { sid } = event;
+    const listener = listeners.get(sid);
+    if (event.type === "state") {
+      end(sid);
+      listeners.delete(sid);
+    } else if (event.type === "vote") {
+      if (event.by === "initial" && event.vote.leader !== null) {
+        listeners.set(sid, new VoteQuestionBuilder(sid, event.vote, event.electionEpoch));
+      } else {
+        listener?.setVote(event.vote, event.electionEpoch);
+        for (const each of listeners.values()) each.recordVoteChange(index);
+      }
+    } else if (event.type === "tally") listener?.setHasQuorum(event.quorum);
+    else if (event.type === "receive" && event.from !== sid && isValidVote(event)) {
+      // Use a vote in the quiz only if its sender is still LOOKING. An outdated vote would confuse the user.
+      const isSenderLooking = event.state === "LOOKING" && view.servers.of(event.from, index)?.state === "LOOKING";
+      if (!isSenderLooking || !listener?.addReceivedVote(event, index)) end(sid);
+    }
+  });
+  for (const sid of listeners.keys()) end(sid);
+  return questions;
+}
+
+/** Checks whether ZooKeeper's lookForLeader treats this notification as a valid vote. */
+function isValidVote({ by }: ReceiveEvent): boolean {
+  return by !== "observer" && by !== "member" && by !== "zxid-unknown";
+}
+
+function voteOrder(a: Vote, b: Vote): number {
+  if (sameVote(a, b)) return 0;
+  return (a.leader ?? -1) - (b.leader ?? -1) || (a.zxid < b.zxid ? -1 : 1);
+}

@@ -1,0 +1,67 @@
+import type { BoardMessages } from "../../../locales/en/election-table.ts";
+import type { Block } from "../../../render/document-element-types.ts";
+import type { Symbols } from "../../../render/output-style.ts";
+import type { Vote } from "../../../trace/format/events.ts";
+import { TraceView } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
+import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
+import { type BoardNotation, chooseBoardNotation, needsEpochs } from "../../views/common/vote-and-zxid-notation.ts";
+import { buildChapters, type Frame, votesIn } from "../../views/election-table/build-rows.ts";
+import { splitFirstRounds } from "../../views/election-table/collapse-rows.ts";
+import { describeExampleVote, describeSpecialCells } from "../../views/election-table/header.ts";
+import { createHeaderJoiner, selectStep } from "../../views/election-table/index.ts";
+import { buildBoard } from "../../views/election-table/render-rows.ts";
+import type { Question } from "../quiz-questions/question-types.ts";
+
+/** If a quiz question's election table has more rows than this, only its last scenario step is shown. */
+const maxRows = 8;
+
+/** Chooses one format for votes and zxids (with or without epochs) for all quiz questions about an election. */
+export function chooseQuizNotation(view: ZooKeeperView, questions: readonly Question[]): BoardNotation {
+  const { split, withEpoch } = chooseBoardNotation(
+    view,
+    buildChapters(view).flatMap(({ frames }) => frames.map(votesIn)),
+  );
+  const zxids = view.trace.header.cluster.servers.map(({ zxid }) => zxid);
+  const asked = questions.flatMap((question) => {
+    if (question.kind === "vote") return question.choices.map(({ value }) => value.zxid);
+    return question.kind === "data" ? [question.zxid, question.leaderZxid] : [];
+  });
+  return { split: split || needsEpochs([...zxids, ...asked]), withEpoch };
+}
+
+interface BoardContext {
+  readonly words: BoardMessages;
+  readonly signs: Symbols;
+  readonly notation: BoardNotation;
+}
+
+/**
+ * Renders the election table for a quiz question, with a legend. Events from `index` on are omitted, because they would
+ * reveal the answer.
+ */
+export function renderBoardBefore(view: ZooKeeperView, index: number, context: BoardContext): Block[] {
+  const { header, events } = view.trace;
+  const chapters = buildChapters(new TraceView({ header, events: events.slice(0, index), result: undefined }));
+  const isShown = ({ cause }: Frame) => cause.kind !== "nobody";
+  const all = chapters.map((chapter) => ({ ...chapter, frames: chapter.frames.filter(isShown) }));
+  const rows = all.reduce((sum, { frames }) => sum + frames.length, 0);
+  const shown = rows <= maxRows ? all : selectStep(all.at(-1)?.segment.number ?? 0, all);
+  const frames = splitFirstRounds(shown, maxRows);
+  if (frames.length === 0) return [];
+  const { words } = context;
+  const legend = words.sentences(
+    [...describeExampleVote(firstVoteIn(frames), context), describeSpecialCells(view, frames, words)].filter(
+      (text) => text !== "",
+    ),
+  );
+  const board: Block = { kind: "board", board: buildBoard(frames, context), join: createHeaderJoiner(words) };
+  return legend === "" ? [board] : [{ kind: "line", text: legend }, board];
+}
+
+/** Picks the example vote for a quiz table's legend. It takes the first vote, which does not reveal the winner. */
+function firstVoteIn(frames: readonly Frame[]): Vote | undefined {
+  for (const { cellStates } of frames) {
+    for (const holding of cellStates.values()) if (holding.kind === "vote") return holding.vote;
+  }
+  return undefined;
+}

@@ -1,0 +1,79 @@
+import { formatServerRanges } from "../../../locales/message-helpers/format-server-lists.ts";
+import type { Block } from "../../../render/document-element-types.ts";
+import { findExecutedBranches, type JavaBranch, javaBranches } from "../../explain/map-events-to-java-code-branches.ts";
+import type { Explanation } from "../../explanation-types/explanation.ts";
+import type { SourceTourMessages } from "../../locales/en/source-code-tour.ts";
+import { branchSteps, getTourStep, sourceTour, type TourStop } from "../content/source-code-tour.ts";
+
+/** Renders the tour through ZooKeeper's source, method by method, from server startup to the end of an election. */
+export function renderSourceTour(texts: SourceTourMessages): Block[] {
+  return [
+    { kind: "title", text: texts.title, note: texts.version },
+    ...sourceTour.flatMap(({ method, steps }): Block[] => [
+      { kind: "heading", text: method },
+      ...steps.map((id): Block => ({ kind: "entry", label: getTourStep(id).name, text: texts.steps[id] })),
+    ]),
+    ...renderTourStop("loop", texts),
+    { kind: "line", text: texts.after },
+  ];
+}
+
+/**
+ * Renders the description of one branch of the Java method lookForLeader.
+ *
+ * @param who the servers that ran the branch, shown as a note
+ */
+function branchBlock(branch: JavaBranch, texts: SourceTourMessages, who?: string): Block {
+  const text = texts.branches[branch];
+  return { kind: "entry", label: String(branchSteps[branch].line), text, ...(who !== undefined && { note: who }) };
+}
+
+/** Renders one step of the tour through ZooKeeper's source, under the name of its Java method. */
+export function renderTourStop(place: TourStop, texts: SourceTourMessages): Block[] {
+  if (place === "loop" || "branch" in place) {
+    const shown = place === "loop" ? javaBranches : [place.branch];
+    return [
+      { kind: "heading", text: texts.loop, note: texts.loopNote },
+      ...shown.map((branch) => branchBlock(branch, texts)),
+    ];
+  }
+  const method = sourceTour.find(({ steps }) => steps.includes(place.step))?.method ?? "";
+  return [
+    { kind: "heading", text: method },
+    { kind: "entry", label: getTourStep(place.step).name, text: texts.steps[place.step] },
+  ];
+}
+
+/** Renders each branch of lookForLeader that ran in an election, with the servers that ran it. */
+export function renderExecutedBranches({ parts }: Pick<Explanation, "parts">, texts: SourceTourMessages): Block[] {
+  const ran = findExecutedBranches(parts.flatMap(({ facts }) => facts));
+  if (ran.length === 0) return [];
+  return [
+    { kind: "heading", text: texts.ran, note: texts.loopNote },
+    ...ran.map(({ branch, sids }) => branchBlock(branch, texts, formatServerRanges(sids, "-").join(", "))),
+  ];
+}
+
+/** One step of the tour through ZooKeeper's source. */
+interface TourStepData {
+  readonly method: string;
+  /** The name of the step. Absent for a branch of lookForLeader. */
+  readonly step?: string;
+  /** The line in FastLeaderElection.java. Present only for a branch of lookForLeader. */
+  readonly line?: number;
+  readonly text: string;
+  readonly java: readonly string[];
+}
+
+/** Returns the steps of the source tour as data, in execution order. */
+export function buildSourceTourData(texts: SourceTourMessages): TourStepData[] {
+  return [
+    ...sourceTour.flatMap(({ method, steps }) =>
+      steps.map((id) => ({ method, step: getTourStep(id).name, text: texts.steps[id], java: getTourStep(id).java })),
+    ),
+    ...javaBranches.map((branch) => ({
+      ...{ method: texts.loop, line: branchSteps[branch].line },
+      ...{ text: texts.branches[branch], java: branchSteps[branch].java },
+    })),
+  ];
+}

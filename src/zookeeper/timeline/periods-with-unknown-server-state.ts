@@ -1,0 +1,65 @@
+import type { ServerState, StateEvent, TraceServer } from "../../trace/format/events.ts";
+import type { ZooKeeperView } from "../../trace/query/zookeeper-trace-type.ts";
+
+/** A period in which real logs do not show one server's state. */
+export interface UnknownStretch {
+  readonly sid: number;
+  /**
+   * Why the server's state is unknown:
+   * - "no-events": no log shows any state of it.
+   * - "before-log": it was already running when its log begins.
+   * - "gap": one of its state changes is missing.
+   */
+  readonly reason: "no-events" | "before-log" | "gap";
+  /** The first event index at which the server's state is unknown. `to` is the last one, inclusive. */
+  readonly from: number;
+  readonly to: number;
+  /** The trace line of the event at which the server's state becomes known again. Empty if it never does. */
+  readonly events: readonly number[];
+}
+
+/**
+ * Finds the periods in which real logs do not show a server's state. The trace cannot mark them, because its format has
+ * no "unknown" state.
+ */
+export function findUnknownStretches(view: ZooKeeperView): UnknownStretch[] {
+  const { header, events } = view.trace;
+  if (header.source !== "log") return [];
+  const stretches: UnknownStretch[] = [];
+  const states = new Map<number, ServerState>();
+  const lastSeen = new Map<number, number>();
+  events.forEach((event, index) => {
+    if (!("sid" in event)) return;
+    const { sid } = event;
+    if (event.type === "state") {
+      const before = states.get(sid);
+      const end = { sid, to: index, events: [view.lineOf(index)] };
+      if (before === undefined && wasAlreadyRunning(event)) {
+        stretches.push({ ...end, reason: "before-log", from: 0 });
+      } else if (before !== undefined && before !== event.from) {
+        // Add 2, because index + 1 means "just after the server's last event", when its state is still known.
+        const from = (lastSeen.get(sid) ?? 0) + 2;
+        if (from <= index) stretches.push({ ...end, reason: "gap", from });
+      }
+      states.set(sid, event.to);
+    }
+    // Skip these event types, because some callers filter them out, and the result must not depend on that.
+    if (event.type !== "send" && event.type !== "receive" && event.type !== "timeout") lastSeen.set(sid, index);
+  });
+  for (const server of header.cluster.servers) {
+    const { sid } = server;
+    if (states.has(sid) || !hasGuessedState(server)) continue;
+    stretches.push({ sid, reason: "no-events", from: 0, to: events.length, events: [] });
+  }
+  return stretches;
+}
+
+/** Checks whether a server was already running when its log begins. Pass the server's first `state` event. */
+export function wasAlreadyRunning({ from, reason }: StateEvent): boolean {
+  return from === "DOWN" && reason !== "start" && reason !== "restart";
+}
+
+/** Returns whether the header lists a server as DOWN only because no log shows its state. */
+export function hasGuessedState({ inferred = [] }: TraceServer): boolean {
+  return inferred.includes("state");
+}

@@ -1,0 +1,48 @@
+import type { KnownVote } from "../../../render/animation/animation-types.ts";
+import type { Vote } from "../../../trace/format/events.ts";
+import { formatBoardVote } from "../common/vote-and-zxid-notation.ts";
+import type { Frame } from "../election-table/build-rows.ts";
+import { type CellState, isSameCellState } from "../election-table/table-cell-content.ts";
+import type { SceneContext } from "./scene.ts";
+
+/** With more servers than this, the animation does not list the votes that each server has counted. */
+const maxServers = 9;
+
+/**
+ * Returns the votes that each server has counted (its recvset) at one row of the election table. For a row with vote
+ * changes, only votes received in earlier rounds count.
+ *
+ * @param shownStates each server's state in the scene. If the scene still shows a server's old vote, only that vote is listed.
+ */
+export function findCountedVotes(
+  frame: Frame,
+  shownStates: ReadonlyMap<number, CellState>,
+  { view, rows: { notation } }: SceneContext,
+): readonly (readonly KnownVote[])[] | undefined {
+  const { election, cellStates, traceRound = Number.POSITIVE_INFINITY } = frame;
+  if (!election || cellStates.size > maxServers) return undefined;
+  const counted = new Map<number, Map<number, Vote>>();
+  const decided = new Set<number>();
+  for (let index = election.from; index < election.to; index++) {
+    const event = view.trace.events[index];
+    if (event?.type === "decide") decided.add(event.sid);
+    if (event?.type !== "receive") continue;
+    const { sid, from, state, vote, round, outcome } = event;
+    const isCounted = state === "LOOKING" && (outcome === "adopted" || outcome === "kept");
+    if (!isCounted || decided.has(sid) || from === sid || round >= traceRound) continue;
+    const votes = counted.get(sid) ?? new Map<number, Vote>();
+    counted.set(sid, votes.set(from, vote));
+  }
+  return [...shownStates].map(([sid, holding]) => {
+    if (holding.kind !== "vote") return [];
+    const heard = isSameCellState(cellStates.get(sid), holding) ? counted.get(sid) : undefined;
+    const votes = new Map(heard).set(sid, holding.vote);
+    return [...votes]
+      .sort(([a], [b]) => a - b)
+      .map(([from, vote]) => ({
+        from: `S${from}`,
+        text: formatBoardVote(vote, notation),
+        ...(isSameCellState(holding, { kind: "vote", vote }) && { agrees: true }),
+      }));
+  });
+}

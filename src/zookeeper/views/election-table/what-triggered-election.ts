@@ -1,0 +1,39 @@
+import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
+import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
+import type { Election } from "./find-elections.ts";
+
+/** What caused an election in real logs. A simulation does not need this, because its scenario steps give the cause. */
+export type Trigger =
+  /** The election began because all its servers had just started or restarted. */
+  | { readonly kind: "start" | "restart"; readonly sids: readonly number[] }
+  /** The election began because the leader stopped running, fell silent, or gave up leading. */
+  | { readonly kind: "exits" | "down" | "silent" | "gives-up"; readonly leader: number }
+  /**
+   * The election began because the leader lost its quorum. `silent` lists the followers that it no longer hears from.
+   */
+  | { readonly kind: "deserted"; readonly leader: number; readonly silent: readonly number[] };
+
+/** Returns the cause of an election, or undefined if the logs do not show it. */
+export function findTrigger({ from, to, looking }: Election, view: ZooKeeperView): Trigger | undefined {
+  if (view.trace.header.source !== "log" || looking.size === 0) return undefined;
+  const began = [...looking.values()].map(({ event }) => event);
+  if (began.every(({ reason }) => reason === "start" || reason === "restart")) {
+    const isFirst = began.every(({ reason }) => reason === "start");
+    return { kind: isFirst ? "start" : "restart", sids: sortUnique(looking.keys()) };
+  }
+  const until = view.ofType("decide", { from, to })[0]?.index ?? to;
+  const last = view.leaderships.findLast((one) => (one.began?.index ?? -1) < from);
+  if (!last) return undefined;
+  const { sid: leader, ended } = last;
+  const endedBy = ended && view.occurrence(ended.index).event;
+  if (ended && ended.index < until && endedBy?.type === "state") {
+    const { to: state, reason } = endedBy;
+    if (state === "DOWN") return { kind: reason === "exited" ? "exits" : "down", leader };
+    if (reason !== "quorum-lost") return { kind: "gives-up", leader };
+    const silent = [...view.servers.at(ended.index + 1)].flatMap(([sid, { isUnheard }]) => (isUnheard ? [sid] : []));
+    return { kind: "deserted", leader, silent: sortUnique(silent) };
+  }
+  const { presence, isUnheard } = view.servers.of(leader, until) ?? {};
+  if (presence === "failed") return { kind: "down", leader };
+  return isUnheard ? { kind: "silent", leader } : undefined;
+}

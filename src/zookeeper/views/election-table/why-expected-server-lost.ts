@@ -1,0 +1,112 @@
+/** Finds a server that the user might expect to win the election, and the reason why it lost. */
+
+import type { BetterBy, PassedOverReason } from "../../../locales/en/election-table.ts";
+import { firstDifference, isBetterVote } from "../../../trace/cluster/compare-votes.ts";
+import { isQuorum, supportOf } from "../../../trace/cluster/count-votes-toward-quorum.ts";
+import { linkLatency } from "../../../trace/cluster/network-link-settings.ts";
+import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
+import type { DecideEvent, TraceServer, VoteEvent } from "../../../trace/format/events.ts";
+import type { Occurrence } from "../../../trace/query/event-with-line-number.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import type { Timeline } from "../../timeline/build-election-timeline.ts";
+
+export interface PassedOver {
+  readonly sid: number;
+  readonly leader: number;
+  /**
+   * The field in which the loser's vote was better than the winner's, such as "zxid". Undefined if it was not better.
+   */
+  readonly by: BetterBy | undefined;
+  readonly why: PassedOverReason;
+  /** The trace lines of the losing server's vote for itself and of the leader's decision. */
+  readonly events: readonly number[];
+}
+
+type Cast = Occurrence<VoteEvent>;
+
+/** Returns the `decide` event in which the trace's final leader won its election, if there is one. */
+export function findLastWonElection({ outcome, terms }: Timeline): Occurrence<DecideEvent> | undefined {
+  if (outcome.kind !== "leader") return undefined;
+  const decision = terms.findLast(({ sid }) => sid === outcome.leader)?.decision;
+  return decision?.event.via === "quorum" ? decision : undefined;
+}
+
+/**
+ * Finds a surprising loser of the last election: a server with a better vote than the winner, or a former leader that
+ * has come back.
+ */
+export function findPassedOverServer(timeline: Timeline): PassedOver | undefined {
+  const won = findLastWonElection(timeline);
+  if (!won) return undefined;
+  const { view } = timeline;
+  const { leader, vote } = won.event;
+  const ownVotes = view.ofType("vote").filter(({ event }) => event.by === "initial" && event.vote.leader === event.sid);
+  const bySid = new Map(groupBy(ownVotes, ({ event }) => String(event.sid)).map((own) => [own[0].event.sid, own]));
+  const winnerVote = bySid.get(leader)?.findLast(({ index }) => index < won.index);
+  let best: { readonly own: Cast; readonly why: PassedOverReason } | undefined;
+  for (const server of view.clusterAt(won.index).servers) {
+    const { sid, role } = server;
+    const own = role === "participant" && sid !== leader && findOwnVote(bySid.get(sid) ?? [], won, timeline);
+    if (!own || (best && !isBetterVote(own.event.vote, best.own.event.vote))) continue;
+    const why = findReason(server, own, winnerVote, won, timeline);
+    if (why) best = { own, why };
+  }
+  if (!best) return undefined;
+  const { event, line } = best.own;
+  const field = firstDifference(event.vote, vote);
+  const by = field !== "equal" && isBetterVote(event.vote, vote) ? field : undefined;
+  return { sid: event.sid, leader, by, why: best.why, events: sortUnique([line, won.line]) };
+}
+
+/**
+ * Returns a server's vote for itself, to compare it with the winner's. For a server that missed the election, its next
+ * such vote is used. Returns undefined if the server got data from a leader in between.
+ */
+function findOwnVote(votes: readonly Cast[], won: Occurrence<DecideEvent>, timeline: Timeline): Cast | undefined {
+  const sid = votes[0]?.event.sid;
+  if (sid === undefined) return undefined;
+  const { kind } = timeline.serverAt(sid, won.index);
+  if (kind === "vote" || kind === "elected") return votes.findLast(({ index }) => index < won.index);
+  const next = votes.find(({ index }) => index > won.index);
+  const phases = next ? timeline.view.ofType("phase", { from: won.index, to: next.index }) : [];
+  return phases.some(({ event }) => event.sid === sid) ? undefined : next;
+}
+
+/**
+ * Returns why a server lost despite having a better vote or being the former leader. Undefined if the loss is not
+ * surprising, or if its reason is unknown.
+ *
+ * @param winnerVote the winner's vote for itself
+ */
+function findReason(
+  { sid, weight }: TraceServer,
+  own: Cast,
+  winnerVote: Cast | undefined,
+  won: Occurrence<DecideEvent>,
+  timeline: Timeline,
+): PassedOverReason | undefined {
+  const { view, terms } = timeline;
+  const { leader, vote } = won.event;
+  const { kind } = timeline.serverAt(sid, won.index);
+  const wasDown = kind === "down" || kind === "stopped";
+  // Users expect a former leader to take over again when it comes back. So explain its loss, even if its vote was
+  // worse.
+  if (wasDown && terms.some((term) => term.sid === sid && (term.began?.index ?? -1) < won.index))
+    return { kind: "led" };
+  if (!isBetterVote(own.event.vote, vote)) return undefined;
+  if (weight === 0) return { kind: "weightless" };
+  if (wasDown) return { kind: "back" };
+  if (kind === "off") return { kind: "late" };
+  const reaches = view.servers.of(sid, won.index)?.reaches;
+  const side = reaches && !reaches.includes(leader) && supportOf(view.clusterAt(won.index), reaches);
+  if (side && !isQuorum(side)) return { kind: "cut-off", side };
+  if (own.index > won.index) return undefined;
+  if (kind === "elected") return { kind: "leading" };
+  const latency = linkLatency(view.trace.header.cluster, sid, leader);
+  if (latency) return { kind: "slow", latency };
+  const isEarly =
+    winnerVote && own.event.t < winnerVote.event.t && timeline.serverAt(leader, own.index).kind === "follows";
+  if (isEarly) return { kind: "early" };
+  // For real logs, do not guess why the leader ignored the vote. It may have had a different server list, for example.
+  return view.trace.header.source === "log" ? undefined : { kind: "uncounted" };
+}

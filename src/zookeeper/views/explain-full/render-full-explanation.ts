@@ -1,0 +1,164 @@
+import type { TableMessages } from "../../../locales/index.ts";
+import { formatServerRanges } from "../../../locales/message-helpers/format-server-lists.ts";
+import type { Block } from "../../../render/document-element-types.ts";
+import { buildHeadingBlock } from "../../../render/headings.ts";
+import type { Symbols } from "../../../render/output-style.ts";
+import { sanitize } from "../../../text/strip-control-characters.ts";
+import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import { condenseThreshold } from "../../../trace/query/large-cluster-threshold.ts";
+import { includesSelectedServer, stepNumbers } from "../../explain/filter-explanation.ts";
+import type { Explanation, Part, Unknown } from "../../explanation-types/explanation.ts";
+import type { ExplainMessages } from "../../locales/en/explain-full.ts";
+import { describeTransactionFates } from "./describe-kept-and-lost-writes.ts";
+import { describeAnswer, describeLoss } from "./describe-result.ts";
+import { groupRepeatedParts } from "./group-repeated-elections.ts";
+import { renderPart } from "./render-one-election.ts";
+import type { ExplanationSelection } from "./rendering-options.ts";
+
+/** Renders the full explanation: who leads and why, what happened step by step, and why the other servers lost. */
+export function renderFullExplanation(
+  explanation: Explanation,
+  selection: ExplanationSelection,
+  messages: TableMessages,
+  words: ExplainMessages,
+  signs: Symbols,
+): Block[] {
+  const { parts } = explanation;
+  const story = dropRepeatedNotes(renderSections(parts, { explanation, selection, messages, words, signs }));
+  const unknown = unknownBlocks(explanation.unknown, words);
+  if (selection.round !== undefined) return isCut(explanation) ? [...story, ...unknown] : story;
+  return [
+    { kind: "line", text: renderHeadline(explanation, messages, words), tone: "strong" },
+    ...fateBlocks(explanation, words),
+    ...expectedBlocks(explanation, messages),
+    ...story,
+    ...renderLosers(explanation, selection, messages, words),
+    ...unknown,
+    ...(selection.source ? notificationPathBlocks(words) : []),
+  ];
+}
+
+/** With `--source`, sentences get a note that lists Java methods. This keeps only the first copy of each note. */
+function dropRepeatedNotes(blocks: readonly Block[]): Block[] {
+  const seen = new Set<string>();
+  return blocks.map((block) => {
+    if (block.kind !== "entry" || block.note === undefined) return block;
+    const { note, ...bare } = block;
+    if (seen.has(note)) return bare;
+    seen.add(note);
+    return block;
+  });
+}
+
+/** Renders the explanation's first sentence: which server leads and why, or that the trace ends without a leader. */
+export function renderHeadline(
+  { answer, unknown, parts }: Pick<Explanation, "answer" | "unknown"> & Partial<Pick<Explanation, "parts">>,
+  messages: TableMessages,
+  words: ExplainMessages,
+): string {
+  if (answer.kind !== "none") return describeAnswer(answer, messages, words, parts);
+  if (isCut({ unknown })) return words.nobodyAtCut;
+  return answer.open ? words.open : describeAnswer(answer, messages, words, parts);
+}
+
+function isCut({ unknown }: Pick<Explanation, "unknown">): boolean {
+  return unknown.some(({ kind }) => kind === "cut");
+}
+
+function renderSections(parts: readonly Part[], context: Parameters<typeof renderPart>[2]): Block[] {
+  const { messages, words } = context;
+  const steps = parts.filter(({ step }) => step !== null).length;
+  const before: Part[] = [];
+  const numbers = stepNumbers(parts);
+  let number = 0;
+  return groupRepeatedParts(parts).flatMap(([part, ...repeats]) => {
+    const blocks = renderPart(part, before, context);
+    before.push(part, ...repeats);
+    const until = repeats.at(-1)?.at;
+    if (until !== undefined && blocks.length > 0) {
+      blocks.push({ kind: "entry", text: words.repeated(repeats.length, sanitize(until)) });
+    }
+    if (part.step) number++;
+    const { step } = context.selection;
+    if (step !== undefined && numbers[parts.indexOf(part)] !== step) return [];
+    const showsEverything = context.selection.round === undefined && context.selection.server === undefined;
+    if (blocks.length === 0 && !(showsEverything && part.step)) return [];
+    if (blocks.length === 0) blocks.push({ kind: "entry", text: messages.nothingHappens });
+    if (parts.length === 1)
+      return context.selection.round === undefined ? [buildHappenedHeading(part, words), ...blocks] : blocks;
+    return [buildHeadingBlock(part, number, steps, messages), ...blocks];
+  });
+}
+
+function fateBlocks(explanation: Explanation, words: ExplainMessages): Block[] {
+  const text = describeTransactionFates(explanation, words);
+  return text === "" ? [] : [{ kind: "line", text }];
+}
+
+/** Returns a warning line if the result is not what the scenario expects. */
+function expectedBlocks({ expect, answer }: Explanation, messages: TableMessages): Block[] {
+  if (!expect || expect.met) return [];
+  const found = answer.kind === "none" ? null : answer.leader;
+  return [{ kind: "line", text: messages.expected(false, expect.leader, found), tone: "bad" }];
+}
+
+function buildHappenedHeading({ at }: Part, { headings }: ExplainMessages): Block {
+  return { kind: "subheading", text: headings.happened, ...(at !== undefined && { note: sanitize(at) }) };
+}
+
+function renderLosers(
+  explanation: Explanation,
+  selection: ExplanationSelection,
+  messages: TableMessages,
+  words: ExplainMessages,
+): Block[] {
+  // If the trace does not show the end of the election, no server has lost yet.
+  if (
+    explanation.answer.kind === "none" &&
+    (isCut(explanation) || explanation.answer.unseen || explanation.answer.open)
+  )
+    return [];
+  // If the logs contain no election, no server lost.
+  const hasElection = explanation.parts.length > 0 && explanation.answer.kind !== "in-office";
+  if (explanation.source === "log" && !hasElection) return [];
+  const others = explanation.others.filter(({ sid }) => includesSelectedServer([sid], selection));
+  if (others.length === 0) return [];
+  const { answer, parts, servers } = explanation;
+  const kind = parts.length > 1 ? "heading" : "subheading";
+  const texts = others.map((loss) => ({ sid: loss.sid, text: describeLoss(loss, explanation, messages, words) }));
+  // In a large ensemble, servers that lost for the same reason share one line.
+  const groups = groupBy(texts, ({ sid, text }) => (servers.length > condenseThreshold ? text : String(sid)));
+  const entries = groups.map((group): Block => {
+    return { kind: "entry", label: formatServerRanges(sidsOf(group), "-").join(", "), text: group[0].text };
+  });
+  const { whyNot, whyNobody } = words.headings;
+  return [{ kind, text: answer.kind === "none" ? whyNobody : whyNot }, ...entries];
+}
+
+function unknownBlocks(unknown: readonly Unknown[], words: ExplainMessages): Block[] {
+  if (unknown.length === 0) return [];
+  const entries = unknown.map((what): Block => ({ kind: "entry", text: describeUnknown(what, words) }));
+  return [{ kind: "subheading", text: words.headings.unknown }, ...entries];
+}
+
+/** Describes a gap in the trace, such as a missing end. */
+export function describeUnknown(what: Unknown, { unknown }: ExplainMessages): string {
+  switch (what.kind) {
+    case "cut":
+      return unknown.cut(what.line);
+    case "silent":
+      return unknown.silent(what.sids);
+    case "no-sends":
+      return unknown["no-sends"];
+    case "condensed":
+      return unknown.condensed(what.servers);
+  }
+}
+
+function notificationPathBlocks({ headings, way }: ExplainMessages): Block[] {
+  const entries = way.map(([name, text], at): Block => {
+    return { kind: "entry", label: String(at + 1), text: `${name}: ${text}` };
+  });
+  return [{ kind: "heading", text: headings.way }, ...entries];
+}

@@ -1,0 +1,266 @@
+import type { Block } from "../../../render/document-element-types.ts";
+import { sameVote } from "../../../trace/cluster/compare-votes.ts";
+import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
+import { maxOf } from "../../../trace/cluster/stack-safe-min-max.ts";
+import type { Vote } from "../../../trace/format/events.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import { condenseThreshold } from "../../../trace/query/large-cluster-threshold.ts";
+import { roundOf } from "../../explain/filter-explanation.ts";
+import type {
+  Fact,
+  InitialVoteFact,
+  Part,
+  VoteChangedFact,
+  VoteLostFact,
+} from "../../explanation-types/explanation.ts";
+import type { ComparedVote } from "../../locales/en/explain-full.ts";
+import {
+  type ExplainContext,
+  factsOfKind,
+  findUncomparedField,
+  formatVote,
+  toComparedVote,
+} from "./rendering-options.ts";
+import { formatJavaReferences } from "./zookeeper-source-references.ts";
+
+/** Checks whether servers only joined an existing leader in this scenario step or election. */
+export function hasOnlyJoins({ facts }: Part): boolean {
+  return factsOfKind(facts, "joined").length > 0 && factsOfKind(facts, "decided").length === 0;
+}
+
+/**
+ * Renders one heading, and below it what each server did in these voting rounds.
+ *
+ * @param rounds usually one round number; several if servers only join an existing leader
+ * @param facts the events of these rounds
+ */
+export function renderRounds(
+  rounds: readonly number[],
+  facts: readonly Fact[],
+  part: Part,
+  context: ExplainContext,
+): Block[] {
+  const { selection } = context;
+  const entries = [...ownVotes(facts, context), ...describeServerActions(facts, context)];
+  if (entries.length === 0) return [];
+  const blocks = entries.map(({ text, kinds }): Block => {
+    return {
+      kind: "entry",
+      text,
+      ...(selection.source && { note: formatJavaReferences(kinds, facts, context.explanation.quorum.unit) }),
+    };
+  });
+  return [heading(maxOf(rounds), facts, part, context), ...blocks];
+}
+
+/**
+ * Builds the heading of a voting round: normally its number. If servers only count votes or only learn of an existing
+ * leader, the heading says that instead.
+ */
+function heading(round: number, facts: readonly Fact[], part: Part, { messages, words }: ExplainContext): Block {
+  const isOwn = facts.every((fact) => fact.kind === "initial-vote" && isForItself(fact));
+  if (hasOnlyJoins(part) && !isOwn) {
+    const looking = factsOfKind(part.facts, "looking").map(({ sid }) => sid);
+    const isOld = facts.some(
+      (fact) => voteKinds.includes(fact.kind) && "from" in fact && !looking.includes(Number(fact.from)),
+    );
+    return { kind: "subheading", text: messages.answers, ...(isOld && { note: messages.oldVotes }) };
+  }
+  const casts = part.facts.filter(({ kind }) => castKinds.includes(kind));
+  if (casts.some((fact) => (roundOf(fact) ?? 0) >= round)) {
+    const note = isOwn ? words.headings.ownVotes : words.headings.arrive;
+    return { kind: "subheading", text: messages.round(round), note };
+  }
+  return { kind: "subheading", text: messages.counting };
+}
+
+/**
+ * Checks whether a first vote is for the server itself, or is empty (an observer's). Incomplete logs can show a first
+ * vote for another server.
+ */
+function isForItself({ sid, vote }: InitialVoteFact): boolean {
+  return vote.leader === null || vote.leader === sid;
+}
+
+const castKinds: readonly Fact["kind"][] = ["initial-vote", "vote-changed", "election-joined"];
+
+/** The kinds of event in which a server receives another server's vote. */
+const voteKinds: readonly Fact["kind"][] = ["vote-changed", "vote-lost", "election-joined", "agreed", "older-election"];
+
+interface Entry {
+  readonly text: string;
+  readonly kinds: readonly Fact["kind"][];
+}
+
+/** Describes all initial votes in one sentence, such as "S1 votes (1, 8), S2 votes (2, 8)." */
+function ownVotes(facts: readonly Fact[], context: ExplainContext): Entry[] {
+  const cast = factsOfKind(facts, "initial-vote");
+  const votes = cast.filter(({ vote }) => vote.leader !== null);
+  const observers = cast.filter(({ vote }) => vote.leader === null);
+  const texts = votes.map(({ sid, vote }) => ({ sids: [sid], vote: formatVote(vote, context) }));
+  const { words } = context;
+  const sentence = votes.length > condenseThreshold ? words.ownVoteEach(sidsOf(votes)) : words.ownVotes(texts);
+  return [
+    ...(texts.length > 0 ? [{ text: sentence, kinds: ["initial-vote"] as const }] : []),
+    ...(observers.length > 0 ? [{ text: words.noVote(sidsOf(observers)), kinds: ["initial-vote"] as const }] : []),
+  ];
+}
+
+/** Describes how each server reacted to the votes of a round. Servers that did the same thing share a sentence. */
+function describeServerActions(facts: readonly Fact[], context: ExplainContext): Entry[] {
+  const reactions = facts.filter(({ kind }) => kind !== "initial-vote");
+  const bySid = groupBy(reactions, (fact) => ("sid" in fact ? String(fact.sid) : ""));
+  const sentences = bySid.map((own) => {
+    const sid = sidsOf(own.flatMap((fact) => ("sid" in fact ? [fact] : [])))[0] ?? 0;
+    // Write the sentence with a dummy sid, -1. Servers that did the same thing then get the same key.
+    return { sid, own, key: describeActions([-1], own, context) };
+  });
+  return groupBy(
+    sentences.filter(({ key }) => key !== ""),
+    ({ key, sid }) => (canBeShared(key) ? key : String(sid)),
+  ).map((group) => {
+    const [{ own }] = group;
+    return { text: describeActions(sidsOf(group), own, context), kinds: own.map(({ kind }) => kind) };
+  });
+}
+
+/** Checks whether several servers can share a sentence. It must mention its server (dummy sid -1) exactly once. */
+function canBeShared(key: string): boolean {
+  return key.split("-1").length === 2;
+}
+
+/** Describes what these servers did in a round, in order. Returns "" if there is nothing to report. */
+function describeActions(sids: readonly number[], facts: readonly Fact[], context: ExplainContext): string {
+  // Split the server's actions into one group per election, so that the text keeps them in order.
+  const moves = facts.flatMap((fact, at) => (fact.kind === "election-joined" ? [at] : []));
+  const bounds = [0, ...moves, facts.length];
+  const stretches = bounds.slice(1).map((end, at) => facts.slice(bounds[at], end));
+  return context.words.paragraph(stretches.flatMap((stretch) => stretchTexts(sids, stretch, context)));
+}
+
+function stretchTexts(sids: readonly number[], facts: readonly Fact[], context: ExplainContext): string[] {
+  const { words, selection } = context;
+  const texts = [
+    ...joinedElections(sids, facts, context),
+    ...describeVoteChanges(sids, facts, context),
+    ...describeIgnoredVotes(sids, facts, context),
+    ...describeLeaderReports(sids, facts, context),
+    ...factsOfKind(facts, "wait-broken").map(({ vote, better, waited }) =>
+      words.waitBroken(sids, formatVote(vote, context), formatVote(better, context), waited),
+    ),
+  ];
+  // Agreeing votes and reached quorums are details, shown only with `--server` or `--round`.
+  if (selection.server === undefined && selection.round === undefined) return texts;
+  const agreed = groupBy(factsOfKind(facts, "agreed"), ({ vote }) => formatVote(vote, context)).map((group) =>
+    words.agrees(sids, sendersOf(group), formatVote(group[0].vote, context)),
+  );
+  const reached = factsOfKind(facts, "quorum-reached").map(({ vote, support }) =>
+    words.reached(sids, formatVote(vote, context), support),
+  );
+  return [...texts, ...agreed, ...reached];
+}
+
+function joinedElections(sids: readonly number[], facts: readonly Fact[], context: ExplainContext): string[] {
+  return factsOfKind(facts, "election-joined").map(({ from, electionEpoch, received, vote, comparison }) => {
+    const wins = vote !== null && vote.leader === received.leader;
+    const cast = vote === null ? context.messages.noVote : formatVote(vote, context);
+    return context.words.electionJoined(
+      sids,
+      from,
+      electionEpoch,
+      toComparedVote(received, comparison, context),
+      cast,
+      wins,
+    );
+  });
+}
+
+/** Describes whether servers changed or kept their votes, and which received votes they rejected. */
+function describeVoteChanges(sids: readonly number[], facts: readonly Fact[], context: ExplainContext): string[] {
+  const { words } = context;
+  const changed = factsOfKind(facts, "vote-changed");
+  const held = changed.at(-1)?.vote;
+  const joined = factsOfKind(facts, "election-joined");
+  const isAlreadyDescribed = ({ vote, comparison }: VoteLostFact) =>
+    joined.some(({ received, comparison: by }) => sameVote(received, vote) && by?.rule === comparison?.rule);
+  const lost = distinct(factsOfKind(facts, "vote-lost").filter((fact) => !isAlreadyDescribed(fact))).map((fact) =>
+    formatLostVote(fact, held, context),
+  );
+  if (changed.length > 0) {
+    // Skip a "change" to the same vote, which happens when a server restarts the election.
+    const realChanges = changed.filter(
+      ({ vote, was }, at) => !sameVote(vote, at === 0 ? was : (changed[at - 1]?.vote ?? null)),
+    );
+    const steps = realChanges.map(({ vote, comparison }) => toComparedVote(vote, comparison, context));
+    return [
+      ...(steps.length > 0 ? [words.changes(sids, steps, findIgnoredAdvantage(changed))] : []),
+      ...(lost.length > 0 ? [words.alsoLost(lost)] : []),
+    ];
+  }
+  const first = factsOfKind(facts, "vote-lost").find((fact) => !isAlreadyDescribed(fact));
+  if (!first) return [];
+  return first.against ? [words.keeps(sids, formatVote(first.against, context), lost)] : [words.alsoLost(lost)];
+}
+
+/** Formats a vote that a server rejected. Also names the vote that beat it, unless that is the server's final vote. */
+function formatLostVote(
+  { vote, against, comparison }: VoteLostFact,
+  held: Vote | undefined,
+  context: ExplainContext,
+): ComparedVote {
+  const judged = toComparedVote(vote, comparison, context);
+  if (!against || !held || sameVote(against, held)) return judged;
+  return { ...judged, to: formatVote(against, context) };
+}
+
+/**
+ * Returns the field in which a server's own vote was higher than the vote that it adopted. Example: "sid", if S5 gives
+ * up (5, 7) for (2, 8).
+ */
+function findIgnoredAdvantage(changed: readonly VoteChangedFact[]): "zxid" | "sid" | undefined {
+  const [first] = changed;
+  return first?.comparison && first.was?.leader === first.sid ? findUncomparedField(first.comparison) : undefined;
+}
+
+/** Removes duplicates: the same vote, rejected for the same reason. */
+function distinct(lost: readonly VoteLostFact[]): VoteLostFact[] {
+  const key = ({ vote, comparison }: VoteLostFact) =>
+    `${vote.leader} ${vote.zxid} ${vote.peerEpoch} ${comparison?.rule}`;
+  return groupBy(lost, key).map(([first]) => first);
+}
+
+function describeIgnoredVotes(sids: readonly number[], facts: readonly Fact[], { words }: ExplainContext): string[] {
+  const older = groupBy(
+    factsOfKind(facts, "older-election"),
+    ({ electionEpoch, answered }) => `${electionEpoch} ${answered}`,
+  );
+  const others = groupBy(factsOfKind(facts, "not-counted"), ({ reason, answered }) => `${reason} ${answered}`);
+  return [
+    ...older.map((group) => words.olderElection(sids, sendersOf(group), group[0].electionEpoch, group[0].answered)),
+    ...others.map((group) => words.notCounted(sids, sendersOf(group), group[0].reason, group[0].answered)),
+  ];
+}
+
+function describeLeaderReports(
+  sids: readonly number[],
+  facts: readonly Fact[],
+  { words, explanation }: ExplainContext,
+): string[] {
+  const reported = factsOfKind(facts, "reported");
+  if (reported.length === 0) return [];
+  // For a large ensemble, only the last "I already have a leader" reply is stored. If the server then joined that
+  // leader, omit the incomplete list of replies.
+  const isCondensed = explanation.unknown.some(({ kind }) => kind === "condensed");
+  if (isCondensed && reported.some(({ joined }) => joined)) return [];
+  const states = groupBy(reported, ({ state, leader }) => `${state} ${leader}`).map((group) => {
+    const [{ state, leader }] = group;
+    return { from: sendersOf(group), state, leader };
+  });
+  const last = reported.at(-1);
+  const joined = reported.some((fact) => fact.joined);
+  return [words.reported(sids, states), ...(last && !joined ? [words.notYet(last.reason)] : [])].filter(Boolean);
+}
+
+function sendersOf(facts: readonly { readonly from: number }[]): number[] {
+  return sortUnique(facts.map(({ from }) => from));
+}

@@ -1,0 +1,67 @@
+import type { TableMessages } from "../../../locales/index.ts";
+import type { Symbols } from "../../../render/output-style.ts";
+import type { Vote } from "../../../trace/format/events.ts";
+import type { FactFilter } from "../../explain/filter-explanation.ts";
+import type { Comparison, Explanation, Fact } from "../../explanation-types/explanation.ts";
+import type { ComparedVote, ExplainMessages } from "../../locales/en/explain-full.ts";
+import { formatRoundVote, formatRoundZxid, type RoundNotation } from "../common/vote-and-zxid-notation.ts";
+
+export interface ExplanationSelection extends FactFilter {
+  /** Whether to name the Java class and method behind each sentence. */
+  readonly source: boolean;
+}
+
+export interface ExplainContext {
+  readonly explanation: Explanation;
+  readonly selection: ExplanationSelection;
+  readonly notation: RoundNotation;
+  readonly messages: TableMessages;
+  readonly words: ExplainMessages;
+  readonly signs: Symbols;
+}
+
+export function formatVote(vote: Vote, { notation, messages }: Pick<ExplainContext, "notation" | "messages">): string {
+  return formatRoundVote(vote, notation, messages.noVote);
+}
+
+/** Formats the comparison that decided between two votes, such as "zxid 8 > 7". The received vote is on the left. */
+export function formatComparison(
+  comparison: Comparison | undefined,
+  context: Pick<ExplainContext, "notation" | "messages">,
+): string {
+  if (!comparison) return "";
+  const { rule } = comparison;
+  if (rule !== "peerEpoch" && rule !== "zxid" && rule !== "sid") return "";
+  return `${context.messages.rule[rule]} ${formatComparedNumbers(comparison, context)}`;
+}
+
+/** Formats the two numbers that decided between two votes, such as "8 > 7". */
+export function formatComparedNumbers(comparison: Comparison, { notation }: Pick<ExplainContext, "notation">): string {
+  const { rule } = comparison;
+  if (rule !== "peerEpoch" && rule !== "zxid" && rule !== "sid") return "";
+  const [a, b] = comparison[rule];
+  const text = (value: number | bigint) =>
+    typeof value === "bigint" ? formatRoundZxid(value, notation) : String(value);
+  return `${text(a)} ${a > b ? ">" : "<"} ${text(b)}`;
+}
+
+export function toComparedVote(vote: Vote, comparison: Comparison | undefined, context: ExplainContext): ComparedVote {
+  return { vote: formatVote(vote, context), by: comparison?.rule, sign: formatComparison(comparison, context) };
+}
+
+/**
+ * Returns the field in which the losing vote, the second one, was higher. Example: (5, 7) loses to (2, 8) because of
+ * its zxid, but has the higher "sid".
+ */
+export function findUncomparedField({ rule, zxid, sid }: Comparison): "zxid" | "sid" | undefined {
+  if (rule === "peerEpoch" && zxid[1] > zxid[0]) return "zxid";
+  return (rule === "peerEpoch" || rule === "zxid") && sid[1] > sid[0] ? "sid" : undefined;
+}
+
+/** Filters an explanation's events by `kind`, such as "vote-changed", and narrows their type. */
+export function factsOfKind<Kind extends Fact["kind"]>(
+  facts: readonly Fact[],
+  kind: Kind,
+): Extract<Fact, { kind: Kind }>[] {
+  return facts.filter((fact): fact is Extract<Fact, { kind: Kind }> => fact.kind === kind);
+}

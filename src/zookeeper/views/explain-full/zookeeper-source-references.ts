@@ -1,0 +1,24 @@
+import type { Support } from "../../../trace/cluster/count-votes-toward-quorum.ts";
+import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import { javaReferencesOf } from "../../explain/zookeeper-source-references.ts";
+import type { Fact } from "../../explanation-types/explanation.ts";
+
+/**
+ * Lists the ZooKeeper methods behind a sentence of the explanation, such as "FastLeaderElection: lookForLeader".
+ *
+ * @param kinds the kinds of event in `facts` that the sentence describes
+ */
+export function formatJavaReferences(
+  kinds: readonly Fact["kind"][],
+  facts: readonly Fact[],
+  unit: Support["unit"],
+): string {
+  const describedFacts = kinds.flatMap((kind) => facts.filter((fact) => fact.kind === kind));
+  const methods = [...new Set(describedFacts.flatMap((fact) => javaReferencesOf(fact, unit)))].map((name) => {
+    const dot = name.lastIndexOf(".");
+    return { of: name.slice(0, dot), method: name.slice(dot + 1) };
+  });
+  return groupBy(methods, (name) => name.of)
+    .map((group) => `${group[0].of}: ${group.map(({ method }) => method).join(", ")}`)
+    .join("; ");
+}

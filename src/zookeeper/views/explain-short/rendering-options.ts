@@ -1,0 +1,32 @@
+import type { BoardMessages } from "../../../locales/en/election-table.ts";
+import type { Vote } from "../../../trace/format/events.ts";
+import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
+import type { ShortExplanationMessages } from "../../locales/en/explain-short.ts";
+import { type BoardNotation, formatBoardZxid } from "../common/vote-and-zxid-notation.ts";
+
+export interface SentenceContext {
+  readonly words: ShortExplanationMessages;
+  readonly board: BoardMessages;
+  readonly notation: BoardNotation;
+  readonly view: ZooKeeperView;
+}
+
+/**
+ * Compares one field of two groups of votes, as a text such as `7 < 8`. Returns undefined if the votes within a group
+ * differ in that field.
+ */
+export function formatFieldComparison(
+  field: "peerEpoch" | "zxid" | "sid",
+  left: readonly Vote[],
+  sign: "<" | ">",
+  right: readonly Vote[],
+  notation: BoardNotation,
+): string | undefined {
+  const format = (vote: Vote) => {
+    return field === "zxid"
+      ? formatBoardZxid(vote.zxid, notation)
+      : String(field === "sid" ? vote.leader : vote.peerEpoch);
+  };
+  const sides = [left, right].map((votes) => [...new Set(votes.map(format))]);
+  return sides.every((numbers) => numbers.length === 1) ? sides.join(` ${sign} `) : undefined;
+}

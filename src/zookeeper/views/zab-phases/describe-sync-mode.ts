@@ -1,0 +1,52 @@
+import { sanitize } from "../../../text/strip-control-characters.ts";
+import type { PhaseEvent } from "../../../trace/format/events.ts";
+import type { PhaseMessages } from "../../locales/en/zab-phase-tables.ts";
+import { toValidRanges } from "../../rounds/set-of-transaction-ids.ts";
+import { formatRoundZxid } from "../common/vote-and-zxid-notation.ts";
+import { countTransactions } from "./format-zxids.ts";
+import type { ZabContext } from "./rendering-options.ts";
+
+/**
+ * Describes how and why a learner is synchronized, such as "DIFF, lacks 2 transactions". The text may wrap at the
+ * offset `breakAt`.
+ */
+export function describeSyncReason({ detail }: PhaseEvent, context: ZabContext): { text: string; breakAt?: number } {
+  const { zab } = context;
+  const { mode } = detail;
+  const why = whyText(detail, zab, context);
+  if (mode === undefined) return { text: why };
+  if (why === "") return { text: mode };
+  const text = zab.mode(mode, why);
+  return { text, breakAt: mode.length + 1 };
+}
+
+function whyText(detail: PhaseEvent["detail"], zab: PhaseMessages, { notation }: ZabContext): string {
+  const { why, from, zxid, discarded, inTree, received } = detail;
+  const lacks = received && countTransactions(toValidRanges(received));
+  const has = inTree ? [...(discarded ?? []), ...inTree] : discarded;
+  const more = has && countTransactions(toValidRanges(has));
+  switch (why) {
+    case undefined:
+      return "";
+    case "same":
+      return zab.same;
+    case "behind":
+      return zab.behind(lacks);
+    case "new-epoch":
+      return zab.newEpochOnly(from === undefined ? "" : formatRoundZxid(from, notation), lacks);
+    case "ahead":
+      return zab.ahead(more);
+    case "diverged":
+      return zab.diverged(more);
+    case "other-epoch":
+      return zab.otherEpoch(more);
+    case "too-far":
+      // If the learner lacks nothing, do not call it "too far behind". It got a snapshot only because the leader has no
+      // recent transactions in memory.
+      return lacks || zxid === undefined ? zab.tooFar : zab.keepsNone(formatRoundZxid(zxid, notation));
+    case "unknown":
+      return zab.unknown;
+    default:
+      return sanitize(String(why));
+  }
+}

@@ -1,0 +1,62 @@
+import { serverCell } from "../../../locales/message-helpers/format-server-lists.ts";
+import type { Cell, Table } from "../../../render/document-element-types.ts";
+import { condenseThreshold } from "../../../trace/query/large-cluster-threshold.ts";
+import type { AttemptMember, LeaderAttempt } from "../../rounds/zab-phase-progress-per-leader.ts";
+import type { ZabContext } from "./rendering-options.ts";
+
+/** A column of a table that has one row per server. */
+export interface Column {
+  readonly head: string;
+  readonly cell: (member: AttemptMember) => Cell;
+  /** Whether the column's text may wrap. */
+  readonly flexible?: true;
+  /** On a narrow terminal, merge this column with the column headed `into`, under the new heading `head`. */
+  readonly joins?: { readonly into: string; readonly head: string };
+}
+
+/** Row labels wrap if one of them has more characters than this. */
+const maxLabelLength = 12;
+
+/**
+ * Builds a table with one row per server, leaving out empty columns. In a large ensemble, servers with identical cells
+ * share a row.
+ */
+export function buildMemberTable(
+  members: readonly AttemptMember[],
+  leader: LeaderAttempt["leader"],
+  columns: readonly Column[],
+  { cluster, messages, zab }: ZabContext,
+): Table {
+  const condensed = cluster.servers.length > condenseThreshold;
+  const groups = new Map<string, { sids: number[]; cells: Cell[] }>();
+  for (const member of members) {
+    const { sid } = member;
+    const cells = columns.map(({ cell }) => cell(member));
+    const key = condensed && sid !== leader ? JSON.stringify(cells) : `S${sid}`;
+    const group = groups.get(key);
+    if (group) group.sids.push(sid);
+    else groups.set(key, { sids: [sid], cells });
+  }
+  const rows = [...groups.values()];
+  const used = columns.map((_, at) => rows.some(({ cells }) => cells[at]?.some(({ text }) => text !== "")));
+  const shown = columns.filter((_, at) => used[at]);
+  const names = rows.map(({ sids: [sid = 0, ...more] }) => {
+    if (more.length === 0) return sid === leader ? zab.leads(sid) : `S${sid}`;
+    return serverCell([sid, ...more]);
+  });
+  const place = (head: string | undefined) => shown.findIndex((column) => column.head === head) + 1;
+  const joining = shown.find(({ joins }) => joins && place(joins.into) > 0);
+  const wraps = shown.findIndex(({ flexible }) => flexible) + 1;
+  return {
+    head: [condensed ? messages.columns.servers : messages.columns.server, ...shown.map(({ head }) => head)],
+    rows: rows.map(({ cells }, at) => [[{ text: names[at] ?? "" }], ...cells.filter((_, column) => used[column])]),
+    flexible: names.some((name) => name.length > maxLabelLength) ? 0 : wraps || undefined,
+    ...(joining?.joins && {
+      joins: { column: place(joining.head), into: place(joining.joins.into), head: joining.joins.head },
+    }),
+  };
+}
+
+export function textCell(text: string): Cell {
+  return [{ text }];
+}

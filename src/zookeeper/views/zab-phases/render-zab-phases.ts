@@ -1,0 +1,19 @@
+import type { Block } from "../../../render/document-element-types.ts";
+import { findLeaderAttempts } from "../../rounds/zab-phase-progress-per-leader.ts";
+import { renderServingTable, renderWritesTable } from "./broadcast-phase-table.ts";
+import { describeSettledWrites } from "./describe-kept-and-lost-writes.ts";
+import { renderDiscovery } from "./discovery-phase-table.ts";
+import type { ZabContext } from "./rendering-options.ts";
+import { renderSynchronization } from "./synchronization-phase-table.ts";
+
+/** Renders the discovery, synchronization and broadcast tables that follow an election's vote tables. */
+export function renderPhases(context: ZabContext): Block[] {
+  const { section } = context;
+  const blocks = findLeaderAttempts(section).flatMap((attempt) => [
+    ...renderDiscovery(attempt, context),
+    ...renderSynchronization(attempt, context),
+    ...renderServingTable(attempt, context),
+  ]);
+  const settled = describeSettledWrites(section, context).map((text): Block => ({ kind: "line", text }));
+  return [...blocks, ...settled, ...renderWritesTable(section, context)];
+}

@@ -1,0 +1,110 @@
+import type { Block, Cell } from "../../../render/document-element-types.ts";
+import { supportOf } from "../../../trace/cluster/count-votes-toward-quorum.ts";
+import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
+import { toValidRanges } from "../../rounds/set-of-transaction-ids.ts";
+import type { AttemptMember, LeaderAttempt } from "../../rounds/zab-phase-progress-per-leader.ts";
+import { formatRoundZxid } from "../common/vote-and-zxid-notation.ts";
+import { describeSyncReason } from "./describe-sync-mode.ts";
+import { elapsedTimeColumn } from "./discovery-phase-table.ts";
+import { formatRangeLines } from "./format-zxids.ts";
+import { buildMemberTable, type Column, textCell } from "./per-server-table.ts";
+import type { ZabContext } from "./rendering-options.ts";
+
+/** Renders how and why each learner is synchronized, which servers acknowledge NEWLEADER, and which then serve. */
+export function renderSynchronization(attempt: LeaderAttempt, context: ZabContext): Block[] {
+  const { messages, zab, servers } = context;
+  const participants = attempt.members.filter(({ synchronization, acknowledged }) => synchronization ?? acknowledged);
+  const shown = participants.filter(({ sid }) => servers?.includes(sid) ?? true);
+  const blocks: Block[] = [];
+  if (shown.length > 0) {
+    const table = buildMemberTable(shown, attempt.leader, columnsOf(attempt, context), context);
+    const note = captionOf(attempt, context);
+    blocks.push({ kind: "subheading", text: zab.phases.synchronization, note }, { kind: "table", table });
+  }
+  const texts = endTexts(attempt, context);
+  if (texts.length > 0) blocks.push({ kind: "line", text: messages.sentences(texts) });
+  return blocks;
+}
+
+function captionOf({ leader, members }: LeaderAttempt, { zab, notation }: ZabContext): string {
+  const zxid = members.find(({ sid }) => sid === leader)?.discovery?.detail.zxid;
+  if (zxid !== undefined) return zab.history(leader, formatRoundZxid(zxid, notation));
+  const epochs = members.flatMap(({ synchronization, broadcast }) => [
+    synchronization?.detail.epoch,
+    broadcast?.detail.epoch,
+  ]);
+  return zab.under(
+    leader,
+    epochs.find((epoch) => epoch !== undefined),
+  );
+}
+
+function columnsOf({ leader }: LeaderAttempt, context: ZabContext): Column[] {
+  const { zab, notation, signs } = context;
+  const { columns } = zab;
+  const zxidCell = (zxid: bigint | undefined) => textCell(zxid === undefined ? "" : formatRoundZxid(zxid, notation));
+  return [
+    elapsedTimeColumn(({ synchronization }) => synchronization?.t, context),
+    {
+      head: columns.had,
+      cell: ({ discovery, synchronization }) => zxidCell(synchronization?.detail.from ?? discovery?.detail.zxid),
+      joins: { into: columns.has, head: columns.hadAndHas },
+    },
+    {
+      head: columns.mode,
+      flexible: true,
+      cell: ({ synchronization }) => (synchronization ? [describeSyncReason(synchronization, context)] : textCell("")),
+    },
+    {
+      head: columns.drops,
+      cell: (member) => dropsCell(member, context),
+    },
+    { head: columns.gets, cell: (member) => getsCell(member, context) },
+    {
+      head: columns.has,
+      cell: ({ sid, discovery, synchronization }) =>
+        zxidCell(synchronization?.detail.zxid ?? (sid === leader ? discovery?.detail.zxid : undefined)),
+    },
+    {
+      head: columns.acknowledges,
+      cell: ({ acknowledged }) => (acknowledged ? [{ text: signs.check, tone: "quorum" }] : textCell("")),
+    },
+  ];
+}
+
+/** Builds the table cell with the zxids that a learner drops, even if a TRUNC leaves them in its data tree. */
+function dropsCell({ synchronization }: AttemptMember, context: ZabContext): Cell {
+  const { mode, discarded, inTree } = synchronization?.detail ?? {};
+  const kept = mode === "TRUNC" ? formatRangeLines(toValidRanges(inTree), context).map(context.zab.logOnly) : [];
+  return rangesCell([...formatRangeLines(toValidRanges(discarded), context), ...kept]);
+}
+
+function getsCell({ synchronization }: AttemptMember, context: ZabContext): Cell {
+  const { mode, received } = synchronization?.detail ?? {};
+  const lines = formatRangeLines(toValidRanges(received), context);
+  return lines.length === 0 && mode === "SNAP" ? textCell(context.zab.snapshot) : rangesCell(lines);
+}
+
+function rangesCell(lines: readonly string[]): Cell {
+  return lines.length === 0 ? textCell("") : lines.map((text) => ({ text }));
+}
+
+/** For a simulation, describes which servers wrote the new currentEpoch and which started serving. */
+function endTexts({ leader, members }: LeaderAttempt, { cluster, zab, simulated }: ZabContext): string[] {
+  if (!simulated) return [];
+  const acknowledged = members.filter((member) => member.acknowledged);
+  const serving = members.filter(({ broadcast }) => broadcast);
+  const epoch = acknowledged[0]?.acknowledged?.epoch;
+  const begins = members.some(({ sid, synchronization }) => sid === leader && synchronization);
+  const support = supportOf(cluster, sidsOf(acknowledged));
+  const texts: string[] = [];
+  if (epoch !== undefined) {
+    const isQuorum = support.have >= support.need;
+    texts.push(zab.acknowledged(sidsOf(acknowledged), epoch, begins ? support : undefined, isQuorum));
+  }
+  if (serving.length > 0) {
+    const same = sidsOf(serving).join() === sidsOf(acknowledged).join();
+    texts.push(zab.serving(sidsOf(serving), serving[0]?.broadcast?.detail.epoch, same));
+  }
+  return texts;
+}

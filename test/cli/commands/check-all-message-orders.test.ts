@@ -1,0 +1,133 @@
+import { describe, expect, test } from "vitest";
+import { main } from "../../../src/cli/parse-and-run-command.ts";
+import { check } from "../../../src/public-api/check-election-safety.ts";
+import { widthOf } from "../../../src/render/text-width.ts";
+import { fakeIo, problems, run } from "../fake-io.ts";
+
+const runCheck = (flags: string) => run(["check", ...flags.split(" ").filter(Boolean)]);
+const unwrapped = (text: string) => text.replace(/\s+/g, " ");
+
+test.each(["en", "zh-CN", "zh-TW"])("the default output in %s fits 80 by 24 with the prompt", async (language) => {
+  const { code, out } = await runCheck(`--lang ${language}`);
+  const lines = out.trimEnd().split("\n");
+  expect(code).toBe(1);
+  expect(lines.length).toBeLessThanOrEqual(23);
+  expect(Math.max(...lines.map(widthOf))).toBeLessThanOrEqual(80);
+  expect(out).toMatch(/\(LEADING\) +\(LEADING\)/);
+});
+
+test.each([
+  ["--wait own", 0, "Bounds: a server does not stop waiting until all messages sent to it have arrived, no faults."],
+  ["--slow 1", 0, "Bounds: at most 1 slow connection (the other connections deliver in a fixed order), no faults."],
+  ["--property best-vote", 0, "holds within the bounds"],
+  ["--wait all --faults loss=1,timeout", 0, "at most 1 lost message and 1 timeout."],
+  ["--wait own --faults loss=1", 1, "A vote from S3 to S2 is lost."],
+  [
+    "five-server-restart --latency 1-20",
+    0,
+    "The search uses these bounds instead of the scenario's latency and message loss.",
+  ],
+  ["five-server-cold-start", 0, "Election in step 3 among S1, S2 and S3: only S3 can win within the search bounds."],
+  ["--states 50", 4, "Incomplete: the search stopped after 50 states"],
+  ["--states 1000", 1, "Incomplete: the search stopped after 1,000 states"],
+  ["--walks 50 --wait own --seed 7", 4, "Incomplete: the search tried only 50 random walks (seed 7)."],
+  ["--walks 200", 1, "(shorter runs may exist)"],
+])("check %s exits with %i and says %j", async (flags, expectedCode, text) => {
+  const { code, out } = await runCheck(flags);
+  expect(code).toBe(expectedCode);
+  expect(unwrapped(out)).toContain(text);
+  if (out.includes("Incomplete")) expect(out).not.toMatch(/holds|only S/);
+});
+
+test("--json prints the library's result without the traces", async () => {
+  const result = check({ servers: 3 }, { slow: 2 });
+  const violations = result.violations.map(({ trace, ...rest }) => rest);
+  expect(JSON.parse((await runCheck("--slow 2 --json")).out)).toEqual({ ...result, violations });
+});
+
+test("random walks print one JSON line that depends only on the seed", async () => {
+  const [first, again, other] = await Promise.all(
+    [1, 1, 2].map((seed) => runCheck(`--walks 50 --seed ${seed} --json`)),
+  );
+  expect(first?.out).toMatch(/^\{.*\}\n$/);
+  expect(again?.out).toBe(first?.out);
+  expect(JSON.parse(other?.out ?? "").edges).not.toBe(JSON.parse(first?.out ?? "").edges);
+});
+
+test.each([
+  [["check"], /^\rzk-elect: 1 state, depth 0, 0 MB/],
+  [["check", "--walks", "100"], /^\rzk-elect: 64 of 100 walks/],
+])("%j shows progress on a terminal, and erases it", async (argv, expected) => {
+  const ran = { code: -1, out: "", err: "", files: {} };
+  const io = fakeIo({}, ran);
+  await main(argv, { ...io, stderr: { ...io.stderr, isTTY: true }, elapsedMs: () => 5000 });
+  expect(ran.err).toMatch(expected);
+  expect(ran.err.endsWith("\r\u001b[K")).toBe(true);
+});
+
+describe("--counterexample", async () => {
+  const { code, out: stdin } = await runCheck("--counterexample one-leader");
+
+  test.each([
+    ["table", "S2 and S3 were LEADING at the same time"],
+    ["explain", "S2 and S3 are now both LEADING"],
+    ["explain --full", "S1 waits 202 ms in case"],
+    ["table -f svg", "delays in this run were chosen by zk-elect check"],
+  ])("prints a trace that %s reads", async (command, text) => {
+    const { out, err } = await run(command.split(" "), { stdin });
+    expect({ code, err }).toEqual({ code: 1, err: "" });
+    expect(unwrapped(out)).toContain(text);
+  });
+
+  test.each(["svg", "html"])("writes the same %s file as table", async (format) => {
+    const { files } = await runCheck(`--counterexample one-leader -o run.${format}`);
+    expect(files[`run.${format}`]).toBe((await run(["table", "-f", format], { stdin })).out);
+  });
+
+  test("is not simulated again, because that would give another run", async () => {
+    expect(await problems(["explain", "--why-not", "2"], { stdin })).toEqual([
+      expect.stringContaining("a counterexample cannot be simulated again"),
+    ]);
+    const hasScenario = async (trace: string) =>
+      (await run(["table", "-f", "html"], { stdin: trace })).out.includes('"description":{');
+    expect(await hasScenario(stdin)).toBe(false);
+    expect(await hasScenario((await run(["simulate", "--json"])).out)).toBe(true);
+  });
+
+  test("does not claim the latencies of the scenario", async () => {
+    const files = { "slow.yaml": "{ servers: 3, network: { slow: [{ from: 2, latency: 500 }] } }" };
+    const { out } = await run("check slow.yaml --counterexample agreement -f table".split(" "), { files });
+    expect(out).toContain("delays in this run were chosen");
+    expect(out).not.toContain("500 ms");
+  });
+
+  test("prints nothing and names the bounds if there is none", async () => {
+    const ran = await runCheck("--counterexample best-vote -o run.ndjson");
+    expect(ran).toMatchObject({ code: 0, out: "", err: expect.stringContaining("Bounds: any delay, no faults.") });
+    expect(ran.files).toEqual({});
+  });
+});
+
+test.each([
+  ["--wait some", '--wait: expected any, own or all, found "some"'],
+  ["--slow x", '--slow: expected an integer from 0 to 210, found "x"'],
+  ["--slow 1 --wait own", "--slow: cannot be used with --wait"],
+  ["--faults drop=1", '--faults: expected loss, timeout or crash, found "drop"'],
+  ["--faults loss=-1", '--faults: expected an integer from 0 to 9, found "-1"'],
+  ["--property leader", '--property: expected agreement, one-leader or best-vote, found "leader"'],
+  ["--property agreement --counterexample agreement", "--property: cannot be used with --counterexample"],
+  ["--states 0", '--states: expected an integer from 1 to 200000000, found "0"'],
+  ["--servers 5 --states 100000000", '--states: expected an integer from 1 to 64935064, found "100000000"'],
+  ["--walks 5 --states 5", "--states: cannot be used with --walks"],
+  ["-f svg", "--format svg: can be used only with --counterexample"],
+  ["--servers 16", "check handles at most 15 voting servers, but the scenario has 16"],
+  ["--servers 3 --leader 3 --fail 1", expect.stringContaining("the scenario has no election to check")],
+  ["raft-no-quorum", expect.stringContaining("is not supported for protocol raft")],
+])("check %s is refused", async (flags, problem) => {
+  expect(await problems(["check", ...flags.split(" ")])).toEqual([problem]);
+});
+
+test("the library validates the options of check", () => {
+  expect(() => check({ servers: 3 }, { property: [] })).toThrow(/^property: expected/);
+  expect(() => check({ servers: 3 }, { walks: 1.5 })).toThrow(/^walks: expected an integer/);
+});

@@ -1,0 +1,71 @@
+import { join } from "node:path";
+import schemas from "virtual:document-schemas";
+import { describe, expect, test } from "vitest";
+import type { Documents } from "../../../src/app/json-output-types.ts";
+import { builtinScenarios } from "../../../src/scenario/importers/builtin-scenarios.ts";
+import { runIn } from "../fake-io.ts";
+import { problemWith } from "../strict-schema.ts";
+
+const folder = join(import.meta.dirname, "../../../fixtures");
+
+async function printed(line: string): Promise<unknown> {
+  const { out, err } = await runIn(folder, line.split(" "));
+  if (out === "") throw new Error(err);
+  return JSON.parse(out);
+}
+
+const all = builtinScenarios().map(({ name }) => name);
+const ofZooKeeper = builtinScenarios().flatMap(({ name, protocol }) => (protocol === "zookeeper" ? [name] : []));
+const others = all.filter((name) => !ofZooKeeper.includes(name));
+
+/** For each schema name, the command lines whose output must match that schema. */
+const lines: Readonly<Record<keyof Documents, readonly string[]>> = {
+  explanation: [
+    ...all.map((name) => `explain ${name} --json`),
+    ...others.map((name) => `explain ${name} --format document`),
+    ...["json", "document"].map((format) => `explain raft-no-quorum --brief --format ${format}`),
+    ...["deposed-leader", "observer", "no-quorum", "hierarchical-groups"].flatMap((name) => [
+      `explain ${name} --json --brief`,
+      `explain ${name} --json --source`,
+      `explain ${name} --json --why-not 1`,
+      `explain ${name} --json --what-if 2.zxid=1:9`,
+    ]),
+    "explain five-server-restart --json --why-not 5",
+    "explain no-quorum --json --why-not 2",
+    "explain five-server-cold-start --json --what-if start=1+2,3,4,5",
+  ],
+  diagnosis: ["leader-crash", "no-quorum", "partition", "wiped-majority", "article-8-8-8-7-7 logs/three-confluent"].map(
+    (name) => `diagnose logs/${name} --json`,
+  ),
+  // test/ensemble-status/ checks every status document that it prints.
+  status: [],
+  comparison: [
+    ...["five-server-restart", "partition", "no-quorum"].map((name) => `compare ${name} --json`),
+    "compare raft-split-vote --runs 3 --json",
+  ],
+  check: ["", "--wait all --faults crash=1,loss=1 ", "--slow 1 ", "--walks 20 "].map((flags) => `check ${flags}--json`),
+  elections: ["leader-crash", "partition"].flatMap((name) => [
+    `trace logs/${name} --list --json`,
+    `trace logs/${name} --list --format document`,
+  ]),
+  replay: ["json", "document"].map((format) => `trace logs/partition --replay --format ${format}`),
+  quiz: [...ofZooKeeper.slice(0, 8).map((name) => `quiz ${name} --json`), "quiz late-joiner --answers a,b --json"],
+  lessons: ["learn --json"],
+  lesson: ["learn 1 --json", "learn 4 --json"],
+  rules: ["rules", "rules epoch", "rules quorum", "rules --myths", "rules --source"].flatMap((line) => [
+    `${line} --json`,
+    `${line} --format document`,
+  ]),
+  scenarios: ["scenarios --json", "scenarios --format document", "scenarios raft --format document"],
+};
+
+describe.each(Object.entries(schemas))("schema %s", (name, schema) => {
+  test("describes what the schema is for", () => {
+    const id = `urn:zk-elect:${name}:1`;
+    expect(schema).toMatchObject({ $id: id, $schema: "https://json-schema.org/draft/2020-12/schema" });
+  });
+
+  test.each(lines[name as keyof Documents])("covers every field of %s", async (line) => {
+    expect(problemWith(await printed(line), schema)).toBeUndefined();
+  });
+});

@@ -1,0 +1,28 @@
+import { readdirSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { findingKinds } from "../../../src/diagnose/model/finding-kinds.ts";
+import { buildDiagnosisBlocks } from "../../../src/diagnose/report/render-report.ts";
+import { diagnoseMessagesOf } from "../../../src/diagnose/report/translations.ts";
+import { languages } from "../../../src/locales/languages.ts";
+import { checkMessages } from "../support/check-finding.ts";
+import { diagnosedFolder } from "../support/rule-tester.ts";
+import { samples } from "../support/samples.ts";
+
+const folder = join(import.meta.dirname, "../../../fixtures/logs");
+const diagnosed = await Promise.all(
+  readdirSync(folder).map(async (name) => ({ name, diagnosis: await diagnosedFolder(join(folder, name)) })),
+);
+
+test("the list of kinds names every finding that has messages, once", () => {
+  expect(findingKinds.toSorted()).toEqual(Object.keys(diagnoseMessagesOf("en").findings).sort());
+});
+
+test.each(samples)("the messages of a $kind sample are well formed in every language", checkMessages);
+
+describe.each(languages)("%s", (language) => {
+  test.each(diagnosed)("the report on $name has no empty line or control character", ({ diagnosis }) => {
+    const blocks = buildDiagnosisBlocks(diagnosis, diagnoseMessagesOf(language));
+    for (const block of blocks) expect("text" in block ? block.text : "").toMatch(/^[^\p{Cc}]+$/u);
+  });
+});

@@ -1,0 +1,37 @@
+/**
+ * In a scenario with an initial leader, each server last pinged ZooKeeper at a random time before the start. These
+ * tests check that the client and the service use the same time for that ping.
+ */
+import { expect, test } from "vitest";
+import { curator } from "../../../src/protocols/curator/algorithm/protocol-definition.ts";
+import { runProtocol } from "../../../src/simulation/protocol-runner/run-protocol.ts";
+import { read } from "../../scenario/helpers.ts";
+import type { Traced } from "./faults.ts";
+
+const cutOff = `
+servers: [{ sid: 1, zxid: 0 }, { sid: 2, zxid: 0 }, { sid: 3, zxid: 0 }]
+leader: 1
+steps: [{ partition: [[1], [2, 3]] }]
+`;
+
+test("a partitioned leader gives up before its session expires, by the difference between the two timeouts", async () => {
+  const options = { recipe: "LeaderLatch", sessionTimeout: 6000, turnMs: 1000, autoRequeue: true } as const;
+  const cluster = await read(cutOff);
+  const gaveUp = new Set<number>();
+  for (let seed = 1; seed <= 40; seed++) {
+    const events: Traced[] = [];
+    runProtocol(curator, { ...cluster, network: { ...cluster.network, seed } }, options, (event) =>
+      events.push(event as unknown as Traced),
+    );
+    const at = (fits: (event: Traced) => boolean) => events.find(fits)?.t ?? Number.NaN;
+    const stopped = at((event) => event.type === "state" && event["reason"] === "suspended");
+    const expired = at((event) => event.type === "session" && event["change"] === "expired");
+    // The client gives up after two thirds of the 6000 ms session timeout, which is 2000 ms before the session expires.
+    expect(expired - stopped).toBe(2000);
+    gaveUp.add(stopped);
+    // The client pings every 1000 ms, so its last ping was at most that long before the start.
+    expect(stopped).toBeGreaterThan(3000);
+    expect(stopped).toBeLessThanOrEqual(4000);
+  }
+  expect(gaveUp.size).toBeGreaterThan(30);
+});

@@ -1,0 +1,52 @@
+import { expect, test } from "vitest";
+import { judgeRun } from "../../src/real-server-lab/compare-real-run-with-simulation.ts";
+import { formatVerdict } from "../../src/real-server-lab/locales/format-real-vs-simulated-result.ts";
+import { labMessagesOf } from "../../src/real-server-lab/locales/translations.ts";
+
+function judge(real: (number | null)[], simulated: (number | null)[], divergences = 0): string[] {
+  const verdict = judgeRun(real, simulated, divergences);
+  return [verdict.kind, ...formatVerdict(verdict, "(replay)\n", labMessagesOf("en")).trimEnd().split("\n")];
+}
+
+const timing = expect.stringContaining("timing probably caused the difference");
+const contradiction = expect.stringContaining("The real logs contradict the model.");
+
+test("the same leader after every step is an agreement", () => {
+  expect(judge([3, null], [3, null])).toEqual([
+    "agreement",
+    "On the real servers no server leads, as in the simulation.",
+    "(replay)",
+  ]);
+});
+
+test("another leader is an agreement if the votes follow the algorithm, and the verdict names both", () => {
+  expect(judge([5, 3], [5, 4])).toEqual([
+    "agreement",
+    "On the real servers S3 leads, but in the simulation S4 does.",
+    "(replay)",
+    timing,
+  ]);
+});
+
+test("a different leader after an earlier step is reported even if the last leaders are equal", () => {
+  expect(judge([null, 2, 1], [null, 3, 1])).toEqual([
+    "agreement",
+    "After step 1, S2 leads on the real servers, but in the simulation S3 does.",
+    "On the real servers S1 leads, as in the simulation.",
+    "(replay)",
+    timing,
+  ]);
+});
+
+test("a vote that breaks the algorithm is a contradiction, whatever the leaders are", () => {
+  for (const real of [[5, 4], [5, 3], [5]]) {
+    const lines = judge(real, [5, 4], 1);
+    expect([lines[0], lines.at(-1)]).toEqual(["contradiction", contradiction]);
+    expect(lines).not.toContainEqual(timing);
+  }
+});
+
+test("a run that did not settle names the step, and compares no final leader", () => {
+  expect(judge([5, 4], [5, 4, 4])).toEqual(["unfinished", expect.stringContaining("after step 2"), "(replay)"]);
+  expect(judge([], [5])).toEqual(["unfinished", expect.stringContaining("under the initial leader"), "(replay)"]);
+});

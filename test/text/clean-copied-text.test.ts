@@ -1,0 +1,94 @@
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { stripPasteArtifacts } from "../../src/text/clean-copied-text.ts";
+import { run } from "../cli/fake-io.ts";
+
+const eachLine = (text: string, change: (line: string) => string) =>
+  text.replace(/\n$/, "").split("\n").map(change).join("\n");
+
+const numbered = (text: string, front: (at: number) => string) => {
+  let at = 0;
+  return eachLine(text, (line) => `${front(++at)}${line}`);
+};
+
+/** Functions that change a text as copying it from a web page, an email or an old editor does. */
+const copies: Readonly<Record<string, (text: string) => string>> = {
+  "in a Markdown block": (text) => `\`\`\`yaml\n${text}\`\`\`\n`,
+  "in a block below a sentence": (text) => `Here it is:\n\n~~~\n${text}~~~\n\nWhy does it lead?\n`,
+  "without the end of its block": (text) => `\`\`\`\n${text}`,
+  "quoted in a mail": (text) => eachLine(text, (line) => `> ${line}`),
+  "quoted twice": (text) => eachLine(text, (line) => (line === "" ? ">>" : `>> ${line}`)),
+  "quoted with its block": (text) => eachLine(`\`\`\`\n${text}\`\`\``, (line) => `> ${line}`),
+  "numbered by grep -n": (text) => numbered(text, (at) => `${at}:`),
+  "numbered by cat -n": (text) => numbered(text, (at) => `${String(at).padStart(6)}\t`),
+  "numbered by bat": (text) => numbered(text, (at) => `${String(at).padStart(4)}   │ `),
+  "in a diff": (text) => eachLine(text, (line) => `+${line}`),
+  "in colours": (text) => eachLine(text, (line) => line.replace(/^(\s*)(\S+)/, "$1\u001b[1;34m$2\u001b[0m")),
+  "with the prompts around it": (text) => `me@host:~$ cat it\n${text}me@host:~$ \n`,
+  "with the line ends of old Macs": (text) => text.replaceAll("\n", "\r"),
+  "with those of Windows": (text) => text.replaceAll("\n", "\r\n"),
+  indented: (text) => eachLine(text, (line) => `    ${line}`),
+  "indented by a web page": (text) => eachLine(text, (line) => `\u00a0\u00a0${line}`),
+};
+
+describe.each(Object.entries(copies))("%s", (_, copy) => {
+  test("a pasted scenario is read like the original", async () => {
+    const text = (await run(["scenarios", "late-joiner"])).out;
+    const files = { "plain.yaml": text, "copied.yaml": copy(text) };
+    const [plain, copied] = [
+      await run(["simulate", "plain.yaml", "--json"], { files }),
+      await run(["simulate", "copied.yaml", "--json"], { files }),
+    ];
+    expect(copied.err).toBe("");
+    expect(copied.out).toBe(plain.out);
+  });
+
+  test.each([
+    ["a line an event", "ndjson"],
+    ["a list", "json"],
+  ])("a pasted trace (%s) is read like the original", async (_, format) => {
+    const text = (await run(["simulate", "late-joiner", "-f", format])).out;
+    const files = { plain: text, copied: copy(text) };
+    for (const command of ["table", "explain"]) {
+      const copied = await run([command, "copied"], { files });
+      expect(copied.err).toBe("");
+      expect(copied.out).toBe((await run([command, "plain"], { files })).out);
+    }
+  });
+});
+
+test("data outside a code block is read too", () => {
+  const text = "servers: 3\n```\nleader: 1\n```\n";
+  expect(stripPasteArtifacts(text)).toBe("servers: 3\n   \nleader: 1\n   \n");
+});
+
+test("positions are preserved, and nothing is removed twice", () => {
+  const piece = fc.constantFrom(
+    ">",
+    "> ",
+    "```",
+    "~~~yaml",
+    "\n",
+    "\r",
+    "\r\n",
+    "\u00a0",
+    " ",
+    "a: 1",
+    "{",
+    '"',
+    "-",
+    "+",
+    "1:",
+    "2:",
+    "$ ",
+    "\u001b[0m",
+  );
+  fc.assert(
+    fc.property(fc.array(piece, { maxLength: 20 }), (pieces) => {
+      const text = pieces.join("");
+      const plain = stripPasteArtifacts(text);
+      expect(plain.length).toBe(text.length);
+      expect(plain.replace(/\s/g, "").length).toBeLessThanOrEqual(text.replace(/\s/g, "").length);
+    }),
+  );
+});
