@@ -2,7 +2,7 @@
 import type { TableCatalog } from "./en/vote-tables.ts";
 import { type Language, sharedMessagesOf } from "./languages.ts";
 
-export const boardMessagesOf = (language: Language) => sharedMessagesOf(language).board;
+export const electionTableMessagesOf = (language: Language) => sharedMessagesOf(language).electionTable;
 export const compareMessagesOf = (language: Language) => sharedMessagesOf(language).compare;
 export const explanationMessagesOf = (language: Language) => sharedMessagesOf(language).explanation;
 export const helpMessagesOf = (language: Language) => sharedMessagesOf(language).help;
@@ -10,7 +10,7 @@ export const noticeMessagesOf = (language: Language) => sharedMessagesOf(languag
 export const logMessagesOf = (language: Language) => sharedMessagesOf(language).logs;
 export const pageMessagesOf = (language: Language) => sharedMessagesOf(language).page;
 export const errorMessagesOf = (language: Language) => sharedMessagesOf(language).problems;
-export const protocolBoardMessagesOf = (language: Language) => sharedMessagesOf(language).protocolBoard;
+export const protocolElectionTableMessagesOf = (language: Language) => sharedMessagesOf(language).protocolElectionTable;
 export const protocolMessagesOf = (language: Language) => sharedMessagesOf(language).protocol;
 export const helpTopicsOf = (language: Language) => sharedMessagesOf(language).topics;
 

@@ -148,7 +148,7 @@ export function Stage({ animation, index, messages, isPlaying, server, notice, .
             />
           )}
         </section>
-        <section class="panel board-panel" aria-label={messages.board}>
+        <section class="panel election-table-panel" aria-label={messages.electionTable}>
           <ElectionTableView animation={animation} rowCount={shown.rowCount} messages={messages} />
           <ServerDetails
             {...{ animation, scene, selected, messages }}

@@ -4,7 +4,7 @@
  */
 import { useLayoutEffect, useMemo } from "preact/hooks";
 import type { Animation } from "../render/animation/animation-types.ts";
-import { drawBoard } from "../render/animation/draw-election-table.ts";
+import { drawElectionTable } from "../render/animation/draw-election-table.ts";
 import type { PageMessages } from "../render/animation/html-page-data.ts";
 import { labelWithCount } from "../render/election-table/table-types.ts";
 import { useSize } from "./cluster/use-element-size.ts";
@@ -25,17 +25,20 @@ export function ElectionTableView({ animation, rowCount, messages }: Props) {
   const { columns } = animation;
   const first = Math.max(0, rowCount - Math.max(minRows, Math.floor(maxCells / columns.length)));
   const rows = animation.rows.slice(first, rowCount);
-  const drawing = useMemo(() => size && drawBoard(animation, rows, size.width), [animation, rowCount, size?.width]);
+  const drawing = useMemo(
+    () => size && drawElectionTable(animation, rows, size.width),
+    [animation, rowCount, size?.width],
+  );
   useLayoutEffect(() => scroller.current?.scrollTo({ top: scroller.current.scrollHeight }), [drawing, size]);
   return (
     <>
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users need the focus to scroll the board */}
-      <div class="board-scroller" ref={scroller} tabIndex={0} role="img" aria-label={messages.board}>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users need the focus to scroll the table */}
+      <div class="election-table-scroller" ref={scroller} tabIndex={0} role="img" aria-label={messages.electionTable}>
         {drawing &&
           (["headings", "rows"] as const).map((part) => (
             <svg
               key={part}
-              class={`picture board-${part}`}
+              class={`picture election-table-${part}`}
               aria-hidden="true"
               viewBox={`0 0 ${drawing.width} ${drawing[part].height}`}
               style={{ width: `${drawing.width / 16}rem` }}
@@ -45,7 +48,7 @@ export function ElectionTableView({ animation, rowCount, messages }: Props) {
       </div>
       <div class="screen-reader-only">
         <HtmlElectionTable
-          caption={messages.board}
+          caption={messages.electionTable}
           columns={columns}
           rows={rows.map((row) => ({ label: labelWithCount(row), cells: row.cells.map(({ text }) => text) }))}
         />

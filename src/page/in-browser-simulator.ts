@@ -1,8 +1,8 @@
 /** The simulator that runs in the browser: it turns a scenario into an animation. `entry-point.tsx` loads it. */
 
-import { en as board } from "../locales/en/election-table.ts";
-import { zhCN as traditionalBoard } from "../locales/zh-CN/election-table.ts" with { script: "traditional" };
-import { zhCN as simplifiedBoard } from "../locales/zh-CN/election-table.ts";
+import { en as electionTable } from "../locales/en/election-table.ts";
+import { zhCN as traditionalElectionTable } from "../locales/zh-CN/election-table.ts" with { script: "traditional" };
+import { zhCN as simplifiedElectionTable } from "../locales/zh-CN/election-table.ts";
 import type { Animation } from "../render/animation/animation-types.ts";
 import { titleOf } from "../render/headings.ts";
 import { symbolsFor } from "../render/output-style.ts";
@@ -30,10 +30,10 @@ export interface Run {
 /** Simulates a scenario with changes. Returns undefined if the page cannot run the scenario. */
 export type Engine = (description: unknown, changes: readonly Change[]) => Run | undefined;
 
-const english = { words: board, messages: animation };
+const english = { words: electionTable, messages: animation };
 const catalogues: Readonly<Record<string, typeof english>> = {
-  "zh-CN": { words: simplifiedBoard, messages: simplifiedAnimation },
-  "zh-TW": { words: traditionalBoard, messages: traditionalAnimation },
+  "zh-CN": { words: simplifiedElectionTable, messages: simplifiedAnimation },
+  "zh-TW": { words: traditionalElectionTable, messages: traditionalAnimation },
 };
 
 const engine: Engine = (description, requested) => {

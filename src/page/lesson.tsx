@@ -69,13 +69,13 @@ interface QuestionProps {
   readonly onAnswer: (choice: number) => void;
 }
 
-function Question({ question: { above, board, text, choices }, given, onAnswer }: QuestionProps) {
+function Question({ question: { above, electionTable, text, choices }, given, onAnswer }: QuestionProps) {
   return (
     <section>
-      {board && (
+      {electionTable && (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users need the focus to scroll a wide table
         <div class="table-scroller" tabIndex={0}>
-          <HtmlElectionTable {...board} />
+          <HtmlElectionTable {...electionTable} />
         </div>
       )}
       {above.map((line) => (

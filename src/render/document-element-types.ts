@@ -1,5 +1,5 @@
 import type { HeaderJoiner } from "./election-table/merge-equal-columns.ts";
-import type { Board } from "./election-table/table-types.ts";
+import type { ElectionTable } from "./election-table/table-types.ts";
 
 /**
  * The outcome of a vote, which sets its colour. `agreed`: it matches the receiver's own vote. `lost` also covers a vote
@@ -60,4 +60,4 @@ export type Block =
    * An election drawn as a table with one column per server. `join` builds the heading of a column that several servers
    * share.
    */
-  | { readonly kind: "board"; readonly board: Board; readonly join: HeaderJoiner };
+  | { readonly kind: "election-table"; readonly electionTable: ElectionTable; readonly join: HeaderJoiner };

@@ -1,4 +1,4 @@
-import type { BoardMessages } from "../locales/en/election-table.ts";
+import type { ElectionTableMessages } from "../locales/en/election-table.ts";
 import type { Header } from "../trace/format/events.ts";
 import type { Block } from "./document-element-types.ts";
 
@@ -12,10 +12,10 @@ interface Heading {
 }
 
 /** Builds the lines above an election table: the headline, the legend, and any slow or cut network links. */
-export function buildBoardHeading(
+export function buildElectionTableHeading(
   { subject, outcome, legend }: Heading,
   header: Header,
-  words: BoardMessages,
+  words: ElectionTableMessages,
 ): Block[] {
   const network = describeNetwork(header, words);
   return [
@@ -28,7 +28,7 @@ export function buildBoardHeading(
  * Describes a trace's slow and cut network links, or returns "". For a trace from `zk-elect check`, also says that this
  * command chose the message delays.
  */
-export function describeNetwork({ cluster, check }: Header, words: BoardMessages): string {
+export function describeNetwork({ cluster, check }: Header, words: ElectionTableMessages): string {
   const links = words.network(cluster["network"]);
   return check ? words.sentences([words.chosenDelays, links]).trim() : links;
 }

@@ -1,5 +1,5 @@
 import { dropShortOnlyRows, type HeaderJoiner, mergeEqualColumns } from "./election-table/merge-equal-columns.ts";
-import type { Board, BoardCell, BoardRow } from "./election-table/table-types.ts";
+import type { ElectionTable, ElectionTableCell, ElectionTableRow } from "./election-table/table-types.ts";
 
 /** If the election table has more server columns than this, identical columns are merged. */
 const maxColumns = 12;
@@ -9,14 +9,18 @@ const maxColumns = 12;
  *
  * @param asText escapes Markdown's special characters
  */
-export function boardToMarkdown(board: Board, join: HeaderJoiner, asText: (text: string) => string): string {
+export function electionTableToMarkdown(
+  electionTable: ElectionTable,
+  join: HeaderJoiner,
+  asText: (text: string) => string,
+): string {
   const { columns, counts, rows } =
-    board.columns.length > maxColumns
-      ? mergeEqualColumns(dropShortOnlyRows(board), join, false)
-      : dropShortOnlyRows(board);
+    electionTable.columns.length > maxColumns
+      ? mergeEqualColumns(dropShortOnlyRows(electionTable), join, false)
+      : dropShortOnlyRows(electionTable);
   const head = ["", ...columns, ...(counts === undefined ? [] : [counts])];
   const line = (cells: readonly string[]) => `| ${cells.join(" | ")} |`;
-  const rowText = ({ label, within, cells, count }: BoardRow) => {
+  const rowText = ({ label, within, cells, count }: ElectionTableRow) => {
     const first = `${within ? "&nbsp;&nbsp;" : ""}${asText(label)}`;
     const texts = cells.length === 0 ? columns.map(() => "") : cells.map((cell) => cellText(cell, asText));
     return line([first, ...texts, ...(counts === undefined ? [] : [asText(count ?? "")])]);
@@ -24,6 +28,6 @@ export function boardToMarkdown(board: Board, join: HeaderJoiner, asText: (text:
   return [line(head.map(asText)), line(head.map(() => "---")), ...rows.map(rowText)].join("\n");
 }
 
-function cellText({ text, changed, tone }: BoardCell, asText: (text: string) => string): string {
+function cellText({ text, changed, tone }: ElectionTableCell, asText: (text: string) => string): string {
   return changed || tone === "leads" ? `**${asText(text)}**` : asText(text);
 }

@@ -6,7 +6,7 @@ import {
   shortenCells,
   sliceColumns,
 } from "./election-table/merge-equal-columns.ts";
-import type { Board, BoardCell, BoardRow } from "./election-table/table-types.ts";
+import type { ElectionTable, ElectionTableCell, ElectionTableRow } from "./election-table/table-types.ts";
 import type { Style } from "./output-style.ts";
 import { widestWord, widthOf, wrap, wrapCell, wrapLabel } from "./text-width.ts";
 
@@ -20,7 +20,7 @@ const margin = 2;
 
 /** One possible layout of an election table: its cell texts and the gap between its columns. */
 interface TableLayout {
-  readonly board: Board;
+  readonly electionTable: ElectionTable;
   readonly gap: 1 | 2;
   /** An extra legend for abbreviated cells. */
   readonly legend?: string | undefined;
@@ -32,13 +32,13 @@ interface TableLayout {
  * Renders an election table so that it fits the terminal. To save width, it tries smaller gaps, abbreviated cells and
  * merged columns. As a last resort, it splits the table.
  */
-export function boardToText(board: Board, join: HeaderJoiner, style: TextStyle): string[] {
-  const whole = dropShortOnlyRows(board);
-  const { tight, narrow, short, shortest } = board.legends ?? {};
-  // A merged column cannot show each server's zxid and epoch in its votes. So keep the extra rows of `board` that list
+export function electionTableToText(electionTable: ElectionTable, join: HeaderJoiner, style: TextStyle): string[] {
+  const whole = dropShortOnlyRows(electionTable);
+  const { tight, narrow, short, shortest } = electionTable.legends ?? {};
+  // A merged column cannot show each server's zxid and epoch in its votes. So keep the extra rows of `electionTable` that list
   // them.
-  const neighbours = mergeEqualColumns(board, join, true);
-  const alike = mergeEqualColumns(board, join, false);
+  const neighbours = mergeEqualColumns(electionTable, join, true);
+  const alike = mergeEqualColumns(electionTable, join, false);
   const shared = mergeEqualColumns(whole, join, false);
   // First try the layouts that show whole votes: `(1, 8)` or `(1,8)`.
   const complete = [...withGapVariants(whole), ...withGapVariants(shortenCells(whole, "tight"), tight)];
@@ -46,24 +46,26 @@ export function boardToText(board: Board, join: HeaderJoiner, style: TextStyle):
   if (best) return best;
   const candidates: TableLayout[] = [
     ...(narrow === undefined ? [] : withGapVariants(shortenCells(whole, "narrow"), narrow)),
-    ...withGapVariants(shortenCells(board, "short"), short),
-    { board: neighbours, gap: margin },
-    { board: shortenCells(neighbours, "short"), gap: margin, legend: short },
-    { board: alike, gap: margin },
-    ...(narrow === undefined ? [] : [{ board: shortenCells(alike, "narrow"), gap: margin, legend: narrow } as const]),
-    { board: shortenCells(alike, "short"), gap: margin, legend: short },
-    ...withGapVariants(shortenCells(board, "shortest"), shortest),
-    { board: shared, gap: margin },
+    ...withGapVariants(shortenCells(electionTable, "short"), short),
+    { electionTable: neighbours, gap: margin },
+    { electionTable: shortenCells(neighbours, "short"), gap: margin, legend: short },
+    { electionTable: alike, gap: margin },
+    ...(narrow === undefined
+      ? []
+      : [{ electionTable: shortenCells(alike, "narrow"), gap: margin, legend: narrow } as const]),
+    { electionTable: shortenCells(alike, "short"), gap: margin, legend: short },
+    ...withGapVariants(shortenCells(electionTable, "shortest"), shortest),
+    { electionTable: shared, gap: margin },
     ...(narrow === undefined ? [] : withGapVariants(shortenCells(shared, "narrow"), narrow)),
-    { board: shortenCells(shared, "short"), gap: margin, legend: short },
+    { electionTable: shortenCells(shared, "short"), gap: margin, legend: short },
   ];
   const fitting = candidates.find((candidate) => requiredWidth(candidate) <= style.width);
   if (fitting) return drawLayout(fitting, style);
-  const wide = candidates.at(-1)?.board ?? board;
+  const wide = candidates.at(-1)?.electionTable ?? electionTable;
   // Wrap the column headings. The heading of a merged column lists many servers, and can be wider than the terminal.
   const maxHeadWidth = Math.max(minLabelWidth, style.width - requiredLabelWidth(wide) - margin - countWidth(wide));
   const part = (from: number, to: number): TableLayout => ({
-    board: sliceColumns(wide, from, to),
+    electionTable: sliceColumns(wide, from, to),
     gap: margin,
     maxHeadWidth,
   });
@@ -85,7 +87,7 @@ function drawShortestLayout(candidates: readonly TableLayout[], style: TextStyle
   let best: { readonly lines: string[]; readonly cost: number } | undefined;
   for (const candidate of candidates.filter((one) => requiredWidth(one) <= style.width)) {
     const drawn = drawLayout(candidate, style);
-    const cost = drawn.length + (candidate.board === candidates[0]?.board ? 0 : 2);
+    const cost = drawn.length + (candidate.electionTable === candidates[0]?.electionTable ? 0 : 2);
     if (!best || cost < best.cost) best = { lines: drawn, cost };
   }
   return best?.lines;
@@ -94,9 +96,9 @@ function drawShortestLayout(candidates: readonly TableLayout[], style: TextStyle
 /**
  * Returns up to two layouts of a table: with two spaces between columns, and with one space if the cells stay readable.
  */
-function withGapVariants(board: Board, legend?: string): TableLayout[] {
-  const widths = columnWidths({ board, gap: margin });
-  const hasRoom = board.rows.every(({ cells }) =>
+function withGapVariants(electionTable: ElectionTable, legend?: string): TableLayout[] {
+  const widths = columnWidths({ electionTable, gap: margin });
+  const hasRoom = electionTable.rows.every(({ cells }) =>
     cells.every(({ text, tight, changed }, at) => {
       // With a gap of one space, the `*` before a changed vote could touch the cell to its left. Cells with several
       // words would also run together.
@@ -104,64 +106,67 @@ function withGapVariants(board: Board, legend?: string): TableLayout[] {
       return isApart && (tight !== undefined || !text.includes(" "));
     }),
   );
-  return [{ board, gap: margin, legend }, ...(hasRoom ? [{ board, gap: 1, legend } as const] : [])];
+  return [{ electionTable, gap: margin, legend }, ...(hasRoom ? [{ electionTable, gap: 1, legend } as const] : [])];
 }
 
-function headLines({ board, maxHeadWidth }: TableLayout): string[][] {
-  return board.columns.map((head) => (maxHeadWidth === undefined ? [head] : wrapCell(head, maxHeadWidth)));
+function headLines({ electionTable, maxHeadWidth }: TableLayout): string[][] {
+  return electionTable.columns.map((head) => (maxHeadWidth === undefined ? [head] : wrapCell(head, maxHeadWidth)));
 }
 
 function columnWidths(candidate: TableLayout): number[] {
   return headLines(candidate).map((head, column) =>
-    maxOf([...head, ...candidate.board.rows.map(({ cells }) => cells[column]?.text ?? "")].map(widthOf)),
+    maxOf([...head, ...candidate.electionTable.rows.map(({ cells }) => cells[column]?.text ?? "")].map(widthOf)),
   );
 }
 
-function countWidth({ counts, rows }: Board, gap = margin): number {
+function countWidth({ counts, rows }: ElectionTable, gap = margin): number {
   if (counts === undefined) return 0;
   return gap + maxOf([counts, ...rows.map(({ count }) => count ?? "")].map(widthOf));
 }
 
 /** Returns the width of everything except the label column. */
 function bodyWidth(candidate: TableLayout): number {
-  const { board, gap } = candidate;
-  return columnWidths(candidate).reduce((sum, width) => sum + width + gap, 0) + countWidth(board, gap);
+  const { electionTable, gap } = candidate;
+  return columnWidths(candidate).reduce((sum, width) => sum + width + gap, 0) + countWidth(electionTable, gap);
 }
 
 function requiredWidth(candidate: TableLayout): number {
-  return requiredLabelWidth(candidate.board) + bodyWidth(candidate);
+  return requiredLabelWidth(candidate.electionTable) + bodyWidth(candidate);
 }
 
-function requiredLabelWidth(board: Board): number {
-  const { rows } = board;
+function requiredLabelWidth(electionTable: ElectionTable): number {
+  const { rows } = electionTable;
   const words = rows.flatMap((row) => (row.cells.length > 0 ? [indentOf(row).length + widestWord(row.label)] : []));
   const least = Math.min(Math.max(minLabelWidth, maxOf(words)), maxLabelWidth);
-  return Math.min(labelWidth(board), least);
+  return Math.min(labelWidth(electionTable), least);
 }
 
-function labelWidth({ rows }: Board): number {
+function labelWidth({ rows }: ElectionTable): number {
   const widths = rows.flatMap((row) => (row.cells.length > 0 ? [indentOf(row).length + widthOf(row.label)] : []));
   return Math.min(maxLabelWidth, Math.max(0, maxOf(widths)));
 }
 
-function indentOf({ within }: BoardRow): string {
+function indentOf({ within }: ElectionTableRow): string {
   return within ? "   " : " ";
 }
 
 function drawLayout(candidate: TableLayout, { chalk, width }: TextStyle): string[] {
-  const { board, gap, legend } = candidate;
+  const { electionTable, gap, legend } = candidate;
   const widths = columnWidths(candidate);
   // Keep the row labels at least `minLabelWidth` wide, even if the line then overflows.
-  const labels = Math.min(labelWidth(board) + margin - gap, Math.max(minLabelWidth, width - bodyWidth(candidate)));
+  const labels = Math.min(
+    labelWidth(electionTable) + margin - gap,
+    Math.max(minLabelWidth, width - bodyWidth(candidate)),
+  );
   const pad = (text: string, to: number) => text + " ".repeat(Math.max(0, to - widthOf(text)));
   const spaces = " ".repeat(gap);
   const heads = headLines(candidate);
   const head = Array.from({ length: Math.max(1, ...heads.map(({ length }) => length)) }, (_, line) => {
     const columns = heads.map((texts, column) => spaces + pad(texts[line] ?? "", widths[column] ?? 0));
-    const counts = board.counts === undefined || line > 0 ? "" : spaces + board.counts;
+    const counts = electionTable.counts === undefined || line > 0 ? "" : spaces + electionTable.counts;
     return chalk.dim(`${" ".repeat(labels)}${columns.join("")}${counts}`.trimEnd());
   });
-  const body = board.rows.flatMap((row) => {
+  const body = electionTable.rows.flatMap((row) => {
     const indent = indentOf(row);
     if (row.cells.length === 0) return wrap(row.label, width - indent.length).map((line) => indent + line);
     // With a gap of one space, make the label shorter by one character, so that it cannot touch a `*` in the first
@@ -182,7 +187,7 @@ function drawLayout(candidate: TableLayout, { chalk, width }: TextStyle): string
   return [...(legend === undefined ? [] : wrap(legend, width)), ...head, ...body];
 }
 
-function colourCell({ text, tone, changed }: BoardCell, chalk: Style["chalk"]): string {
+function colourCell({ text, tone, changed }: ElectionTableCell, chalk: Style["chalk"]): string {
   if (changed) return chalk.yellow.bold(text);
   if (tone === "leads") return chalk.green.bold(text);
   if (tone === "gone") return chalk.red(text);

@@ -1,5 +1,5 @@
 import type { Block, Cell, Table } from "./document-element-types.ts";
-import { boardToMarkdown } from "./election-table-markdown.ts";
+import { electionTableToMarkdown } from "./election-table-markdown.ts";
 
 /** Renders blocks as GitHub-flavoured Markdown. */
 export function blocksToMarkdown(blocks: readonly Block[]): string {
@@ -33,8 +33,8 @@ function blockMarkdown(block: Block): string {
       return `\`\`\`sh\n${block.text}\n\`\`\``;
     case "table":
       return tableMarkdown(block.table);
-    case "board":
-      return boardToMarkdown(block.board, block.join, escapeMarkdown);
+    case "election-table":
+      return electionTableToMarkdown(block.electionTable, block.join, escapeMarkdown);
   }
 }
 

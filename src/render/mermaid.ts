@@ -3,12 +3,17 @@
  * message from the trace. The rows of the election table become notes between the arrows.
  */
 
-import type { BoardMessages } from "../locales/en/election-table.ts";
+import type { ElectionTableMessages } from "../locales/en/election-table.ts";
 import type { Party } from "../trace/format/non-zookeeper-event-types.ts";
 import { groupBy } from "../trace/query/group-array-by-key.ts";
 import type { Block } from "./document-element-types.ts";
 import { dropShortOnlyRows, findEqualColumns, mergeEqualColumns } from "./election-table/merge-equal-columns.ts";
-import { type Board, type BoardCell, type BoardRow, labelWithCount } from "./election-table/table-types.ts";
+import {
+  type ElectionTable,
+  type ElectionTableCell,
+  type ElectionTableRow,
+  labelWithCount,
+} from "./election-table/table-types.ts";
 import { widthOf, wrap } from "./text-width.ts";
 
 /** The text and the style of an arrow. A `reply` is dashed, and a `lost` message ends in a cross. */
@@ -26,7 +31,7 @@ export interface DiagramMessage extends ArrowLabel {
 }
 
 interface DiagramOptions {
-  readonly words: BoardMessages;
+  readonly words: ElectionTableMessages;
   /** Whether to draw every message, without the limit of `maxArrows` per row. */
   readonly full: boolean;
 }
@@ -55,28 +60,28 @@ export function blocksToMermaid(
   messages: readonly DiagramMessage[],
   { words, full }: DiagramOptions,
 ): string {
-  const found = blocks.find((block) => block.kind === "board");
-  if (!found) throw new Error("a sequence diagram needs a board");
-  const whole = dropShortOnlyRows(found.board);
+  const found = blocks.find((block) => block.kind === "election-table");
+  if (!found) throw new Error("a sequence diagram needs an election table");
+  const whole = dropShortOnlyRows(found.electionTable);
   const isMerged = whole.columns.length > maxLanes;
-  const board = isMerged ? mergeEqualColumns(whole, found.join, false) : whole;
+  const electionTable = isMerged ? mergeEqualColumns(whole, found.join, false) : whole;
   const lanes = isMerged ? findEqualColumns(whole, false) : whole.columns.map((_, column) => [column]);
   const parties = whole.columns.map(partyOf);
   const laneOf = new Map(lanes.flatMap((columns, lane) => columns.map((column) => [parties[column], lane] as const)));
-  const names = board.columns.map((head, lane) => (laneOf.get("zookeeper") === lane ? "ZooKeeper" : head));
+  const names = electionTable.columns.map((head, lane) => (laneOf.get("zookeeper") === lane ? "ZooKeeper" : head));
   const heading = blocks.slice(0, blocks.indexOf(found)).flatMap((block) => ("text" in block ? [block.text] : []));
 
-  const rows = board.rows.flatMap((row, at) => {
+  const rows = electionTable.rows.flatMap((row, at) => {
     const isInitialState = at === 0 && row.label === words.first;
-    const all = isInitialState ? [] : toArrows(messagesOfRow(board, row, messages), laneOf);
-    const arrows = full || all.length <= maxArrows ? all : selectArrows(all, findNextLeader(board, at));
+    const all = isInitialState ? [] : toArrows(messagesOfRow(electionTable, row, messages), laneOf);
+    const arrows = full || all.length <= maxArrows ? all : selectArrows(all, findNextLeader(electionTable, at));
     const omitted = arrows.length < all.length ? [words.someMessages(arrows.length, all.length)] : [];
-    return renderRow(board, at, arrows, omitted);
+    return renderRow(electionTable, at, arrows, omitted);
   });
   const lines = [
     "sequenceDiagram",
     ...names.map((name, lane) => `participant s${lane} as ${escapeMermaid(name)}`),
-    ...noteOverAll(heading, board),
+    ...noteOverAll(heading, electionTable),
     ...rows,
   ];
   return `${lines.join("\n  ")}\n`;
@@ -91,7 +96,11 @@ function partyOf(heading: string): Party {
  * Returns the messages between the previous table row and `row`. If several rows end at the same trace line, only one
  * gets the messages, preferably the one with a vote count.
  */
-function messagesOfRow({ rows }: Board, row: BoardRow, messages: readonly DiagramMessage[]): DiagramMessage[] {
+function messagesOfRow(
+  { rows }: ElectionTable,
+  row: ElectionTableRow,
+  messages: readonly DiagramMessage[],
+): DiagramMessage[] {
   const { line = 0, cells } = row;
   const sameLine = rows.filter((other) => other.line === line);
   const owner = sameLine.find(({ count }) => count !== undefined) ?? sameLine[0];
@@ -114,8 +123,8 @@ function toArrows(messages: readonly DiagramMessage[], laneOf: ReadonlyMap<Party
 }
 
 /** Returns the column of the first server that becomes the leader in row `from` or a later row. */
-function findNextLeader({ rows }: Board, from: number): number | undefined {
-  const leads = (cell: BoardCell | undefined) => cell?.shape === "leads" || cell?.shape === "elected";
+function findNextLeader({ rows }: ElectionTable, from: number): number | undefined {
+  const leads = (cell: ElectionTableCell | undefined) => cell?.shape === "leads" || cell?.shape === "elected";
   for (let at = from; at < rows.length; at++) {
     const lane = rows[at]?.cells.findIndex((cell, column) => leads(cell) && !leads(cellsAbove(rows, at)[column])) ?? -1;
     if (lane >= 0) return lane;
@@ -138,15 +147,20 @@ function selectArrows(all: readonly Arrow[], leader: number | undefined): Arrow[
  * Renders one row of the election table: a note with the causes (such as a crash), the arrows, and a note with the
  * results.
  */
-function renderRow(board: Board, at: number, arrows: readonly Arrow[], omitted: readonly string[]): string[] {
-  const row = board.rows[at];
+function renderRow(
+  electionTable: ElectionTable,
+  at: number,
+  arrows: readonly Arrow[],
+  omitted: readonly string[],
+): string[] {
+  const row = electionTable.rows[at];
   if (!row) return [];
-  const above = cellsAbove(board.rows, at);
+  const above = cellsAbove(electionTable.rows, at);
   const changes = row.cells.flatMap((cell, lane) => {
     if (isSameState(cell, above[lane]) || (at === 0 && cell.shape === "off")) return [];
     const why = row.taken?.find(({ to }) => to === lane)?.why;
     const isResult = arrows.length > 0 && !causeShapes.includes(cell.shape);
-    return [{ name: board.columns[lane] ?? "", text: why ? `${cell.text} [${why}]` : cell.text, isResult }];
+    return [{ name: electionTable.columns[lane] ?? "", text: why ? `${cell.text} [${why}]` : cell.text, isResult }];
   });
   const describe = (isResult: boolean) =>
     groupBy(
@@ -154,13 +168,13 @@ function renderRow(board: Board, at: number, arrows: readonly Arrow[], omitted: 
       ({ text }) => text,
     ).map((same) => `${same.map(({ name }) => name).join(", ")}: ${same[0].text}`);
   const { elected } = row;
-  const width = noteWidth(board);
+  const width = noteWidth(electionTable);
   return [
     // Show the vote count as a note on the leader, not as an arrow, because counting votes sends no message.
     ...(elected ? [note(`s${elected.leader}`, [elected.count, ...elected.wait])] : []),
-    ...noteOverAll([labelWithCount(row), ...packItems(describe(false), width)], board),
+    ...noteOverAll([labelWithCount(row), ...packItems(describe(false), width)], electionTable),
     ...arrows.map(renderArrow),
-    ...noteOverAll([...omitted, ...packItems(describe(true), width)], board),
+    ...noteOverAll([...omitted, ...packItems(describe(true), width)], electionTable),
   ];
 }
 
@@ -168,15 +182,15 @@ function renderRow(board: Board, at: number, arrows: readonly Arrow[], omitted: 
  * Whether a cell shows the same state as the cell above. Going from "FOLLOWING S5" to "FOLLOWING" is no change: the
  * leader is named only while there are several leaders.
  */
-function isSameState({ text, shape }: BoardCell, above: BoardCell | undefined): boolean {
+function isSameState({ text, shape }: ElectionTableCell, above: ElectionTableCell | undefined): boolean {
   return text === above?.text || (shape === "follows" && above?.text.startsWith(`${text} `) === true);
 }
 
 /** The cell states that cause messages, such as a crash or a new vote. They are shown before a row's arrows. */
-const causeShapes: readonly BoardCell["shape"][] = ["down", "off", "vote"];
+const causeShapes: readonly ElectionTableCell["shape"][] = ["down", "off", "vote"];
 
 /** Returns the cells of the previous row, skipping rows without cells. */
-function cellsAbove(rows: readonly BoardRow[], at: number): readonly BoardCell[] {
+function cellsAbove(rows: readonly ElectionTableRow[], at: number): readonly ElectionTableCell[] {
   return rows.findLast(({ cells }, index) => index < at && cells.length > 0)?.cells ?? [];
 }
 
@@ -197,14 +211,14 @@ function renderArrow({ from, to, text, kind }: Arrow): string {
 }
 
 /** Returns the maximum line length of a note, in characters. Mermaid does not wrap notes by itself. */
-function noteWidth({ columns }: Board): number {
+function noteWidth({ columns }: ElectionTable): number {
   return columns.length < 3 ? 30 : columns.length === 3 ? 52 : 64;
 }
 
 /** Renders paragraphs as one note that spans the whole diagram. */
-function noteOverAll(paragraphs: readonly string[], board: Board): string[] {
-  const last = board.columns.length - 1;
-  const lines = paragraphs.flatMap((text) => wrap(text, noteWidth(board)));
+function noteOverAll(paragraphs: readonly string[], electionTable: ElectionTable): string[] {
+  const last = electionTable.columns.length - 1;
+  const lines = paragraphs.flatMap((text) => wrap(text, noteWidth(electionTable)));
   return lines.length === 0 ? [] : [note(last === 0 ? "s0" : `s0,s${last}`, lines)];
 }
 

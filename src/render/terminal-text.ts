@@ -1,6 +1,6 @@
 import CliTable from "cli-table3";
 import type { Block, Cell, CellLine, Table } from "./document-element-types.ts";
-import { boardToText } from "./election-table-text.ts";
+import { electionTableToText } from "./election-table-text.ts";
 import { borderCharactersFor, type Style } from "./output-style.ts";
 import { minCellWidth, widthOf, wrap, wrapCell } from "./text-width.ts";
 
@@ -33,9 +33,11 @@ function toAscii(text: string): string {
 
 /** Returns true if terminal output needs an empty line between `previous` and `block`. */
 function gapBefore(block: Block, previous: Block): boolean {
-  if (block.kind === "table" || block.kind === "board") return previous.kind !== "subheading";
-  if (block.kind === "line") return previous.kind === "table" || previous.kind === "board" || previous.kind === "entry";
-  if (block.kind === "entry") return previous.kind === "line" || previous.kind === "table" || previous.kind === "board";
+  if (block.kind === "table" || block.kind === "election-table") return previous.kind !== "subheading";
+  if (block.kind === "line")
+    return previous.kind === "table" || previous.kind === "election-table" || previous.kind === "entry";
+  if (block.kind === "entry")
+    return previous.kind === "line" || previous.kind === "table" || previous.kind === "election-table";
   if (block.kind === "command") return previous.kind !== "entry";
   return !(block.kind === "subheading" && previous.kind === "entry");
 }
@@ -90,8 +92,8 @@ function blockText(block: Exclude<Block, Entry>, { chalk, width, ascii }: Style)
       return indent + block.text;
     case "table":
       return tableText(block.table, { chalk, width, ascii });
-    case "board":
-      return boardToText(block.board, block.join, { chalk, width }).join("\n");
+    case "election-table":
+      return electionTableToText(block.electionTable, block.join, { chalk, width }).join("\n");
     case "line": {
       const tone = { strong: chalk.bold, quiet: chalk.dim, bad: chalk.red };
       const color = block.tone ? tone[block.tone] : (text: string) => text;

@@ -51,13 +51,15 @@ function lessonsIn(language: Language): Promise<PageLesson[]> {
 
 function pageQuestion(question: QuizQuestion, language: Language): PageQuestion {
   const texts = new QuizFormatter(language);
-  const board = question.board.flatMap((block) => (block.kind === "board" ? [dropShortOnlyRows(block.board)] : []))[0];
+  const electionTable = question.electionTable.flatMap((block) =>
+    block.kind === "election-table" ? [dropShortOnlyRows(block.electionTable)] : [],
+  )[0];
   return {
-    above: question.board.flatMap(textOf),
-    ...(board && {
-      board: {
-        columns: board.columns,
-        rows: board.rows.map(({ label, cells }) => ({ label, cells: cells.map(({ text }) => text) })),
+    above: question.electionTable.flatMap(textOf),
+    ...(electionTable && {
+      electionTable: {
+        columns: electionTable.columns,
+        rows: electionTable.rows.map(({ label, cells }) => ({ label, cells: cells.map(({ text }) => text) })),
       },
     }),
     text: question.text,

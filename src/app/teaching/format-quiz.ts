@@ -1,5 +1,5 @@
 /** Formats a quiz for interactive use, as a worksheet, or as JSON. */
-import { boardMessagesOf } from "../../locales/index.ts";
+import { electionTableMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
 import type { Block } from "../../render/document-element-types.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
@@ -17,7 +17,7 @@ import type { WhatIfQuestion } from "./what-if-quiz-question.ts";
 export type GivenAnswers = readonly (string | undefined)[];
 
 /** A multiple-choice question about an election. */
-export interface QuestionDocument extends Omit<QuizQuestion, "board" | "lines" | "election" | "text"> {
+export interface QuestionDocument extends Omit<QuizQuestion, "electionTable" | "lines" | "election" | "text"> {
   /** The question number, starting at 1. */
   readonly number: number;
   readonly question: string;
@@ -47,11 +47,14 @@ export interface QuizDocument {
 
 export class QuizFormatter {
   readonly language: Language;
-  readonly #words: { quiz: ReturnType<typeof quizMessagesOf>; board: ReturnType<typeof boardMessagesOf> };
+  readonly #words: {
+    quiz: ReturnType<typeof quizMessagesOf>;
+    electionTable: ReturnType<typeof electionTableMessagesOf>;
+  };
 
   constructor(language: Language) {
     this.language = language;
-    this.#words = { quiz: quizMessagesOf(language), board: boardMessagesOf(language) };
+    this.#words = { quiz: quizMessagesOf(language), electionTable: electionTableMessagesOf(language) };
   }
 
   get words() {
@@ -104,7 +107,7 @@ export class QuizFormatter {
 
 /** Converts questions to their JSON form, and grades them if answers are given. */
 export function toQuestionDocuments(questions: readonly QuizQuestion[], given?: GivenAnswers): QuestionDocument[] {
-  return questions.map(({ board, lines, election, text, choices, ...question }, at) => ({
+  return questions.map(({ electionTable, lines, election, text, choices, ...question }, at) => ({
     ...{ number: at + 1, ...question, question: text },
     choices,
     events: lines,

@@ -1,7 +1,7 @@
 /** Generates quiz questions from the trace of an election. */
 
 import { InputError } from "../../errors/input-error.ts";
-import { boardMessagesOf } from "../../locales/index.ts";
+import { electionTableMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
 import { symbolsFor } from "../../render/output-style.ts";
 import { applyFlags } from "../../scenario/flags/apply-flags.ts";
@@ -55,7 +55,11 @@ export async function createQuiz(
   const { protocol = "zookeeper" } = source.kind === "trace" ? source : source.cluster;
   if (protocol !== "zookeeper") throw new InputError([{ path: "quiz", fault: ["notIn", protocol] }]);
   const view = new TraceView(toWholeTrace(await collectTrace(source)) as WholeTrace<TraceEvent>);
-  const words = { quiz: quizMessagesOf(language), board: boardMessagesOf(language), signs: symbolsFor(ascii) };
+  const words = {
+    quiz: quizMessagesOf(language),
+    electionTable: electionTableMessagesOf(language),
+    signs: symbolsFor(ascii),
+  };
   const all = buildQuestions(view).filter(
     ({ kind, choices }) =>
       (kinds === undefined || kinds.includes(kind)) &&

@@ -24,7 +24,7 @@ export interface Lesson {
   readonly lines: readonly string[];
   /** The name of the built-in scenario that the lesson shows. */
   readonly shows: string;
-  readonly board: string;
+  readonly electionTable: string;
   /** A command that shows more about the topic. */
   readonly more: string;
   readonly questions: readonly QuizQuestion[];
@@ -54,8 +54,8 @@ export async function buildLesson(number: number, format: "table" | "markdown", 
   const { title, lines } = lessonMessagesOf(language).lessons[id];
   const asked = await Promise.all(asks.map((ask) => questionsFor(ask, style)));
   const questions = asked.flat().map((question, at) => placeAnswer(question, answers[at]));
-  const board = await renderElectionTable(shows, format, style);
-  return { number, id, title, lines, shows, board, more, questions };
+  const electionTable = await renderElectionTable(shows, format, style);
+  return { number, id, title, lines, shows, electionTable, more, questions };
 }
 
 /** Reorders a question's choices so that the correct answer gets the given letter, if that letter exists. */
@@ -115,7 +115,7 @@ export interface LessonsDocument {
 }
 
 /** One lesson with its questions. */
-export interface LessonDocument extends Omit<Lesson, "board" | "questions"> {
+export interface LessonDocument extends Omit<Lesson, "electionTable" | "questions"> {
   readonly type: "lesson";
   readonly version: 1;
   readonly language: Language;

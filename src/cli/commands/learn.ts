@@ -97,7 +97,7 @@ async function formatSheet(number: number, options: Options, context: CommandCon
   const found = await buildLesson(number, format === "markdown" ? "markdown" : "table", style);
   const texts = new QuizFormatter(language);
   if (format === "json") {
-    const { board, questions, ...lesson } = found;
+    const { electionTable, questions, ...lesson } = found;
     const asked = toQuestionDocuments(questions);
     const document: LessonDocument = { type: "lesson", version: 1, language, ...lesson, questions: asked };
     return `${JSON.stringify(document, undefined, 2)}\n`;
@@ -105,7 +105,7 @@ async function formatSheet(number: number, options: Options, context: CommandCon
   const print = (blocks: Block[]) => renderBlocks(blocks, format, style);
   return [
     print(buildLessonBlocks(found, language)),
-    found.board,
+    found.electionTable,
     print(texts.sheet(found.questions, undefined)),
     print(endBlocks(found, language)),
   ].join("\n");
@@ -137,7 +137,7 @@ async function teach(first: number | undefined, options: Options, context: Comma
   while (number !== undefined) {
     const taught = await buildLesson(number, "table", style);
     save({ ...progress, at: number });
-    await printLesson(renderBlocks(buildLessonBlocks(taught, language), "text", style), taught.board, screen);
+    await printLesson(renderBlocks(buildLessonBlocks(taught, language), "text", style), taught.electionTable, screen);
     const { right, asked, stopped } = await askQuestions(taught.questions, taught.questions.length, session);
     if (stopped) return;
     save({ at: number, done: { ...progress.done, [number]: { right, of: asked } } });
@@ -178,8 +178,8 @@ async function askForLesson(next: number, { screen, texts }: PromptSession): Pro
  * Prints a lesson's text and its election table on one screen. The table's legend goes above the table if there is
  * room, and otherwise below it.
  */
-async function printLesson(text: string, board: string, screen: Screen): Promise<void> {
-  const [legend = "", table = "", ...footer] = board.trimEnd().split("\n\n");
+async function printLesson(text: string, electionTable: string, screen: Screen): Promise<void> {
+  const [legend = "", table = "", ...footer] = electionTable.trimEnd().split("\n\n");
   const toText = (paragraphs: readonly string[]) => paragraphs.map((paragraph) => `\n${paragraph}\n`).join("");
   const hasRoom = screen.heightOf(text + toText([legend, table])) <= screen.capacity;
   await screen.print(text + toText(hasRoom ? [legend, table] : [table]));

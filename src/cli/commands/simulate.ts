@@ -39,15 +39,19 @@ async function run(scenario: string | undefined, options: SimulateOptions, conte
   ];
   const shownOptions = { ...options, ...(words && { command: formatShellCommand(["simulate", ...words, ...part]) }) };
   const result = await writeOutput(io, options.output, async (output) => {
-    const board: string[] = [];
-    const gathered = { write: (text: string) => board.push(text) };
+    const electionTable: string[] = [];
+    const gathered = { write: (text: string) => electionTable.push(text) };
     const isPlayed = options.play && options.format === "table" && io.stdout.isTTY && !io.stdinIsPiped;
     const printer = await createTracePrinter(system, shownOptions, isPlayed ? gathered : output, context);
     // JSON output is printed event by event. All other formats keep the events in memory until the run ends.
     const keepsEvents = options.format !== "ndjson" && options.format !== "json";
     const last = simulateTrace(system, cluster, (line) => printer.line(line), keepsEvents);
     if (isPlayed)
-      await (await import("../terminal/print-table-row-by-row.ts")).stepThroughTable(board.join(""), language, io);
+      await (await import("../terminal/print-table-row-by-row.ts")).stepThroughTable(
+        electionTable.join(""),
+        language,
+        io,
+      );
     return last;
   });
   const isBare = scenario === undefined && flagsToArgv(flags, options).length === 0;

@@ -453,4 +453,4 @@ export const en = {
   noServiceAnyMore: "From then on clients cannot write.",
 };
 
-export type BoardMessages = typeof en;
+export type ElectionTableMessages = typeof en;

@@ -18,7 +18,7 @@ export const en = {
 
   // Labels in the drawing of the cluster.
   cluster: "Cluster",
-  board: "Election table: the state of each server, step by step",
+  electionTable: "Election table: the state of each server, step by step",
   /** A server's last write. It must fit on the rim of the server's circle. */
   log: "log {zxid}",
   logMeaning: "“log” is the zxid of a server's last write.",

@@ -1,18 +1,18 @@
 /** All English messages that are not specific to one protocol. */
 
 import { en as compare } from "./compare-command.ts";
-import { en as board } from "./election-table.ts";
+import { en as electionTable } from "./election-table.ts";
 import { en as problems } from "./errors.ts";
 import { en as explanation } from "./explanation.ts";
 import { type HelpMessages, en as help, topics } from "./help.ts";
 import { en as page } from "./html-page.ts";
 import { en as logs } from "./log-reading.ts";
-import { en as protocol, protocolBoard } from "./non-zookeeper-protocols.ts";
+import { en as protocol, protocolElectionTable } from "./non-zookeeper-protocols.ts";
 import { en as tables } from "./vote-tables.ts";
 import { en as hints } from "./warnings-and-notes.ts";
 
 export const texts = {
-  board,
+  electionTable,
   compare,
   explanation,
   help: help as HelpMessages,
@@ -21,7 +21,7 @@ export const texts = {
   page,
   problems,
   protocol,
-  protocolBoard,
+  protocolElectionTable,
   tables,
   topics,
 };

@@ -45,7 +45,7 @@ export type ProtocolMessages = typeof en;
  * English messages of the election table, shared by all protocols except ZooKeeper's own. `office` is the protocol's
  * term for the elected server: leader, controller or master.
  */
-export const protocolBoard = {
+export const protocolElectionTable = {
   /** Cell text for a running server that has no leader. */
   waits: "waits",
   cutOff: "cut off",
@@ -79,4 +79,4 @@ export const protocolBoard = {
   vacantFromThen: (office: string) => `There is no ${office} for the rest of the run.`,
 };
 
-export type ProtocolBoardMessages = typeof protocolBoard;
+export type ProtocolElectionTableMessages = typeof protocolElectionTable;

@@ -1,5 +1,5 @@
 import type { StepAction } from "../../trace/format/events.ts";
-import type { BoardMessages, PassedOverReason } from "../en/election-table.ts";
+import type { ElectionTableMessages, PassedOverReason } from "../en/election-table.ts";
 import { extractNumbers, formatCrashPoint, parseWriteStep } from "../message-helpers/describe-scenario-steps.ts";
 import { formatSpan } from "../message-helpers/format-numbers.ts";
 import { serverLabel } from "../message-helpers/format-server-lists.ts";
@@ -35,7 +35,7 @@ function stepText(action: StepAction, leader: number | undefined): string {
   return Array.isArray(partition) ? "网络分区" : "一个步骤";
 }
 
-function vainText({ sids, leader, reason, isCutOff }: Parameters<BoardMessages["repeats"]>[1][number]): string {
+function vainText({ sids, leader, reason, isCutOff }: Parameters<ElectionTableMessages["repeats"]>[1][number]): string {
   const who = servers(sids);
   if (leader === undefined) return `${who} 重新寻找 Leader`;
   if (sids.includes(leader)) return `${who} 当选，但跟随它的服务器不够`;
@@ -44,7 +44,7 @@ function vainText({ sids, leader, reason, isCutOff }: Parameters<BoardMessages["
   return `${who} 统计到 S${leader} 的得票已足够，${why}，于是重新选举`;
 }
 
-function doubtText({ why, empty, isOddStart }: NonNullable<Parameters<BoardMessages["lost"]>[2]>): string {
+function doubtText({ why, empty, isOddStart }: NonNullable<Parameters<ElectionTableMessages["lost"]>[2]>): string {
   switch (why) {
     case "observer":
       return "观察者只会收到已提交的写入，所以客户端已得到确认：正常运行的集群不会有这样的起点。";
@@ -80,7 +80,7 @@ function passedOverText(leader: number, why: PassedOverReason): string {
 }
 
 /** The simplified Chinese messages of the election table. */
-export const zhCN: BoardMessages = {
+export const zhCN: ElectionTableMessages = {
   server: (sid) => `S${sid}`,
   columns: (sids) => serverLabel(sids),
   holding: {

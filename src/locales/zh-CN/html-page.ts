@@ -15,7 +15,7 @@ export const zhCN: PageMessages = {
   keys: "← → 或 PageUp、PageDown 翻页，Home、End 到首尾，空格播放，p 先提问",
 
   cluster: "集群",
-  board: "过程表：每一步各服务器的状态",
+  electionTable: "过程表：每一步各服务器的状态",
   log: "日志 {zxid}",
   logMeaning: "“日志”是服务器最后一次写入的 zxid。",
   arrowMeaning: "“→”指向它跟随的 Leader。",

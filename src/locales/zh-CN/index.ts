@@ -2,18 +2,18 @@
 
 import type { SharedMessages } from "../en/index.ts";
 import { zhCN as compare } from "./compare-command.ts";
-import { zhCN as board } from "./election-table.ts";
+import { zhCN as electionTable } from "./election-table.ts";
 import { zhCN as problems } from "./errors.ts";
 import { zhCN as explanation } from "./explanation.ts";
 import { zhCN as help, topics } from "./help.ts";
 import { zhCN as page } from "./html-page.ts";
 import { zhCN as logs } from "./log-reading.ts";
-import { zhCN as protocol, protocolBoard } from "./non-zookeeper-protocols.ts";
+import { zhCN as protocol, protocolElectionTable } from "./non-zookeeper-protocols.ts";
 import { zhCN as tables } from "./vote-tables.ts";
 import { zhCN as hints } from "./warnings-and-notes.ts";
 
 export const texts: SharedMessages = {
-  board,
+  electionTable,
   compare,
   explanation,
   help,
@@ -22,7 +22,7 @@ export const texts: SharedMessages = {
   page,
   problems,
   protocol,
-  protocolBoard,
+  protocolElectionTable,
   tables,
   topics,
 };

@@ -1,4 +1,4 @@
-import type { ProtocolBoardMessages, ProtocolMessages } from "../en/non-zookeeper-protocols.ts";
+import type { ProtocolElectionTableMessages, ProtocolMessages } from "../en/non-zookeeper-protocols.ts";
 import { formatThousands } from "../message-helpers/format-numbers.ts";
 import { formatPartitionSide } from "../message-helpers/format-server-lists.ts";
 import { list, padAfterChinese, padBeforeChinese, padWithinChinese, servers } from "./grammar.ts";
@@ -28,7 +28,7 @@ export const zhCN: ProtocolMessages = {
 };
 
 /** Simplified Chinese messages of the election table, shared by all protocols except ZooKeeper's own. */
-export const protocolBoard: ProtocolBoardMessages = {
+export const protocolElectionTable: ProtocolElectionTableMessages = {
   waits: "等待",
   cutOff: "被隔离",
   split: (sides) => `分区 ${sides.map(formatPartitionSide).join(" | ")}`,

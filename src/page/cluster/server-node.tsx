@@ -1,5 +1,5 @@
 import { chooseCellText } from "../../render/animation/draw-election-table.ts";
-import type { BoardCell } from "../../render/election-table/table-types.ts";
+import type { ElectionTableCell } from "../../render/election-table/table-types.ts";
 import { type Colour, paintAttributes } from "../../render/picture/colours.ts";
 import { shapeOf } from "../../render/picture/draw-table-cells.ts";
 import { drawCentredText, fitText } from "../../render/picture/draw-text.ts";
@@ -7,7 +7,7 @@ import { type ClusterLayout, zxidLabelBox } from "./server-positions.ts";
 
 interface Props {
   readonly name: string;
-  readonly cell: BoardCell;
+  readonly cell: ElectionTableCell;
   readonly column: number;
   readonly layout: ClusterLayout;
   /** The label that shows the zxid of the server's last write. */
@@ -120,7 +120,7 @@ interface CircleStyle {
 }
 
 /** Returns the colours and outline of a server's circle. The colours match the server's cell in the election table. */
-function circleStyleOf(cell: BoardCell): CircleStyle {
+function circleStyleOf(cell: ElectionTableCell): CircleStyle {
   switch (shapeOf(cell)) {
     case "leads":
       return { fill: "leader", stroke: "leader", text: "onLeader", width: 5 };

@@ -73,7 +73,7 @@ export interface ServerGroupFact {
 /** One scenario step of a trace, with the events that followed it. */
 export type Section<E extends OwnEvent> = Segment<ProtocolEvent<E>>;
 
-export interface BoardOptions {
+export interface ElectionTableOptions {
   readonly language: Language;
   readonly signs: Symbols;
   /** Whether to show every scenario step in full. Otherwise a long election table is shortened to fit the screen. */
@@ -101,7 +101,7 @@ export interface Presenter<E extends OwnEvent, F extends Fact> {
    * Renders the whole trace on one screen: a headline, the election table with one column per server, and the reasons
    * for the result.
    */
-  board?(trace: ProtocolTrace<E>, options: BoardOptions): Block[];
+  electionTable?(trace: ProtocolTrace<E>, options: ElectionTableOptions): Block[];
   /** Labels a message for the sequence diagram. Returns undefined if the message is not part of the election. */
   labelMessage(message: MessageEvent): ArrowLabel | undefined;
   explain(trace: ProtocolTrace<E>): ProtocolExplanation<F>;

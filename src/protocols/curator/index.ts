@@ -4,7 +4,7 @@ import { labelZnodeMessage } from "../zookeeper-clients/presenter/sequence-diagr
 import { curator as protocol } from "./algorithm/protocol-definition.ts";
 import { explain, summarize } from "./explain/explain.ts";
 import { csvColumns } from "./presenter/csv-columns.ts";
-import { renderCuratorBoard } from "./presenter/election-table.ts";
+import { renderCuratorElectionTable } from "./presenter/election-table.ts";
 import { shortExplanation } from "./presenter/render-short-explanation.ts";
 import { renderSection } from "./presenter/tables-per-scenario-step.ts";
 import { messagesOf } from "./presenter/translations.ts";
@@ -14,7 +14,7 @@ export const curator = defineProtocolModule(protocol, {
   schemas: curatorSchemas,
   columns: csvColumns,
   section: renderSection,
-  board: renderCuratorBoard,
+  electionTable: renderCuratorElectionTable,
   labelMessage: labelZnodeMessage,
   explain,
   words: (language) => messagesOf(language).words.facts,

@@ -3,7 +3,7 @@ import { zen } from "./algorithm/protocol-definition.ts";
 import { explain } from "./explain/explain.ts";
 import { summarize } from "./explain/summary-for-comparison.ts";
 import { csvColumns } from "./presenter/csv-columns.ts";
-import { renderZenBoard } from "./presenter/election-table/index.ts";
+import { renderZenElectionTable } from "./presenter/election-table/index.ts";
 import { shortExplanation } from "./presenter/render-short-explanation.ts";
 import { labelMessage } from "./presenter/sequence-diagram-labels.ts";
 import { renderSection } from "./presenter/tables-per-scenario-step.ts";
@@ -15,7 +15,7 @@ export const elasticsearch = defineProtocolModule(zen, {
   schemas,
   columns: csvColumns,
   section: renderSection,
-  board: renderZenBoard,
+  electionTable: renderZenElectionTable,
   labelMessage,
   explain,
   words: (language) => fullMessagesOf(language).facts,

@@ -3,22 +3,22 @@
  * one column per server and time running downwards.
  *
  * This file builds what all protocols share, such as the headline and the rows for leader changes. Each protocol
- * supplies the rest in a `BoardExtension`.
+ * supplies the rest in a `ElectionTableExtension`.
  */
 
-import { boardMessagesOf, protocolBoardMessagesOf } from "../../locales/index.ts";
+import { electionTableMessagesOf, protocolElectionTableMessagesOf } from "../../locales/index.ts";
 import type { Block } from "../../render/document-element-types.ts";
 import { maxSlideRows } from "../../render/election-table/collapse-rows.ts";
 import { addNetwork, trackNetwork } from "../../render/election-table/network-faults.ts";
-import type { BoardRow } from "../../render/election-table/table-types.ts";
-import { buildBoardHeading } from "../../render/election-table-heading.ts";
+import type { ElectionTableRow } from "../../render/election-table/table-types.ts";
+import { buildElectionTableHeading } from "../../render/election-table-heading.ts";
 import { titleOf } from "../../render/headings.ts";
 import { buildFailedExpectationBlocks } from "../../render/report-failed-leader-expectation.ts";
 import { sanitize } from "../../text/strip-control-characters.ts";
 import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
 import type { OwnEvent, ProtocolEvent, ProtocolTrace } from "../../trace/format/non-zookeeper-event-types.ts";
 import { viewOf } from "../../trace/query/trace-indexed-by-step-and-type.ts";
-import type { BoardOptions } from "../api/protocol-output-interface.ts";
+import type { ElectionTableOptions } from "../api/protocol-output-interface.ts";
 import { collapseChapters, maxScreenRows } from "./collapse-rows.ts";
 import {
   describeLeaderlessTime,
@@ -26,21 +26,21 @@ import {
   describeOutcome,
   describeSubject,
 } from "./describe-outcome.ts";
-import type { BoardExtension } from "./protocol-specific-rows-interface.ts";
-import { type BoardContext, buildChapter, type Chapter, cellsAt } from "./scenario-step-rows.ts";
+import type { ElectionTableExtension } from "./protocol-specific-rows-interface.ts";
+import { buildChapter, type Chapter, cellsAt, type ElectionTableContext } from "./scenario-step-rows.ts";
 
 /**
  * Renders a trace as an election table, with a headline above and notes below. The caller must check that `step`
  * exists.
  */
-export function renderProtocolBoard<E extends OwnEvent>(
+export function renderProtocolElectionTable<E extends OwnEvent>(
   trace: ProtocolTrace<E>,
-  { language, full, step, isSlide = false }: Omit<BoardOptions, "signs">,
-  part: BoardExtension<E>,
+  { language, full, step, isSlide = false }: Omit<ElectionTableOptions, "signs">,
+  part: ElectionTableExtension<E>,
 ): Block[] {
   const view = viewOf<ProtocolEvent<E>>(trace);
-  const words = boardMessagesOf(language);
-  const context: BoardContext<E> = { view, part, words, own: protocolBoardMessagesOf(language) };
+  const words = electionTableMessagesOf(language);
+  const context: ElectionTableContext<E> = { view, part, words, own: protocolElectionTableMessagesOf(language) };
   const allSteps = view.segments.map((segment) => buildChapter(segment, context));
   const requestedSteps = step === undefined ? allSteps : allSteps.filter(({ segment }) => segment.number === step);
   const shown =
@@ -53,7 +53,7 @@ export function renderProtocolBoard<E extends OwnEvent>(
   const subject = title ?? describeSubject(requestedSteps, context);
   const rows = [...firstRow(shown, context), ...shown.flatMap((chapter) => chapter.rows)];
   const counts = rows.some(({ count }) => count !== undefined) ? part.counts : undefined;
-  const board = {
+  const electionTable = {
     columns: [
       ...sidsOf(view.trace.header.cluster.servers).map(words.server),
       ...(part.extraColumn ? [part.extraColumn.head] : []),
@@ -62,10 +62,12 @@ export function renderProtocolBoard<E extends OwnEvent>(
     rows: dimUnchangedCells(rows),
   };
   return [
-    ...buildBoardHeading({ subject, outcome, legend: part.above }, trace.header, words),
+    ...buildElectionTableHeading({ subject, outcome, legend: part.above }, trace.header, words),
     {
-      kind: "board",
-      board: isSlide ? addNetwork(board, trackNetwork(view, part.extraColumn !== undefined)) : board,
+      kind: "election-table",
+      electionTable: isSlide
+        ? addNetwork(electionTable, trackNetwork(view, part.extraColumn !== undefined))
+        : electionTable,
       join: (heads) => joinHeadings(heads, words.columns),
     },
     ...part.below(requestedSteps.map(({ segment }) => segment)).map(sanitizeBlock),
@@ -86,7 +88,10 @@ const maxRowsWithoutRepeat = 12;
  * Returns the election table's first row, which shows the servers' initial states. Returns no row if no server has
  * started yet.
  */
-function firstRow<E extends OwnEvent>([first]: readonly Chapter<E>[], context: BoardContext<E>): BoardRow[] {
+function firstRow<E extends OwnEvent>(
+  [first]: readonly Chapter<E>[],
+  context: ElectionTableContext<E>,
+): ElectionTableRow[] {
   const { view, words } = context;
   const index = first?.segment.from ?? 0;
   const isUp = [...view.servers.at(index).values()].some(({ presence }) => presence !== "off");
@@ -94,7 +99,7 @@ function firstRow<E extends OwnEvent>([first]: readonly Chapter<E>[], context: B
 }
 
 /** Dims each cell that has the same text as the cell above it. Also sanitizes the text of all cells. */
-function dimUnchangedCells(rows: readonly BoardRow[]): BoardRow[] {
+function dimUnchangedCells(rows: readonly ElectionTableRow[]): ElectionTableRow[] {
   return rows.map((row, at) => ({
     ...row,
     cells: row.cells.map((cell, column) => {

@@ -1,6 +1,6 @@
-import type { BoardMessages } from "../../locales/en/election-table.ts";
+import type { ElectionTableMessages } from "../../locales/en/election-table.ts";
 import { foldChapters } from "../../render/election-table/collapse-rows.ts";
-import type { BoardRow } from "../../render/election-table/table-types.ts";
+import type { ElectionTableRow } from "../../render/election-table/table-types.ts";
 import type { OwnEvent } from "../../trace/format/non-zookeeper-event-types.ts";
 import { lineOf } from "../../trace/query/trace-indexed-by-step-and-type.ts";
 import type { Chapter } from "./scenario-step-rows.ts";
@@ -16,7 +16,7 @@ const leadingStepCount = 3;
  */
 export function collapseChapters<E extends OwnEvent>(
   chapters: readonly Chapter<E>[],
-  words: BoardMessages,
+  words: ElectionTableMessages,
   maxRows: number,
 ): readonly Chapter<E>[] {
   return foldChapters(chapters, maxRows, {
@@ -31,7 +31,7 @@ function countRows<E extends OwnEvent>(chapters: readonly Chapter<E>[]): number 
   return chapters.reduce((sum, { rows }) => sum + rows.length, 0);
 }
 
-function collapseToOneRow<E extends OwnEvent>(chapter: Chapter<E>, words: BoardMessages): Chapter<E> {
+function collapseToOneRow<E extends OwnEvent>(chapter: Chapter<E>, words: ElectionTableMessages): Chapter<E> {
   const { rows, elected, label, segment } = chapter;
   const end = rows.at(-1);
   if (!end || !segment.step || rows.length < 2) return chapter;
@@ -42,7 +42,7 @@ function collapseToOneRow<E extends OwnEvent>(chapter: Chapter<E>, words: BoardM
 
 function omitMiddleSteps<E extends OwnEvent>(
   chapters: readonly Chapter<E>[],
-  words: BoardMessages,
+  words: ElectionTableMessages,
   maxRows: number,
 ): Chapter<E>[] {
   const head = chapters.slice(0, leadingStepCount);
@@ -51,6 +51,6 @@ function omitMiddleSteps<E extends OwnEvent>(
   const [next, end] = [chapters[leadingStepCount], chapters[from - 1]];
   if (!next || !end) return [...chapters];
   const label = words.moreSteps(next.segment.number, end.segment.number);
-  const leftOut: BoardRow = { label, cells: [], line: lineOf(end.segment.to - 1) };
+  const leftOut: ElectionTableRow = { label, cells: [], line: lineOf(end.segment.to - 1) };
   return [...head, { ...next, rows: [leftOut], elected: [] }, ...chapters.slice(from)];
 }

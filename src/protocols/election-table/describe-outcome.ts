@@ -3,12 +3,12 @@
 import type { OwnEvent } from "../../trace/format/non-zookeeper-event-types.ts";
 import type { Span } from "../../trace/query/leadership-periods.ts";
 import { parseSidList } from "../../trace/trackers/leadership-tracker.ts";
-import type { BoardContext, Chapter } from "./scenario-step-rows.ts";
+import type { Chapter, ElectionTableContext } from "./scenario-step-rows.ts";
 
 /** Describes who leads at the end, as a clause without a capital letter or full stop. */
 export function describeOutcome<E extends OwnEvent>(
   chapters: readonly Chapter<E>[],
-  { view, part, own }: BoardContext<E>,
+  { view, part, own }: ElectionTableContext<E>,
 ): string {
   const end = chapters.at(-1)?.segment.to ?? view.trace.events.length;
   const leaders = view.leadersAt(end).map(({ sid }) => sid);
@@ -26,7 +26,7 @@ export function describeOutcome<E extends OwnEvent>(
  */
 export function describeSubject<E extends OwnEvent>(
   chapters: readonly Chapter<E>[],
-  { view, part, words, own }: BoardContext<E>,
+  { view, part, words, own }: ElectionTableContext<E>,
 ): string | undefined {
   const steps = chapters.filter(({ segment }) => segment.step);
   const [only] = steps;
@@ -45,7 +45,7 @@ export function describeSubject<E extends OwnEvent>(
 /** Describes how long several servers were leader at the same time. Returns at most two sentences. */
 export function describeLeaderOverlaps<E extends OwnEvent>(
   chapters: readonly Chapter<E>[],
-  context: BoardContext<E>,
+  context: ElectionTableContext<E>,
 ): string[] {
   const { view, part, own } = context;
   const overlapsByLeaders = new Map<string, { readonly sids: readonly number[]; ms: number | undefined }>();
@@ -62,7 +62,7 @@ export function describeLeaderOverlaps<E extends OwnEvent>(
 /** Describes how long there was no leader. Returns undefined if there always was one. */
 export function describeLeaderlessTime<E extends OwnEvent>(
   chapters: readonly Chapter<E>[],
-  context: BoardContext<E>,
+  context: ElectionTableContext<E>,
 ): string | undefined {
   const { view, part, own } = context;
   const times = view.vacancies.filter(endsIn(chapters, context)).map(lengthOf);
@@ -76,7 +76,7 @@ export function describeLeaderlessTime<E extends OwnEvent>(
  */
 function endsIn<E extends OwnEvent>(
   chapters: readonly Chapter<E>[],
-  { view }: BoardContext<E>,
+  { view }: ElectionTableContext<E>,
 ): (span: Span) => boolean {
   const [from, to] = [chapters[0]?.segment.from ?? 0, chapters.at(-1)?.segment.to ?? 0];
   return ({ ended }) => (ended ? ended.index >= from && ended.index < to : to === view.trace.events.length);

@@ -1,12 +1,12 @@
 import type { Block } from "../../render/document-element-types.ts";
-import type { BoardCell } from "../../render/election-table/table-types.ts";
+import type { ElectionTableCell } from "../../render/election-table/table-types.ts";
 import type { StepAction } from "../../trace/format/events.ts";
 import type { OwnEvent, ProtocolEvent } from "../../trace/format/non-zookeeper-event-types.ts";
 import type { Segment } from "../../trace/query/trace-indexed-by-step-and-type.ts";
 import type { ServerStatus } from "../../trace/trackers/server-status.ts";
 
 /** The content that one protocol adds to the election table. All strings are already in the user's language. */
-export interface BoardExtension<E extends OwnEvent> {
+export interface ElectionTableExtension<E extends OwnEvent> {
   /** The protocol's word for the elected server, such as "controller" or "master", without an article. */
   readonly leaderTitle: string;
   /** Lines of text above the election table that state the protocol's election rule. */
@@ -17,13 +17,13 @@ export interface BoardExtension<E extends OwnEvent> {
   readonly extraColumn?: {
     readonly head: string;
     /** Returns this column's cell, showing the state just before the trace event at `index`. */
-    cell(index: number): BoardCell;
+    cell(index: number): ElectionTableCell;
   };
   /**
    * Returns a running server's cell, showing its state just before the trace event at `index`. Return undefined to get
    * a default cell, such as "leads" or "follows".
    */
-  cell?(sid: number, status: ServerStatus, index: number): BoardCell | undefined;
+  cell?(sid: number, status: ServerStatus, index: number): ElectionTableCell | undefined;
   /**
    * Returns the row label for a protocol-specific scenario step, such as Curator's `close`. Return undefined to get the
    * default label.
@@ -51,7 +51,7 @@ export interface ProtocolRow {
   /** The row shows the servers' states just before the trace event with this index. Defaults to `index`. */
   readonly at?: number;
   /** The row's cells, by sid. A server without an entry gets its default cell, such as "follows". */
-  readonly cells: ReadonlyMap<number, BoardCell>;
+  readonly cells: ReadonlyMap<number, ElectionTableCell>;
   readonly count?: string;
   /** Whether the row's `count`, such as its number of votes, is enough to decide the election. */
   readonly decides?: boolean;

@@ -1,28 +1,28 @@
-import type { BoardMessages } from "../../locales/en/election-table.ts";
-import type { ProtocolBoardMessages } from "../../locales/en/non-zookeeper-protocols.ts";
-import type { BoardCell, BoardRow, CellShape } from "../../render/election-table/table-types.ts";
+import type { ElectionTableMessages } from "../../locales/en/election-table.ts";
+import type { ProtocolElectionTableMessages } from "../../locales/en/non-zookeeper-protocols.ts";
+import type { CellShape, ElectionTableCell, ElectionTableRow } from "../../render/election-table/table-types.ts";
 import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
 import type { OwnEvent, ProtocolEvent } from "../../trace/format/non-zookeeper-event-types.ts";
 import type { Segment, TraceView } from "../../trace/query/trace-indexed-by-step-and-type.ts";
 import { parseSidList } from "../../trace/trackers/leadership-tracker.ts";
 import type { ServerStatus } from "../../trace/trackers/server-status.ts";
 import { findLeaderChanges } from "./leader-changes.ts";
-import type { BoardExtension, ProtocolRow } from "./protocol-specific-rows-interface.ts";
+import type { ElectionTableExtension, ProtocolRow } from "./protocol-specific-rows-interface.ts";
 
 /** A scenario step with its rows in the election table. The first row names the step itself. */
 export interface Chapter<E extends OwnEvent> {
   readonly segment: Segment<ProtocolEvent<E>>;
   readonly label: string;
-  readonly rows: readonly BoardRow[];
+  readonly rows: readonly ElectionTableRow[];
   /** The sids of the servers that were elected during this scenario step, most recent first. */
   readonly elected: readonly number[];
 }
 
-export interface BoardContext<E extends OwnEvent> {
+export interface ElectionTableContext<E extends OwnEvent> {
   readonly view: TraceView<ProtocolEvent<E>>;
-  readonly part: BoardExtension<E>;
-  readonly words: BoardMessages;
-  readonly own: ProtocolBoardMessages;
+  readonly part: ElectionTableExtension<E>;
+  readonly words: ElectionTableMessages;
+  readonly own: ProtocolElectionTableMessages;
 }
 
 /** An election table row whose cells may still be missing. They are filled in later from the servers' states. */
@@ -30,7 +30,7 @@ type PlannedRow = { readonly index: number; readonly label: string } | ProtocolR
 
 export function buildChapter<E extends OwnEvent>(
   segment: Segment<ProtocolEvent<E>>,
-  context: BoardContext<E>,
+  context: ElectionTableContext<E>,
 ): Chapter<E> {
   const { view, part, own } = context;
   const changes = findLeaderChanges(view, segment);
@@ -49,7 +49,7 @@ export function buildChapter<E extends OwnEvent>(
   const last = drafts.at(-1);
   if (last && "cells" in last) drafts.push({ index: segment.to, label: endLabel(segment.to, context) });
   const all: PlannedRow[] = segment.step ? [{ index: segment.from, label }, ...drafts] : drafts;
-  const rows = all.map((draft, at): BoardRow => {
+  const rows = all.map((draft, at): ElectionTableRow => {
     const within = segment.step !== undefined && at > 0;
     const until = all[at + 1]?.index ?? segment.to;
     return { ...rowOf(draft, until, context), ...(within && { within }), line: view.lineBefore(until) };
@@ -59,12 +59,16 @@ export function buildChapter<E extends OwnEvent>(
   return { segment, label, rows, elected: changes.flatMap(({ elected }) => elected).reverse() };
 }
 
-function isRepeated(rows: readonly BoardRow[]): boolean {
+function isRepeated(rows: readonly ElectionTableRow[]): boolean {
   const [before, end] = rows.slice(-2).map(({ cells }) => cells.map(({ text }) => text).join("\n"));
   return before === end;
 }
 
-function rowOf<E extends OwnEvent>(draft: PlannedRow, until: number, context: BoardContext<E>): BoardRow {
+function rowOf<E extends OwnEvent>(
+  draft: PlannedRow,
+  until: number,
+  context: ElectionTableContext<E>,
+): ElectionTableRow {
   if (!("cells" in draft)) return { label: draft.label, cells: cellsAt(until, context) };
   const { label, cells, index, at = index, count, decides } = draft;
   return {
@@ -75,14 +79,14 @@ function rowOf<E extends OwnEvent>(draft: PlannedRow, until: number, context: Bo
   };
 }
 
-function endLabel<E extends OwnEvent>(index: number, { view, words, own }: BoardContext<E>): string {
+function endLabel<E extends OwnEvent>(index: number, { view, words, own }: ElectionTableContext<E>): string {
   const leaders = view.leadersAt(index).map(({ sid }) => sid);
   return leaders.length === 0 ? words.nobody : own.stillLeads(leaders);
 }
 
 function stepLabel<E extends OwnEvent>(
   { step, from }: Segment<ProtocolEvent<E>>,
-  { view, part, words, own }: BoardContext<E>,
+  { view, part, words, own }: ElectionTableContext<E>,
 ): string {
   if (!step) return words.first;
   const text = part.step?.(step.action);
@@ -100,16 +104,16 @@ function stepLabel<E extends OwnEvent>(
  */
 export function cellsAt<E extends OwnEvent>(
   index: number,
-  context: BoardContext<E>,
-  overrides?: ReadonlyMap<number, BoardCell>,
-): BoardCell[] {
+  context: ElectionTableContext<E>,
+  overrides?: ReadonlyMap<number, ElectionTableCell>,
+): ElectionTableCell[] {
   const { view, part } = context;
   const sids = sidsOf(view.trace.header.cluster.servers);
   const cells = sids.map((sid) => overrides?.get(sid) ?? cellOf(sid, index, context));
   return part.extraColumn ? [...cells, part.extraColumn.cell(index)] : cells;
 }
 
-function cellOf<E extends OwnEvent>(sid: number, index: number, context: BoardContext<E>): BoardCell {
+function cellOf<E extends OwnEvent>(sid: number, index: number, context: ElectionTableContext<E>): ElectionTableCell {
   const status = context.view.servers.of(sid, index);
   if (!status || status.presence === "off") return { text: context.words.holding.off, shape: "off" };
   const line = context.view.lineBefore(index);
@@ -126,8 +130,8 @@ function describeCell<E extends OwnEvent>(
   sid: number,
   index: number,
   status: ServerStatus,
-  { part, words, own }: BoardContext<E>,
-): BoardCell {
+  { part, words, own }: ElectionTableContext<E>,
+): ElectionTableCell {
   const { presence, state, isCutOff } = status;
   if (presence === "stopped" || presence === "paused") return { text: words.holding[presence], tone: "gone" };
   if (presence === "failed") return { text: words.holding.down, tone: "gone" };

@@ -5,7 +5,7 @@ import { kafkaController as protocol } from "./algorithm/protocol-definition.ts"
 import { explain } from "./explain/explain.ts";
 import { summarize } from "./explain/summary-for-comparison.ts";
 import { csvColumns } from "./presenter/csv-columns.ts";
-import { renderKafkaBoard } from "./presenter/election-table.ts";
+import { renderKafkaElectionTable } from "./presenter/election-table.ts";
 import { shortExplanation } from "./presenter/render-short-explanation.ts";
 import { renderSection } from "./presenter/tables-per-scenario-step.ts";
 import { messagesOf } from "./presenter/translations.ts";
@@ -15,7 +15,7 @@ export const kafkaController = defineProtocolModule(protocol, {
   schemas: kafkaSchemas,
   columns: csvColumns,
   section: renderSection,
-  board: renderKafkaBoard,
+  electionTable: renderKafkaElectionTable,
   labelMessage: (message) => labelZnodeMessage(message, controllerPath),
 
   explain,

@@ -6,7 +6,7 @@ import type { RaftFact } from "./explain/explanation-types.ts";
 import type { TimedRaftEvent } from "./explain/reconstruct-run-from-trace.ts";
 import { summarize } from "./explain/summary-for-comparison.ts";
 import { csvColumns } from "./presenter/csv-columns.ts";
-import { renderRaftBoard } from "./presenter/election-table/index.ts";
+import { renderRaftElectionTable } from "./presenter/election-table/index.ts";
 import { shortExplanation } from "./presenter/render-short-explanation.ts";
 import { labelMessage } from "./presenter/sequence-diagram-labels.ts";
 import { renderSection } from "./presenter/tables-per-scenario-step.ts";
@@ -17,7 +17,7 @@ export const presenter: Presenter<TimedRaftEvent, RaftFact> = {
   schemas,
   columns: csvColumns,
   section: renderSection,
-  board: renderRaftBoard,
+  electionTable: renderRaftElectionTable,
   labelMessage,
   explain,
   words: (language) => messagesOf(language).words,

@@ -1,14 +1,14 @@
-import { boardMessagesOf, protocolMessagesOf } from "../../locales/index.ts";
+import { electionTableMessagesOf, protocolMessagesOf } from "../../locales/index.ts";
 import { languages } from "../../locales/languages.ts";
 import type { Animation } from "../../render/animation/animation-types.ts";
-import { animateBoard } from "../../render/animation/election-table-to-animation.ts";
+import { animateElectionTable } from "../../render/animation/election-table-to-animation.ts";
 import { renderBlocks } from "../../render/choose-text-or-markdown.ts";
 import { titleOf } from "../../render/headings.ts";
 import { blocksToMermaid, type DiagramMessage } from "../../render/mermaid.ts";
 import { eventsToCsv } from "../../render/non-zookeeper-protocols/csv.ts";
 import { buildProtocolTableBlocks } from "../../render/non-zookeeper-protocols/network-message-tables.ts";
 import { type Style, symbolsFor } from "../../render/output-style.ts";
-import { isPicture, printBoard } from "../../render/picture/picture-formats.ts";
+import { isPicture, printElectionTable } from "../../render/picture/picture-formats.ts";
 import { toJson } from "../../trace/format/encode-as-ndjson.ts";
 import type { Header } from "../../trace/format/events.ts";
 import {
@@ -57,15 +57,15 @@ export function createTracePrinter(
     const { language } = messages;
     const signs = symbolsFor(outputStyle.ascii);
     const { full = false, step } = options;
-    if (presenter.board && (isPicture(format) || !options.messages)) {
+    if (presenter.electionTable && (isPicture(format) || !options.messages)) {
       checkStep(step, viewOf(trace));
-      const board = presenter.board(trace, { language, signs, full, step, isSlide: isPicture(format) });
+      const electionTable = presenter.electionTable(trace, { language, signs, full, step, isSlide: isPicture(format) });
       if (format === "mermaid")
-        return blocksToMermaid(board, findElectionMessages(presenter, trace), {
-          words: boardMessagesOf(language),
+        return blocksToMermaid(electionTable, findElectionMessages(presenter, trace), {
+          words: electionTableMessagesOf(language),
           full,
         });
-      return printBoard(board, { format, command: options.command }, outputStyle);
+      return printElectionTable(electionTable, { format, command: options.command }, outputStyle);
     }
     const renderSegment = (segment: Segment<ProtocolEvent>) => presenter.section(segment, trace, language, signs);
     const words = protocolMessagesOf(language);
@@ -100,8 +100,8 @@ function animationsOf(
   const messages = findElectionMessages(presenter, trace);
   return Object.fromEntries(
     languages.map((language) => {
-      const blocks = presenter.board?.(trace, { ...options, language }) ?? [];
-      return [language, animateBoard(blocks, messages, titleOf(trace.header, language))];
+      const blocks = presenter.electionTable?.(trace, { ...options, language }) ?? [];
+      return [language, animateElectionTable(blocks, messages, titleOf(trace.header, language))];
     }),
   );
 }

@@ -5,7 +5,7 @@ import { znodeRace as protocol } from "./algorithm/protocol-definition.ts";
 import { leaderPath } from "./algorithm/state-and-option-types.ts";
 import { explain, summarize } from "./explain/explain.ts";
 import { csvColumns } from "./presenter/csv-columns.ts";
-import { renderRaceBoard } from "./presenter/election-table.ts";
+import { renderRaceElectionTable } from "./presenter/election-table.ts";
 import { shortExplanation } from "./presenter/render-short-explanation.ts";
 import { renderSection } from "./presenter/tables-per-scenario-step.ts";
 import { messagesOf } from "./presenter/translations.ts";
@@ -15,7 +15,7 @@ export const znodeRace = defineProtocolModule(protocol, {
   schemas: raceSchemas,
   columns: csvColumns,
   section: renderSection,
-  board: renderRaceBoard,
+  electionTable: renderRaceElectionTable,
   labelMessage: (message) => labelZnodeMessage(message, leaderPath(1)),
   explain,
   words: (language) => messagesOf(language).words.facts,

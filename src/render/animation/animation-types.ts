@@ -3,7 +3,7 @@
  * and shows the servers and the election table at one moment.
  */
 import type { Presence } from "../../trace/trackers/server-status.ts";
-import type { BoardCell, BoardRow, NetworkState } from "../election-table/table-types.ts";
+import type { ElectionTableCell, ElectionTableRow, NetworkState } from "../election-table/table-types.ts";
 
 export interface Animation {
   /**
@@ -17,14 +17,14 @@ export interface Animation {
   readonly rule: string;
   /** The column headings of the election table: one per server, and possibly one for the ZooKeeper service. */
   readonly columns: readonly string[];
-  readonly rows: readonly BoardRow[];
+  readonly rows: readonly ElectionTableRow[];
   readonly scenes: readonly Scene[];
 }
 
 export interface Scene {
   readonly caption: string;
   /** The state or vote of each server in this scene, with one cell per column of the election table. */
-  readonly cells: readonly BoardCell[];
+  readonly cells: readonly ElectionTableCell[];
   /** The number of visible rows of the election table. */
   readonly rowCount: number;
   /** The label of the scenario step that this scene starts, if any. The user can jump to such scenes. */

@@ -1,6 +1,6 @@
 /** Draws the election table of the HTML page as SVG, at any width. */
 
-import { type BoardCell, type BoardRow, labelWithCount } from "../election-table/table-types.ts";
+import { type ElectionTableCell, type ElectionTableRow, labelWithCount } from "../election-table/table-types.ts";
 import { drawCuts, drawSplit, findNewCuts, heightOfCuts } from "../picture/draw-network-faults.ts";
 import { drawCell, drawLifelines, drawRowLabel } from "../picture/draw-table-cells.ts";
 import { drawCentredText, drawText, fitText } from "../picture/draw-text.ts";
@@ -13,7 +13,7 @@ import type { Animation } from "./animation-types.ts";
  * The SVG markup of an election table. The headings are separate from the rows, so that they stay visible while the
  * rows scroll. Sizes are in px.
  */
-export interface BoardDrawing {
+export interface ElectionTableDrawing {
   readonly width: number;
   readonly headings: { readonly markup: string; readonly height: number };
   readonly rows: { readonly markup: string; readonly height: number };
@@ -32,7 +32,7 @@ const minLane = 36;
 const minFontSize = 10;
 
 /** Returns the longest form of a cell's text that fits in `width` px. If none fits, returns the shortest form. */
-export function chooseCellText({ text, tight, short, shortest, shape }: BoardCell, width: number): string {
+export function chooseCellText({ text, tight, short, shortest, shape }: ElectionTableCell, width: number): string {
   const forms = [text, tight, short, shortest].filter((form) => form !== undefined);
   // A state such as "FOLLOWING S5" may wrap onto two lines. A vote must stay on one line.
   const linesOf = (form: string) => (shape === "follows" ? form.split(" ") : [form]);
@@ -49,7 +49,11 @@ export function chooseCellText({ text, tight, short, shortest, shape }: BoardCel
  * @param rows the visible rows
  * @param available the width of the panel in px
  */
-export function drawBoard(animation: Animation, rows: readonly BoardRow[], available: number): BoardDrawing {
+export function drawElectionTable(
+  animation: Animation,
+  rows: readonly ElectionTableRow[],
+  available: number,
+): ElectionTableDrawing {
   const count = animation.columns.length;
   const minWidth = minLaneWidthOf(animation);
   const left = (available - labels.width) / count >= Math.max(minLaneBesideLabels, minWidth) ? labels.width : 0;
@@ -98,11 +102,11 @@ export function drawBoard(animation: Animation, rows: readonly BoardRow[], avail
   };
 }
 
-function drawLabelLine({ within }: BoardRow, line: string, y: number): string {
+function drawLabelLine({ within }: ElectionTableRow, line: string, y: number): string {
   return drawText(line, { x: 0, y, size: labels.size, ...(within ? { colour: "quiet" } : { weight: 700 }) });
 }
 
-function drawArrows({ taken = [], elected }: BoardRow, place: RowPosition, layout: Layout): string[] {
+function drawArrows({ taken = [], elected }: ElectionTableRow, place: RowPosition, layout: Layout): string[] {
   const width = layout.lane(1) - layout.lane(0);
   const isNarrow = width < minLaneWithComparisons;
   const closest = taken.findLast((vote) => vote.closest);

@@ -3,7 +3,7 @@ import type { Party } from "../../trace/format/non-zookeeper-event-types.ts";
 import { groupBy } from "../../trace/query/group-array-by-key.ts";
 import type { Block } from "../document-element-types.ts";
 import { isLinked } from "../election-table/network-faults.ts";
-import { type BoardRow, labelWithCount } from "../election-table/table-types.ts";
+import { type ElectionTableRow, labelWithCount } from "../election-table/table-types.ts";
 import type { DiagramMessage } from "../mermaid.ts";
 import { buildSlide } from "../picture/draw-election-slide.ts";
 import type { Animation, Flight, Scene } from "./animation-types.ts";
@@ -13,15 +13,15 @@ import { splitIntoCaptions } from "./captions.ts";
  * Builds an animation from the election table in `blocks`, with one scene per row. Returns undefined if there is no
  * table. `subject` is the scenario's title.
  */
-export function animateBoard(
+export function animateElectionTable(
   blocks: readonly Block[],
   messages: readonly DiagramMessage[],
   subject: string | undefined,
 ): Animation | undefined {
   const slide = buildSlide(blocks);
   if (!slide) return undefined;
-  const { columns, rows } = slide.board;
-  const after = blocks.slice(blocks.findIndex(({ kind }) => kind === "board") + 1);
+  const { columns, rows } = slide.electionTable;
+  const after = blocks.slice(blocks.findIndex(({ kind }) => kind === "election-table") + 1);
   const notes = after.flatMap((block) => ("text" in block && block.text !== "" ? splitIntoCaptions(block.text) : []));
   const scenes = rows.map(
     (row, at): Scene => ({
@@ -43,7 +43,11 @@ export function animateBoard(
 }
 
 /** Describes the servers whose state differs from the row above, for example "S2, S4: votes S1". */
-function describeChanges(row: BoardRow, above: BoardRow | undefined, columns: readonly string[]): string[] {
+function describeChanges(
+  row: ElectionTableRow,
+  above: ElectionTableRow | undefined,
+  columns: readonly string[],
+): string[] {
   const changed = row.cells.flatMap(({ text }, column) =>
     text === above?.cells[column]?.text ? [] : [{ text, name: columns[column] ?? "" }],
   );
@@ -57,8 +61,8 @@ function describeChanges(row: BoardRow, above: BoardRow | undefined, columns: re
  * label, such as "RequestVote(term 2)".
  */
 function findFirstRequests(
-  row: BoardRow,
-  above: BoardRow | undefined,
+  row: ElectionTableRow,
+  above: ElectionTableRow | undefined,
   columns: readonly string[],
   messages: readonly DiagramMessage[],
 ): Flight[] {

@@ -32,7 +32,7 @@ export interface PageQuestion {
   /** The legend that explains how to read the votes in the election table. */
   readonly above: readonly string[];
   /** The part of the election table that is visible when the question is asked. */
-  readonly board?: {
+  readonly electionTable?: {
     readonly columns: readonly string[];
     readonly rows: readonly { readonly label: string; readonly cells: readonly string[] }[];
   };

@@ -1,10 +1,10 @@
-import type { Board, BoardCell, BoardRow, CellForm } from "./table-types.ts";
+import type { CellForm, ElectionTable, ElectionTableCell, ElectionTableRow } from "./table-types.ts";
 
 /** Builds the heading of a merged column from the headings of its original columns. */
 export type HeaderJoiner = (heads: readonly string[]) => string;
 
 /** Returns a key for one server's column of the election table. Columns with equal keys can be merged. */
-function columnKeyOf({ rows }: Board, column: number): string {
+function columnKeyOf({ rows }: ElectionTable, column: number): string {
   return rows
     .map(({ cells }) => {
       const cell = cells[column];
@@ -18,11 +18,11 @@ function columnKeyOf({ rows }: Board, column: number): string {
  *
  * @param adjacentOnly whether to group only adjacent columns
  */
-export function findEqualColumns(board: Board, adjacentOnly: boolean): number[][] {
+export function findEqualColumns(electionTable: ElectionTable, adjacentOnly: boolean): number[][] {
   const groups: number[][] = [];
   const known = new Map<string, number[]>();
-  board.columns.forEach((_, column) => {
-    const key = columnKeyOf(board, column);
+  electionTable.columns.forEach((_, column) => {
+    const key = columnKeyOf(electionTable, column);
     const group = known.get(key);
     if (group && (!adjacentOnly || group === groups.at(-1))) group.push(column);
     else {
@@ -39,14 +39,18 @@ export function findEqualColumns(board: Board, adjacentOnly: boolean): number[][
  *
  * @param adjacentOnly whether to merge only adjacent columns
  */
-export function mergeEqualColumns(board: Board, join: HeaderJoiner, adjacentOnly: boolean): Board {
-  const groups = findEqualColumns(board, adjacentOnly);
-  if (groups.length === board.columns.length) return board;
+export function mergeEqualColumns(
+  electionTable: ElectionTable,
+  join: HeaderJoiner,
+  adjacentOnly: boolean,
+): ElectionTable {
+  const groups = findEqualColumns(electionTable, adjacentOnly);
+  if (groups.length === electionTable.columns.length) return electionTable;
   const mergedIndexOf = (column: number) => groups.findIndex((columns) => columns.includes(column));
   return {
-    ...board,
-    columns: groups.map((columns) => join(columns.map((column) => board.columns[column] ?? ""))),
-    rows: board.rows.map((row) => ({
+    ...electionTable,
+    columns: groups.map((columns) => join(columns.map((column) => electionTable.columns[column] ?? ""))),
+    rows: electionTable.rows.map((row) => ({
       ...remapArrows(row, mergedIndexOf),
       cells: row.cells.length === 0 ? [] : groups.flatMap(mergedCellOf(row)),
     })),
@@ -57,7 +61,10 @@ export function mergeEqualColumns(board: Board, join: HeaderJoiner, adjacentOnly
  * Points a row's vote arrows to the merged columns. `network` is dropped, because one merged column can hold servers
  * from both sides of a partition.
  */
-function remapArrows({ network: _, ...row }: BoardRow, mergedIndexOf: (column: number) => number): BoardRow {
+function remapArrows(
+  { network: _, ...row }: ElectionTableRow,
+  mergedIndexOf: (column: number) => number,
+): ElectionTableRow {
   const { taken, elected } = row;
   const once = (columns: readonly number[]) => [...new Set(columns.map(mergedIndexOf))];
   const arrows = new Map(
@@ -73,8 +80,8 @@ function remapArrows({ network: _, ...row }: BoardRow, mergedIndexOf: (column: n
   };
 }
 
-function mergedCellOf({ cells }: BoardRow) {
-  return (columns: readonly number[]): BoardCell[] => {
+function mergedCellOf({ cells }: ElectionTableRow) {
+  return (columns: readonly number[]): ElectionTableCell[] => {
     const cell = cells[columns[0] ?? 0];
     if (!cell) return [];
     if (columns.length === 1 || cell.shared === undefined) return [cell];
@@ -84,11 +91,11 @@ function mergedCellOf({ cells }: BoardRow) {
 }
 
 /** Removes the extra rows, such as the row of zxids, that are needed only if the cells are abbreviated. */
-export function dropShortOnlyRows(board: Board): Board {
-  return { ...board, rows: board.rows.filter(({ onlyShort }) => !onlyShort) };
+export function dropShortOnlyRows(electionTable: ElectionTable): ElectionTable {
+  return { ...electionTable, rows: electionTable.rows.filter(({ onlyShort }) => !onlyShort) };
 }
 
-const cellForms: Readonly<Record<CellForm, (cell: BoardCell) => string | undefined>> = {
+const cellForms: Readonly<Record<CellForm, (cell: ElectionTableCell) => string | undefined>> = {
   tight: ({ tight }) => tight,
   narrow: ({ tight, short }) => tight ?? short,
   short: ({ short }) => short,
@@ -96,20 +103,20 @@ const cellForms: Readonly<Record<CellForm, (cell: BoardCell) => string | undefin
 };
 
 /** Abbreviates the cells and vote counts of an election table. A cell that has no such abbreviation keeps its text. */
-export function shortenCells(board: Board, form: CellForm): Board {
-  const rows = board.rows.map((row) => ({
+export function shortenCells(electionTable: ElectionTable, form: CellForm): ElectionTable {
+  const rows = electionTable.rows.map((row) => ({
     ...row,
     cells: row.cells.map((cell) => ({ ...cell, text: cellForms[form](cell) ?? cell.text })),
     ...(row.shortCount !== undefined && { count: row.shortCount }),
   }));
-  return { ...board, rows };
+  return { ...electionTable, rows };
 }
 
 /** Returns the election table with only the server columns `from` (inclusive) to `to` (exclusive). */
-export function sliceColumns(board: Board, from: number, to: number): Board {
+export function sliceColumns(electionTable: ElectionTable, from: number, to: number): ElectionTable {
   return {
-    ...board,
-    columns: board.columns.slice(from, to),
-    rows: board.rows.map((row) => ({ ...row, cells: row.cells.slice(from, to) })),
+    ...electionTable,
+    columns: electionTable.columns.slice(from, to),
+    rows: electionTable.rows.map((row) => ({ ...row, cells: row.cells.slice(from, to) })),
   };
 }

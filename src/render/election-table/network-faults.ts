@@ -3,10 +3,10 @@ import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
 import type { AnyEvent } from "../../trace/format/non-zookeeper-event-types.ts";
 import type { TraceView } from "../../trace/query/trace-indexed-by-step-and-type.ts";
 import { NetworkSplit } from "../../trace/trackers/side-of-network-partition.ts";
-import type { Board, BoardCell, CutLink, NetworkState } from "./table-types.ts";
+import type { CutLink, ElectionTable, ElectionTableCell, NetworkState } from "./table-types.ts";
 
 /** Returns the partitions and cut links at the time of a table row, or undefined if there are none. */
-export type NetworkLookup = (cells: readonly BoardCell[]) => NetworkState | undefined;
+export type NetworkLookup = (cells: readonly ElectionTableCell[]) => NetworkState | undefined;
 
 /**
  * Returns a function that looks up the partitions and cut links for a row of the election table.
@@ -31,12 +31,12 @@ export function trackNetwork<E extends AnyEvent>(view: TraceView<E>, hasZooKeepe
 }
 
 /** Returns a copy of the election table in which `network` is set on each row that has a partition or a cut link. */
-export function addNetwork(board: Board, networkAt: NetworkLookup): Board {
-  const rows = board.rows.map((row) => {
+export function addNetwork(electionTable: ElectionTable, networkAt: NetworkLookup): ElectionTable {
+  const rows = electionTable.rows.map((row) => {
     const network = networkAt(row.cells);
     return network ? { ...row, network } : row;
   });
-  return { ...board, rows };
+  return { ...electionTable, rows };
 }
 
 /** Returns whether a message can travel between two servers, given by their column indexes. */

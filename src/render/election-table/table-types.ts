@@ -2,27 +2,27 @@
  * An election as a table with one column per server and time running downwards. Each cell shows a server's state or
  * vote. Protocols build these tables from traces; this folder only draws them.
  */
-export interface Board {
+export interface ElectionTable {
   readonly columns: readonly string[];
   /** The heading of the column with the vote counts. Absent if the table has no such column. */
   readonly counts?: string;
-  readonly rows: readonly BoardRow[];
+  readonly rows: readonly ElectionTableRow[];
   /** A legend for each way of abbreviating the cells. */
   readonly legends?: Readonly<Record<CellForm, string | undefined>>;
 }
 
 /**
- * The ways to abbreviate a table cell, from longest to shortest (see `BoardCell`). `narrow` means `tight` if the cell
+ * The ways to abbreviate a table cell, from longest to shortest (see `ElectionTableCell`). `narrow` means `tight` if the cell
  * has that form, and otherwise `short`.
  */
 export type CellForm = "tight" | "narrow" | "short" | "shortest";
 
-export interface BoardRow {
+export interface ElectionTableRow {
   readonly label: string;
   /** Whether the row is an indented detail of a scenario step, such as one round of votes. */
   readonly within?: boolean;
   /** The row's cells, one per server column. Empty if the row has only a label, such as a network partition. */
-  readonly cells: readonly BoardCell[];
+  readonly cells: readonly ElectionTableCell[];
   readonly count?: string;
   /** A shorter text for the row's vote count, used if the table's cells are abbreviated. */
   readonly shortCount?: string;
@@ -90,7 +90,7 @@ export interface ElectedBy {
 /** How a cell of the election table is drawn in an SVG picture. `elected` is a leader that does not serve yet. */
 export type CellShape = "leads" | "elected" | "follows" | "vote" | "down" | "off";
 
-export interface BoardCell {
+export interface ElectionTableCell {
   readonly text: string;
   /** The cell's text without spaces, for narrow layouts. `short` and `shortest` are further abbreviations. */
   readonly tight?: string;
@@ -111,6 +111,6 @@ export interface BoardCell {
 }
 
 /** Returns a row's label followed by its vote count, for formats that have no column for vote counts. */
-export function labelWithCount({ label, count }: BoardRow): string {
+export function labelWithCount({ label, count }: ElectionTableRow): string {
   return count === undefined ? label : `${label} (${count})`;
 }

@@ -57,7 +57,7 @@ export function buildProtocolTableBlocks(
 
 /** Strips control characters from a block, because its text can contain names from an untrusted trace. */
 function sanitizeBlock(block: Block): Block {
-  if (block.kind === "board") return block;
+  if (block.kind === "election-table") return block;
   if (block.kind !== "table") return { ...block, text: stripControlCharacters(block.text) };
   const rows = block.table.rows.map((row) =>
     row.map((cell) =>

@@ -3,11 +3,11 @@
  * votes.
  */
 
-import { boardMessagesOf } from "../../locales/index.ts";
+import { electionTableMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
 import type { Block } from "../document-element-types.ts";
 import { dropShortOnlyRows, mergeEqualColumns } from "../election-table/merge-equal-columns.ts";
-import type { Board, BoardRow, CutLink } from "../election-table/table-types.ts";
+import type { CutLink, ElectionTable, ElectionTableRow } from "../election-table/table-types.ts";
 import { labelWithCount } from "../election-table/table-types.ts";
 import { darkStyle, paintAttributes } from "./colours.ts";
 import { drawCuts, drawSplit, findNewCuts, heightOfCuts } from "./draw-network-faults.ts";
@@ -26,7 +26,7 @@ export interface Slide {
   readonly title: string;
   /** The election rule, shown below the title. */
   readonly rule: string;
-  readonly board: Board;
+  readonly electionTable: ElectionTable;
   /** The reason for the result, shown at the bottom. */
   readonly why: string;
 }
@@ -36,26 +36,28 @@ export interface Slide {
  * election table.
  */
 export function buildSlide(blocks: readonly Block[]): Slide | undefined {
-  const at = blocks.findIndex(({ kind }) => kind === "board");
+  const at = blocks.findIndex(({ kind }) => kind === "election-table");
   const found = blocks[at];
-  if (found?.kind !== "board") return undefined;
+  if (found?.kind !== "election-table") return undefined;
   const [title = "", rule = "", ...why] = blocks.slice(0, at).flatMap((block) => ("text" in block ? [block.text] : []));
-  const board = dropShortOnlyRows(found.board);
-  const shown = board.columns.length > maxLanes ? mergeEqualColumns(board, found.join, false) : board;
-  return { title: title.replace(/[.。]$/, ""), rule, board: shown, why: why.join(" ") };
+  const electionTable = dropShortOnlyRows(found.electionTable);
+  const shown =
+    electionTable.columns.length > maxLanes ? mergeEqualColumns(electionTable, found.join, false) : electionTable;
+  return { title: title.replace(/[.。]$/, ""), rule, electionTable: shown, why: why.join(" ") };
 }
 
 /** Renders a slide as SVG. `command` is the command that produced it, and is shown at the bottom if it fits. */
 export function slideToSvg(slide: Slide, command: string | undefined, language: Language): string {
-  const board = slide.board.columns.length > maxLanesWithCounts ? withoutCounts(slide.board) : slide.board;
+  const electionTable =
+    slide.electionTable.columns.length > maxLanesWithCounts ? withoutCounts(slide.electionTable) : slide.electionTable;
   const rule = wrapToEmWidth(slide.rule, (width - 2 * margin) / 18, 2);
   const title = titleLines(slide.title);
   const size = Math.min(34, ...title.map((line) => (width - 2 * margin) / emWidth(line, true)));
   const below = (title.length - 1) * 32;
   const top = 150 + below + (rule.length - 1) * 22;
   const why = wrapToEmWidth(slide.why, (width - 2 * margin) / 20, 3, true);
-  const cuts = findLastingCuts(board);
-  const layout = computeLayout(board, top, 84 + Math.max(0, why.length - 1) * 26 + heightOfCuts(cuts));
+  const cuts = findLastingCuts(electionTable);
+  const layout = computeLayout(electionTable, top, 84 + Math.max(0, why.length - 1) * 26 + heightOfCuts(cuts));
   const { height } = layout;
   const end = (layout.rows.at(-1)?.bottom ?? top) + 6;
   const content = [
@@ -65,14 +67,14 @@ export function slideToSvg(slide: Slide, command: string | undefined, language: 
     svgElement("rect", { width, height, ...paintAttributes("background") }),
     ...title.map((line, at) => drawText(line, { x: margin, y: 56 + at * 32, size, weight: 800 })),
     ...rule.map((line, at) => drawText(line, { x: margin, y: 86 + below + at * 22, size: 18, colour: "quiet" })),
-    ...heads(board, layout, top),
-    ...(board.counts === undefined ? [] : [drawCount(board.counts, top - 24, false)]),
-    ...board.rows.flatMap((row, at) => rowParts(board, row, at, layout)),
+    ...heads(electionTable, layout, top),
+    ...(electionTable.counts === undefined ? [] : [drawCount(electionTable.counts, top - 24, false)]),
+    ...electionTable.rows.flatMap((row, at) => rowParts(electionTable, row, at, layout)),
     ...drawCuts(cuts, { top: end, bottom: end + heightOfCuts(cuts) }, layout),
     ...why.map((line, at) =>
       drawText(line, { x: margin, y: height - 40 - (why.length - 1 - at) * 26, size: 20, weight: 600 }),
     ),
-    ...drawSmallPrint(describeFills(board, language), command ?? "", height - 14),
+    ...drawSmallPrint(describeFills(electionTable, language), command ?? "", height - 14),
   ];
   const attributes = {
     xmlns: "http://www.w3.org/2000/svg",
@@ -88,7 +90,7 @@ export function slideToSvg(slide: Slide, command: string | undefined, language: 
  * Returns the links that are still cut at the end, for drawing below the table. Returns none if the last row already
  * shows them all.
  */
-function findLastingCuts({ rows }: Board): readonly CutLink[] {
+function findLastingCuts({ rows }: ElectionTable): readonly CutLink[] {
   const [above, last] = [rows.at(-2), rows.at(-1)];
   const cuts = last?.network?.cuts ?? [];
   return last && above && findNewCuts(last, above).length === cuts.length ? [] : cuts;
@@ -98,9 +100,9 @@ function findLastingCuts({ rows }: Board): readonly CutLink[] {
  * Returns a legend that says what the solid blue and orange shapes mean. It is needed only if the picture also has
  * outlined shapes of the same kind.
  */
-function describeFills({ rows }: Board, language: Language): string {
-  const { filled, sentences } = boardMessagesOf(language);
-  const leads = ({ cells }: BoardRow) => cells.some((cell) => shapeOf(cell) === "leads");
+function describeFills({ rows }: ElectionTable, language: Language): string {
+  const { filled, sentences } = electionTableMessagesOf(language);
+  const leads = ({ cells }: ElectionTableRow) => cells.some((cell) => shapeOf(cell) === "leads");
   const hasBothLeaders = rows.slice(-1).some(leads) && rows.slice(0, -1).some(leads);
   const hasBothComparisons = rows.some(({ taken }) => taken?.some(({ closest }) => !closest));
   return sentences([...(hasBothLeaders ? [filled.leader] : []), ...(hasBothComparisons ? [filled.comparison] : [])]);
@@ -134,7 +136,7 @@ function titleLines(title: string): string[] {
   return [...wrapToEmWidth(subject, em, 1, true), ...wrapToEmWidth(outcome, em, 1, true)];
 }
 
-function heads({ columns }: Board, { lane, cellWidth }: Layout, top: number): string[] {
+function heads({ columns }: ElectionTable, { lane, cellWidth }: Layout, top: number): string[] {
   return columns.map((name, column) => {
     const fit = fitText(name, { width: cellWidth + 10, height: 34, maxFontSize: 22, isBold: true });
     return drawCentredText(fit, { x: lane(column), y: top - 13 - Math.max(fit.height, 22) / 2, weight: 700 });
@@ -144,8 +146,8 @@ function heads({ columns }: Board, { lane, cellWidth }: Layout, top: number): st
 /** The maximum number of server columns that still leaves room for the column of vote counts. */
 const maxLanesWithCounts = 7;
 
-function withoutCounts({ counts: _, rows, ...board }: Board): Board {
-  return { ...board, rows: rows.map(({ count: _, ...row }) => row) };
+function withoutCounts({ counts: _, rows, ...electionTable }: ElectionTable): ElectionTable {
+  return { ...electionTable, rows: rows.map(({ count: _, ...row }) => row) };
 }
 
 /** Draws a row's vote count in the last column. A count that decides the election is highlighted. */
@@ -155,11 +157,11 @@ function drawCount(text: string, y: number, decides: boolean): string {
   return drawCentredText(fit, { x: width - margin - countWidth / 2, y, ...look });
 }
 
-function rowParts(board: Board, row: BoardRow, at: number, layout: Layout): string[] {
+function rowParts(electionTable: ElectionTable, row: ElectionTableRow, at: number, layout: Layout): string[] {
   const place = layout.rows[at];
   if (!place) return [];
-  const last = board.rows.length - 1;
-  const above = board.rows[at - 1];
+  const last = electionTable.rows.length - 1;
+  const above = electionTable.rows[at - 1];
   const middle = (place.top + place.bottom) / 2;
   const gap = { top: place.top - place.gap, bottom: place.top };
   return [
@@ -179,12 +181,13 @@ function rowParts(board: Board, row: BoardRow, at: number, layout: Layout): stri
 }
 
 /** Describes the picture as text, row by row, for screen readers. */
-function describe({ rule, why, board }: Slide): string {
-  const rows = board.rows.map((row) => {
+function describe({ rule, why, electionTable }: Slide): string {
+  const rows = electionTable.rows.map((row) => {
     const { cells } = row;
-    return [labelWithCount(row), ...cells.map(({ text: cell }, column) => `${board.columns[column]} ${cell}`)].join(
-      "; ",
-    );
+    return [
+      labelWithCount(row),
+      ...cells.map(({ text: cell }, column) => `${electionTable.columns[column]} ${cell}`),
+    ].join("; ");
   });
   // Join the sentences with full stops, without doubling any.
   return [rule, ...rows, why].join(". ").replace(/([.。])\. /g, "$1 ");

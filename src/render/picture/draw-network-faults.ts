@@ -1,5 +1,5 @@
 /** Draws network faults on the election table: a zigzag for a partition, and a crossed-out line for a cut link. */
-import type { BoardRow, CutLink } from "../election-table/table-types.ts";
+import type { CutLink, ElectionTableRow } from "../election-table/table-types.ts";
 import { paintAttributes } from "./colours.ts";
 import { svgElement } from "./svg.ts";
 
@@ -32,7 +32,7 @@ export function crossPath(x: number, y: number, size: number): string {
  * Draws a network partition as zigzag lines between the columns. Alternate sides are shaded, because the servers of one
  * side may not be next to each other.
  */
-export function drawSplit({ network }: BoardRow, span: Span, { lane }: Lanes): string[] {
+export function drawSplit({ network }: ElectionTableRow, span: Span, { lane }: Lanes): string[] {
   const sideOf = new Map(network?.sides.flatMap((side, at) => side.map((column) => [column, at] as const)));
   const width = lane(1) - lane(0);
   const shades = [...sideOf].flatMap(([column, side]) => {
@@ -48,7 +48,7 @@ export function drawSplit({ network }: BoardRow, span: Span, { lane }: Lanes): s
 }
 
 /** Returns the links that are cut in a row, but not in the row above it. */
-export function findNewCuts({ network }: BoardRow, above: BoardRow | undefined): readonly CutLink[] {
+export function findNewCuts({ network }: ElectionTableRow, above: ElectionTableRow | undefined): readonly CutLink[] {
   const old = new Set(above?.network?.cuts.map((cut) => JSON.stringify(cut)));
   return network?.cuts.filter((cut) => !old.has(JSON.stringify(cut))) ?? [];
 }

@@ -1,13 +1,18 @@
 /** Draws the cells and row labels of a picture. */
-import type { BoardCell, BoardRow, CellShape } from "../election-table/table-types.ts";
+import type { CellShape, ElectionTableCell, ElectionTableRow } from "../election-table/table-types.ts";
 import { type Colour, paintAttributes } from "./colours.ts";
 import { drawCentredText, drawText, fitText } from "./draw-text.ts";
 import type { Layout, RowPosition } from "./layout.ts";
 import { svgElement, wrapToEmWidth } from "./svg.ts";
 
 /** Draws a vertical line from `above` to `row` for each server that is running in both rows. */
-export function drawLifelines(above: BoardRow, row: BoardRow, place: RowPosition, { lane }: Layout): string[] {
-  const isUp = (cell: BoardCell | undefined) => cell !== undefined && !["down", "off"].includes(shapeOf(cell));
+export function drawLifelines(
+  above: ElectionTableRow,
+  row: ElectionTableRow,
+  place: RowPosition,
+  { lane }: Layout,
+): string[] {
+  const isUp = (cell: ElectionTableCell | undefined) => cell !== undefined && !["down", "off"].includes(shapeOf(cell));
   return row.cells.flatMap((cell, column) => {
     if (!isUp(cell) || !isUp(above.cells[column])) return [];
     const x = lane(column);
@@ -29,7 +34,7 @@ const labelScales = [1, 0.9, 0.8, 0.72];
 
 /** Draws the label to the left of a row. Indented rows, such as rounds of votes, get a smaller font. */
 export function drawRowLabel(
-  { label, within }: BoardRow,
+  { label, within }: ElectionTableRow,
   middle: number,
   { left, maxWidth, height, size: full }: LabelSpace,
 ): string[] {
@@ -58,7 +63,7 @@ export interface CellContext {
   readonly isEnd: boolean;
 }
 
-export function drawCell(cell: BoardCell, column: number, { place, layout, isEnd }: CellContext): string[] {
+export function drawCell(cell: ElectionTableCell, column: number, { place, layout, isEnd }: CellContext): string[] {
   const { lane, cellWidth } = layout;
   const shape = shapeOf(cell);
   const isLeader = shape === "leads";
@@ -85,7 +90,7 @@ export function drawCell(cell: BoardCell, column: number, { place, layout, isEnd
   return shape === "off" ? [words] : [svgElement("rect", box), words];
 }
 
-function shapeAttributes({ changed }: BoardCell, shape: CellShape, isEnd: boolean, high: number): object {
+function shapeAttributes({ changed }: ElectionTableCell, shape: CellShape, isEnd: boolean, high: number): object {
   switch (shape) {
     case "leads":
       return { rx: 3, ...paintAttributes(isEnd ? "leader" : "background", "leader"), "stroke-width": 3 };
@@ -102,6 +107,6 @@ function shapeAttributes({ changed }: BoardCell, shape: CellShape, isEnd: boolea
   }
 }
 
-export function shapeOf({ shape, tone }: BoardCell): CellShape {
+export function shapeOf({ shape, tone }: ElectionTableCell): CellShape {
   return shape ?? (tone === "leads" ? "leads" : tone === "gone" ? "down" : "vote");
 }

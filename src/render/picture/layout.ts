@@ -1,4 +1,4 @@
-import type { Board } from "../election-table/table-types.ts";
+import type { ElectionTable } from "../election-table/table-types.ts";
 import { findNewCuts, heightOfCuts } from "./draw-network-faults.ts";
 
 /** Width of a slide in px. */
@@ -51,7 +51,7 @@ export function maxSideLabelHeight(rows: readonly RowPosition[], at: number): nu
  * @param top the space above the first row, in px
  * @param bottom the space below the last row, in px
  */
-export function computeLayout({ columns, counts, rows }: Board, top: number, bottom: number): Layout {
+export function computeLayout({ columns, counts, rows }: ElectionTable, top: number, bottom: number): Layout {
   const lanes = width - 2 * margin - labelWidth - (counts === undefined ? 0 : countWidth);
   const columnWidth = lanes / Math.max(columns.length, 1);
   const baseGaps = rows.map((row, at) => {

@@ -20,7 +20,7 @@ export interface PrintOptions {
 }
 
 /** Renders output blocks that contain an election table, in the requested format. */
-export function printBoard(blocks: readonly Block[], { format, command }: PrintOptions, style: Style): string {
+export function printElectionTable(blocks: readonly Block[], { format, command }: PrintOptions, style: Style): string {
   if (format === "markdown") return blocksToMarkdown(blocks);
   const slide = format === "svg" ? buildSlide(blocks) : undefined;
   return slide ? slideToSvg(slide, command, style.messages.language) : blocksToText(blocks, style);

@@ -1,4 +1,4 @@
-import { boardMessagesOf } from "../../locales/index.ts";
+import { electionTableMessagesOf } from "../../locales/index.ts";
 import { languages } from "../../locales/languages.ts";
 import type { TracePrinter } from "../../protocols/api/protocol-interface.ts";
 import { titleOf } from "../../render/headings.ts";
@@ -14,7 +14,7 @@ export function createAnimationPrinter(): TracePrinter {
     (view) => {
       const inLanguages = languages.map((language) => {
         const words = {
-          words: boardMessagesOf(language),
+          words: electionTableMessagesOf(language),
           messages: animationMessagesOf(language),
           signs: symbolsFor(false),
         };

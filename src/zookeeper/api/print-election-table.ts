@@ -1,15 +1,15 @@
-import { boardMessagesOf } from "../../locales/index.ts";
+import { electionTableMessagesOf } from "../../locales/index.ts";
 import type { TableOptions, TracePrinter } from "../../protocols/api/protocol-interface.ts";
 import { checkStep } from "../../protocols/api/validate-step-number.ts";
 import { titleOf } from "../../render/headings.ts";
 import { type Style, symbolsFor } from "../../render/output-style.ts";
-import { isPicture, type PrintOptions, printBoard } from "../../render/picture/picture-formats.ts";
+import { isPicture, type PrintOptions, printElectionTable } from "../../render/picture/picture-formats.ts";
 import type { ZooKeeperView } from "../../trace/query/zookeeper-trace-type.ts";
-import { type BoardOptions, renderElectionBoard } from "../views/election-table/index.ts";
+import { type ElectionTableOptions, renderElectionTable } from "../views/election-table/index.ts";
 import { collectView } from "./collect-trace-events.ts";
 
 /** Creates a printer that renders a trace as the election table, with one column per server. */
-export function createBoardPrinter(
+export function createElectionTablePrinter(
   options: TableOptions,
   format: PrintOptions["format"],
   style: () => Style,
@@ -18,8 +18,8 @@ export function createBoardPrinter(
     (type) => type !== "send" && type !== "receive" && type !== "timeout",
     (view) => {
       const look = style();
-      const blocks = renderElectionBoard(view, toBoardOptions(view, options, look));
-      return printBoard(blocks, { format, command: options.command }, look);
+      const blocks = renderElectionTable(view, toElectionTableOptions(view, options, look));
+      return printElectionTable(blocks, { format, command: options.command }, look);
     },
   );
 }
@@ -29,7 +29,7 @@ export async function createDiagramPrinter(options: TableOptions, style: () => S
   const { renderVoteDiagram } = await import("../views/election-table/mermaid-vote-diagram.ts");
   return collectView(
     (type) => type !== "timeout",
-    (view) => renderVoteDiagram(view, toBoardOptions(view, options, style())),
+    (view) => renderVoteDiagram(view, toElectionTableOptions(view, options, style())),
   );
 }
 
@@ -38,11 +38,15 @@ export async function createDiagramPrinter(options: TableOptions, style: () => S
  *
  * @throws InputError if `--step` names a step that the trace does not have
  */
-function toBoardOptions(view: ZooKeeperView, { format, full, step }: TableOptions, style: Style): BoardOptions {
+function toElectionTableOptions(
+  view: ZooKeeperView,
+  { format, full, step }: TableOptions,
+  style: Style,
+): ElectionTableOptions {
   checkStep(step, view);
   const { language } = style.messages;
   return {
-    words: boardMessagesOf(language),
+    words: electionTableMessagesOf(language),
     signs: symbolsFor(style.ascii),
     title: titleOf(view.trace.header, language),
     full: full === true,

@@ -1,4 +1,4 @@
-import { boardMessagesOf } from "../../locales/index.ts";
+import { electionTableMessagesOf } from "../../locales/index.ts";
 import type { ExplainOptions, ExplainResult, ExplainTools, Source } from "../../protocols/api/protocol-interface.ts";
 import { checkStep } from "../../protocols/api/validate-step-number.ts";
 import { renderBlocks } from "../../render/choose-text-or-markdown.ts";
@@ -44,7 +44,7 @@ async function explainShort(source: Source, options: ExplainOptions, { style }: 
   const { language } = look.messages;
   const blocks = renderShortExplanation(view, conclusion, {
     words: shortExplanationMessagesOf(language),
-    board: boardMessagesOf(language),
+    electionTable: electionTableMessagesOf(language),
     step: options.step,
     unknown: conclusion.unknown.map((what) => describeUnknown(what, explainMessagesOf(language))),
   });

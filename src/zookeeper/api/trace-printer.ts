@@ -1,6 +1,6 @@
 import type { TableOptions, TracePrinter } from "../../protocols/api/protocol-interface.ts";
 import type { Style } from "../../render/output-style.ts";
-import { createBoardPrinter, createDiagramPrinter } from "./print-election-table.ts";
+import { createDiagramPrinter, createElectionTablePrinter } from "./print-election-table.ts";
 
 /**
  * Creates the printer that the options ask for: the default election table, the Mermaid diagram, the HTML page's
@@ -11,7 +11,7 @@ export async function createTracePrinter(options: TableOptions, style: () => Sty
   if (format === "animation") return (await import("./print-animation-json.ts")).createAnimationPrinter();
   if (format === "mermaid") return createDiagramPrinter(options, style);
   if (format !== "csv" && (format === "svg" || !showsMessages(options)))
-    return createBoardPrinter(options, format, style);
+    return createElectionTablePrinter(options, format, style);
   return (await import("./print-voting-rounds.ts")).createRoundsPrinter(options, style);
 }
 

@@ -1,8 +1,8 @@
 /** The text output of `zk-elect check`. */
 
-import { boardMessagesOf } from "../../locales/index.ts";
+import { electionTableMessagesOf } from "../../locales/index.ts";
 import type { Block } from "../../render/document-element-types.ts";
-import type { BoardRow } from "../../render/election-table/table-types.ts";
+import type { ElectionTableRow } from "../../render/election-table/table-types.ts";
 import { type Style, symbolsFor } from "../../render/output-style.ts";
 import { widthOf } from "../../render/text-width.ts";
 import { isBetterVote } from "../../trace/cluster/compare-votes.ts";
@@ -12,7 +12,7 @@ import { checkMessagesOf } from "../locales/translations.ts";
 import type { CheckResult } from "../model-checking/check-election.ts";
 import type { Counterexample } from "../model-checking/counterexample.ts";
 import type { PropertyName } from "../model-checking/result-types.ts";
-import { renderElectionBoard } from "./election-table/index.ts";
+import { renderElectionTable } from "./election-table/index.ts";
 
 /** What the report of `zk-elect check` needs to know about the scenario. */
 export interface ScenarioTraits {
@@ -25,7 +25,7 @@ export interface ScenarioTraits {
 export function renderCheckReport(result: CheckResult, scenario: ScenarioTraits, style: Style): Block[] {
   const { complete, violations, walks } = result;
   const { language } = style.messages;
-  const [words, { sentences }] = [checkMessagesOf(language), boardMessagesOf(language)];
+  const [words, { sentences }] = [checkMessagesOf(language), electionTableMessagesOf(language)];
   const isViolated = (name: PropertyName) => violations.some(({ property }) => property === name);
   const verdictOf = (name: PropertyName) =>
     words.verdicts[isViolated(name) ? "violated" : complete ? "holds" : "unknown"];
@@ -57,7 +57,7 @@ export function describeCoverage(result: CheckResult, { messages: { language } }
   const { states = 0, walks, seed = 0, depth, complete, bounds } = result;
   const words = checkMessagesOf(language);
   const search = complete ? words.searched(states) : words.stopped(states, depth);
-  return boardMessagesOf(language).sentences([
+  return electionTableMessagesOf(language).sentences([
     walks === undefined ? search : words.walked(walks, seed),
     words.bounds(bounds),
   ]);
@@ -67,24 +67,26 @@ export function describeCoverage(result: CheckResult, { messages: { language } }
 function renderViolation(violation: Counterexample, isShortest: boolean, style: Style): Block[] {
   const { property, steps, actions, trace } = violation;
   const { language } = style.messages;
-  const [words, board] = [checkMessagesOf(language), boardMessagesOf(language)];
+  const [words, electionTable] = [checkMessagesOf(language), electionTableMessagesOf(language)];
   const { step = 1, line = 0 } = trace.header.check ?? {};
   const events = trace.events.slice(0, line - 1);
   const early = findEarlyDecision(violation, events);
-  const note = board.sentences([
+  const note = electionTable.sentences([
     ...actions.flatMap((action) => (action.kind === "loss" ? [words.lost(action.from, action.sid)] : [])),
     ...(early ? [words.decidesEarly(early.sid, early.better)] : []),
   ]);
   const view = new TraceView({ header: trace.header, events, result: undefined });
   const isOneStep = step > 1 && view.steps.length === step;
-  const options = { words: board, signs: symbolsFor(style.ascii), title: undefined, full: true };
-  const blocks = renderElectionBoard(view, { ...options, step: isOneStep ? step : undefined });
+  const options = { words: electionTable, signs: symbolsFor(style.ascii), title: undefined, full: true };
+  const blocks = renderElectionTable(view, { ...options, step: isOneStep ? step : undefined });
   // To save space, omit the table's first row if it only shows every server as LOOKING.
-  const isShown = (row: BoardRow, at: number) => at > 0 || row.cells.some(({ text }) => text !== "LOOKING");
+  const isShown = (row: ElectionTableRow, at: number) => at > 0 || row.cells.some(({ text }) => text !== "LOOKING");
   return [
     { kind: "subheading", text: words.run(property, steps, isShortest), note },
     ...blocks.flatMap((block) =>
-      block.kind === "board" ? [{ ...block, board: { ...block.board, rows: block.board.rows.filter(isShown) } }] : [],
+      block.kind === "election-table"
+        ? [{ ...block, electionTable: { ...block.electionTable, rows: block.electionTable.rows.filter(isShown) } }]
+        : [],
     ),
   ];
 }

@@ -51,8 +51,10 @@ test("the suggested commands depend on the election's result", async () => {
 
 test("the suggested flags give the same board", async () => {
   const [fromFlags] = (await hintsAfter(["simulate"])).filter(({ command }) => command.includes("--servers"));
-  const board = ({ out }: { out: string }) => out.slice(out.indexOf("\n"));
-  expect(board(await run(argumentsOf(String(fromFlags?.command))))).toBe(board(await run(["simulate"])));
+  const electionTable = ({ out }: { out: string }) => out.slice(out.indexOf("\n"));
+  expect(electionTable(await run(argumentsOf(String(fromFlags?.command))))).toBe(
+    electionTable(await run(["simulate"])),
+  );
 });
 
 test.each([

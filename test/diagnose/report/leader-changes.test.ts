@@ -7,12 +7,12 @@ const recordings = ["leader-crash", "observer-leader-crash", "paused-leader", "p
 
 test.each(recordings)("%s: the diagnosis and the board report the same leader changes", async (name) => {
   const logs = `fixtures/logs/${name}`;
-  const [diagnosis, board] = await Promise.all([
+  const [diagnosis, electionTable] = await Promise.all([
     runIn(root, ["diagnose", logs]),
     runIn(root, ["trace", logs, "--all", "--format", "table"]),
   ]);
   const [, diagnosed] = /service was back after (\d+) ms/.exec(diagnosis.out) ?? [];
-  const [, shown] = /Clients could not write for (?:at least )?(\d+) ms/.exec(board.out) ?? [];
+  const [, shown] = /Clients could not write for (?:at least )?(\d+) ms/.exec(electionTable.out) ?? [];
   expect(diagnosed).toBeDefined();
   expect(diagnosed).toBe(shown);
 });

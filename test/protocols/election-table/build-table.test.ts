@@ -2,8 +2,8 @@ import { Chalk } from "chalk";
 import { describe, expect, test } from "vitest";
 import { tableMessagesOf } from "../../../src/locales/index.ts";
 import type { Language } from "../../../src/locales/languages.ts";
-import { renderProtocolBoard } from "../../../src/protocols/election-table/build-table.ts";
-import type { BoardExtension } from "../../../src/protocols/election-table/protocol-specific-rows-interface.ts";
+import { renderProtocolElectionTable } from "../../../src/protocols/election-table/build-table.ts";
+import type { ElectionTableExtension } from "../../../src/protocols/election-table/protocol-specific-rows-interface.ts";
 import { blocksToText } from "../../../src/render/terminal-text.ts";
 import type { ServerState } from "../../../src/trace/format/events.ts";
 import type { OwnEvent, ProtocolTrace } from "../../../src/trace/format/non-zookeeper-event-types.ts";
@@ -28,14 +28,14 @@ function traced(leader: number | null, events: readonly Event[], end: number): P
   };
 }
 
-const plain: BoardExtension<OwnEvent> = { leaderTitle: "leader", above: ["The rule."], below: () => [] };
+const plain: ElectionTableExtension<OwnEvent> = { leaderTitle: "leader", above: ["The rule."], below: () => [] };
 
 function shown(
   trace: ProtocolTrace,
   { language = "en", full = false, step: only }: { language?: Language; full?: boolean; step?: number } = {},
   part = plain,
 ): string[] {
-  const blocks = renderProtocolBoard(trace, { language, full, step: only }, part);
+  const blocks = renderProtocolElectionTable(trace, { language, full, step: only }, part);
   const style = { messages: tableMessagesOf(language), width: 80, ascii: false, chalk: new Chalk({ level: 0 }) };
   return blocksToText(blocks, style).trimEnd().split("\n");
 }
@@ -126,7 +126,7 @@ describe("the board of a long run", () => {
 });
 
 test("a protocol can add its own rows, cell text, column and footer to the board", () => {
-  const part: BoardExtension<OwnEvent> = {
+  const part: ElectionTableExtension<OwnEvent> = {
     ...plain,
     leaderTitle: "master",
     counts: "votes",

@@ -1,5 +1,5 @@
 import type { Block } from "../../../src/render/document-element-types.ts";
-import type { Board } from "../../../src/render/election-table/table-types.ts";
+import type { ElectionTable } from "../../../src/render/election-table/table-types.ts";
 import type { ProtocolTrace } from "../../../src/trace/format/non-zookeeper-event-types.ts";
 
 /** A server's state at the end of a run, as the last row of the election table must show it. */
@@ -10,11 +10,13 @@ type End = "leads" | "down" | "paused" | "other";
  * or anything else.
  */
 export function shownAtTheEnd(blocks: readonly Block[], leads: RegExp): Map<string, End> {
-  const board = blocks.find((block): block is Block & { readonly board: Board } => block.kind === "board")?.board;
-  if (!board) throw new Error("no board");
-  const last = board.rows.findLast(({ cells }) => cells.length > 0);
+  const electionTable = blocks.find(
+    (block): block is Block & { readonly electionTable: ElectionTable } => block.kind === "election-table",
+  )?.electionTable;
+  if (!electionTable) throw new Error("no board");
+  const last = electionTable.rows.findLast(({ cells }) => cells.length > 0);
   return new Map(
-    board.columns.map((name, column): [string, End] => {
+    electionTable.columns.map((name, column): [string, End] => {
       const text = last?.cells[column]?.text ?? "";
       if (leads.test(text)) return [name, "leads"];
       if (text === "paused") return [name, "paused"];

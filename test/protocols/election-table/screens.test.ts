@@ -51,7 +51,7 @@ test("the last row of Raft's board matches the result, for any failures", proper
       const emit = (event: unknown) => events.push(event as ProtocolTrace["events"][number]);
       const result = runProtocol(raft, cluster, given, emit);
       const trace = { header: traceHeader(cluster), events, result };
-      const blocks = raftTelling.board?.(trace as never, options) ?? [];
+      const blocks = raftTelling.electionTable?.(trace as never, options) ?? [];
       expect(shownAtTheEnd(blocks, /^LEADS t\d+$/)).toEqual(trueAtTheEnd(trace));
     }),
     runs(60),
@@ -62,7 +62,7 @@ test("the last row of Elasticsearch's board matches the result, for any failures
   fc.assert(
     fc.property(clusters({ minimum: "any", pauses: true }), (cluster) => {
       const trace = runElasticsearch(cluster);
-      const blocks = elasticsearch.presenter.board?.(trace, options) ?? [];
+      const blocks = elasticsearch.presenter.electionTable?.(trace, options) ?? [];
       expect(shownAtTheEnd(blocks, /^MASTER$/)).toEqual(trueAtTheEnd(trace as unknown as ProtocolTrace));
     }),
     runs(60),

@@ -7,7 +7,7 @@ import { expect, test } from "vitest";
 import { resolveProtocolOptions } from "../../../src/app/protocols/parse-scenario-for-any-protocol.ts";
 import { protocols } from "../../../src/app/protocols/registry.ts";
 import type { ProtocolModule } from "../../../src/protocols/api/define-protocol.ts";
-import type { Board } from "../../../src/render/election-table/table-types.ts";
+import type { ElectionTable } from "../../../src/render/election-table/table-types.ts";
 import { symbolsFor } from "../../../src/render/output-style.ts";
 import { runProtocol } from "../../../src/simulation/protocol-runner/run-protocol.ts";
 import { traceHeader } from "../../../src/simulation/trace-header.ts";
@@ -37,11 +37,11 @@ async function traceOf({ protocol }: ProtocolModule, name: string, text: string)
   return { header: traceHeader(cluster), events, result };
 }
 
-function boardOf({ presenter }: ProtocolModule, trace: ProtocolTrace): Board {
+function electionTableOf({ presenter }: ProtocolModule, trace: ProtocolTrace): ElectionTable {
   const options = { language: "en", signs: symbolsFor(false), full: true, step: undefined } as const;
-  const block = presenter.board?.(trace, options).find(({ kind }) => kind === "board");
-  if (block?.kind !== "board") throw new Error("there is no board");
-  return block.board;
+  const block = presenter.electionTable?.(trace, options).find(({ kind }) => kind === "election-table");
+  if (block?.kind !== "election-table") throw new Error("there is no board");
+  return block.electionTable;
 }
 
 /** Returns the servers that are paused at the end of the trace, computed from its events alone. */
@@ -81,7 +81,7 @@ test.each(subjects)(
         const trace = await traceOf(loaded, name, text);
         const events = trace.events as unknown as Traced[];
         const cells =
-          boardOf(loaded, trace)
+          electionTableOf(loaded, trace)
             .rows.at(-1)
             ?.cells.map((cell) => cell.text) ?? [];
         const paused = pausedIn(events);

@@ -11,7 +11,7 @@ import type { Counterexample } from "../../../src/zookeeper/model-checking/count
 import { property, runs } from "../../property-runs.ts";
 import { zookeeperScenarios } from "../../scenario/zookeeper-scenarios.ts";
 import { explain, wrongIn } from "../explain/checker/check-explanation.ts";
-import { findBoardFaults } from "../referee/board.ts";
+import { findElectionTableFaults } from "../referee/board.ts";
 import { checkCaptions } from "../referee/check-captions.ts";
 import { captionsOf, explainLines, findExplanationFaults } from "../referee/explanation.ts";
 import { runOf } from "../simulation/arbitrary.ts";
@@ -54,7 +54,7 @@ async function expectTrue({ property: name, trace }: Counterexample): Promise<Tr
   expect(before).not.toContain(name);
   expect(gaps.first).toBeUndefined();
   expect([
-    ...findBoardFaults(lines),
+    ...findElectionTableFaults(lines),
     ...findExplanationFaults(explainLines(lines)),
     ...checkCaptions(captionsOf(lines), lines),
     ...wrongIn(explain(lines), lines),

@@ -2,21 +2,21 @@
 
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { BoardCell } from "../../../src/render/election-table/table-types.ts";
+import type { ElectionTableCell } from "../../../src/render/election-table/table-types.ts";
 import { run } from "../../cli/fake-io.ts";
 import { property, runs } from "../../property-runs.ts";
 import { linesOf } from "../explain/build-trace.ts";
 import { recorded, traced } from "../log-replay/support/trace-logs.ts";
 import { runOf } from "../simulation/arbitrary.ts";
-import { claimsOf, findBoardFaults, toTrace } from "./board.ts";
-import { type BoardClaims, findFalseBoardClaims, type RawTrace } from "./check-board.ts";
+import { claimsOf, findElectionTableFaults, toTrace } from "./board.ts";
+import { type ElectionTableClaims, findFalseElectionTableClaims, type RawTrace } from "./check-board.ts";
 import { cutsOf, randomScenario, seeds, simulateScenario } from "./runs.ts";
 
 test("the board of a random run is true", async () => {
   const faults: string[] = [];
   for (const seed of seeds) {
     faults.push(
-      ...findBoardFaults(await simulateScenario(randomScenario(seed))).map((fault) => `seed ${seed}: ${fault}`),
+      ...findElectionTableFaults(await simulateScenario(randomScenario(seed))).map((fault) => `seed ${seed}: ${fault}`),
     );
   }
   expect(faults.slice(0, 20)).toEqual([]);
@@ -25,7 +25,7 @@ test("the board of a random run is true", async () => {
 test("the board is also true with weights, groups, wiped disks and interrupted steps", property, () => {
   fc.assert(
     fc.property(runOf(), ({ cluster }) => {
-      expect(findBoardFaults(linesOf(cluster))).toEqual([]);
+      expect(findElectionTableFaults(linesOf(cluster))).toEqual([]);
     }),
     { ...runs(100), seed: 1, endOnFailure: true },
   );
@@ -34,7 +34,7 @@ test("the board is also true with weights, groups, wiped disks and interrupted s
 test.each(recorded)("the board of the recording %s and of its cuts is true", async (recording) => {
   const faults: string[] = [];
   for (const { name, logs, config } of cutsOf(recording)) {
-    faults.push(...findBoardFaults((await traced(logs, { config })).lines).map((fault) => `${name}: ${fault}`));
+    faults.push(...findElectionTableFaults((await traced(logs, { config })).lines).map((fault) => `${name}: ${fault}`));
   }
   expect(faults.slice(0, 5)).toEqual([]);
 });
@@ -60,11 +60,11 @@ describe("the referee detects a fault injected into a correct board", async () =
     result.leader !== null &&
     events.some((event) => event.type === "state" && event.from === "DOWN" && event.reason === "heard");
   const lateLog = cuts.map(({ lines }) => toTrace(lines)).findLast(startsLate) as RawTrace;
-  const replaceCells = (from: string, to: string) => (claims: BoardClaims) => {
-    const replace = (cell: BoardCell) => (cell.text === from ? { ...cell, text: to } : cell);
+  const replaceCells = (from: string, to: string) => (claims: ElectionTableClaims) => {
+    const replace = (cell: ElectionTableCell) => (cell.text === from ? { ...cell, text: to } : cell);
     return { ...claims, rows: claims.rows.map((row) => ({ ...row, cells: row.cells.map(replace) })) };
   };
-  const faults: [string, RawTrace, (claims: BoardClaims) => BoardClaims, RegExp][] = [
+  const faults: [string, RawTrace, (claims: ElectionTableClaims) => ElectionTableClaims, RegExp][] = [
     [
       "a LEADING server shown as voting",
       twoLeaders,
@@ -99,7 +99,7 @@ describe("the referee detects a fault injected into a correct board", async () =
 
   test.each(faults)("%s", (_, trace, corrupt, fault) => {
     const claims = claimsOf(trace);
-    expect(findFalseBoardClaims(trace, claims)).toEqual([]);
-    expect(findFalseBoardClaims(trace, corrupt(claims)).join("\n")).toMatch(fault);
+    expect(findFalseElectionTableClaims(trace, claims)).toEqual([]);
+    expect(findFalseElectionTableClaims(trace, corrupt(claims)).join("\n")).toMatch(fault);
   });
 });

@@ -9,9 +9,9 @@ import {
   findOutcomeStatement,
   findServiceStatements,
 } from "../../../src/zookeeper/views/election-table/header-and-footer-data.ts";
-import { renderElectionBoard } from "../../../src/zookeeper/views/election-table/index.ts";
+import { renderElectionTable } from "../../../src/zookeeper/views/election-table/index.ts";
 import { findVoteChangeReasons } from "../../../src/zookeeper/views/election-table/vote-change-reasons.ts";
-import { type BoardClaims, findFalseBoardClaims, type RawTrace } from "./check-board.ts";
+import { type ElectionTableClaims, findFalseElectionTableClaims, type RawTrace } from "./check-board.ts";
 
 /**
  * Converts trace lines to the checker's input. It omits notifications, which the election table does not use, so that
@@ -23,19 +23,19 @@ export function toTrace(lines: readonly TraceLine[]): RawTrace {
 }
 
 /** Renders the board of a trace, and returns everything that it states. */
-export function claimsOf(trace: RawTrace): BoardClaims {
+export function claimsOf(trace: RawTrace): ElectionTableClaims {
   const view = new TraceView(trace);
-  const blocks = renderElectionBoard(view, { words: en, signs: symbolsFor(false), title: undefined, full: true });
+  const blocks = renderElectionTable(view, { words: en, signs: symbolsFor(false), title: undefined, full: true });
   const chapters = buildChapters(view);
   return {
-    rows: blocks.flatMap((block) => (block.kind === "board" ? block.board.rows : [])),
+    rows: blocks.flatMap((block) => (block.kind === "election-table" ? block.electionTable.rows : [])),
     outcome: findOutcomeStatement(view, chapters),
     statements: [...findElectionStatements(view, chapters), ...findServiceStatements(view)],
     reasons: findVoteChangeReasons(chapters),
   };
 }
 
-export function findBoardFaults(lines: readonly TraceLine[]): string[] {
+export function findElectionTableFaults(lines: readonly TraceLine[]): string[] {
   const trace = toTrace(lines);
-  return findFalseBoardClaims(trace, claimsOf(trace));
+  return findFalseElectionTableClaims(trace, claimsOf(trace));
 }

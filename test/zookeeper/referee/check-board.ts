@@ -2,7 +2,7 @@
  * Checks an election table against the raw events of its trace. It reads the cells, counts and labels as English text.
  * It shares no code with the views or the timeline, and imports only types.
  */
-import type { BoardRow } from "../../../src/render/election-table/table-types.ts";
+import type { ElectionTableRow } from "../../../src/render/election-table/table-types.ts";
 import type { Header, ResultEvent, ServerState, TraceEvent, Vote } from "../../../src/trace/format/events.ts";
 import type {
   FooterStatement,
@@ -18,8 +18,8 @@ export interface RawTrace {
 }
 
 /** Everything that an unshortened election table claims: its rows, its outcome, and the sentences below it. */
-export interface BoardClaims {
-  readonly rows: readonly BoardRow[];
+export interface ElectionTableClaims {
+  readonly rows: readonly ElectionTableRow[];
   readonly outcome: OutcomeStatement;
   readonly statements: readonly FooterStatement[];
   readonly reasons: readonly VoteChangeReason[];
@@ -35,7 +35,7 @@ interface Server {
 }
 
 /** Returns one line for each claim of the election table that the trace contradicts. */
-export function findFalseBoardClaims(trace: RawTrace, claims: BoardClaims): string[] {
+export function findFalseElectionTableClaims(trace: RawTrace, claims: ElectionTableClaims): string[] {
   // Rows with only zxids or only a label make no claim about states.
   const rows = claims.rows.filter(({ cells }) => cells[0]?.line !== undefined);
   const proofs = [claims.outcome, ...claims.statements, ...claims.reasons];
@@ -128,7 +128,7 @@ function isTrueCell(trace: RawTrace, sid: number, server: Server, text: string, 
   );
 }
 
-function checkRow(trace: RawTrace, row: BoardRow, above: BoardRow | undefined): string[] {
+function checkRow(trace: RawTrace, row: ElectionTableRow, above: ElectionTableRow | undefined): string[] {
   const line = row.cells[0]?.line ?? 0;
   const servers = [...serversAfter(trace, line)];
   const faults: string[] = [];
@@ -156,7 +156,7 @@ function checkRow(trace: RawTrace, row: BoardRow, above: BoardRow | undefined): 
  * Checks a table row's vote count by counting the votes in its cells, as a reader would. Quorums by weight or after a
  * reconfiguration are not checked.
  */
-function checkCount({ header, events }: RawTrace, { count, cells }: BoardRow): string[] {
+function checkCount({ header, events }: RawTrace, { count, cells }: ElectionTableRow): string[] {
   const voters = header.cluster.servers.filter(({ role }) => role === "participant");
   const isPlain = voters.every(({ group, weight = 1 }) => group === undefined && weight === 1);
   if (count === undefined || !isPlain || events.some(({ type }) => type === "members")) return [];
@@ -178,7 +178,7 @@ function checkCount({ header, events }: RawTrace, { count, cells }: BoardRow): s
 }
 
 /** Checks that every leadership has a row, and that the last row shows the end. */
-function checkCompleteness(trace: RawTrace, rows: readonly BoardRow[]): string[] {
+function checkCompleteness(trace: RawTrace, rows: readonly ElectionTableRow[]): string[] {
   // Skip this check if a scenario step repeats forever, because the election table leaves out the repetitions.
   if (trace.events.some((event) => event.type === "settled" && event.repeats !== undefined)) return [];
   const lines = rows.map(({ cells }) => cells[0]?.line ?? 0);

@@ -1,7 +1,7 @@
 /**
  * Builds the short explanation and the web page's captions for a trace, and passes them to the checks in this folder.
  */
-import { boardMessagesOf } from "../../../src/locales/index.ts";
+import { electionTableMessagesOf } from "../../../src/locales/index.ts";
 import { symbolsFor } from "../../../src/render/output-style.ts";
 import type { TraceEvent, TraceLine } from "../../../src/trace/format/events.ts";
 import { ConclusionTracker } from "../../../src/zookeeper/explain/election-result-tracker.ts";
@@ -28,7 +28,7 @@ export function explainLines(lines: readonly TraceLine[]) {
   for (const [at, event] of lines.slice(1, -1).entries()) tracker.add(event as TraceEvent, at + 2);
   const conclusion = tracker.finish(raw.result, raw.lastLine);
   const timeline = timelineOf(view);
-  const words = { words: shortExplanationMessagesOf("en"), board: boardMessagesOf("en") };
+  const words = { words: shortExplanationMessagesOf("en"), electionTable: electionTableMessagesOf("en") };
   const blocks = renderShortExplanation(view, conclusion, { ...words, step: undefined, unknown: [] });
   return {
     raw,
@@ -42,7 +42,7 @@ export function explainLines(lines: readonly TraceLine[]) {
 export function captionsOf(lines: readonly TraceLine[]): CaptionStatement[] {
   const view = viewOfLines(lines, true);
   const context = {
-    words: boardMessagesOf("en"),
+    words: electionTableMessagesOf("en"),
     signs: symbolsFor(false),
     notation: { split: true, withEpoch: true },
   };

@@ -128,8 +128,8 @@ function expectedRows({ rows }: Example): string[] {
 
 async function printedRows(args: readonly string[], files: Record<string, string> = {}): Promise<string[]> {
   const { out } = await run(["simulate", ...args], { files });
-  const [, board = ""] = out.split("\n\n");
-  return board
+  const [, electionTable = ""] = out.split("\n\n");
+  return electionTable
     .split("\n")
     .slice(1)
     .map((line) => line.trim().replace(/ +/g, " "));

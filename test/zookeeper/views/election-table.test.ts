@@ -9,7 +9,7 @@ import { symbolsFor } from "../../../src/render/output-style.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import type { Header, ResultEvent, TraceEvent, TraceLine } from "../../../src/trace/format/events.ts";
 import { TraceView } from "../../../src/trace/query/trace-indexed-by-step-and-type.ts";
-import { renderElectionBoard } from "../../../src/zookeeper/views/election-table/index.ts";
+import { renderElectionTable } from "../../../src/zookeeper/views/election-table/index.ts";
 import { run } from "../../cli/fake-io.ts";
 import { property, runs } from "../../property-runs.ts";
 import { zookeeperScenarios } from "../../scenario/zookeeper-scenarios.ts";
@@ -33,7 +33,9 @@ function traceOf(lines: readonly TraceLine[]): Trace {
 test("a single step is described as if the scenario ended with it", property, () => {
   const toldOf = (cluster: Cluster, step: number) => {
     const told = { words: en, signs: symbolsFor(false), title: "The whole story", step };
-    return renderElectionBoard(new TraceView(traceOf(linesOf(cluster))), told).filter(({ kind }) => kind !== "board");
+    return renderElectionTable(new TraceView(traceOf(linesOf(cluster))), told).filter(
+      ({ kind }) => kind !== "election-table",
+    );
   };
   fc.assert(
     fc.property(runOf(), ({ cluster }) => {

@@ -12,11 +12,11 @@ const simulated = async (steps: string, ...more: string[]) => {
 
 /** Tests what the end of the election table and the explanation say about the time in which clients could not write. */
 async function told(trace: string, ...more: string[]): Promise<[string | undefined, string[]]> {
-  const { out: board } = await run(["table", ...more], { stdin: trace });
+  const { out: electionTable } = await run(["table", ...more], { stdin: trace });
   const { out: story } = await run(["explain", ...more], { stdin: trace });
   const service = [...inOneLine(story).matchAll(/Clients could not write.*?\./g)].map(([text]) => text);
   return [
-    inOneLine(board)
+    inOneLine(electionTable)
       .match(/(Clients could not|From then on clients) .*?\./)?.[0]
       .trim(),
     service,
@@ -71,7 +71,7 @@ test.each([
   ["slow-snapshot", undefined],
 ])("the outage in the real logs %s is reported as far as they show it", async (name, text) => {
   const { out } = await runIn(root, ["trace", `fixtures/logs/${name}`, "--json"]);
-  const [board, story] = await told(out);
+  const [electionTable, story] = await told(out);
   expect(story).toEqual(text === undefined ? [] : [`Clients could not write ${text}`]);
-  expect(board).toEqual(text === undefined ? undefined : `Clients could not write ${text.replace(/:.*/, "")}.`);
+  expect(electionTable).toEqual(text === undefined ? undefined : `Clients could not write ${text.replace(/:.*/, "")}.`);
 });

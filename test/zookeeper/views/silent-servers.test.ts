@@ -10,8 +10,11 @@ import { run } from "../../cli/fake-io.ts";
 const logs = join(import.meta.dirname, "../../../fixtures/logs");
 
 async function toldOf(trace: string): Promise<string> {
-  const [board, words] = [await run(["table", "-"], { stdin: trace }), await run(["explain", "-"], { stdin: trace })];
-  return `${board.out} ${words.out}`.replace(/\s+/g, " ");
+  const [electionTable, words] = [
+    await run(["table", "-"], { stdin: trace }),
+    await run(["explain", "-"], { stdin: trace }),
+  ];
+  return `${electionTable.out} ${words.out}`.replace(/\s+/g, " ");
 }
 
 async function fixture(folder: string, ...options: string[]): Promise<string> {

@@ -1,9 +1,9 @@
 /** Renders Curator's election table, which shows the queue of znodes in ZooKeeper and which server watches which. */
-import type { BoardCell } from "../../../render/election-table/table-types.ts";
+import type { ElectionTableCell } from "../../../render/election-table/table-types.ts";
 import type { ServerState } from "../../../trace/format/events.ts";
 import { type Range, type TraceView, viewOf } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
 import { defaultLeaderTitle, type Presenter } from "../../api/protocol-output-interface.ts";
-import { renderProtocolBoard } from "../../election-table/build-table.ts";
+import { renderProtocolElectionTable } from "../../election-table/build-table.ts";
 import type { ProtocolRow } from "../../election-table/protocol-specific-rows-interface.ts";
 import { runningCell } from "../../zookeeper-clients/presenter/election-table/cells.ts";
 import { renderFooterSentences } from "../../zookeeper-clients/presenter/election-table/footer.ts";
@@ -11,7 +11,7 @@ import {
   buildDeletionRow,
   serviceEventsOfType,
 } from "../../zookeeper-clients/presenter/election-table/rows-about-leader-znode.ts";
-import type { ZnodeBoardMessages } from "../../zookeeper-clients/presenter/en/election-table.ts";
+import type { ZnodeElectionTableMessages } from "../../zookeeper-clients/presenter/en/election-table.ts";
 import { znodeMessagesOf } from "../../zookeeper-clients/presenter/translations.ts";
 import { explain } from "../explain/explain.ts";
 import {
@@ -28,15 +28,15 @@ type View = TraceView<CuratorTrace["events"][number]>;
 /** Maximum number of queued servers that one cell of the election table lists. */
 const maxQueueLength = 6;
 
-export const renderCuratorBoard: NonNullable<Presenter<TracedCuratorEvent, CuratorFact>["board"]> = (
+export const renderCuratorElectionTable: NonNullable<Presenter<TracedCuratorEvent, CuratorFact>["electionTable"]> = (
   trace,
   options,
 ) => {
   const { language } = options;
-  const words = znodeMessagesOf(language).board;
+  const words = znodeMessagesOf(language).electionTable;
   const view = viewOf(trace);
   const isSelector = optionsOf(trace).recipe === "LeaderSelector";
-  return renderProtocolBoard(trace, options, {
+  return renderProtocolElectionTable(trace, options, {
     leaderTitle: defaultLeaderTitle(language),
     above: messagesOf(language).words.above(isSelector),
     extraColumn: { head: words.lineOf, cell: (index) => ({ text: words.line(queueAt(view, index), maxQueueLength) }) },
@@ -64,8 +64,8 @@ function queueAt(view: View, index: number): readonly number[] {
 function cellOf(
   view: View,
   server: { readonly sid: number; readonly state: ServerState; readonly index: number },
-  words: ZnodeBoardMessages,
-): BoardCell | undefined {
+  words: ZnodeElectionTableMessages,
+): ElectionTableCell | undefined {
   const queue = queueAt(view, server.index);
   const place = queue.indexOf(server.sid);
   const ahead = queue[place - 1];
@@ -80,7 +80,7 @@ function cellOf(
  * Returns one election table row for each znode that was deleted because its session expired. A `close` gets no row,
  * because the next server takes over immediately.
  */
-function rowsOf(view: View, range: Range, words: ZnodeBoardMessages): ProtocolRow[] {
+function rowsOf(view: View, range: Range, words: ZnodeElectionTableMessages): ProtocolRow[] {
   const gone = serviceEventsOfType(view, "znode", range).filter(
     ({ event }) => event.change === "deleted" && event.owner !== null && event.why === "session-expired",
   );

@@ -3,12 +3,12 @@
  */
 import { type Range, type TraceView, viewOf } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
 import type { Presenter } from "../../api/protocol-output-interface.ts";
-import { renderProtocolBoard } from "../../election-table/build-table.ts";
+import { renderProtocolElectionTable } from "../../election-table/build-table.ts";
 import type { ProtocolRow } from "../../election-table/protocol-specific-rows-interface.ts";
 import { runningCell } from "../../zookeeper-clients/presenter/election-table/cells.ts";
 import { renderFooterSentences } from "../../zookeeper-clients/presenter/election-table/footer.ts";
 import { buildZnodeRows, ownerAt } from "../../zookeeper-clients/presenter/election-table/rows-about-leader-znode.ts";
-import type { ZnodeBoardMessages } from "../../zookeeper-clients/presenter/en/election-table.ts";
+import type { ZnodeElectionTableMessages } from "../../zookeeper-clients/presenter/en/election-table.ts";
 import { znodeMessagesOf } from "../../zookeeper-clients/presenter/translations.ts";
 import { initialEpoch } from "../algorithm/initial-state.ts";
 import { controllerPath } from "../algorithm/model/znodes.ts";
@@ -16,19 +16,22 @@ import { explain } from "../explain/explain.ts";
 import type { KafkaFact } from "../explain/explanation-types.ts";
 import { groupByKey } from "../explain/group-identical-partitions.ts";
 import type { AnyEvent, TracedEvent } from "../explain/trace-types.ts";
-import { renderPartitionBoard } from "./partition-election-table.ts";
+import { renderPartitionElectionTable } from "./partition-election-table.ts";
 import { shortExplanation } from "./render-short-explanation.ts";
 import { messagesOf } from "./translations.ts";
 
-export const renderKafkaBoard: NonNullable<Presenter<TracedEvent, KafkaFact>["board"]> = (trace, options) => {
+export const renderKafkaElectionTable: NonNullable<Presenter<TracedEvent, KafkaFact>["electionTable"]> = (
+  trace,
+  options,
+) => {
   const { language } = options;
-  const words = znodeMessagesOf(language).board;
+  const words = znodeMessagesOf(language).electionTable;
   const own = messagesOf(language).short;
   const view = viewOf(trace);
   const before = trace.header.cluster.leader ?? null;
   // Show controller epochs only if there are ever two controllers at once. The epoch then shows which one is outdated.
   const withEpochs = view.overlaps.length > 0;
-  return renderProtocolBoard(trace, options, {
+  return renderProtocolElectionTable(trace, options, {
     leaderTitle: messagesOf(language).office,
     above: own.above(withEpochs),
     extraColumn: {
@@ -44,7 +47,7 @@ export const renderKafkaBoard: NonNullable<Presenter<TracedEvent, KafkaFact>["bo
     elected: words.controlsNow,
     rows: (segment) => [...buildZnodeRows(view, segment, controllerPath, words), ...fencedRows(view, segment, words)],
     below: (segments) => [
-      ...renderPartitionBoard(trace, segments, language),
+      ...renderPartitionElectionTable(trace, segments, language),
       ...renderFooterSentences(
         explain(trace),
         shortExplanation.words(language),
@@ -73,7 +76,7 @@ function epochAt(view: TraceView<AnyEvent>, index: number): number {
 }
 
 /** Returns one election table row per outdated controller, showing which brokers rejected its RPCs. */
-function fencedRows(view: TraceView<AnyEvent>, range: Range, words: ZnodeBoardMessages): ProtocolRow[] {
+function fencedRows(view: TraceView<AnyEvent>, range: Range, words: ZnodeElectionTableMessages): ProtocolRow[] {
   return groupByKey(view.ofType("fenced", range), ({ event }) => event.from).flatMap((group) => {
     const [first] = group;
     if (!first) return [];

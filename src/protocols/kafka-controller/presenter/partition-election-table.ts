@@ -1,9 +1,9 @@
 /** Renders the table below Kafka's election table. It shows each partition's leader after each scenario step. */
 
-import { boardMessagesOf } from "../../../locales/index.ts";
+import { electionTableMessagesOf } from "../../../locales/index.ts";
 import type { Language } from "../../../locales/languages.ts";
 import type { Block } from "../../../render/document-element-types.ts";
-import type { Board, BoardCell, BoardRow } from "../../../render/election-table/table-types.ts";
+import type { ElectionTable, ElectionTableCell, ElectionTableRow } from "../../../render/election-table/table-types.ts";
 import { sanitize } from "../../../text/strip-control-characters.ts";
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
 import { type Segment, viewOf } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
@@ -21,13 +21,13 @@ interface Partition {
 
 type Partitions = ReadonlyMap<string, Partition>;
 
-export function renderPartitionBoard(
+export function renderPartitionElectionTable(
   trace: KafkaTrace,
   segments: readonly Segment<AnyEvent>[],
   language: Language,
 ): Block[] {
   const own = messagesOf(language).short;
-  const words = boardMessagesOf(language);
+  const words = electionTableMessagesOf(language);
   const steps = segments.filter(({ step }) => step !== undefined);
   const [first] = steps;
   if (!first) return [];
@@ -38,7 +38,7 @@ export function renderPartitionBoard(
     names.length > maxPartitionColumns ? countCells(partitions, sids) : leaderCells(partitions, names, own);
   // Omit the initial row if no broker has started. It would show leaders that are not running.
   const isUp = [...viewOf(trace).servers.at(first.from).values()].some(({ presence }) => presence !== "off");
-  const rows: BoardRow[] = isUp ? [{ label: words.first, cells: cellsOf(before) }] : [];
+  const rows: ElectionTableRow[] = isUp ? [{ label: words.first, cells: cellsOf(before) }] : [];
   for (const { step, to } of steps) {
     const cells = cellsOf(partitionsAt(trace, to));
     const last = rows.at(-1)?.cells ?? [];
@@ -47,11 +47,11 @@ export function renderPartitionBoard(
     rows.push({ label, cells });
   }
   const columns = names.length > maxPartitionColumns ? sids.map(words.server) : names.map(sanitize);
-  const board: Board = { columns, rows };
+  const electionTable: ElectionTable = { columns, rows };
   const text = names.length > maxPartitionColumns ? own.partitionsLed(names.length) : own.partitionLeaders;
   return [
     { kind: "subheading", text },
-    { kind: "board", board, join: (heads) => heads.join(" ") },
+    { kind: "election-table", electionTable, join: (heads) => heads.join(" ") },
   ];
 }
 
@@ -71,7 +71,7 @@ function partitionsAt({ events }: KafkaTrace, index: number): Partitions {
   return partitions;
 }
 
-function leaderCells(partitions: Partitions, names: readonly string[], own: KafkaShortMessages): BoardCell[] {
+function leaderCells(partitions: Partitions, names: readonly string[], own: KafkaShortMessages): ElectionTableCell[] {
   return names.map((name) => {
     const { leader = null, isr = [] } = partitions.get(name) ?? {};
     const tone = leader === null ? ({ tone: "gone" } as const) : {};
@@ -79,7 +79,7 @@ function leaderCells(partitions: Partitions, names: readonly string[], own: Kafk
   });
 }
 
-function countCells(partitions: Partitions, sids: readonly number[]): BoardCell[] {
+function countCells(partitions: Partitions, sids: readonly number[]): ElectionTableCell[] {
   const leaders = [...partitions.values()].map(({ leader }) => leader);
   return sids.map((sid) => ({ text: String(leaders.filter((leader) => leader === sid).length) }));
 }

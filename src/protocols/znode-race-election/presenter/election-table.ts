@@ -4,7 +4,7 @@
  */
 import { viewOf } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
 import { defaultLeaderTitle, type Presenter } from "../../api/protocol-output-interface.ts";
-import { renderProtocolBoard } from "../../election-table/build-table.ts";
+import { renderProtocolElectionTable } from "../../election-table/build-table.ts";
 import { runningCell } from "../../zookeeper-clients/presenter/election-table/cells.ts";
 import { renderFooterSentences } from "../../zookeeper-clients/presenter/election-table/footer.ts";
 import { buildZnodeRows, ownerAt } from "../../zookeeper-clients/presenter/election-table/rows-about-leader-znode.ts";
@@ -20,13 +20,16 @@ function isShownInFooter(fact: RaceFact): boolean {
   return fact.kind === "expired" ? fact.znodes > 0 : ["herd", "spread", "fence"].includes(fact.kind);
 }
 
-export const renderRaceBoard: NonNullable<Presenter<TracedRaceEvent, RaceFact>["board"]> = (trace, options) => {
+export const renderRaceElectionTable: NonNullable<Presenter<TracedRaceEvent, RaceFact>["electionTable"]> = (
+  trace,
+  options,
+) => {
   const { language } = options;
-  const words = znodeMessagesOf(language).board;
+  const words = znodeMessagesOf(language).electionTable;
   const view = viewOf(trace);
   const path = leaderPath(1);
   const before = trace.header.cluster.leader ?? null;
-  return renderProtocolBoard(trace, options, {
+  return renderProtocolElectionTable(trace, options, {
     leaderTitle: defaultLeaderTitle(language),
     above: messagesOf(language).words.above(partitionsOf(trace)),
     extraColumn: {

@@ -1,23 +1,27 @@
-import type { BoardMessages } from "../../../locales/en/election-table.ts";
+import type { ElectionTableMessages } from "../../../locales/en/election-table.ts";
 import type { Block } from "../../../render/document-element-types.ts";
 import type { Symbols } from "../../../render/output-style.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import { TraceView } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
 import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
-import { type BoardNotation, chooseBoardNotation, needsEpochs } from "../../views/common/vote-and-zxid-notation.ts";
+import {
+  chooseElectionTableNotation,
+  type ElectionTableNotation,
+  needsEpochs,
+} from "../../views/common/vote-and-zxid-notation.ts";
 import { buildChapters, type Frame, votesIn } from "../../views/election-table/build-rows.ts";
 import { splitFirstRounds } from "../../views/election-table/collapse-rows.ts";
 import { describeExampleVote, describeSpecialCells } from "../../views/election-table/header.ts";
 import { createHeaderJoiner, selectStep } from "../../views/election-table/index.ts";
-import { buildBoard } from "../../views/election-table/render-rows.ts";
+import { buildElectionTable } from "../../views/election-table/render-rows.ts";
 import type { Question } from "../quiz-questions/question-types.ts";
 
 /** If a quiz question's election table has more rows than this, only its last scenario step is shown. */
 const maxRows = 8;
 
 /** Chooses one format for votes and zxids (with or without epochs) for all quiz questions about an election. */
-export function chooseQuizNotation(view: ZooKeeperView, questions: readonly Question[]): BoardNotation {
-  const { split, withEpoch } = chooseBoardNotation(
+export function chooseQuizNotation(view: ZooKeeperView, questions: readonly Question[]): ElectionTableNotation {
+  const { split, withEpoch } = chooseElectionTableNotation(
     view,
     buildChapters(view).flatMap(({ frames }) => frames.map(votesIn)),
   );
@@ -29,17 +33,17 @@ export function chooseQuizNotation(view: ZooKeeperView, questions: readonly Ques
   return { split: split || needsEpochs([...zxids, ...asked]), withEpoch };
 }
 
-interface BoardContext {
-  readonly words: BoardMessages;
+interface ElectionTableContext {
+  readonly words: ElectionTableMessages;
   readonly signs: Symbols;
-  readonly notation: BoardNotation;
+  readonly notation: ElectionTableNotation;
 }
 
 /**
  * Renders the election table for a quiz question, with a legend. Events from `index` on are omitted, because they would
  * reveal the answer.
  */
-export function renderBoardBefore(view: ZooKeeperView, index: number, context: BoardContext): Block[] {
+export function renderElectionTableBefore(view: ZooKeeperView, index: number, context: ElectionTableContext): Block[] {
   const { header, events } = view.trace;
   const chapters = buildChapters(new TraceView({ header, events: events.slice(0, index), result: undefined }));
   const isShown = ({ cause }: Frame) => cause.kind !== "nobody";
@@ -54,8 +58,12 @@ export function renderBoardBefore(view: ZooKeeperView, index: number, context: B
       (text) => text !== "",
     ),
   );
-  const board: Block = { kind: "board", board: buildBoard(frames, context), join: createHeaderJoiner(words) };
-  return legend === "" ? [board] : [{ kind: "line", text: legend }, board];
+  const electionTable: Block = {
+    kind: "election-table",
+    electionTable: buildElectionTable(frames, context),
+    join: createHeaderJoiner(words),
+  };
+  return legend === "" ? [electionTable] : [{ kind: "line", text: legend }, electionTable];
 }
 
 /** Picks the example vote for a quiz table's legend. It takes the first vote, which does not reveal the winner. */

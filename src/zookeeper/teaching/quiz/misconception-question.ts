@@ -22,7 +22,7 @@ export function buildMythQuestion(id: MythId, language: Language): RenderedQuest
     { key: "b", text: claim, mistake: id, ...(because && { why: because }), command: `zk-elect ${run}` },
   ];
   return {
-    ...{ kind: "myth", board: [], text: which, answer: "a", lines: [] },
+    ...{ kind: "myth", electionTable: [], text: which, answer: "a", lines: [] },
     ...(because && { because: because.replace(/[.。]$/, "") }),
     choices,
   };

@@ -1,5 +1,5 @@
 /** Renders quiz questions in the user's language. */
-import type { BoardMessages } from "../../../locales/en/election-table.ts";
+import type { ElectionTableMessages } from "../../../locales/en/election-table.ts";
 import type { Block } from "../../../render/document-element-types.ts";
 import type { Symbols } from "../../../render/output-style.ts";
 import { firstDifference, isBetterVote, sameVote } from "../../../trace/cluster/compare-votes.ts";
@@ -9,9 +9,13 @@ import type { Vote } from "../../../trace/format/events.ts";
 import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
 import type { QuizMessages } from "../../locales/en/quiz.ts";
-import { type BoardNotation, formatBoardVote, formatBoardZxid } from "../../views/common/vote-and-zxid-notation.ts";
+import {
+  type ElectionTableNotation,
+  formatElectionTableVote,
+  formatElectionTableZxid,
+} from "../../views/common/vote-and-zxid-notation.ts";
 import { type Mistake, type Question, refutingScenarios, type VoteQuestion } from "../quiz-questions/question-types.ts";
-import { chooseQuizNotation, renderBoardBefore } from "./election-table-for-question.ts";
+import { chooseQuizNotation, renderElectionTableBefore } from "./election-table-for-question.ts";
 
 export interface RenderedChoice {
   /** The letter to type for this choice: a, b, c or d. */
@@ -25,7 +29,7 @@ export interface RenderedChoice {
 
 export interface RenderedQuestion {
   readonly kind: Question["kind"] | "myth";
-  readonly board: readonly Block[];
+  readonly electionTable: readonly Block[];
   readonly text: string;
   readonly choices: readonly RenderedChoice[];
   /** The letter of the right choice. */
@@ -37,7 +41,7 @@ export interface RenderedQuestion {
 
 interface Words {
   readonly quiz: QuizMessages;
-  readonly board: BoardMessages;
+  readonly electionTable: ElectionTableMessages;
   readonly signs: Symbols;
 }
 
@@ -56,10 +60,17 @@ export function renderQuestionTexts(
     const texts = textsOf(question, view, notation, words.quiz);
     const right = question.choices.findIndex(({ mistake }) => mistake === undefined);
     const why = (mistake: Mistake, at: number) =>
-      words.board.sentences([words.board.ends(texts.against?.[at] ?? texts.because), words.quiz.mistakes[mistake]]);
+      words.electionTable.sentences([
+        words.electionTable.ends(texts.against?.[at] ?? texts.because),
+        words.quiz.mistakes[mistake],
+      ]);
     return {
       kind: question.kind,
-      board: renderBoardBefore(view, question.before, { words: words.board, signs: words.signs, notation }),
+      electionTable: renderElectionTableBefore(view, question.before, {
+        words: words.electionTable,
+        signs: words.signs,
+        notation,
+      }),
       text: texts.text,
       choices: question.choices.map(({ mistake }, at) => ({
         key: keys[at] ?? "",
@@ -88,9 +99,9 @@ interface Texts {
   readonly against?: readonly (string | undefined)[];
 }
 
-function textsOf(question: Question, view: ZooKeeperView, notation: BoardNotation, words: QuizMessages): Texts {
+function textsOf(question: Question, view: ZooKeeperView, notation: ElectionTableNotation, words: QuizMessages): Texts {
   const { because } = words;
-  const zxid = (value: bigint) => formatBoardZxid(value, notation);
+  const zxid = (value: bigint) => formatElectionTableZxid(value, notation);
   const numbers = (choices: readonly { readonly value: number }[]) => choices.map(({ value }) => String(value));
   switch (question.kind) {
     case "vote":
@@ -99,7 +110,7 @@ function textsOf(question: Question, view: ZooKeeperView, notation: BoardNotatio
       const { leads, votes, choices } = question;
       // If the votes are too wide for the election table, list them in the question's text.
       const isWide = notation.withEpoch && view.trace.header.cluster.servers.length > maxServersWithEpochs;
-      const rendered = isWide ? votes.map((vote) => formatBoardVote(vote, notation)) : [];
+      const rendered = isWide ? votes.map((vote) => formatElectionTableVote(vote, notation)) : [];
       return {
         text: words.leader(leads, rendered),
         choices: choices.map(({ value }) => (value === null ? words.nobody : `S${value}`)),
@@ -157,9 +168,9 @@ function textsOf(question: Question, view: ZooKeeperView, notation: BoardNotatio
   }
 }
 
-function voteTexts(question: VoteQuestion, notation: BoardNotation, words: QuizMessages): Texts {
+function voteTexts(question: VoteQuestion, notation: ElectionTableNotation, words: QuizMessages): Texts {
   const { sid, holds, electionEpoch, hasQuorum, heard, choices, initial } = question;
-  const write = (vote: Vote) => formatBoardVote(vote, notation);
+  const write = (vote: Vote) => formatElectionTableVote(vote, notation);
   const isOneElection = heard.every((one) => one.electionEpoch === electionEpoch);
   const rendered = heard.map(({ from, vote, electionEpoch: epoch }) => ({
     ...{ from, vote: write(vote) },
@@ -187,18 +198,18 @@ function distinct(votes: readonly Vote[]): Vote[] {
 }
 
 /** Formats why one vote beats another, such as `zxid 8 > 7`. */
-function formatComparison(better: Vote, worse: Vote, notation: BoardNotation): string {
+function formatComparison(better: Vote, worse: Vote, notation: ElectionTableNotation): string {
   const field = firstDifference(better, worse);
   if (field === "peerEpoch") return `epoch ${better.peerEpoch} > ${worse.peerEpoch}`;
   if (field === "zxid")
-    return `zxid ${formatBoardZxid(better.zxid, notation)} > ${formatBoardZxid(worse.zxid, notation)}`;
+    return `zxid ${formatElectionTableZxid(better.zxid, notation)} > ${formatElectionTableZxid(worse.zxid, notation)}`;
   return `sid ${better.leader} > ${worse.leader}`;
 }
 
 function explainLeaderAnswer(
   { choices, leads, before, unheard }: Extract<Question, { kind: "leader" }>,
   view: ZooKeeperView,
-  notation: BoardNotation,
+  notation: ElectionTableNotation,
   { because }: QuizMessages,
 ): string {
   const right = choices.find(({ mistake }) => mistake === undefined)?.value ?? null;
@@ -213,5 +224,5 @@ function explainLeaderAnswer(
     .ofType("decide", { from: before, to: view.trace.events.length })
     .map(({ event }) => event)
     .find(({ sid, leader }) => sid === right && leader === right);
-  return decision ? because.elected(formatBoardVote(decision.vote, notation)) : because.stays(right);
+  return decision ? because.elected(formatElectionTableVote(decision.vote, notation)) : because.stays(right);
 }

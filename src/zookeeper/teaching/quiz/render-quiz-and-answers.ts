@@ -1,18 +1,18 @@
 /** Renders a quiz: a single question, a sheet of questions with an answer key, or feedback on the user's answers. */
-import type { BoardMessages } from "../../../locales/en/election-table.ts";
+import type { ElectionTableMessages } from "../../../locales/en/election-table.ts";
 import type { Block } from "../../../render/document-element-types.ts";
 import type { QuizMessages } from "../../locales/en/quiz.ts";
 import type { RenderedChoice, RenderedQuestion } from "./question-text.ts";
 
 interface Words {
   readonly quiz: QuizMessages;
-  readonly board: BoardMessages;
+  readonly electionTable: ElectionTableMessages;
 }
 
-export function renderQuestion({ board, text, choices }: RenderedQuestion, progress: string): Block[] {
+export function renderQuestion({ electionTable, text, choices }: RenderedQuestion, progress: string): Block[] {
   return [
     { kind: "heading", text: progress },
-    ...board,
+    ...electionTable,
     { kind: "line", text, tone: "strong" },
     ...choices.map((choice): Block => ({ kind: "entry", label: `${choice.key})`, text: choice.text })),
   ];
@@ -24,9 +24,13 @@ function rightChoiceText({ choices, answer }: RenderedQuestion): string {
 }
 
 /** Returns the explanation for the user's quiz answer. Falls back to the explanation of the right answer. */
-function explainChoice({ because }: RenderedQuestion, chosen: RenderedChoice | undefined, { board }: Words): string[] {
+function explainChoice(
+  { because }: RenderedQuestion,
+  chosen: RenderedChoice | undefined,
+  { electionTable }: Words,
+): string[] {
   if (chosen?.why !== undefined) return [chosen.why];
-  return because === undefined ? [] : [board.ends(because)];
+  return because === undefined ? [] : [electionTable.ends(because)];
 }
 
 /**
@@ -41,7 +45,7 @@ export function renderFeedback(question: RenderedQuestion, key: string | undefin
   return [
     {
       kind: "line",
-      text: words.board.sentences([say(rightChoiceText(question)), ...explainChoice(question, chosen, words)]),
+      text: words.electionTable.sentences([say(rightChoiceText(question)), ...explainChoice(question, chosen, words)]),
     },
     ...(command === undefined ? [] : [{ kind: "line", text: words.quiz.see(command), tone: "quiet" } as const]),
   ];
@@ -57,14 +61,14 @@ export function renderQuizSheet(
   open: { readonly sid: number; readonly other: number; readonly smallest: string } | undefined,
   words: Words,
 ): Block[] {
-  const { quiz, board } = words;
+  const { quiz, electionTable } = words;
   if (questions.length === 0) return [{ kind: "line", text: quiz.nothing }];
   return [
     ...questions.flatMap((question, at) => {
       const before = questions[at - 1];
-      const isSame = before && appearanceOf(before.board) === appearanceOf(question.board);
+      const isSame = before && appearanceOf(before.electionTable) === appearanceOf(question.electionTable);
       return renderQuestion(
-        isSame ? { ...question, board: [] } : question,
+        isSame ? { ...question, electionTable: [] } : question,
         quiz.progress(at + 1, undefined, undefined),
       );
     }),
@@ -72,11 +76,11 @@ export function renderQuizSheet(
     { kind: "heading", text: quiz.key },
     ...questions.map((question, at): Block => {
       const { answer, because } = question;
-      const why = because === undefined ? [] : [board.ends(because)];
+      const why = because === undefined ? [] : [electionTable.ends(because)];
       return {
         kind: "entry",
         label: `${at + 1} ${answer}`,
-        text: board.sentences([board.ends(rightChoiceText(question)), ...why]),
+        text: electionTable.sentences([electionTable.ends(rightChoiceText(question)), ...why]),
       };
     }),
     ...(open ? [{ kind: "entry", text: quiz.openSmallest(open.sid, open.smallest) } as const] : []),
@@ -102,6 +106,6 @@ export function renderMarkedAnswers(
 }
 
 /** Converts an election table to a string, to check whether two tables look the same. */
-function appearanceOf(board: readonly Block[]): string {
-  return JSON.stringify(board, (key, value) => (key === "line" ? undefined : value));
+function appearanceOf(electionTable: readonly Block[]): string {
+  return JSON.stringify(electionTable, (key, value) => (key === "line" ? undefined : value));
 }

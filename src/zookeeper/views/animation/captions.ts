@@ -1,13 +1,17 @@
-import type { BoardMessages } from "../../../locales/en/election-table.ts";
+import type { ElectionTableMessages } from "../../../locales/en/election-table.ts";
 import type { AnimationMessages } from "../../locales/en/animation.ts";
 import type { CaptionStatement } from "../../short-explanation/animation-caption-types.ts";
-import { type BoardNotation, formatBoardVote, formatBoardZxid } from "../common/vote-and-zxid-notation.ts";
+import {
+  type ElectionTableNotation,
+  formatElectionTableVote,
+  formatElectionTableZxid,
+} from "../common/vote-and-zxid-notation.ts";
 import type { PlannedScene } from "./scene.ts";
 
 interface Context {
-  readonly words: BoardMessages;
+  readonly words: ElectionTableMessages;
   readonly messages: AnimationMessages;
-  readonly notation: BoardNotation;
+  readonly notation: ElectionTableNotation;
 }
 
 /** Renders the caption of an animation scene. The caption has a label from the election table, a sentence, or both. */
@@ -22,7 +26,7 @@ export function renderCaption({ label, statement }: PlannedScene, context: Conte
 function renderStatement(statement: CaptionStatement, { messages, notation }: Context): string {
   switch (statement.kind) {
     case "initial":
-      return messages.initial(statement, formatBoardZxid(statement.zxid, notation));
+      return messages.initial(statement, formatElectionTableZxid(statement.zxid, notation));
     case "looking":
       return messages.looking(statement);
     case "own-votes":
@@ -30,11 +34,11 @@ function renderStatement(statement: CaptionStatement, { messages, notation }: Co
     case "sent":
       return messages.sent(statement.sids);
     case "taken":
-      return messages.taken(statement, formatBoardVote(statement.vote, notation));
+      return messages.taken(statement, formatElectionTableVote(statement.vote, notation));
     case "refused":
       return messages.refused(statement);
     case "majority":
-      return messages.majority(statement, formatBoardVote(statement.vote, notation));
+      return messages.majority(statement, formatElectionTableVote(statement.vote, notation));
     case "waited":
       return messages.waited(statement);
     case "leading":

@@ -1,6 +1,6 @@
 /** Builds the animation of a ZooKeeper election. Each row of the election table becomes one or more scenes. */
 
-import type { BoardMessages } from "../../../locales/en/election-table.ts";
+import type { ElectionTableMessages } from "../../../locales/en/election-table.ts";
 import type { Animation, Moment, Scene } from "../../../render/animation/animation-types.ts";
 import { splitIntoCaptions } from "../../../render/animation/captions.ts";
 import { dropShortOnlyRows } from "../../../render/election-table/merge-equal-columns.ts";
@@ -12,11 +12,11 @@ import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts
 import { counterOf } from "../../../zxid.ts";
 import { trackLastWrites } from "../../explain/trackers/last-zxid-per-server.ts";
 import type { AnimationMessages } from "../../locales/en/animation.ts";
-import { chooseBoardNotation } from "../common/vote-and-zxid-notation.ts";
+import { chooseElectionTableNotation } from "../common/vote-and-zxid-notation.ts";
 import { buildChapters, type Chapter, type Frame, votesIn } from "../election-table/build-rows.ts";
 import { renderFooter } from "../election-table/footer.ts";
 import { describeOutcome, describeSubject, renderLegend } from "../election-table/header.ts";
-import { buildBoard, type RowContext } from "../election-table/render-rows.ts";
+import { buildElectionTable, type RowContext } from "../election-table/render-rows.ts";
 import { renderCaption } from "./captions.ts";
 import { buildElectionScenes } from "./election-scenes.ts";
 import { buildLabelScene, type PlannedScene, type SceneContext, trackOwnVotes } from "./scene.ts";
@@ -25,7 +25,7 @@ import { buildLabelScene, type PlannedScene, type SceneContext, trackOwnVotes } 
 type Writes = ReadonlyMap<number, { readonly zxid: bigint }>;
 
 interface Options {
-  readonly words: BoardMessages;
+  readonly words: ElectionTableMessages;
   readonly messages: AnimationMessages;
   readonly signs: Symbols;
   readonly title: string | undefined;
@@ -76,9 +76,9 @@ function momentOf({ t }: PlannedScene, { segment }: Chapter, isLast: boolean): M
 export function buildElectionAnimation(view: ZooKeeperView, { words, messages, signs, title }: Options): Animation {
   const chapters = buildChapters(view);
   const frames = chapters.flatMap((chapter) => chapter.frames);
-  const notation = chooseBoardNotation(view, frames.map(votesIn));
+  const notation = chooseElectionTableNotation(view, frames.map(votesIn));
   const context = { words, signs, notation };
-  const { columns, rows } = addNetwork(dropShortOnlyRows(buildBoard(frames, context)), trackNetwork(view));
+  const { columns, rows } = addNetwork(dropShortOnlyRows(buildElectionTable(frames, context)), trackNetwork(view));
   const scenes = planScenes(view, chapters, context, messages).map((planned, at, all): Scene => {
     const { label: _label, statement: _statement, t: _t, ...scene } = planned;
     const caption = renderCaption(planned, { words, messages, notation });

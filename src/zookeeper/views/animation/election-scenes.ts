@@ -10,7 +10,7 @@ import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import { findWait } from "../../short-explanation/how-each-leader-was-elected.ts";
 import { timelineOf } from "../../timeline/build-election-timeline.ts";
 import { isRestartedWait } from "../common/timeouts-that-explain-outage.ts";
-import { formatBoardVote, formatBoardZxid } from "../common/vote-and-zxid-notation.ts";
+import { formatElectionTableVote, formatElectionTableZxid } from "../common/vote-and-zxid-notation.ts";
 import type { Frame, VoteChange } from "../election-table/build-rows.ts";
 import type { CellState } from "../election-table/table-cell-content.ts";
 import { decidingRuleOf } from "../election-table/vote-change-reasons.ts";
@@ -108,7 +108,11 @@ function buildVoteChangeScenes(frame: Frame, above: Frame, row: number, context:
     return {
       ...buildScene({ cellStates, moment: frame.moment }, rowCount, context, new Set(sids)),
       statement: { kind: "taken", sids, vote, rule, events: sortUnique(group.map(({ line }) => line)) },
-      focus: { kind: "taken", columns: columnsOf(frame, sids), vote: formatBoardVote(vote, context.rows.notation) },
+      focus: {
+        kind: "taken",
+        columns: columnsOf(frame, sids),
+        vote: formatElectionTableVote(vote, context.rows.notation),
+      },
       flights: new FlightFinder(frame, context).changedVotes(group),
       source: rule === "restart" ? sceneSourceCode.newerElection : sceneSourceCode.taken,
       ...(compared && { compared }),
@@ -150,7 +154,11 @@ function buildRejectedVoteScene(frame: Frame, above: Frame, row: number, context
     {
       ...buildScene(above, row, context),
       statement: { kind: "refused", sids, from, rule, events: received.map(({ line }) => line) },
-      focus: { kind: "refused", columns: columnsOf(frame, sids), vote: formatBoardVote(loss.was, rows.notation) },
+      focus: {
+        kind: "refused",
+        columns: columnsOf(frame, sids),
+        vote: formatElectionTableVote(loss.was, rows.notation),
+      },
       flights: new FlightFinder(frame, context).rejectedVotes(received.map(({ event }) => event)),
       source: sceneSourceCode.refused,
       compared: compareFields({ was: own, vote: loss.was }, context),
@@ -195,7 +203,7 @@ function buildElectedScenes(
     ...held,
     ...(wait && { t: Math.min(lastMs, Math.max(held.t, decision.event.t - wait.ms)) }),
     statement: { kind: "majority", sids, vote, support: count, events: [view.lineBefore(above.moment)] },
-    focus: { kind: "counted", columns: [column], vote: formatBoardVote(vote, rows.notation) },
+    focus: { kind: "counted", columns: [column], vote: formatElectionTableVote(vote, rows.notation) },
     flights: new FlightFinder(frame, context).countedVotes(vote),
     source: sceneSourceCode.majority,
   };
@@ -226,7 +234,7 @@ function compareFields(
   return fields.map(([field, theirs, own]): ComparedField => {
     if (isDecided) return { field, text: messages.notCompared, kind: "idle" };
     const write = (value: bigint) =>
-      field === messages.fields.zxid ? formatBoardZxid(value, rows.notation) : String(value);
+      field === messages.fields.zxid ? formatElectionTableZxid(value, rows.notation) : String(value);
     const sign = theirs === own ? "=" : theirs > own ? ">" : "<";
     isDecided = theirs !== own;
     return { field, text: `${write(theirs)} ${sign} ${write(own)}`, kind: isDecided ? "decides" : "equal" };

@@ -1,12 +1,12 @@
 /** Builds the parts that every animation scene has: the servers, the network and the vote count. */
-import type { BoardMessages } from "../../../locales/en/election-table.ts";
+import type { ElectionTableMessages } from "../../../locales/en/election-table.ts";
 import type { Scene, Tally } from "../../../render/animation/animation-types.ts";
 import type { NetworkLookup } from "../../../render/election-table/network-faults.ts";
 import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
 import type { trackLastWrites } from "../../explain/trackers/last-zxid-per-server.ts";
 import type { AnimationMessages } from "../../locales/en/animation.ts";
 import type { CaptionStatement } from "../../short-explanation/animation-caption-types.ts";
-import { formatBoardZxid } from "../common/vote-and-zxid-notation.ts";
+import { formatElectionTableZxid } from "../common/vote-and-zxid-notation.ts";
 import type { Frame } from "../election-table/build-rows.ts";
 import { buildCell, countLeaders, formatRowLabel, type RowContext } from "../election-table/render-rows.ts";
 import { countVotes, type VoteCount } from "../election-table/vote-counts.ts";
@@ -72,7 +72,7 @@ export function buildScene(
       const zxid = lastWrites.of(sid, moment)?.zxid ?? 0n;
       // Hide a server's last write if its vote shows a different zxid, such as 2:0 (the start of an epoch).
       const voteHasOtherZxid = kind === "vote" && ownVotes.of(sid, moment)?.zxid !== zxid;
-      return voteHasOtherZxid ? "" : formatBoardZxid(zxid, rows.notation);
+      return voteHasOtherZxid ? "" : formatElectionTableZxid(zxid, rows.notation);
     }),
     presence: sids.map((sid) => view.servers.of(sid, moment)?.presence ?? "off"),
   };
@@ -89,7 +89,7 @@ export function trackOwnVotes(view: ZooKeeperView) {
  * Builds an animation scene's vote counters ("3 of 5") for the top one or two candidates. Returns none if the quorum
  * size is only a guess.
  */
-export function buildTallies(counts: readonly VoteCount[], words: BoardMessages): Tally[] {
+export function buildTallies(counts: readonly VoteCount[], words: ElectionTableMessages): Tally[] {
   const shared = counts.filter(({ sids }) => sids.length > 1);
   const isNamed = shared.length > 0 || counts.length === 1;
   return (shared.length > 0 ? shared.slice(0, 2) : counts.slice(0, 1)).flatMap((count) => {

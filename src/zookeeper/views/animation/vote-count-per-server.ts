@@ -1,6 +1,6 @@
 import type { KnownVote } from "../../../render/animation/animation-types.ts";
 import type { Vote } from "../../../trace/format/events.ts";
-import { formatBoardVote } from "../common/vote-and-zxid-notation.ts";
+import { formatElectionTableVote } from "../common/vote-and-zxid-notation.ts";
 import type { Frame } from "../election-table/build-rows.ts";
 import { type CellState, isSameCellState } from "../election-table/table-cell-content.ts";
 import type { SceneContext } from "./scene.ts";
@@ -41,7 +41,7 @@ export function findCountedVotes(
       .sort(([a], [b]) => a - b)
       .map(([from, vote]) => ({
         from: `S${from}`,
-        text: formatBoardVote(vote, notation),
+        text: formatElectionTableVote(vote, notation),
         ...(isSameCellState(holding, { kind: "vote", vote }) && { agrees: true }),
       }));
   });

@@ -8,7 +8,7 @@ import type { Occurrence } from "../../../trace/query/event-with-line-number.ts"
 import type { Range } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
 import { timelineOf } from "../../timeline/build-election-timeline.ts";
 import { votersOf } from "../../timeline/state-and-vote-history.ts";
-import { formatBoardVote } from "../common/vote-and-zxid-notation.ts";
+import { formatElectionTableVote } from "../common/vote-and-zxid-notation.ts";
 import type { Frame, VoteChange } from "../election-table/build-rows.ts";
 import { isUnresponsive } from "../election-table/table-cell-content.ts";
 import type { SceneContext } from "./scene.ts";
@@ -154,7 +154,7 @@ export class FlightFinder {
       const [from, to] = [this.#sids.indexOf(ends.from), this.#sids.indexOf(ends.to)];
       if (from < 0 || to < 0 || from === to || vote.leader === null) continue;
       // A reply names an existing leader. Omit the reply's zxid, which is from an old election and would be confusing.
-      const text = fate === "reply" ? words.server(vote.leader) : formatBoardVote(vote, notation);
+      const text = fate === "reply" ? words.server(vote.leader) : formatElectionTableVote(vote, notation);
       flights.set(`${from} ${to}`, { from, to, fate, text, short: String(vote.leader) });
     }
     return [...flights.values()];

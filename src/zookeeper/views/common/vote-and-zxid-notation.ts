@@ -16,7 +16,7 @@ interface Notation {
 }
 
 /** How the election table writes votes and zxids. It shortens zxid `1:8` to `8`, unless that would be misleading. */
-export type BoardNotation = Notation;
+export type ElectionTableNotation = Notation;
 
 /** Formats a zxid as `8`, or as `1:8` for counter 8 of epoch 1. */
 export function formatRoundZxid(zxid: bigint, { split }: Pick<Notation, "split">): string {
@@ -24,12 +24,12 @@ export function formatRoundZxid(zxid: bigint, { split }: Pick<Notation, "split">
 }
 
 /** Formats a zxid as epoch:counter (`1:8`) if `notation.split` is set, and otherwise as just its counter (`8`). */
-export function formatBoardZxid(zxid: bigint, notation: BoardNotation): string {
+export function formatElectionTableZxid(zxid: bigint, notation: ElectionTableNotation): string {
   return formatRoundZxid(notation.split ? zxid : BigInt(counterOf(zxid)), notation);
 }
 
-export function formatBoardVote(vote: Vote, notation: BoardNotation): string {
-  return formatVote(vote, formatBoardZxid(vote.zxid, notation), notation);
+export function formatElectionTableVote(vote: Vote, notation: ElectionTableNotation): string {
+  return formatVote(vote, formatElectionTableZxid(vote.zxid, notation), notation);
 }
 
 /** Formats a vote as `(sid, zxid)` for the round-by-round tables. An observer's empty vote is written as `noVote`. */
@@ -47,7 +47,10 @@ function formatVote({ leader, peerEpoch }: Vote, zxid: string, { withEpoch }: No
  *
  * @param rows the votes in each row of the table
  */
-export function chooseBoardNotation(view: ZooKeeperView, rows: readonly (readonly Vote[])[]): BoardNotation {
+export function chooseElectionTableNotation(
+  view: ZooKeeperView,
+  rows: readonly (readonly Vote[])[],
+): ElectionTableNotation {
   return {
     split: needsEpochs([...rows.flat().map(({ zxid }) => zxid), ...writesIn(view)]),
     withEpoch: rows.some((votes) => new Set(votes.map(({ peerEpoch }) => peerEpoch)).size > 1),

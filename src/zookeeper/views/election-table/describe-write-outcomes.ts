@@ -1,4 +1,4 @@
-import type { BoardMessages } from "../../../locales/en/election-table.ts";
+import type { ElectionTableMessages } from "../../../locales/en/election-table.ts";
 import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import type { ZxidRange } from "../../../trace/format/events.ts";
 import { groupBy } from "../../../trace/query/group-array-by-key.ts";
@@ -8,12 +8,12 @@ import { TransactionTracker } from "../../explain/trackers/transaction-tracker.t
 import type { Fate } from "../../explanation-types/zab-phase-types.ts";
 import { toValidRanges } from "../../rounds/set-of-transaction-ids.ts";
 import { timelineOf } from "../../timeline/build-election-timeline.ts";
-import { type BoardNotation, formatBoardZxid } from "../common/vote-and-zxid-notation.ts";
+import { type ElectionTableNotation, formatElectionTableZxid } from "../common/vote-and-zxid-notation.ts";
 import { findLastWonElection } from "./why-expected-server-lost.ts";
 
 interface Context {
-  readonly words: BoardMessages;
-  readonly notation: BoardNotation;
+  readonly words: ElectionTableMessages;
+  readonly notation: ElectionTableNotation;
 }
 
 /** Describes what happened to the writes: which were copied, deleted or kept, and which are uncommitted. */
@@ -32,7 +32,7 @@ function describeFailedStarts(view: ZooKeeperView, { words, notation }: Context)
   for (const { event } of view.ofType("state")) {
     const { sid, reason, zxid = 0n } = event;
     if (reason === "epoch-behind")
-      unable.set(sid, words.cannotStart(sid, formatBoardZxid(zxid, { ...notation, split: true })));
+      unable.set(sid, words.cannotStart(sid, formatElectionTableZxid(zxid, { ...notation, split: true })));
   }
   return [...unable.values()];
 }
@@ -101,7 +101,11 @@ function describeSnapshotZxids({ facts }: TransactionTracker, { words, notation 
   const [first] = last;
   if (!first || !notation.split) return [];
   return [
-    words.fromSnapshot(formatBoardZxid(first.zxid, notation), [...new Set(last.map(({ sid }) => sid))], first.leader),
+    words.fromSnapshot(
+      formatElectionTableZxid(first.zxid, notation),
+      [...new Set(last.map(({ sid }) => sid))],
+      first.leader,
+    ),
   ];
 }
 
@@ -165,7 +169,7 @@ function countOf(ranges: readonly ZxidRange[]): number {
 
 function rangeText(ranges: readonly ZxidRange[], { words, notation }: Context) {
   const texts = ranges.flatMap(([first, last]) => {
-    const [from, to] = [formatBoardZxid(first, notation), formatBoardZxid(last, notation)];
+    const [from, to] = [formatElectionTableZxid(first, notation), formatElectionTableZxid(last, notation)];
     if (first === last) return [from];
     return last === first + 1n ? [from, to] : [words.range(from, to)];
   });

@@ -1,11 +1,11 @@
 /** Renders the text below the election table. */
 
-import type { BoardMessages } from "../../../locales/en/election-table.ts";
+import type { ElectionTableMessages } from "../../../locales/en/election-table.ts";
 import type { Block } from "../../../render/document-element-types.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
 import { timelineOf } from "../../timeline/build-election-timeline.ts";
-import { type BoardNotation, formatBoardZxid } from "../common/vote-and-zxid-notation.ts";
+import { type ElectionTableNotation, formatElectionTableZxid } from "../common/vote-and-zxid-notation.ts";
 import type { Chapter } from "./build-rows.ts";
 import { describeWrites } from "./describe-write-outcomes.ts";
 import { describeOutcome } from "./header.ts";
@@ -20,8 +20,8 @@ import { findVoteChangeReasons, type VoteChangeReason } from "./vote-change-reas
 import { findPassedOverServer } from "./why-expected-server-lost.ts";
 
 interface Context {
-  readonly words: BoardMessages;
-  readonly notation: BoardNotation;
+  readonly words: ElectionTableMessages;
+  readonly notation: ElectionTableNotation;
 }
 
 export function renderVoteReasons(chapters: readonly Chapter[], { words, notation }: Context): Block[] {
@@ -35,13 +35,13 @@ export function renderVoteReasons(chapters: readonly Chapter[], { words, notatio
 function formatVoteComparison(
   rule: VoteChangeReason["rule"],
   [better, worse]: readonly [Vote, Vote],
-  notation: BoardNotation,
+  notation: ElectionTableNotation,
 ): string | undefined {
   switch (rule) {
     case "peerEpoch":
       return `${better.peerEpoch} > ${worse.peerEpoch}`;
     case "zxid":
-      return `${formatBoardZxid(better.zxid, notation)} > ${formatBoardZxid(worse.zxid, notation)}`;
+      return `${formatElectionTableZxid(better.zxid, notation)} > ${formatElectionTableZxid(worse.zxid, notation)}`;
     case "sid":
       return `${better.leader} > ${worse.leader}`;
     case "restart":
@@ -85,7 +85,11 @@ export function renderFooter(
 }
 
 /** Returns the sentences that explain a slide's result: how votes are compared, or why the best vote lost. */
-export function describeSlideResult(view: ZooKeeperView, chapters: readonly Chapter[], words: BoardMessages): string[] {
+export function describeSlideResult(
+  view: ZooKeeperView,
+  chapters: readonly Chapter[],
+  words: ElectionTableMessages,
+): string[] {
   const exceptions = findElectionStatements(view, chapters)
     .filter((one) => one.kind === "passed-over" || (one.kind === "late-votes" && !one.isPast))
     .map((statement) => describeStatement(statement, words));
@@ -93,18 +97,22 @@ export function describeSlideResult(view: ZooKeeperView, chapters: readonly Chap
 }
 
 /** Returns one sentence for each set of servers that were LEADING at the same time. */
-export function describeOverlaps(view: ZooKeeperView, chapters: readonly Chapter[], words: BoardMessages): string[] {
+export function describeOverlaps(
+  view: ZooKeeperView,
+  chapters: readonly Chapter[],
+  words: ElectionTableMessages,
+): string[] {
   const statements = findOverlaps(timelineOf(view), chapters[0]?.segment.from ?? 0);
   return statements.map((statement) => describeStatement(statement, words));
 }
 
 /** Returns the hint "This scenario has no election", if the scenario has a leader and no steps. */
-export function describeIdleCluster(view: ZooKeeperView, words: BoardMessages): string | undefined {
+export function describeIdleCluster(view: ZooKeeperView, words: ElectionTableMessages): string | undefined {
   return findIdleCluster(view).map((statement) => describeStatement(statement, words))[0];
 }
 
 /** Renders one note below the election table. `isOneStep` is true if the table shows only one scenario step. */
-function describeStatement(statement: FooterStatement, words: BoardMessages, isOneStep = false): string {
+function describeStatement(statement: FooterStatement, words: ElectionTableMessages, isOneStep = false): string {
   switch (statement.kind) {
     case "idle":
       return words.nothingHappens(statement.leader);

@@ -1,6 +1,6 @@
 /** Renders the headline and the legend above the election table. */
 
-import type { BoardMessages } from "../../../locales/en/election-table.ts";
+import type { ElectionTableMessages } from "../../../locales/en/election-table.ts";
 import { isBetterVote } from "../../../trace/cluster/compare-votes.ts";
 import { groupSupportOf, supportOf } from "../../../trace/cluster/count-votes-toward-quorum.ts";
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
@@ -8,19 +8,27 @@ import type { StepAction, Vote } from "../../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
 import { hexZxid } from "../../../zxid.ts";
 import { timelineOf } from "../../timeline/build-election-timeline.ts";
-import { type BoardNotation, formatBoardVote, formatBoardZxid } from "../common/vote-and-zxid-notation.ts";
+import {
+  type ElectionTableNotation,
+  formatElectionTableVote,
+  formatElectionTableZxid,
+} from "../common/vote-and-zxid-notation.ts";
 import type { Chapter, Frame } from "./build-rows.ts";
 import { findElectedLeader, isJoinOnly } from "./find-elections.ts";
 import { findOutcomeStatement } from "./header-and-footer-data.ts";
 import { findTrigger, type Trigger } from "./what-triggered-election.ts";
 
 interface Context {
-  readonly words: BoardMessages;
-  readonly notation: BoardNotation;
+  readonly words: ElectionTableMessages;
+  readonly notation: ElectionTableNotation;
 }
 
 /** Describes who leads at the end, such as "S2 becomes the leader". The text has no full stop. */
-export function describeOutcome(view: ZooKeeperView, chapters: readonly Chapter[], words: BoardMessages): string {
+export function describeOutcome(
+  view: ZooKeeperView,
+  chapters: readonly Chapter[],
+  words: ElectionTableMessages,
+): string {
   const outcome = findOutcomeStatement(view, chapters);
   if (outcome.kind === "leader") return words.leaderOutcome[outcome.how](outcome.leader);
   return outcome.kind === "several-leaders" ? words.severalLeaders(outcome.sids) : words.noLeaderOutcome[outcome.kind];
@@ -32,7 +40,7 @@ export function describeOutcome(view: ZooKeeperView, chapters: readonly Chapter[
 export function describeSubject(
   view: ZooKeeperView,
   chapters: readonly Chapter[],
-  words: BoardMessages,
+  words: ElectionTableMessages,
 ): string | undefined {
   // The headline names the cause of one election: the only one that was won or, if nobody leads, the last one.
   const elections = chapters.flatMap((chapter) => chapter.elections).filter((one) => !isJoinOnly(one));
@@ -46,14 +54,14 @@ export function describeSubject(
   return steps.length === 1 && steps[0] ? describeStep(view, steps[0], words) : undefined;
 }
 
-function describeTrigger(trigger: Trigger, words: BoardMessages): string {
+function describeTrigger(trigger: Trigger, words: ElectionTableMessages): string {
   if ("sids" in trigger) return words.startsUp(trigger.sids, trigger.kind === "restart");
   const { kind, leader } = trigger;
   return kind === "deserted" ? words.leaderDeserted(leader) : words.leaderLeaves(leader, kind);
 }
 
 /** Describes a scenario step for the headline, and points out if the step crashes the leader. */
-function describeStep(view: ZooKeeperView, { segment }: Chapter, words: BoardMessages): string | undefined {
+function describeStep(view: ZooKeeperView, { segment }: Chapter, words: ElectionTableMessages): string | undefined {
   if (!segment.step) return undefined;
   const { action } = segment.step;
   const leaders = view.leadersAt(segment.from).map(({ sid }) => sid);
@@ -96,7 +104,11 @@ export function renderLegend(view: ZooKeeperView, frames: readonly Frame[], { wo
 }
 
 /** Explains the table cells for a leader that is not serving yet and for an unknown state, if the table has any. */
-export function describeSpecialCells(view: ZooKeeperView, frames: readonly Frame[], words: BoardMessages): string {
+export function describeSpecialCells(
+  view: ZooKeeperView,
+  frames: readonly Frame[],
+  words: ElectionTableMessages,
+): string {
   const kinds = new Set(frames.flatMap(({ cellStates }) => [...cellStates.values()].map(({ kind }) => kind)));
   return words.sentences([
     ...(kinds.has("elected") ? [words.notServing(view.trace.header.source === "log")] : []),
@@ -115,7 +127,7 @@ function highestZxid(frames: readonly Frame[]): bigint {
  * Returns the legend's sentences about membership: who votes after a reconfiguration, and which running servers are not
  * members.
  */
-function memberSentences(view: ZooKeeperView, words: BoardMessages): string[] {
+function memberSentences(view: ZooKeeperView, words: ElectionTableMessages): string[] {
   const end = view.trace.events.length;
   const [first, last] = [view.clusterAt(0), view.clusterAt(end)];
   const voters = last.servers.filter(({ role }) => role === "participant");
@@ -134,12 +146,12 @@ export function describeExampleVote(vote: Vote | undefined, { words, notation }:
   const { leader, zxid, peerEpoch } = vote;
   const [epoch, counter] = [zxid >> 32n, zxid & 0xffff_ffffn];
   const isSplit = notation.split && zxid !== 0n;
-  const written = formatBoardZxid(zxid, notation);
+  const written = formatElectionTableZxid(zxid, notation);
   // The table shows zxid 0x10000000c as 12, which is hard to find in a log. In such a case, add the hexadecimal form.
   const isEasyToRecognize = isSplit || epoch === 0n || counter < 10n;
   return [
     words.vote(
-      formatBoardVote(vote, notation),
+      formatElectionTableVote(vote, notation),
       leader,
       isEasyToRecognize ? written : `${written} (${hexZxid(zxid)})`,
       notation.withEpoch ? peerEpoch : undefined,

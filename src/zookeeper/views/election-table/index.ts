@@ -1,22 +1,22 @@
-import type { BoardMessages } from "../../../locales/en/election-table.ts";
+import type { ElectionTableMessages } from "../../../locales/en/election-table.ts";
 import type { Block } from "../../../render/document-element-types.ts";
 import { maxSlideRows } from "../../../render/election-table/collapse-rows.ts";
 import { addNetwork, trackNetwork } from "../../../render/election-table/network-faults.ts";
-import { buildBoardHeading } from "../../../render/election-table-heading.ts";
+import { buildElectionTableHeading } from "../../../render/election-table-heading.ts";
 import type { Symbols } from "../../../render/output-style.ts";
 import { buildFailedExpectationBlocks } from "../../../render/report-failed-leader-expectation.ts";
 import { excerptStep } from "../../../trace/query/state-before-and-after-a-step.ts";
 import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
 import { trackLastWrites } from "../../explain/trackers/last-zxid-per-server.ts";
-import { type BoardNotation, chooseBoardNotation } from "../common/vote-and-zxid-notation.ts";
+import { chooseElectionTableNotation, type ElectionTableNotation } from "../common/vote-and-zxid-notation.ts";
 import { buildChapters, type Chapter, type Frame, votesIn } from "./build-rows.ts";
 import { collapseChapters, maxScreenRows, splitFirstRounds } from "./collapse-rows.ts";
 import { describeSlideResult, renderFooter, renderVoteReasons } from "./footer.ts";
 import { describeOutcome, describeSpecialCells, describeSubject, renderLegend } from "./header.ts";
-import { buildBoard } from "./render-rows.ts";
+import { buildElectionTable } from "./render-rows.ts";
 
-export interface BoardOptions {
-  readonly words: BoardMessages;
+export interface ElectionTableOptions {
+  readonly words: ElectionTableMessages;
   readonly signs: Symbols;
   readonly title: string | undefined;
   /** If true, the table shows every scenario step with all its rounds, instead of being shortened to fit a screen. */
@@ -32,7 +32,7 @@ export interface BoardOptions {
  *
  * @param whole the whole trace; `send` and `receive` events are not needed
  */
-export function renderElectionBoard(whole: ZooKeeperView, options: BoardOptions): Block[] {
+export function renderElectionTable(whole: ZooKeeperView, options: ElectionTableOptions): Block[] {
   const { words, signs, title, full = false, step, isSlide = false } = options;
   const { view, before } = step === undefined ? { view: whole } : excerptStep(whole, step);
   const builtChapters = buildChapters(view);
@@ -43,7 +43,7 @@ export function renderElectionBoard(whole: ZooKeeperView, options: BoardOptions)
   const maxRows = full || step !== undefined ? Number.POSITIVE_INFINITY : limit;
   const chapters = collapseChapters(all, maxRows);
   const frames = splitFirstRounds(chapters, maxRows);
-  const notation = isSlide ? chooseSlideNotation(whole, view) : chooseBoardNotation(view, frames.map(votesIn));
+  const notation = isSlide ? chooseSlideNotation(whole, view) : chooseElectionTableNotation(view, frames.map(votesIn));
   const context = { words, signs, notation };
   // The scenario's title describes all its steps, so do not use it if only one of several steps is shown.
   const subject =
@@ -54,11 +54,15 @@ export function renderElectionBoard(whole: ZooKeeperView, options: BoardOptions)
   const paragraphs = isSlide
     ? [words.sentences([needed, special]).trim(), ...describeSlideResult(view, all, words)]
     : [needed, words.rule, special];
-  const board = buildBoard(frames, context);
+  const electionTable = buildElectionTable(frames, context);
   const legend = paragraphs.filter((text) => text !== "");
   return [
-    ...buildBoardHeading({ subject, outcome, legend }, view.trace.header, words),
-    { kind: "board", board: isSlide ? addNetwork(board, trackNetwork(whole)) : board, join: createHeaderJoiner(words) },
+    ...buildElectionTableHeading({ subject, outcome, legend }, view.trace.header, words),
+    {
+      kind: "election-table",
+      electionTable: isSlide ? addNetwork(electionTable, trackNetwork(whole)) : electionTable,
+      join: createHeaderJoiner(words),
+    },
     ...renderVoteReasons(chapters, context),
     ...renderFooter(view, chapters, context, before),
     ...buildFailedExpectationBlocks(whole.trace, words.expected),
@@ -70,9 +74,9 @@ export function renderElectionBoard(whole: ZooKeeperView, options: BoardOptions)
  *
  * @param shown the trace up to the last scenario step that is shown
  */
-export function chooseSlideNotation(whole: ZooKeeperView, shown: ZooKeeperView): BoardNotation {
+export function chooseSlideNotation(whole: ZooKeeperView, shown: ZooKeeperView): ElectionTableNotation {
   const frames = buildChapters(whole).flatMap((chapter) => chapter.frames);
-  return chooseBoardNotation(shown, frames.map(votesIn));
+  return chooseElectionTableNotation(shown, frames.map(votesIn));
 }
 
 /** Returns the table rows of one scenario step, preceded by a row that shows the servers' states before it. */
@@ -87,7 +91,7 @@ export function selectStep(step: number, chapters: readonly Chapter[]): readonly
   return [{ ...chapter, frames: [first, ...chapter.frames] }];
 }
 
-export function createHeaderJoiner(words: BoardMessages) {
+export function createHeaderJoiner(words: ElectionTableMessages) {
   return (heads: readonly string[]) => words.columns(heads.map((head) => Number(head.replace(/\D+/g, ""))));
 }
 

@@ -2,30 +2,34 @@ import { blocksToMermaid, type DiagramMessage } from "../../../render/mermaid.ts
 import type { ReceiveEvent, SendEvent } from "../../../trace/format/events.ts";
 import { excerptStep } from "../../../trace/query/state-before-and-after-a-step.ts";
 import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
-import { type BoardNotation, formatBoardVote } from "../common/vote-and-zxid-notation.ts";
-import { type BoardOptions, chooseSlideNotation, renderElectionBoard } from "./index.ts";
+import { type ElectionTableNotation, formatElectionTableVote } from "../common/vote-and-zxid-notation.ts";
+import { chooseSlideNotation, type ElectionTableOptions, renderElectionTable } from "./index.ts";
 
 /**
  * Renders an election as a Mermaid sequence diagram with one arrow per notification.
  *
  * @param view a view that includes the `send` and `receive` events
  */
-export function renderVoteDiagram(view: ZooKeeperView, options: BoardOptions): string {
+export function renderVoteDiagram(view: ZooKeeperView, options: ElectionTableOptions): string {
   const { words, step, full = false } = options;
   const notation = chooseSlideNotation(view, step === undefined ? view : excerptStep(view, step).view);
   // For real logs, draw the arrows from `receive` events. Logs usually do not show which notifications were sent.
   const type = view.trace.header.source === "log" ? "receive" : "send";
   const messages = view.ofType(type).map(({ event, line }) => toDiagramMessage(event, line, notation));
-  return blocksToMermaid(renderElectionBoard(view, options), messages, { words, full });
+  return blocksToMermaid(renderElectionTable(view, options), messages, { words, full });
 }
 
 /** Converts a notification to a diagram arrow. Its label is the vote, plus the sender's state if it has a leader. */
-function toDiagramMessage(event: SendEvent | ReceiveEvent, line: number, notation: BoardNotation): DiagramMessage {
+function toDiagramMessage(
+  event: SendEvent | ReceiveEvent,
+  line: number,
+  notation: ElectionTableNotation,
+): DiagramMessage {
   const { sid, vote, state } = event;
   const [from, to] = event.type === "send" ? [sid, event.to] : [event.from, sid];
   const hasDecided = state !== "LOOKING";
   // An observer's notification has an empty vote, which is not shown.
-  const shown = vote.leader === null ? [] : [formatBoardVote(vote, notation)];
+  const shown = vote.leader === null ? [] : [formatElectionTableVote(vote, notation)];
   const text = [...shown, ...(hasDecided || shown.length === 0 ? [state] : [])].join(" ");
   const kind = event.type === "send" && event.lost ? "lost" : hasDecided ? "reply" : undefined;
   return { line, from, to, text, ...(kind && { kind }) };

@@ -1,23 +1,32 @@
-import type { BoardMessages } from "../../../locales/en/election-table.ts";
-import type { Board, BoardCell, BoardRow, CellShape } from "../../../render/election-table/table-types.ts";
+import type { ElectionTableMessages } from "../../../locales/en/election-table.ts";
+import type {
+  CellShape,
+  ElectionTable,
+  ElectionTableCell,
+  ElectionTableRow,
+} from "../../../render/election-table/table-types.ts";
 import type { Symbols } from "../../../render/output-style.ts";
 import { sanitize } from "../../../text/strip-control-characters.ts";
 import type { StepAction, Vote } from "../../../trace/format/events.ts";
-import { type BoardNotation, formatBoardVote, formatBoardZxid } from "../common/vote-and-zxid-notation.ts";
+import {
+  type ElectionTableNotation,
+  formatElectionTableVote,
+  formatElectionTableZxid,
+} from "../common/vote-and-zxid-notation.ts";
 import type { Frame, FrameCause } from "./build-rows.ts";
 import { type CellState, isSameCellState, isUnresponsive } from "./table-cell-content.ts";
 import { buildArrows } from "./vote-arrows.ts";
 
 export interface RowContext {
-  readonly words: BoardMessages;
+  readonly words: ElectionTableMessages;
   readonly signs: Symbols;
-  readonly notation: BoardNotation;
+  readonly notation: ElectionTableNotation;
   /** True if the logs span several days, so that row labels must include the date. */
   readonly days?: boolean;
 }
 
 /** Builds the election table, with one column per server. */
-export function buildBoard(frames: readonly Frame[], general: RowContext): Board {
+export function buildElectionTable(frames: readonly Frame[], general: RowContext): ElectionTable {
   const { words } = general;
   const days = new Set(frames.flatMap(({ cause }) => ("at" in cause ? (dayOf(cause.at) ?? []) : [])));
   const context = { ...general, days: days.size > 1 };
@@ -40,7 +49,7 @@ function lineOf({ cellStates }: Frame): number {
 }
 
 /** Builds the legends for a narrow table's abbreviated cells, such as `"S2" means a vote for S2`. */
-function legendsOf(frames: readonly Frame[], { words, signs }: RowContext): Pick<Board, "legends"> {
+function legendsOf(frames: readonly Frame[], { words, signs }: RowContext): Pick<ElectionTable, "legends"> {
   const cells = frames.flatMap(({ cellStates }) => [...cellStates.values()]);
   const candidate = cells.findLast((cell) => cell.kind === "vote")?.vote.leader;
   const leader = cells.flatMap((cell) => (cell.kind === "follows" ? (cell.leader ?? []) : [])).at(-1);
@@ -58,13 +67,13 @@ function legendsOf(frames: readonly Frame[], { words, signs }: RowContext): Pick
   };
 }
 
-function rowOf(frame: Frame, before: Frame | undefined, context: RowContext): BoardRow {
+function rowOf(frame: Frame, before: Frame | undefined, context: RowContext): ElectionTableRow {
   const { words, signs } = context;
   const { cause, cellStates, counts, changes } = frame;
   const changed = new Set(changes.map(({ sid }) => sid));
   const label = formatRowLabel(cause, words, context.days);
   const leaders = countLeaders(cellStates);
-  const cells = [...cellStates].map(([sid, holding]): BoardCell => {
+  const cells = [...cellStates].map(([sid, holding]): ElectionTableCell => {
     const isChanged = changed.has(sid);
     const same = !isChanged && isSameCellState(before?.cellStates.get(sid), holding);
     return buildCell(sid, holding, { ...context, leaders, isChanged, same });
@@ -89,7 +98,7 @@ function isIndented(cause: FrameCause): boolean {
 }
 
 /** Returns the label at the left of a row of the election table. If `days` is true, timestamps include the date. */
-export function formatRowLabel(cause: FrameCause, words: BoardMessages, days = false): string {
+export function formatRowLabel(cause: FrameCause, words: ElectionTableMessages, days = false): string {
   switch (cause.kind) {
     case "first":
       return words.first;
@@ -124,7 +133,11 @@ export function formatRowLabel(cause: FrameCause, words: BoardMessages, days = f
   }
 }
 
-function lookingLabel(cause: Extract<FrameCause, { kind: "looking" }>, words: BoardMessages, days: boolean): string {
+function lookingLabel(
+  cause: Extract<FrameCause, { kind: "looking" }>,
+  words: ElectionTableMessages,
+  days: boolean,
+): string {
   const time = timeLabel(cause, words, days);
   if (cause.at !== undefined) return time;
   if (cause.ahead.length > 0) return words.ahead(cause.ahead);
@@ -133,7 +146,7 @@ function lookingLabel(cause: Extract<FrameCause, { kind: "looking" }>, words: Bo
 
 function timeLabel(
   { afterMs, at }: Extract<FrameCause, { afterMs: number }>,
-  words: BoardMessages,
+  words: ElectionTableMessages,
   days: boolean,
 ): string {
   return words.looking(afterMs, days ? dayAndTime(at) : timeOfDay(at));
@@ -166,7 +179,7 @@ export interface CellContext extends RowContext {
   readonly same: boolean;
 }
 
-export function buildCell(sid: number, holding: CellState, context: CellContext): BoardCell {
+export function buildCell(sid: number, holding: CellState, context: CellContext): ElectionTableCell {
   const { kind, line } = holding;
   return { ...buildCellText(sid, holding, context), shape: shapes[kind], ...(line !== undefined && { line }) };
 }
@@ -176,10 +189,10 @@ const shapes: Record<CellState["kind"], CellShape> = {
   ...{ off: "off", unknown: "off", down: "down", stopped: "down", paused: "down", silent: "down" },
 };
 
-function buildCellText(sid: number, holding: CellState, context: CellContext): BoardCell {
+function buildCellText(sid: number, holding: CellState, context: CellContext): ElectionTableCell {
   const { words, signs, notation, leaders, isChanged, same } = context;
   if (holding.kind === "vote") {
-    const text = formatBoardVote(holding.vote, notation);
+    const text = formatElectionTableVote(holding.vote, notation);
     const { leader } = holding.vote;
     return {
       text,
@@ -228,18 +241,18 @@ export function countLeaders(cellStates: ReadonlyMap<number, CellState>): number
 }
 
 /** Builds a table row with a label but no cells, for a network partition or omitted steps. Undefined for other rows. */
-function buildLabelOnlyRow({ cause, counts }: Frame, { words }: RowContext): BoardRow | undefined {
+function buildLabelOnlyRow({ cause, counts }: Frame, { words }: RowContext): ElectionTableRow | undefined {
   if (cause.kind === "left-out") return { label: formatRowLabel(cause, words), cells: [] };
   if (cause.kind !== "step" || !Array.isArray(cause.action["partition"]) || counts.length > 0) return undefined;
   const sides = cause.action["partition"].map((side) => (Array.isArray(side) ? side.map(Number) : []));
   return { label: words.sides(sides), cells: [] };
 }
 
-function writesRow(lastWrites: ReadonlyMap<number, bigint>, { words, notation }: RowContext): BoardRow {
+function writesRow(lastWrites: ReadonlyMap<number, bigint>, { words, notation }: RowContext): ElectionTableRow {
   return {
     label: words.lastWrite,
     within: true,
-    cells: [...lastWrites.values()].map((zxid) => ({ text: formatBoardZxid(zxid, notation) })),
+    cells: [...lastWrites.values()].map((zxid) => ({ text: formatElectionTableZxid(zxid, notation) })),
   };
 }
 
@@ -247,15 +260,18 @@ function writesRow(lastWrites: ReadonlyMap<number, bigint>, { words, notation }:
  * Builds extra table rows with the epoch and zxid of each server's first vote. They are shown only if the table is too
  * narrow for whole votes.
  */
-function buildVoteDetailRows({ cause, cellStates, counts }: Frame, { words, notation }: RowContext): BoardRow[] {
+function buildVoteDetailRows(
+  { cause, cellStates, counts }: Frame,
+  { words, notation }: RowContext,
+): ElectionTableRow[] {
   if (counts.length === 0 || (cause.kind === "round" && cause.round > 1)) return [];
-  const rowOf = (label: string, textOf: (vote: Vote) => string): BoardRow[] => {
+  const rowOf = (label: string, textOf: (vote: Vote) => string): ElectionTableRow[] => {
     const texts = [...cellStates.values()].map((holding) => (holding.kind === "vote" ? textOf(holding.vote) : "-"));
     if (new Set(texts.filter((text) => text !== "-")).size < 2) return [];
     return [{ label, within: true, cells: texts.map((text) => ({ text })), onlyShort: true }];
   };
   return [
     ...rowOf(words.epoch, ({ peerEpoch }) => String(peerEpoch)),
-    ...rowOf(words.lastWrite, ({ zxid }) => formatBoardZxid(zxid, notation)),
+    ...rowOf(words.lastWrite, ({ zxid }) => formatElectionTableZxid(zxid, notation)),
   ];
 }

@@ -1,16 +1,16 @@
 /**
  * Builds the arrows for a picture of the election table. They show who adopted whose vote, and who elected the leader.
  */
-import type { BoardMessages } from "../../../locales/en/election-table.ts";
+import type { ElectionTableMessages } from "../../../locales/en/election-table.ts";
 import type { AdoptedVote, ElectedBy } from "../../../render/election-table/table-types.ts";
 import type { Vote } from "../../../trace/format/events.ts";
-import { type BoardNotation, formatBoardZxid } from "../common/vote-and-zxid-notation.ts";
+import { type ElectionTableNotation, formatElectionTableZxid } from "../common/vote-and-zxid-notation.ts";
 import type { Frame, VoteChange } from "./build-rows.ts";
 import { decidingRuleOf } from "./vote-change-reasons.ts";
 
 interface Wording {
-  readonly words: BoardMessages;
-  readonly notation: BoardNotation;
+  readonly words: ElectionTableMessages;
+  readonly notation: ElectionTableNotation;
 }
 
 interface Arrows {
@@ -29,7 +29,7 @@ export function buildArrows(frame: Frame, before: Frame | undefined, { words, no
 function buildVoteChangeArrows(
   changes: readonly VoteChange[],
   columns: ReadonlyMap<number, number>,
-  notation: BoardNotation,
+  notation: ElectionTableNotation,
 ): readonly AdoptedVote[] {
   const compared = changes.flatMap((change) => {
     const [from, to] = [columns.get(change.vote.leader ?? -1), columns.get(change.sid)];
@@ -53,9 +53,9 @@ function fieldOf(vote: Vote, rule: Rule): bigint {
 }
 
 /** Formats why one vote beats another, such as "zxid 8 > 7". The field names are not translated. */
-function formatComparison(rule: Rule, better: Vote, worse: Vote, notation: BoardNotation): string {
+function formatComparison(rule: Rule, better: Vote, worse: Vote, notation: ElectionTableNotation): string {
   if (rule === "zxid")
-    return `zxid ${formatBoardZxid(better.zxid, notation)} > ${formatBoardZxid(worse.zxid, notation)}`;
+    return `zxid ${formatElectionTableZxid(better.zxid, notation)} > ${formatElectionTableZxid(worse.zxid, notation)}`;
   const name = rule === "sid" ? "sid" : "epoch";
   return `${name} ${fieldOf(better, rule)} > ${fieldOf(worse, rule)}`;
 }
@@ -64,7 +64,7 @@ function electedBy(
   { cause, election }: Frame,
   { counts }: Frame,
   columns: ReadonlyMap<number, number>,
-  words: BoardMessages,
+  words: ElectionTableMessages,
 ): ElectedBy | undefined {
   if (cause.kind !== "elected") return undefined;
   const support = counts.find(({ isEnough, guessed, vote }) => (isEnough || guessed) && vote.leader === cause.leader);

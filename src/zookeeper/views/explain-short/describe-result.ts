@@ -1,6 +1,6 @@
 import type { AnswerStatement } from "../../short-explanation/who-leads-and-why.ts";
 import type { LossStatement } from "../../short-explanation/why-others-lost.ts";
-import { formatBoardZxid } from "../common/vote-and-zxid-notation.ts";
+import { formatElectionTableZxid } from "../common/vote-and-zxid-notation.ts";
 import { formatFieldComparison, type SentenceContext } from "./rendering-options.ts";
 
 export function renderAnswerStatement(statement: AnswerStatement, { words, notation }: SentenceContext): string {
@@ -8,7 +8,7 @@ export function renderAnswerStatement(statement: AnswerStatement, { words, notat
     case "leads":
       return words.leads(statement);
     case "won-by":
-      return words.wonBy(statement, formatBoardZxid(statement.vote.zxid, notation));
+      return words.wonBy(statement, formatElectionTableZxid(statement.vote.zxid, notation));
     case "leads-unelected":
       return words.leadsUnelected(statement);
     case "two-leaders":

@@ -1,4 +1,4 @@
-import type { BoardMessages } from "../../../locales/en/election-table.ts";
+import type { ElectionTableMessages } from "../../../locales/en/election-table.ts";
 import type { Block } from "../../../render/document-element-types.ts";
 import { describeNetwork } from "../../../render/election-table-heading.ts";
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
@@ -10,7 +10,7 @@ import { describeWhatHappened, shortenEarlierSteps } from "../../short-explanati
 import { describeAnswer } from "../../short-explanation/who-leads-and-why.ts";
 import { describeLosses } from "../../short-explanation/why-others-lost.ts";
 import { type Timeline, timelineOf } from "../../timeline/build-election-timeline.ts";
-import { chooseBoardNotation } from "../common/vote-and-zxid-notation.ts";
+import { chooseElectionTableNotation } from "../common/vote-and-zxid-notation.ts";
 import { buildChapters, votesIn } from "../election-table/build-rows.ts";
 import { describeWrites } from "../election-table/describe-write-outcomes.ts";
 import { describeIdleCluster } from "../election-table/footer.ts";
@@ -21,7 +21,7 @@ import type { SentenceContext } from "./rendering-options.ts";
 
 export interface ShortExplanationOptions {
   readonly words: ShortExplanationMessages;
-  readonly board: BoardMessages;
+  readonly electionTable: ElectionTableMessages;
   /** If set, only this scenario step is explained. The first step is 1. */
   readonly step: number | undefined;
   /** Sentences about what the trace does not show. */
@@ -39,11 +39,11 @@ export function renderShortExplanation(
   conclusion: Conclusion,
   options: ShortExplanationOptions,
 ): Block[] {
-  const { words, board, step } = options;
+  const { words, electionTable, step } = options;
   const timeline = timelineOf(view);
   // Write votes in the same format as the default election table, so that the two outputs can be read side by side.
   const rows = buildChapters(view).flatMap(({ frames }) => frames.map(votesIn));
-  const context = { words, board, view, notation: chooseBoardNotation(view, rows) };
+  const context = { words, electionTable, view, notation: chooseElectionTableNotation(view, rows) };
   const answer = describeAnswer(conclusion.answer, timeline);
   const headline = answer.filter(({ kind }) => kind !== "last-seen").map((one) => renderAnswerStatement(one, context));
   const heading: Block[] =
@@ -59,7 +59,9 @@ export function renderShortExplanation(
   const losses = step === undefined && !isOpen ? describeLosses(conclusion, timeline) : [];
   return [
     ...heading,
-    ...(expect?.met === false ? [{ kind: "line", text: board.expected(expect.leader), tone: "bad" } as const] : []),
+    ...(expect?.met === false
+      ? [{ kind: "line", text: electionTable.expected(expect.leader), tone: "bad" } as const]
+      : []),
     ...section(words.happened, renderWhatHappened(timeline, step, context)),
     ...section(
       conclusion.answer.kind === "none" ? words.whyNobody : words.whyNot,
@@ -82,8 +84,8 @@ function section(heading: string, entries: readonly Block[]): Block[] {
 }
 
 function renderWhatHappened(timeline: Timeline, step: number | undefined, context: SentenceContext): Block[] {
-  const { words, board, notation, view } = context;
-  const idle = describeIdleCluster(view, board);
+  const { words, electionTable, notation, view } = context;
+  const idle = describeIdleCluster(view, electionTable);
   if (idle !== undefined) return [toEntry(idle)];
   const all = describeWhatHappened(timeline);
   const statements = step === undefined ? shortenEarlierSteps(all) : all.filter((one) => one.step === step);
@@ -91,8 +93,8 @@ function renderWhatHappened(timeline: Timeline, step: number | undefined, contex
   const items = (step === undefined ? shortenList(rendered, context) : rendered).map(
     ({ label, text }): Block => ({ kind: "entry", label, text }),
   );
-  const network = describeNetwork(view.trace.header, board);
-  const writes = step === undefined ? describeWrites(view, { words: board, notation }) : [];
+  const network = describeNetwork(view.trace.header, electionTable);
+  const writes = step === undefined ? describeWrites(view, { words: electionTable, notation }) : [];
   const toNote = (text: string): Block => ({ kind: "entry", label: "", text });
   const notes = [network, step === undefined && statements.length < all.length ? words.shortened : ""];
   return [...notes.filter((note) => note !== "").map(toNote), ...items, ...writes.map(toNote)];

@@ -4,7 +4,7 @@ import type { StepAction } from "../../../trace/format/events.ts";
 import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
 import type { StepStatement } from "../../short-explanation/main-event-types.ts";
 import { findDetectionTimeout, isRestartedWait, timingOf } from "../common/timeouts-that-explain-outage.ts";
-import { formatBoardVote } from "../common/vote-and-zxid-notation.ts";
+import { formatElectionTableVote } from "../common/vote-and-zxid-notation.ts";
 import { timeOfDay } from "../election-table/render-rows.ts";
 import { formatFieldComparison, type SentenceContext } from "./rendering-options.ts";
 
@@ -169,14 +169,16 @@ class StepRenderer {
   }
 
   #renderStep(action: StepAction, leader: number | undefined): string {
-    const { words, board } = this.#context;
+    const { words, electionTable } = this.#context;
     const { write, partition, fail } = action;
     if (write !== undefined) return words.writes(write, leader);
-    if (Array.isArray(partition)) return words.step(board.subject(board.sides(partition.map(parseSidList))));
+    if (Array.isArray(partition))
+      return words.step(electionTable.subject(electionTable.sides(partition.map(parseSidList))));
     const failed = parseSidList(fail);
-    if (leader === undefined || !failed.includes(leader)) return words.step(board.subject(board.step(action, leader)));
+    if (leader === undefined || !failed.includes(leader))
+      return words.step(electionTable.subject(electionTable.step(action, leader)));
     return words.step(
-      board.failsWithLeader(
+      electionTable.failsWithLeader(
         leader,
         failed.filter((sid) => sid !== leader),
       ),
@@ -187,7 +189,7 @@ class StepRenderer {
     const { words, notation } = this.#context;
     if (votes.length === 0) return [];
     const voters = votes.length === sids.length ? undefined : votes.flatMap(({ leader }) => leader ?? []);
-    const listed = votes.length > maxListedVotes ? [] : votes.map((vote) => formatBoardVote(vote, notation));
+    const listed = votes.length > maxListedVotes ? [] : votes.map((vote) => formatElectionTableVote(vote, notation));
     return [words.firstVotes(voters, votes.length, listed)];
   }
 
@@ -196,6 +198,6 @@ class StepRenderer {
     const { vote, was, rule, newerElection } = statement;
     const numbers = rule && rule !== "restart" ? formatFieldComparison(rule, [vote], ">", was, notation) : undefined;
     const note = newerElection === undefined ? [] : this.#once("election", words.electionNumber);
-    return [words.voteChanged(statement, formatBoardVote(vote, notation), numbers), ...note];
+    return [words.voteChanged(statement, formatElectionTableVote(vote, notation), numbers), ...note];
   }
 }

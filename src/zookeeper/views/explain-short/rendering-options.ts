@@ -1,13 +1,13 @@
-import type { BoardMessages } from "../../../locales/en/election-table.ts";
+import type { ElectionTableMessages } from "../../../locales/en/election-table.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
 import type { ShortExplanationMessages } from "../../locales/en/explain-short.ts";
-import { type BoardNotation, formatBoardZxid } from "../common/vote-and-zxid-notation.ts";
+import { type ElectionTableNotation, formatElectionTableZxid } from "../common/vote-and-zxid-notation.ts";
 
 export interface SentenceContext {
   readonly words: ShortExplanationMessages;
-  readonly board: BoardMessages;
-  readonly notation: BoardNotation;
+  readonly electionTable: ElectionTableMessages;
+  readonly notation: ElectionTableNotation;
   readonly view: ZooKeeperView;
 }
 
@@ -20,11 +20,11 @@ export function formatFieldComparison(
   left: readonly Vote[],
   sign: "<" | ">",
   right: readonly Vote[],
-  notation: BoardNotation,
+  notation: ElectionTableNotation,
 ): string | undefined {
   const format = (vote: Vote) => {
     return field === "zxid"
-      ? formatBoardZxid(vote.zxid, notation)
+      ? formatElectionTableZxid(vote.zxid, notation)
       : String(field === "sid" ? vote.leader : vote.peerEpoch);
   };
   const sides = [left, right].map((votes) => [...new Set(votes.map(format))]);

@@ -1,12 +1,12 @@
 import type { Block } from "../../../../render/document-element-types.ts";
 import { viewOf } from "../../../../trace/query/trace-indexed-by-step-and-type.ts";
-import type { BoardOptions } from "../../../api/protocol-output-interface.ts";
-import { renderProtocolBoard } from "../../../election-table/build-table.ts";
+import type { ElectionTableOptions } from "../../../api/protocol-output-interface.ts";
+import { renderProtocolElectionTable } from "../../../election-table/build-table.ts";
 import { ordersByStateVersion } from "../../explain/candidate-ranking.ts";
 import type { ZenTrace } from "../../explain/events-to-explanation-entries.ts";
 import { countEligibleNodes, explain, minimumMasterNodesOf } from "../../explain/explain.ts";
 import { sidesAt } from "../../explain/two-masters-at-once.ts";
-import type { ZenBoardMessages } from "../en/election-table.ts";
+import type { ZenElectionTableMessages } from "../en/election-table.ts";
 import { messagesOf } from "../translations.ts";
 import { buildAttemptRows, describeChoice } from "./rows.ts";
 
@@ -14,8 +14,8 @@ import { buildAttemptRows, describeChoice } from "./rows.ts";
  * Renders Elasticsearch's election table, with one row per election attempt. The reasons for the result follow below
  * it.
  */
-export function renderZenBoard(trace: ZenTrace, options: BoardOptions): Block[] {
-  const words = messagesOf(options.language).board;
+export function renderZenElectionTable(trace: ZenTrace, options: ElectionTableOptions): Block[] {
+  const words = messagesOf(options.language).electionTable;
   const eligible = countEligibleNodes(trace);
   const view = viewOf(trace);
   const atFirst = trace.header.cluster.servers.map(({ sid }): [number, { looks: string }] => [
@@ -27,7 +27,7 @@ export function renderZenBoard(trace: ZenTrace, options: BoardOptions): Block[] 
     return event.type === "pinged" ? { looks: describeChoice(event, words) } : undefined;
   });
   const sidesByIndex = new Map<number, ReturnType<typeof sidesAt>>();
-  return renderProtocolBoard(trace, options, {
+  return renderProtocolElectionTable(trace, options, {
     leaderTitle: "master",
     above: [words.needed(eligible, minimumMasterNodesOf(trace), ordersByStateVersion(trace))],
     counts: words.seen,
@@ -48,7 +48,11 @@ export function renderZenBoard(trace: ZenTrace, options: BoardOptions): Block[] 
  * Returns the sentences below the election table, such as why a master was chosen. Each election rule is stated only
  * once.
  */
-function renderReasons(trace: ZenTrace, shownSteps: ReadonlySet<number>, { reasons: say }: ZenBoardMessages): Block[] {
+function renderReasons(
+  trace: ZenTrace,
+  shownSteps: ReadonlySet<number>,
+  { reasons: say }: ZenElectionTableMessages,
+): Block[] {
   const statedRules = new Set<string>();
   const isNew = (rule: string) => !statedRules.has(rule) && statedRules.add(rule).has(rule);
   const { steps } = viewOf(trace);

@@ -1,10 +1,10 @@
-import type { BoardCell } from "../../../../render/election-table/table-types.ts";
+import type { ElectionTableCell } from "../../../../render/election-table/table-types.ts";
 import type { Occurrence } from "../../../../trace/query/event-with-line-number.ts";
 import type { Range } from "../../../../trace/query/trace-indexed-by-step-and-type.ts";
 import type { ProtocolRow } from "../../../election-table/protocol-specific-rows-interface.ts";
 import type { PingRoundEvent } from "../../algorithm/events.ts";
 import { listZenEvents, type ZenTrace } from "../../explain/events-to-explanation-entries.ts";
-import type { ZenBoardMessages } from "../en/election-table.ts";
+import type { ZenElectionTableMessages } from "../en/election-table.ts";
 
 /** Nodes that finish pinging within this many ms of each other share one row of the election table. */
 const sameAttemptMs = 1_000;
@@ -19,7 +19,7 @@ export function buildAttemptRows(
   trace: ZenTrace,
   range: Range,
   eligible: number,
-  words: ZenBoardMessages,
+  words: ZenElectionTableMessages,
   check: string,
 ): ProtocolRow[] {
   const attempts: Ping[][] = [];
@@ -45,13 +45,19 @@ export function buildAttemptRows(
   return rows;
 }
 
-export function describeChoice({ chosen }: Pick<PingRoundEvent, "chosen">, words: ZenBoardMessages): string {
+export function describeChoice({ chosen }: Pick<PingRoundEvent, "chosen">, words: ZenElectionTableMessages): string {
   return chosen === null ? words.nobody : words.chooses(chosen);
 }
 
-function rowOf(pings: readonly Ping[], number: number, eligible: number, words: ZenBoardMessages, check: string) {
+function rowOf(
+  pings: readonly Ping[],
+  number: number,
+  eligible: number,
+  words: ZenElectionTableMessages,
+  check: string,
+) {
   const cells = new Map(
-    pings.map(({ event }): [number, BoardCell] => {
+    pings.map(({ event }): [number, ElectionTableCell] => {
       return [event.sid, { text: describeChoice(event, words) }];
     }),
   );

@@ -73,4 +73,4 @@ export const en = {
   } as ShortFactMessages<ZenFact>,
 };
 
-export type ZenBoardMessages = typeof en;
+export type ZenElectionTableMessages = typeof en;

@@ -1,13 +1,13 @@
-import { en as board } from "../../../../locales/en/election-table.ts";
+import { en as electionTable } from "../../../../locales/en/election-table.ts";
 import { plural, sentence, shortServers } from "../../../../locales/en/grammar.ts";
 import { parseSidList } from "../../../../trace/trackers/leadership-tracker.ts";
 import type { ShortFactMessages } from "../../../api/protocol-output-interface.ts";
 import type { ZenFact } from "../../explain/explanation-types.ts";
-import { en as onBoard } from "./election-table.ts";
+import { en as inTable } from "./election-table.ts";
 
 /** The English messages of Elasticsearch's short explanation. */
 export const en: ShortFactMessages<ZenFact> = {
-  ...onBoard.reasons,
+  ...inTable.reasons,
   master({ sid, sees: visibleNodes, newest, alike, need, eligible }) {
     if (visibleNodes.length === 1)
       return `S${sid} is the master: it sees no other master-eligible node, and one node is enough.`;
@@ -26,8 +26,8 @@ export const en: ShortFactMessages<ZenFact> = {
   step: ({ action }) =>
     sentence(
       Array.isArray(action["partition"])
-        ? board.sides(action["partition"].map(parseSidList))
-        : board.step(action, undefined),
+        ? electionTable.sides(action["partition"].map(parseSidList))
+        : electionTable.step(action, undefined),
     ),
   started: () => undefined,
   removed: () => undefined,

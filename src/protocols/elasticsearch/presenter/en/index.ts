@@ -1,9 +1,9 @@
 /** Elasticsearch's messages in English. */
-import { en as board } from "./election-table.ts";
+import { en as electionTable } from "./election-table.ts";
 import { en as words } from "./explain-full.ts";
 import { en as short } from "./explain-short.ts";
 
-export const texts = { board, short, words };
+export const texts = { electionTable, short, words };
 
 /** The Elasticsearch messages that every language must provide. */
 export type ZenMessages = typeof texts;

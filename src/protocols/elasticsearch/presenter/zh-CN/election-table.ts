@@ -1,5 +1,5 @@
 import { duration, servers } from "../../../../locales/zh-CN/grammar.ts";
-import type { ZenBoardMessages } from "../en/election-table.ts";
+import type { ZenElectionTableMessages } from "../en/election-table.ts";
 
 const givenUp = {
   "master-crashed": () => "连接断开",
@@ -16,7 +16,7 @@ export const steppedDown = {
 };
 
 /** The simplified Chinese messages of Elasticsearch's election table. */
-export const zhCN: ZenBoardMessages = {
+export const zhCN: ZenElectionTableMessages = {
   seen: "可见",
   count: (have, of, check) => `${have}/${of}${check === undefined ? "" : " 足够"}`,
   attempts: (first, last) => (first === last ? `第 ${first} 次` : `第 ${first} 到 ${last} 次`),

@@ -1,13 +1,13 @@
-import { zhCN as board } from "../../../../locales/zh-CN/election-table.ts";
+import { zhCN as electionTable } from "../../../../locales/zh-CN/election-table.ts";
 import { servers } from "../../../../locales/zh-CN/grammar.ts";
 import { parseSidList } from "../../../../trace/trackers/leadership-tracker.ts";
 import type { ShortFactMessages } from "../../../api/protocol-output-interface.ts";
 import type { ZenFact } from "../../explain/explanation-types.ts";
-import { zhCN as onBoard } from "./election-table.ts";
+import { zhCN as inTable } from "./election-table.ts";
 
 /** The simplified Chinese messages of Elasticsearch's short explanation. */
 export const zhCN: ShortFactMessages<ZenFact> = {
-  ...onBoard.reasons,
+  ...inTable.reasons,
   master({ sid, sees, newest, alike, need, eligible }) {
     if (sees.length === 1) return `master 是 S${sid}：它看不到其他有 master 资格的节点，而 1 个节点就够。`;
     const rule =
@@ -24,7 +24,7 @@ export const zhCN: ShortFactMessages<ZenFact> = {
         ? "没有 master：没有在线的、有 master 资格的节点。"
         : `没有 master：${eligible} 个有 master 资格的节点中，需要 ${need} 个互相可见，而最多只有 ${most} 个。`,
   step: ({ action }) =>
-    `${Array.isArray(action["partition"]) ? board.sides(action["partition"].map(parseSidList)) : board.step(action, undefined)}。`,
+    `${Array.isArray(action["partition"]) ? electionTable.sides(action["partition"].map(parseSidList)) : electionTable.step(action, undefined)}。`,
   started: () => undefined,
   removed: () => undefined,
   elected: ({ sid, have }) =>

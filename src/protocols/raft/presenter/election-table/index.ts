@@ -1,9 +1,9 @@
 import type { Block } from "../../../../render/document-element-types.ts";
 import { viewOf } from "../../../../trace/query/trace-indexed-by-step-and-type.ts";
 import type { ServerStatus } from "../../../../trace/trackers/server-status.ts";
-import { type BoardOptions, defaultLeaderTitle } from "../../../api/protocol-output-interface.ts";
-import { renderProtocolBoard } from "../../../election-table/build-table.ts";
-import type { BoardExtension } from "../../../election-table/protocol-specific-rows-interface.ts";
+import { defaultLeaderTitle, type ElectionTableOptions } from "../../../api/protocol-output-interface.ts";
+import { renderProtocolElectionTable } from "../../../election-table/build-table.ts";
+import type { ElectionTableExtension } from "../../../election-table/protocol-specific-rows-interface.ts";
 import { explain } from "../../explain/explain.ts";
 import {
   analyzeRun,
@@ -11,20 +11,24 @@ import {
   type RaftTrace,
   type TimedRaftEvent,
 } from "../../explain/reconstruct-run-from-trace.ts";
-import type { RaftBoardMessages } from "../en/election-table.ts";
+import type { RaftElectionTableMessages } from "../en/election-table.ts";
 import { messagesOf } from "../translations.ts";
 import { buildTermRows } from "./rows.ts";
 
 /** Renders Raft's election table, with one row per term, followed by the reasons for the result. */
-export function renderRaftBoard(trace: RaftTrace, options: BoardOptions): Block[] {
-  return renderProtocolBoard(trace, options, createBoardExtension(trace, messagesOf(options.language).board, options));
+export function renderRaftElectionTable(trace: RaftTrace, options: ElectionTableOptions): Block[] {
+  return renderProtocolElectionTable(
+    trace,
+    options,
+    createElectionTableExtension(trace, messagesOf(options.language).electionTable, options),
+  );
 }
 
-function createBoardExtension(
+function createElectionTableExtension(
   trace: RaftTrace,
-  words: RaftBoardMessages,
-  { language, signs }: BoardOptions,
-): BoardExtension<TimedRaftEvent> {
+  words: RaftElectionTableMessages,
+  { language, signs }: ElectionTableOptions,
+): ElectionTableExtension<TimedRaftEvent> {
   const run = analyzeRun(trace);
   const view = viewOf(trace);
   const before = initialMembers(trace);
@@ -62,7 +66,11 @@ function createBoardExtension(
  * Renders the sentences below the election table. They explain the result of each term, and what happened to log
  * entries. Each Raft rule is stated only once.
  */
-function renderReasons(trace: RaftTrace, steps: ReadonlySet<number>, { reasons: say }: RaftBoardMessages): Block[] {
+function renderReasons(
+  trace: RaftTrace,
+  steps: ReadonlySet<number>,
+  { reasons: say }: RaftElectionTableMessages,
+): Block[] {
   const statedRules = new Set<string>();
   const isNew = (rule: string) => !statedRules.has(rule) && statedRules.add(rule).has(rule);
   const parts = explain(trace).parts.filter((_, at) => steps.has(at + 1));

@@ -1,13 +1,13 @@
-import type { BoardCell } from "../../../../render/election-table/table-types.ts";
+import type { ElectionTableCell } from "../../../../render/election-table/table-types.ts";
 import { maxOf, minOf } from "../../../../trace/cluster/stack-safe-min-max.ts";
 import type { ProtocolRow } from "../../../election-table/protocol-specific-rows-interface.ts";
 import type { Candidacy, RaftRun, Step } from "../../explain/reconstruct-run-from-trace.ts";
 import { type Round, roundsOf, votesOf } from "../../explain/voting-rounds.ts";
-import type { RaftBoardMessages } from "../en/election-table.ts";
+import type { RaftElectionTableMessages } from "../en/election-table.ts";
 
 interface Context {
   readonly run: RaftRun;
-  readonly words: RaftBoardMessages;
+  readonly words: RaftElectionTableMessages;
   readonly check: string;
 }
 
@@ -39,7 +39,7 @@ function isWon({ candidacies }: Round): boolean {
   return candidacies.some(({ won }) => won);
 }
 
-function labelOf(rounds: readonly Round[], words: RaftBoardMessages): string {
+function labelOf(rounds: readonly Round[], words: RaftElectionTableMessages): string {
   const terms = rounds.map(({ term }) => term);
   const [first, last] = [minOf(terms), maxOf(terms)];
   return rounds.every(({ pre }) => pre) ? words.before(last) : words.terms(first, last);
@@ -73,9 +73,9 @@ function timeoutLineOf({ event, line }: Candidacy, { events }: Step): number {
   return state?.event.t === event.t ? state.line : line;
 }
 
-function answersOf(rounds: readonly Round[], { majority }: RaftRun, words: RaftBoardMessages) {
+function answersOf(rounds: readonly Round[], { majority }: RaftRun, words: RaftElectionTableMessages) {
   const candidacies = rounds.flatMap((round) => round.candidacies);
-  const cells = new Map<number, BoardCell>();
+  const cells = new Map<number, ElectionTableCell>();
   for (const candidacy of candidacies) addAnswerCells(candidacy, cells, words);
   for (const { event } of candidacies) cells.set(event.sid, { text: event.pre ? words.asks : words.stands });
   const maxVotes = maxOf(candidacies.map((one) => (one.won?.event.votes ?? votesOf(one)).length));
@@ -90,7 +90,11 @@ function answersOf(rounds: readonly Round[], { majority }: RaftRun, words: RaftB
  * Writes each voter's answer into the `cells` of a table row. If a voter answered several candidates, a granted vote is
  * shown rather than a refusal.
  */
-function addAnswerCells({ event, ballots }: Candidacy, cells: Map<number, BoardCell>, words: RaftBoardMessages): void {
+function addAnswerCells(
+  { event, ballots }: Candidacy,
+  cells: Map<number, ElectionTableCell>,
+  words: RaftElectionTableMessages,
+): void {
   for (const { event: ballot } of ballots) {
     if (ballot.granted) cells.set(ballot.sid, { text: event.pre ? words.would : words.votesFor(event.sid) });
     else if (!cells.has(ballot.sid)) cells.set(ballot.sid, { text: words.refuses });

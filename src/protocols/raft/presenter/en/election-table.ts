@@ -99,4 +99,4 @@ export const en = {
   } as ShortFactMessages<RaftFact>,
 };
 
-export type RaftBoardMessages = typeof en;
+export type RaftElectionTableMessages = typeof en;

@@ -1,13 +1,13 @@
-import { en as board } from "../../../../locales/en/election-table.ts";
+import { en as electionTable } from "../../../../locales/en/election-table.ts";
 import { pluralForm, sentence, shortServers } from "../../../../locales/en/grammar.ts";
 import { parseSidList } from "../../../../trace/trackers/leadership-tracker.ts";
 import type { ShortFactMessages } from "../../../api/protocol-output-interface.ts";
 import type { RaftFact } from "../../explain/explanation-types.ts";
-import { en as onBoard } from "./election-table.ts";
+import { en as inTable } from "./election-table.ts";
 
 /** The English messages of Raft's short explanation. */
 export const en: ShortFactMessages<RaftFact> = {
-  ...onBoard.reasons,
+  ...inTable.reasons,
   leads({ leader, term, votes, of: total, behind, split }) {
     const others = votes.filter((sid) => sid !== leader);
     if (others.length === 0) return `S${leader} leads: it is the only server with a vote.`;
@@ -29,8 +29,8 @@ export const en: ShortFactMessages<RaftFact> = {
   step: ({ action }) =>
     sentence(
       Array.isArray(action["partition"])
-        ? board.sides(action["partition"].map(parseSidList))
-        : board.step(action, undefined),
+        ? electionTable.sides(action["partition"].map(parseSidList))
+        : electionTable.step(action, undefined),
     ),
   "leader-gone": ({ alone }, isNew) =>
     alone || !isNew("gone")

@@ -1,6 +1,6 @@
 import { servers } from "../../../../locales/zh-CN/grammar.ts";
 import type { Answer, Entries } from "../../explain/explanation-types.ts";
-import type { RaftBoardMessages } from "../en/election-table.ts";
+import type { RaftElectionTableMessages } from "../en/election-table.ts";
 
 export const entries = ({ first, last }: Pick<Entries, "first" | "last">) =>
   first === last ? `条目 ${first}` : `条目 ${first} 到 ${last}`;
@@ -14,7 +14,7 @@ export function older({ sids, end, candidate }: Answer): string {
 }
 
 /** The simplified Chinese messages of Raft's election table. */
-export const zhCN: RaftBoardMessages = {
+export const zhCN: RaftElectionTableMessages = {
   votes: "得票",
   count: (have, of, check) => `${have}/${of}${check === undefined ? "" : " 过半"}`,
   term: (term) => `term ${term}`,

@@ -1,13 +1,13 @@
-import { zhCN as board } from "../../../../locales/zh-CN/election-table.ts";
+import { zhCN as electionTable } from "../../../../locales/zh-CN/election-table.ts";
 import { servers } from "../../../../locales/zh-CN/grammar.ts";
 import { parseSidList } from "../../../../trace/trackers/leadership-tracker.ts";
 import type { ShortFactMessages } from "../../../api/protocol-output-interface.ts";
 import type { RaftFact } from "../../explain/explanation-types.ts";
-import { zhCN as onBoard } from "./election-table.ts";
+import { zhCN as inTable } from "./election-table.ts";
 
 /** The simplified Chinese messages of Raft's short explanation. */
 export const zhCN: ShortFactMessages<RaftFact> = {
-  ...onBoard.reasons,
+  ...inTable.reasons,
   leads({ leader, term, votes, of, behind, split }) {
     if (votes.length < 2) return `Leader 是 S${leader}：有投票权的只有它一台。`;
     const why = split > 0 ? `它在 term ${term} 最先拉票；此前选票被瓜分。` : "在日志够新的候选者中，它最先拉票。";
@@ -20,7 +20,7 @@ export const zhCN: ShortFactMessages<RaftFact> = {
   "too-few": ({ up, of, need }) =>
     `没有 Leader：需要 ${of} 票中的 ${need} 票，而有投票权的服务器${up === 0 ? "一台都不在线" : `只有 ${up} 台在线`}。`,
   step: ({ action }) =>
-    `${Array.isArray(action["partition"]) ? board.sides(action["partition"].map(parseSidList)) : board.step(action, undefined)}。`,
+    `${Array.isArray(action["partition"]) ? electionTable.sides(action["partition"].map(parseSidList)) : electionTable.step(action, undefined)}。`,
   "leader-gone": ({ alone }, isNew) =>
     alone || !isNew("gone") ? undefined : "跟随者不会收到通知，只能各自等待随机的选举超时到期。",
   likewise: () => undefined,

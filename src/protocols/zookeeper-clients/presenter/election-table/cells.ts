@@ -1,9 +1,9 @@
-import type { BoardCell } from "../../../../render/election-table/table-types.ts";
+import type { ElectionTableCell } from "../../../../render/election-table/table-types.ts";
 import type { ServerState } from "../../../../trace/format/events.ts";
 import type { AnyEvent } from "../../../../trace/format/non-zookeeper-event-types.ts";
 import type { TraceView } from "../../../../trace/query/trace-indexed-by-step-and-type.ts";
 import { absenceOf } from "../../explain/why-server-is-not-a-candidate.ts";
-import type { ZnodeBoardMessages } from "../en/election-table.ts";
+import type { ZnodeElectionTableMessages } from "../en/election-table.ts";
 
 /**
  * Returns a running server's cell in the election table, or undefined for the default cell. A leader that is cut off
@@ -14,9 +14,9 @@ import type { ZnodeBoardMessages } from "../en/election-table.ts";
 export function runningCell<E extends AnyEvent>(
   view: TraceView<E>,
   { sid, state, index }: { readonly sid: number; readonly state: ServerState; readonly index: number },
-  own: { readonly leads: string; readonly follows: BoardCell },
-  words: ZnodeBoardMessages,
-): BoardCell | undefined {
+  own: { readonly leads: string; readonly follows: ElectionTableCell },
+  words: ZnodeElectionTableMessages,
+): ElectionTableCell | undefined {
   if (state === "LEADING") return { text: own.leads, tone: "leads" };
   if (absenceOf(view, sid, index) === "cut-off") return { text: words.cutOff, tone: "gone" };
   if (state === "FOLLOWING") return own.follows;

@@ -2,12 +2,12 @@
  * Builds the election table's rows about a leader znode: who owns it, who is notified of its deletion, and who creates
  * it next.
  */
-import type { BoardCell } from "../../../../render/election-table/table-types.ts";
+import type { ElectionTableCell } from "../../../../render/election-table/table-types.ts";
 import type { AnyEvent } from "../../../../trace/format/non-zookeeper-event-types.ts";
 import type { Range, TraceView } from "../../../../trace/query/trace-indexed-by-step-and-type.ts";
 import type { ProtocolRow } from "../../../election-table/protocol-specific-rows-interface.ts";
 import type { ZnodeEvent } from "../../algorithm/session-and-watch-trace-events.ts";
-import type { ZnodeBoardMessages } from "../en/election-table.ts";
+import type { ZnodeElectionTableMessages } from "../en/election-table.ts";
 
 type ServiceEventOf<T extends ZnodeEvent["type"]> = Extract<ZnodeEvent, { type: T }> & { readonly t: number };
 
@@ -48,7 +48,7 @@ export function buildZnodeRows<E extends AnyEvent>(
   view: TraceView<E>,
   range: Range,
   path: string,
-  words: ZnodeBoardMessages,
+  words: ZnodeElectionTableMessages,
 ): ProtocolRow[] {
   return serviceEventsOfType(view, "znode", range).flatMap(({ event, index }): ProtocolRow[] => {
     if (event.path !== path) return [];
@@ -61,13 +61,13 @@ export function buildZnodeRows<E extends AnyEvent>(
 export function buildDeletionRow<E extends AnyEvent>(
   view: TraceView<E>,
   { event, index }: IndexedEvent<"znode">,
-  words: ZnodeBoardMessages,
+  words: ZnodeElectionTableMessages,
 ): ProtocolRow {
   const { first, last } = findSimultaneousEvents(view, index);
   const fired = serviceEventsOfType(view, "watch", { from: first, to: last + 1 }).filter(
     ({ event: watch }) => watch.change === "fired" && watch.path === event.path,
   );
-  const woken = fired.map(({ event: { sid } }): [number, BoardCell] => [sid, { text: words.woken }]);
+  const woken = fired.map(({ event: { sid } }): [number, ElectionTableCell] => [sid, { text: words.woken }]);
   return { index: first, at: last + 1, label: words.ends(event.owner ?? 0, event.why), cells: new Map(woken) };
 }
 
@@ -95,7 +95,7 @@ function raceRow<E extends AnyEvent>(
   view: TraceView<E>,
   range: Range,
   { event, index }: IndexedEvent<"znode">,
-  words: ZnodeBoardMessages,
+  words: ZnodeElectionTableMessages,
 ): ProtocolRow[] {
   const { path, owner } = event;
   const next = serviceEventsOfType(view, "znode", { from: index + 1, to: range.to }).find(
@@ -106,7 +106,7 @@ function raceRow<E extends AnyEvent>(
       refused.request === "create" && refused.path === path && refused.sid !== owner ? [refused.sid] : [],
   );
   if (owner === null || late.length === 0) return [];
-  const cells = new Map(late.map((sid): [number, BoardCell] => [sid, { text: words.late }]));
+  const cells = new Map(late.map((sid): [number, ElectionTableCell] => [sid, { text: words.late }]));
   cells.set(owner, { text: words.creates, tone: "leads" });
   return [{ index, at: index + 1, label: words.race([...cells.keys()]), cells }];
 }

@@ -38,4 +38,4 @@ export const en = {
 };
 
 /** The messages of the election table for the protocols that elect with znodes. Every language must provide them. */
-export type ZnodeBoardMessages = typeof en;
+export type ZnodeElectionTableMessages = typeof en;

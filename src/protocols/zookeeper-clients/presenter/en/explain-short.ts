@@ -1,4 +1,4 @@
-import { type BoardMessages, en as board } from "../../../../locales/en/election-table.ts";
+import { type ElectionTableMessages, en as electionTable } from "../../../../locales/en/election-table.ts";
 import { sentence } from "../../../../locales/en/grammar.ts";
 import { formatThousands } from "../../../../locales/message-helpers/format-numbers.ts";
 import type { StepAction } from "../../../../trace/format/events.ts";
@@ -20,13 +20,14 @@ export interface SessionShortMessages {
  * Describes a scenario step that partitions the network, in the same words as the election table. Returns undefined for
  * any other step.
  */
-export function describePartition({ partition }: StepAction, words: BoardMessages): string | undefined {
+export function describePartition({ partition }: StepAction, words: ElectionTableMessages): string | undefined {
   return Array.isArray(partition) ? words.sides(partition.map(parseSidList)) : undefined;
 }
 
 /** English messages about sessions, shared by the short explanations of the znode recipes. */
 export const en: SessionShortMessages = {
-  step: (action, command) => sentence(command ?? describePartition(action, board) ?? board.step(action, undefined)),
+  step: (action, command) =>
+    sentence(command ?? describePartition(action, electionTable) ?? electionTable.step(action, undefined)),
   facts: {
     step: ({ action }) => en.step(action),
     expired({ sid, crashed, since, timeout, znodes }, isNew) {

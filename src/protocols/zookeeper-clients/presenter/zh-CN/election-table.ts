@@ -1,12 +1,12 @@
 import { orderedLabel } from "../../../../locales/message-helpers/format-server-lists.ts";
 import { servers } from "../../../../locales/zh-CN/grammar.ts";
-import type { ZnodeBoardMessages } from "../en/election-table.ts";
+import type { ZnodeElectionTableMessages } from "../en/election-table.ts";
 
 /**
  * Simplified Chinese messages of the election table, shared by the protocols whose servers are clients of a ZooKeeper
  * ensemble.
  */
-export const zhCN: ZnodeBoardMessages = {
+export const zhCN: ZnodeElectionTableMessages = {
   woken: "被唤醒",
   creates: "创建",
   late: "晚了",

@@ -1,10 +1,11 @@
 import { formatThousands } from "../../../../locales/message-helpers/format-numbers.ts";
-import { zhCN as board } from "../../../../locales/zh-CN/election-table.ts";
+import { zhCN as electionTable } from "../../../../locales/zh-CN/election-table.ts";
 import { describePartition, type SessionShortMessages } from "../en/explain-short.ts";
 
 /** Simplified Chinese messages about sessions, shared by the short explanations of the znode recipes. */
 export const zhCN: SessionShortMessages = {
-  step: (action, command) => `${command ?? describePartition(action, board) ?? board.step(action, undefined)}。`,
+  step: (action, command) =>
+    `${command ?? describePartition(action, electionTable) ?? electionTable.step(action, undefined)}。`,
   facts: {
     step: ({ action }) => zhCN.step(action),
     expired({ sid, crashed, since, timeout, znodes }, isNew) {
