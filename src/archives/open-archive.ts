@@ -1,4 +1,3 @@
-/** The shell command that unpacks each kind of archive. */
 import { InputError } from "../errors/input-error.ts";
 import { Archive } from "./archive-as-directory.ts";
 import type { ByteSource } from "./byte-stream-interface.ts";
@@ -7,6 +6,7 @@ import { bufferInMemory, type MemoryBudget } from "./memory-budget.ts";
 import { readTarEntries } from "./tar-entries.ts";
 import { readZipEntries } from "./zip-entries.ts";
 
+/** The shell command that unpacks each kind of archive. */
 const commands = { tar: "tar xf", "tar.gz": "tar xzf", zip: "unzip" } as const;
 
 /**

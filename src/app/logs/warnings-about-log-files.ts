@@ -1,4 +1,4 @@
-/** A note for the user about how their logs were interpreted, such as which configuration file was used. */
+/** Defines the notes that tell the user how the logs were read, such as which configuration file was used. */
 
 import type { LocatedError } from "../../errors/input-error.ts";
 import type { LogWarning } from "../../logs/model/log-record-types.ts";

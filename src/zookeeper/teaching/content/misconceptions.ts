@@ -1,4 +1,4 @@
-/** A common misconception: the command that disproves it, and the glossary terms that it relates to. */
+/** Lists common misconceptions about the election, each with a command that disproves it. */
 import type { TermId } from "./glossary-terms.ts";
 
 interface Myth {

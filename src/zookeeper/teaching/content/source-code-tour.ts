@@ -1,5 +1,5 @@
 /**
- * One step of the tour through ZooKeeper's source, which runs from server startup to the end of an election. The text
+ * Lists the stops of the tour through ZooKeeper's source, from server startup to the end of an election. The text
  * is in each language's `source-code-tour.ts`. A test checks the Java names against the real classes.
  */
 import type { JavaBranch } from "../../explain/map-events-to-java-code-branches.ts";
