@@ -10,7 +10,7 @@ export interface SearchProgress {
 
 export interface SearchOptions {
   readonly maxStates: number;
-  /** The search stops at the first state that meets one of these conditions (a bit mask from `Model.labelsOf`). */
+  /** Stop at the first state that meets one of these conditions. The bits are those of `Model.labelsOf`. */
   readonly stopAt?: number;
   readonly onProgress?: ((progress: SearchProgress) => void) | undefined;
 }
@@ -24,9 +24,10 @@ export function bytesPerState({ initial }: Model): number {
 }
 
 /**
- * Visits every reachable state of a model breadth-first, so the paths in the result are shortest paths. States are
- * compared in full, not only by hash. The search stops early after `maxStates` states, or if the model runs out of
- * 16-bit ids.
+ * Visits every reachable state of a model breadth-first, so the paths in the result are shortest paths. A hash
+ * collision cannot hide a state, because whole states are compared.
+ *
+ * The search stops early after `maxStates` states, or if the model throws IdOverflowError.
  */
 export function searchBreadthFirst(model: Model, { maxStates, stopAt = 0, onProgress }: SearchOptions): Exploration {
   const createState = () => {
@@ -39,7 +40,7 @@ export function searchBreadthFirst(model: Model, { maxStates, stopAt = 0, onProg
   const firstWithLabel = new Map<number, number>();
   let [labelsSeen, edges, depth] = [0, 0, 0];
 
-  // `visit` and `expandAll` return false if the search must stop.
+  // Stores a newly reached state. Returns false if the search must stop.
   const visit = ({ ids, words, hash }: typeof state, parent: number): boolean => {
     const outcome = store.add(words, hash, parent);
     if (outcome !== "added") return outcome === "known";
@@ -67,8 +68,8 @@ export function searchBreadthFirst(model: Model, { maxStates, stopAt = 0, onProg
     return true;
   };
 
-  // Returns the actions that lead to a state. Actions are not stored, so find the first one that turns the parent state
-  // into this state.
+  // Returns the actions that lead to a state. Actions are not stored, so each one is found again by trying all actions
+  // on the parent state.
   const pathTo = (index: number): number[] => {
     if (index === 0) return [];
     const path = pathTo(store.parentOf(index));

@@ -1,7 +1,4 @@
-/**
- * The interface between a state-space search (breadth-first or random) and the system that it explores. It is not
- * specific to elections.
- */
+/** The interface between the model checker and the system whose states it explores. It is not specific to elections. */
 
 /** A finite state machine whose states are short arrays of 16-bit ids. */
 export interface Model {
@@ -10,12 +7,12 @@ export interface Model {
   /** The actions are the integers from 0 to `actionCount - 1`. */
   readonly actionCount: number;
   /**
-   * Writes the state after an action to `next`, and returns true. Returns false if the action is not possible.
+   * Applies `action` to `state` and writes the result to `next`. Returns false if the action is not possible.
    *
    * @throws IdOverflowError if the model needs an id that does not fit in 16 bits
    */
   apply(state: Uint16Array, action: number, next: Uint16Array): boolean;
-  /** Returns a bit mask of the conditions that hold in a state, such as "two servers are leading". */
+  /** Returns which conditions are true in a state, such as "two servers are leading". Each condition has one bit. */
   labelsOf(state: Uint16Array): number;
 }
 
@@ -28,7 +25,10 @@ export interface Exploration {
   readonly depth: number;
   /** True if every reachable state was visited. */
   readonly complete: boolean;
-  /** Maps each condition found (a bit from `Model.labelsOf`) to the shortest known list of actions that reaches it. */
+  /**
+   * For each condition that occurred, the shortest known list of actions that leads to it. The key is the condition's
+   * bit in `Model.labelsOf`.
+   */
   readonly paths: ReadonlyMap<number, readonly number[]>;
 }
 

@@ -1,10 +1,10 @@
 import { type Exploration, IdOverflowError, type Model, splitBits } from "./model-interface.ts";
 
 /**
- * Explores a model with `walks` random walks. A walk starts at the initial state and ends when no action is possible.
- * All possible actions are equally likely. The model must have no cycles.
+ * Explores a model with `walks` random walks. Each walk starts at the initial state and takes random actions until none
+ * is possible. The model must have no cycles, or a walk may never end.
  *
- * @param createModel called again whenever the model runs out of ids, which keeps the memory bounded
+ * @param createModel creates the model; called again whenever the model has used up its 16-bit ids
  * @param random returns numbers in [0, 1)
  */
 export function walkRandomly(
@@ -31,8 +31,8 @@ export function walkRandomly(
 }
 
 /**
- * Performs one random walk and returns its number of actions. Updates `paths` if the walk finds a shorter way to a
- * condition of `Model.labelsOf`.
+ * Performs one random walk and returns how many actions it took. Updates `paths` if the walk reaches a condition, such
+ * as "two leaders", in fewer actions than any earlier walk.
  */
 function walkOnce(model: Model, random: () => number, paths: Map<number, readonly number[]>): number {
   let [state, next] = [model.initial.slice(), model.initial.slice()];

@@ -1,4 +1,4 @@
-/** The hash table's maximum size, in slots per storable state. */
+/** The hash table has at most this many slots for each state that the store can hold. */
 export const slotsPerState = 1.4;
 
 /** Returns a 30-bit hash of a state. */
@@ -12,8 +12,8 @@ export function hashOf(state: Uint32Array): number {
 }
 
 /**
- * The states that a search has visited, in order, each with its parent. The arrays are allocated at full size, but the
- * operating system provides memory only for the parts that are written.
+ * Stores the states that a search has visited, each with the state that it was reached from. The arrays are allocated
+ * at full size, but use memory only where they have been written.
  */
 export class StateStore {
   size = 0;
@@ -23,8 +23,9 @@ export class StateStore {
   readonly #words: Uint32Array;
   readonly #parents: Uint32Array;
   /**
-   * A hash table with linear probing; 0 marks a free slot. A slot's low bits hold the state's index plus one. Its high
-   * bits hold part of the state's hash, which rules out most other states without reading them.
+   * A hash table of the states, with linear probing. Each slot is 0 if free, and otherwise holds:
+   * - in its low bits, the state's index plus one
+   * - in its high bits, part of the state's hash, to reject most mismatches quickly
    */
   readonly #slots: Int32Array;
   readonly #indexMask: number;
@@ -41,7 +42,7 @@ export class StateStore {
     this.#slotCount = Math.min(1 << 16, this.#slots.length);
   }
 
-  /** Loads the slot for `hash` into the CPU cache. Call it for several hashes in a row, so the memory reads overlap. */
+  /** Loads the slot for `hash` into the CPU cache. Several calls in a row let the CPU load the slots in parallel. */
   prefetch(hash: number): void {
     this.prefetched |= (this.#slots[hash % this.#slotCount] as number) & 1;
   }

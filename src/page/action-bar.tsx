@@ -8,8 +8,8 @@ import { isLinked } from "../render/election-table/network-faults.ts";
 import { actionsFor, type InsertedStep } from "./scenario-edits/edit-types.ts";
 
 /**
- * An action that is waiting for the user to click servers: the other end of a link to `cut`, or one side of a network
- * `split`.
+ * An action for which the user still has to click servers. A `cut` needs the other end of the link, and a `split` needs
+ * the servers on one side of the partition.
  */
 export interface PendingSelection {
   readonly kind: "cut" | "split";

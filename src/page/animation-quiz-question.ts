@@ -10,9 +10,7 @@ export interface Question {
 
 const maxChoices = 5;
 
-/**
- * Creates a quiz question that asks the user to predict the next scene. Returns undefined if there is nothing to ask.
- */
+/** Creates a quiz question about the next scene. Returns undefined if there is nothing to ask. */
 export function createSceneQuestion(
   animation: Animation,
   scene: Scene,

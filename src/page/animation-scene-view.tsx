@@ -1,7 +1,4 @@
-/**
- * Shows one scene of the animation: its caption, the cluster, the election table, and the controls that play and change
- * the run.
- */
+/** Shows one scene of the animation: its caption, the cluster, the election table and the buttons. */
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { Animation, Scene } from "../render/animation/animation-types.ts";
 import type { PageMessages } from "../render/animation/html-page-data.ts";
@@ -16,7 +13,6 @@ import { ServerDetails } from "./server-details.tsx";
 
 interface Props {
   readonly animation: Animation;
-  /** The index of the current scene. */
   readonly index: number;
   readonly messages: PageMessages;
   readonly isPlaying: boolean;
@@ -28,8 +24,8 @@ interface Props {
   readonly onServer: (server: string | undefined) => void;
   readonly onPlaying: (isPlaying: boolean) => void;
   /**
-   * Applies a user's change to the scenario, and returns false if the change is impossible. Undefined if the page
-   * cannot simulate the scenario.
+   * Applies a user's change to the scenario, and returns false if the change is impossible. This callback is undefined
+   * if the page cannot simulate the scenario.
    */
   readonly onChange: ((change: Change) => boolean) | undefined;
   readonly onUndo: (() => void) | undefined;
@@ -43,7 +39,7 @@ export function Stage({ animation, index, messages, isPlaying, server, notice, .
   const [isQuiz, setQuiz] = useState(false);
   /** The scene for which a quiz question is currently shown, if any. */
   const [askedAt, setAskedAt] = useState<Scene | undefined>(undefined);
-  /** Whether the user's last quiz answer was right, and the scene in which to say so. */
+  /** Whether the user's last quiz answer was right. The result is shown in the scene `at`. */
   const [verdict, setVerdict] = useState<{ readonly at: Scene | undefined; readonly isRight: boolean }>();
   const [picking, setPicking] = useState<PendingSelection | undefined>(undefined);
   const playButton = useRef<HTMLButtonElement>(null);
@@ -194,8 +190,8 @@ function readingMs({ caption }: Scene): number {
 const flightMs = 900;
 
 /**
- * Returns the scene whose server states to draw. After a step forward, it stays `previous` until the moving votes have
- * arrived.
+ * Delays the servers' new states until the animated votes have arrived. After a step forward, returns `previous` while
+ * the votes are moving, and then `scene`.
  */
 function useArrivalDelay(scene: Scene, previous: Scene | undefined): Scene {
   const visited = useRef({ before: scene, now: scene });

@@ -12,7 +12,6 @@ export function saveText(name: string, text: string): void {
   URL.revokeObjectURL(address);
 }
 
-/** Converts a title to a file name by replacing everything except letters and digits with hyphens. */
 export function toSafeFileName(title: string): string {
   return title.replace(/[^\p{L}\p{N}]+/gu, "-");
 }

@@ -13,7 +13,7 @@ async function readEmbedded(id: string): Promise<string | undefined> {
   return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream("gzip"))).text();
 }
 
-/** Runs the simulator's script. The page's content security policy allows inline scripts, but not `eval`. */
+/** Loads the simulator as an inline script, because the page's content security policy forbids `eval`. */
 function loadEngine(source: string): Engine | undefined {
   document.head.append(Object.assign(document.createElement("script"), { textContent: source }));
   return (globalThis as { zkElectEngine?: Engine }).zkElectEngine;

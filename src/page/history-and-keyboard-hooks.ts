@@ -42,9 +42,9 @@ export function useAddress(onLeave: () => void): [Address, Navigate] {
 /** These keys move through the scenes even while a list or the slider has the focus. */
 const steppingKeys = ["ArrowLeft", "ArrowRight", "PageUp", "PageDown"];
 
-/** Calls the action for a pressed key, unless the focused control needs that key. */
+/** Sets up keyboard shortcuts. A shortcut is ignored if the focused control, such as a text field, needs that key. */
 export function useKeys(actions: Readonly<Record<string, (() => void) | undefined>>): void {
-  // A layout effect replaces the key handler immediately, so a key press never acts on the previous scene.
+  // Unlike `useEffect`, this replaces the key handler at once, so a key press never acts on the previous scene.
   useLayoutEffect(() => {
     const onKey = (event: KeyboardEvent) => {
       const { key, target, ctrlKey, metaKey, altKey } = event;

@@ -9,7 +9,7 @@ export interface Address {
   readonly scene?: string | undefined;
   /** The string "questions" if the page shows a lesson's questions. */
   readonly part?: string | undefined;
-  /** The selected column of the table: a server's sid, or the heading of another column, such as ZooKeeper's. */
+  /** The selected column of the election table: a server's sid, or a heading such as "ZooKeeper". */
   readonly server?: string | undefined;
   readonly lang?: string | undefined;
 }

@@ -34,8 +34,7 @@ function measureBlockList(text: string, start: number): Extent | undefined {
   const lineStart = text.lastIndexOf("\n", start) + 1;
   const indent = text.slice(lineStart, start);
   if (indent.trim() !== "") return undefined;
-  // Matches a line that starts a list item or ends the list. Skips blank lines, comments, and lines indented deeper
-  // than the list's dashes.
+  // Matches the next line that starts an item or ends the list. Blank lines, comments and nested lines do not match.
   const outerLine = new RegExp(`^( {0,${indent.length}})(?:(-)(?!\\S)|[^\\s#])`, "gm");
   outerLine.lastIndex = lineStart;
   let count = 0;
@@ -51,8 +50,8 @@ function measureFlowList(text: string, start: number): Extent | undefined {
   token.lastIndex = start;
   let [count, depth] = [1, 0];
   for (let found = token.exec(text)?.[0]; found !== undefined; found = token.exec(text)?.[0]) {
-    // Give up at a comment, a single-quoted string or a string with escapes. A comma inside one would be miscounted as
-    // a list separator.
+    // Give up at a comment, or at a string with single quotes or escapes. A comma inside it would be counted as the
+    // start of another item.
     if (found === '"' || found === "'" || found === "#") return undefined;
     if (found === "[" || found === "{") depth++;
     else if (found === "," && depth === 1) count++;

@@ -13,8 +13,8 @@ const entities: Readonly<Record<string, string>> = {
 };
 
 /**
- * Converts each HTML table row to a tab-separated line, at the same line number if possible. Returns undefined if the
- * text is not HTML or has no table.
+ * Converts each row of an HTML table to a tab-separated line. Rows keep their line numbers if possible. Returns
+ * undefined if the text is not HTML or has no table.
  */
 export function htmlTablesToText(text: string): string | undefined {
   if (!/<t[dh]\b/i.test(text) || !/^\s*</.test(text)) return undefined;

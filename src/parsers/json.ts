@@ -10,18 +10,15 @@ import { quote } from "../errors/quote-value-in-error.ts";
 import { maxDepth } from "../text/limit-json-nesting.ts";
 
 /**
- * Records where each value starts in a JSON text, so that errors can point to it. Parallel arrays take much less memory
- * than one object per value.
+ * Records where each value starts in a JSON text, so that errors can point to it. To save memory, it uses one array per
+ * property instead of one object per value.
  */
 class ValueOffsets {
   /** The field name or list index of each JSON value, in text order. */
   readonly #names: (string | number)[] = [];
   readonly #offsets: number[] = [];
   readonly #keyOffsets: (number | undefined)[] = [];
-  /**
-   * Lets a search skip nested JSON values: `#ends[i]` is the index of the first value that follows value `i` and is not
-   * inside it.
-   */
+  /** For each JSON value, the index just after its last nested value. A search uses it to skip the nested values. */
   readonly #ends: number[] = [];
 
   /** Records where a JSON value starts. Returns an index to pass to `close` when the value ends. */
@@ -48,7 +45,7 @@ class ValueOffsets {
   }
 
   /**
-   * Finds the field or list item `name` inside the value `parent`, and returns its array index. If a field appears
+   * Returns the index of the field or list item `name` inside the JSON value at index `parent`. If a field appears
    * twice, the last one wins.
    */
   #childOf(parent: number, name: string | number): number | undefined {
@@ -68,8 +65,8 @@ export interface ParsedJson {
    */
   data: unknown;
   /**
-   * Returns where the value at `path` starts in the text. If `key` is given, points to that field name inside the
-   * value. For a missing path, points to the nearest parent that exists.
+   * Returns where the value at `path` starts in the text. With `key`, returns where that field name starts inside the
+   * value. If the path does not exist, its nearest existing parent is used.
    */
   offset(path: Path, key?: string): number;
   /** The keys that appear twice in one object. `offset` points to the later one. */

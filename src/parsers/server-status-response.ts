@@ -14,8 +14,8 @@ const roles = "(leader|follower|observer|standalone|read-only)";
 const refused = /^(\w{4}) is not executed because it is not in the whitelist/;
 
 /**
- * Pairs of a server state and the pattern that detects it in a status response. For "role", the state is the word that
- * the pattern captures, such as "leader".
+ * The patterns that detect a server's state in a status response. "role" means that the pattern captures the state,
+ * such as "leader".
  */
 const modePatterns: readonly (readonly [ServerMode | "role", RegExp])[] = [
   ["not-serving", /This ZooKeeper instance is not currently serving requests/],
@@ -48,11 +48,9 @@ export interface StatusFields {
   synced?: number;
   /** The number of voting servers, from the response to mntr. */
   voters?: number;
-  /** The sid of the leader. */
   leader?: number;
   /** The number of requests that the server has received and not yet completed. */
   outstanding?: number;
-  /** The four-letter word that the server refused. */
   refusedCommand?: string;
 }
 
@@ -64,7 +62,6 @@ const numberPatterns = [
   ["outstanding", /^Outstanding: (\d+)|"outstanding_requests" ?: ?(\d+)/],
 ] as const;
 
-/** Extracts values such as the zxid from one line of a status response. */
 export function parseStatusFields(line: string): StatusFields {
   const fields: StatusFields = {};
   const zxid = /^Zxid: (0x[0-9a-f]+)|"last_processed_zxid" ?: ?(\d{1,20})/.exec(line);

@@ -1,14 +1,14 @@
 /** Interprets a small part of shell syntax without running anything: words, variables, and `for` loops over a list. */
 
-/** Maximum number of loop iterations. No ensemble has more servers. */
+/** The maximum number of loop iterations. A loop over the servers of an ensemble never needs more. */
 const maxItems = 100;
 
 const assignment = /^\s*(?:export +|local +|readonly +)?(\w+)=(?:"([^"$`]*)"|'([^']*)'|([^\s"'$`;]+))\s*(?:#.*)?$/;
 const loop = /\bfor (\w+) in ([^;]+?) *(?:; *do\b.*)?$/;
 
 /**
- * Expands the shell variables in the command on lines `from` to `to`. The values come from earlier lines. Inside a
- * `for` loop, returns one copy of the command per iteration.
+ * Returns the shell command on lines `from` to `to`, with its variables replaced by the values set on earlier lines. If
+ * the command is inside a `for` loop, returns one copy per iteration.
  */
 export function unrollLoop(lines: readonly string[], from: number, to: number): string[][] {
   const commandLines = lines.slice(from, to + 1);
@@ -28,7 +28,6 @@ export function unrollLoop(lines: readonly string[], from: number, to: number): 
 }
 
 function expandLine(line: string, values: readonly (readonly [string, string])[]): string {
-  // If a shell variable is assigned several times, the last value wins.
   const known = new Map(values);
   const expanded = expandVariables(line, known);
   return expanded.replace(

@@ -9,7 +9,7 @@ interface Separator {
   readonly isSure?: true;
 }
 
-/** The possible cell separators, most reliable first, including their full-width forms. */
+/** The characters that can separate table cells, most reliable first. Chinese forms such as "，" are included. */
 export const separators: readonly Separator[] = [
   { pattern: /\t/u, isFrame: false, isSure: true },
   { pattern: /[|│┃｜]/u, isFrame: true, isSure: true },
@@ -35,8 +35,8 @@ export interface Row {
 }
 
 /**
- * Builds a table row from plain strings, for input that is not a table. Every cell gets the position `at` in `text`,
- * for error messages.
+ * Builds a table row from plain strings, for input that is not a table. Errors in any of its cells point to offset `at`
+ * in `text`.
  */
 export function rowFromCells(text: string, at: number, cells: readonly string[]): Row {
   const place = positionAt(text, at);

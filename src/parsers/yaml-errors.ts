@@ -103,7 +103,6 @@ export function translateYamlError(error: YAMLError, text: string): YamlProblem 
   return { offset, fault: ["yamlUnexpected", found === "" ? ["end"] : ["written", quote(found)]] };
 }
 
-/** Returns the error for a line that should be `field: value` but is not. */
 function expectedFieldProblem(offset: number, line: string): YamlProblem {
   return { offset, fault: ["expected", ["field", "leader: 3"], ["written", quote(line.trim())]] };
 }
@@ -116,7 +115,6 @@ export function unknownAliasProblem(text: string, name: string): YamlProblem {
   return { offset: Math.max(text.indexOf(`*${name}`), 0), fault: ["yamlSign", "*"] };
 }
 
-/** Returns the offset of the next field name after `offset`. */
 function nextField(text: string, offset: number): number {
   const found = /\s(?=["']?[\w$-]+["']?\s*:)/.exec(text.slice(offset));
   return found ? offset + found.index + 1 : offset;

@@ -9,11 +9,11 @@ export interface ParsedYaml {
   /** The parsed value, or undefined if there are errors. Integers beyond 2^53 are bigints. */
   data: unknown;
   errors: readonly YamlProblem[];
-  /** Set if the text has a YAML syntax error. The text may then be in some other format. */
+  /** Set if the text has a YAML syntax error, which may mean that it is not YAML at all. */
   isBroken?: true;
   /**
-   * Returns where the value at `path` starts in the text. If `key` is given, points to that field name inside the
-   * value. For a missing path, points to the nearest parent that exists.
+   * Returns where the value at `path` starts in the text. With `key`, returns where that field name starts inside the
+   * value. If the path does not exist, its nearest existing parent is used.
    */
   offset(path: Path, key?: string): number;
 }
@@ -42,8 +42,8 @@ export async function readYaml(text: string): Promise<ParsedYaml> {
   if (syntaxErrors.length > 0) return { ...failed(...syntaxErrors), isBroken: true };
   try {
     const data = toPlainData(document.toJS({ maxAliasCount: maxAliases }));
-    // Check the nesting depth of the parsed value too. Aliases, or brackets inside strings, can fool a check of the raw
-    // text.
+    // Check the nesting depth again after parsing. The earlier check of the raw text can be misled by aliases, or by
+    // brackets inside strings.
     if (isValueTooDeep(data)) return failed({ offset: 0, fault: ["deepYaml", maxDepth] });
     return { data, errors: [], offset: (path, key) => nearestOffset(yaml, document, path, key) };
   } catch (error) {

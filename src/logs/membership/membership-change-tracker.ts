@@ -1,4 +1,4 @@
-/** Tracks membership across reconfigurations, based on what leaders and voters log about each other. */
+/** Works out from the logs which servers are members of the ensemble. A reconfiguration can add or remove members. */
 import type { PeerState, TraceServer } from "../../trace/format/events.ts";
 import type { LogRecord } from "../model/log-record-types.ts";
 
@@ -8,8 +8,8 @@ type Role = TraceServer["role"];
 export interface UnlistedServer {
   readonly sid: number;
   /**
-   * The version of the configuration that lacks this server, or 0 for a static zoo.cfg. Null if this server was the
-   * leader and resigned because of a reconfiguration.
+   * The version of the configuration that does not list this server, or 0 for a static zoo.cfg. Null for a leader that
+   * resigned because of a reconfiguration.
    */
   readonly version: bigint | null;
   readonly record: LogRecord;
@@ -40,7 +40,6 @@ const maxSids = 1000;
 export class MemberTracker {
   readonly #listed = new Map<number, Listed>();
   readonly #unlisted = new Map<number, UnlistedServer>();
-  /** The voting members, keyed by sid. Each entry names the leader that the member last connected to. */
   readonly #voters = new Map<number, Voter>();
   /** The time of the last membership change, in ms since 1970. */
   changedMs = Number.NEGATIVE_INFINITY;
@@ -53,12 +52,11 @@ export class MemberTracker {
   add(record: LogRecord, state: PeerState | undefined): void {
     const { entry, sid, ms, tickMs } = record;
     if (entry.kind === "notification") {
-      // The sender of a logged vote is a member, because servers log only votes from members
-      // (FastLeaderElection.validVoter).
+      // The sender must be a member: a server logs no votes from other senders (FastLeaderElection.validVoter).
       const role = entry.state === "OBSERVING" ? "observer" : "participant";
       if (entry.from !== sid) this.#markMember(entry.from, role, ms);
     } else if (tickMs === Number.POSITIVE_INFINITY) {
-      // Skip a record without a timestamp, because it is unknown whether it is newer than other records.
+      // Skip a record without a timestamp, because it may be out of date.
       return;
     } else if (entry.kind === "learner") {
       if (entry.role !== null) this.#markMember(entry.sid, entry.role, ms);
@@ -69,13 +67,13 @@ export class MemberTracker {
     } else if (entry.kind === "failure" && entry.signature === "handed-over") {
       this.#markNonMember(sid, null, record);
     } else if (entry.kind === "reconfigured" && state !== undefined && state !== "LOOKING") {
-      // A follower logs a reconfiguration up to `lagMs` after its leader. A LOOKING server is ignored, because it may
-      // be logging an old one.
+      // Estimate when the membership changed. A follower logs the change up to `lagMs` later than its leader. A LOOKING
+      // server does not count, because it may log a change that happened long ago.
       this.changedMs = Math.max(this.changedMs, state === "LEADING" ? ms : ms - lagMs);
     }
   }
 
-  /** Returns the server's role according to the latest record that shows it as a member. */
+  /** Returns the last known role of server `sid`: participant or observer. */
   roleOf(sid: number): Role | undefined {
     return this.#listed.get(sid)?.role;
   }
@@ -86,8 +84,8 @@ export class MemberTracker {
   }
 
   /**
-   * The servers that a leader logged as non-members. Such a log message expires at the next reconfiguration, or when
-   * the server is seen as a member.
+   * The servers that are not members, according to a leader's log. A server drops off this list at the next
+   * reconfiguration, or when a later log line shows it as a member.
    */
   get outsiders(): UnlistedServer[] {
     return [...this.#unlisted.values()].filter(({ sid, record: { ms } }) => {
@@ -99,7 +97,6 @@ export class MemberTracker {
     return [...this.#voters.values()];
   }
 
-  /** Returns true if the logs show that server `sid` is currently not a member. */
   isNonMember(sid: number): boolean {
     return this.outsiders.some((one) => one.sid === sid);
   }

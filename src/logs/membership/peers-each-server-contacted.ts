@@ -1,6 +1,6 @@
 import type { Entry } from "../model/log-record-types.ts";
 
-/** Within this many ms, a LOOKING server has tried to connect to all its peers. One attempt can take 5 s. */
+/** The time that a LOOKING server needs to try connecting to all its peers, in ms. One attempt can take 5 s. */
 const connectAllMs = 10_000;
 
 /** The maximum number of peers to remember, so that a corrupt log cannot use up the memory. */
@@ -12,8 +12,8 @@ const maxSids = 1000;
  */
 export class ContactedPeerTracker {
   /**
-   * The peers that the server has heard from or tried to reach since its last reconfiguration. Undefined until the
-   * first reconfiguration after a start.
+   * The peers that the server has heard from or tried to reach since its last reconfiguration. Undefined if there has
+   * been no reconfiguration since the server started.
    */
   #contacted: Set<number> | undefined;
 
@@ -27,8 +27,8 @@ export class ContactedPeerTracker {
   }
 
   /**
-   * Returns the `known` peers that were probably removed from the ensemble. A LOOKING server contacts every member, but
-   * it has not contacted these peers.
+   * Returns the peers in `known` that this server has not contacted. They were probably removed from the ensemble,
+   * because a LOOKING server contacts every member.
    *
    * @param lookingMs how long the server has been LOOKING
    */

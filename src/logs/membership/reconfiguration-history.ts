@@ -33,7 +33,7 @@ interface MembershipPeriod {
   readonly record: LogRecord | undefined;
   readonly roles: ReadonlyMap<number, TraceServer["role"]>;
   readonly outsiders: ReadonlySet<number>;
-  /** True if this period may have more members than the logs mention. */
+  /** True if this period may have members that the logs never mention. */
   readonly isPartial: boolean;
 }
 
@@ -73,7 +73,7 @@ class MembershipHistoryBuilder {
   readonly #tracker = new MemberTracker();
   readonly #activities = new Map<number, ServerActivity>();
   readonly #periods: MembershipPeriod[] = [];
-  /** When each former member was found to have left, by sid. Only a later log record can make it a member again. */
+  /** The servers that have left the ensemble. Maps each sid to the time at which its removal was detected. */
   readonly #former = new Map<number, number>();
   #ms = Number.NEGATIVE_INFINITY;
   #periodStart: { readonly record: LogRecord | undefined; ms: number } = {
@@ -81,10 +81,7 @@ class MembershipHistoryBuilder {
     ms: Number.NEGATIVE_INFINITY,
   };
 
-  /**
-   * Processes the next log record. `timed` is a copy of `record` whose time is corrected for differences between
-   * clocks.
-   */
+  /** Processes the next log record. `timed` is the same record with its time corrected for clock skew. */
   add(timed: LogRecord, record: LogRecord): void {
     const { sid, entry, ms } = timed;
     const activity = this.#activities.get(sid) ?? {
@@ -95,8 +92,8 @@ class MembershipHistoryBuilder {
       contacts: new ContactedPeerTracker(),
     };
     this.#activities.set(sid, activity);
-    // Count a "reconfigured" message only if the server is serving. A server that is starting or joining also logs it
-    // for an old configuration, or for the very first one.
+    // This message marks a new reconfiguration only if the server is serving clients. A server that is starting or
+    // joining also logs it when it learns of an existing configuration.
     const isServing = activity.state !== undefined && activity.state !== "LOOKING" && !activity.isJoining;
     if (entry.kind === "reconfigured" && isServing) {
       if (ms - this.#periodStart.ms > sameChangeMs) {
@@ -136,8 +133,8 @@ class MembershipHistoryBuilder {
       const others = sids.filter((sid) => sid !== own);
       return state === "LOOKING" ? contacts.findUncontacted(others, untilMs - sinceMs) : [];
     });
-    // If a LOOKING server never contacted a peer, that peer was removed. This does not apply to observers, which are
-    // never contacted.
+    // A LOOKING server contacts every voting member, so a peer that it skipped must have been removed. Observers are an
+    // exception: they are never contacted.
     const removed = uncontacted.filter((sid) => this.#tracker.roleOf(sid) !== "observer");
     const former = [...this.#former].flatMap(([sid, ms]) => (this.#tracker.lastSeenAsMemberMs(sid) <= ms ? [sid] : []));
     const outsiders = new Set([...this.#tracker.outsiders.map(({ sid }) => sid), ...removed, ...former]);
@@ -166,8 +163,8 @@ function updateActivity(activity: ServerActivity, { entry, ms }: LogRecord): voi
 }
 
 /**
- * Returns the members during one period between reconfigurations. If the logs may have missed some, adds the members of
- * the following period, `next`.
+ * Returns the members during one period between reconfigurations. If the logs give an incomplete list, it is filled up
+ * with the members of the following period (`next`).
  */
 function membershipIn({ roles, outsiders, isPartial }: MembershipPeriod, next: Membership | undefined): Membership {
   const all = new Map(roles);

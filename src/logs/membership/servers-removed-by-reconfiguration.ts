@@ -1,6 +1,6 @@
 /**
- * Detects servers that stop after a reconfiguration. A reconfiguration closes all election connections until the next
- * election, so only the leader notices when a server stops.
+ * Detects servers that stop after a reconfiguration. Normally a broken election connection shows that a server has
+ * stopped. A reconfiguration closes these connections, so only the leader's log shows the stop.
  */
 
 import type { LogRecord } from "../model/log-record-types.ts";
@@ -13,8 +13,8 @@ import type { OrderedRecord } from "../timeline/sort-by-time.ts";
 export const minSurvivalMs = 3000;
 
 /**
- * Drops "closing socket to learner" records that come before the first reconfiguration. They only help to detect
- * servers that stop after a reconfiguration.
+ * Drops the "closing socket to learner" records before the first reconfiguration. `findDepartures` needs only the later
+ * ones.
  */
 export async function* filterDepartureRecords(batches: AsyncGenerator<LogRecord[]>): AsyncGenerator<LogRecord[]> {
   let hasReconfigured = false;
@@ -27,15 +27,15 @@ export async function* filterDepartureRecords(batches: AsyncGenerator<LogRecord[
 }
 
 /**
- * Finds the followers and observers that stopped: the leader closed their connection, and their process never appears
- * again. Returns their sids, keyed by the leader's log record.
+ * Finds the followers and observers that stopped. A server counts as stopped if the leader closed its connection and
+ * its process never appears again.
+ *
+ * @returns a map from the leader's log record to the sid of the stopped server
  */
 export function findDepartures(records: readonly OrderedRecord[]): Map<LogRecord, number> {
   const endMs = records.at(-1)?.ms ?? 0;
   const found = new Map<LogRecord, number>();
-  /**
-   * For each sid, whether the same process is still active later in the logs. The loop below reads the logs backwards.
-   */
+  /** For each sid, whether its process appears again later in the logs. The loop reads the logs backwards. */
   const isActiveLater = new Map<number, boolean>();
   for (const { record, ms } of records.toReversed()) {
     const { sid, entry } = record;

@@ -1,6 +1,5 @@
 import type { StateReason } from "../../trace/format/events.ts";
 
-/** The position and time of a log line. */
 export interface LogPoint {
   /** The time in ms since 1970 (UTC), corrected for differences between the servers' clocks. */
   readonly ms: number;
@@ -47,6 +46,9 @@ export interface ElectionSummary {
     | { readonly kind: "none" };
   /** The log line at which a quorum had synchronized with the new leader, so that clients could be served again. */
   readonly established: LogPoint | null;
-  /** How long the ensemble could not accept writes, in ms, from the failure until `established`. Absent if unknown. */
+  /**
+   * How long the ensemble could not accept writes, in ms: from the failure until a new leader was ready. Absent if
+   * unknown.
+   */
   readonly withoutServiceMs?: number;
 }

@@ -11,8 +11,8 @@ export interface LogRecord {
   /** The 1-based line number. */
   readonly line: number;
   /**
-   * A unique number for one server's lines in one log file (a "stream"). A file usually has one stream, but docker
-   * compose output has one per server.
+   * A number that identifies one server's lines in one log file. Most files contain one server's lines, but the output
+   * of docker compose mixes several servers.
    */
   readonly stream: number;
   /** The sid of the server that wrote the log line. */
@@ -28,7 +28,7 @@ export interface LogRecord {
   readonly cause?: string | undefined;
 }
 
-/** A vote as logged. `leader` is null in the vote of a server that cannot vote (Long.MIN_VALUE). */
+/** A vote as it appears in a log. `leader` is null in an observer's vote, where the log shows Long.MIN_VALUE. */
 export interface LoggedVote {
   readonly leader: number | null;
   readonly zxid: bigint;
@@ -37,16 +37,14 @@ export interface LoggedVote {
   readonly electionEpoch: number;
 }
 
-/**
- * The meaning of a log line, such as "an election starts". Releases 3.4 to 3.9 may word the same `kind` of message
- * differently.
- */
+/** The meaning of a log line, such as "an election starts", independent of its wording in ZooKeeper 3.4 to 3.9. */
 export type Entry =
   /** The process starts ("Starting quorum peer"). `isInferred` is set if the start was inferred from other lines. */
   | { readonly kind: "start"; readonly isInferred?: true }
   /**
-   * An election starts: "New election. My id = 1, proposed zxid=0x0". `zxid` is null if only the LOOKING state was
-   * logged. `isInferred` is set if the entry was inferred from votes.
+   * An election starts: "New election. My id = 1, proposed zxid=0x0".
+   * - `zxid` is null if the log shows only the state LOOKING.
+   * - `isInferred` is set if the log lacks this line, but the votes show that an election started.
    */
   | { readonly kind: "look"; readonly zxid: bigint | null; readonly isInferred?: true }
   /**
@@ -59,9 +57,9 @@ export type Entry =
       /** The state of the server that sent the notification. */
       readonly state: PeerState;
       readonly myState: PeerState;
-      /** The oldest ZooKeeper release that logs notifications in this format. */
+      /** The ZooKeeper release that introduced the format of this log line. */
       readonly release: "3.4.0" | "3.4.6" | "3.6.0";
-      /** Set if the logged "message format version" is 0, which means that the sender runs an older release. */
+      /** Set if the sender runs an old ZooKeeper release, shown by a "message format version" of 0. */
       readonly unversioned?: true;
     }
   /** A reconfiguration restarted the election and reset the electionEpoch to 0 ("Restarting Leader Election"). */
@@ -84,8 +82,8 @@ export type Entry =
       readonly mode: "DIFF" | "SNAP" | "TRUNC" | null;
     }
   /**
-   * A learner starts to synchronize with the leader: "Getting a diff from the leader 0x…". In SNAP mode, `zxid` is null
-   * before 3.4.11 and from 3.5.0 to 3.5.4, because those releases do not log it.
+   * A follower or observer starts to synchronize with the leader: "Getting a diff from the leader 0x…". `zxid` is null
+   * if it was not logged, as in SNAP mode before 3.4.11 and in 3.5.0 to 3.5.4.
    */
   | { readonly kind: "sync"; readonly mode: "DIFF" | "SNAP" | "TRUNC"; readonly zxid: bigint | null }
   /**
@@ -101,10 +99,10 @@ export type Entry =
       readonly tookMs?: number;
     }
   /**
-   * The server stops following, observing or leading. `reason` may be "". `joining` is set if a learner was still
+   * The server stops following, observing or leading. `reason` may be "". `joining` is set if the server was still
    * connecting to its leader or synchronizing.
    *
-   * A learner that loses its leader logs this twice: "Exception when following the leader", then "shutdown Follower".
+   * A follower that loses its leader logs this twice: "Exception when following the leader", then "shutdown Follower".
    */
   | {
       readonly kind: "left";
@@ -122,8 +120,8 @@ export type Entry =
    */
   | { readonly kind: "unreachable"; readonly to: number; readonly address: string }
   /**
-   * A learner has connected to the leader: "Follower sid: 4 : info : …". If the leader's configuration does not list
-   * the learner, `unlisted` holds the version of that configuration.
+   * A follower or observer has connected to the leader: "Follower sid: 4 : info : …". `unlisted` is set if the leader's
+   * configuration does not list that server. Its value is the configuration's version.
    */
   | {
       readonly kind: "learner";
@@ -170,10 +168,10 @@ export interface Pattern {
    */
   readonly words: readonly string[];
   /**
-   * Parses a message, or returns undefined if it is a different message.
+   * Parses the message of a log line. Returns undefined if the message does not match this pattern.
    *
-   * @param message the text after the layout's timestamp, level, thread and class; it may be truncated at 64 KiB
-   * @param thread the thread name, or else the class name, or "" if the layout has neither
+   * @param message the text after the timestamp, level, thread and class; it may be truncated at 64 KiB
+   * @param thread the thread name, or else the class name, or "" if the line has neither
    */
   readonly parse: (message: string, thread: string) => Entry | undefined;
 }

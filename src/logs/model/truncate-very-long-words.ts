@@ -1,14 +1,14 @@
 /**
- * Shortens extremely long words and runs of spaces in input lines, because many regular expressions take quadratic time
- * on them. Cutting off the whole line instead would lose the end of a long Java command line or JSON object.
+ * Shortens extremely long words and runs of spaces in the input, because they make regular expressions very slow
+ * (quadratic time). The rest of the line is kept, since the end of a long Java command or JSON object matters.
  */
 
 /** Words and runs of spaces are shortened to this length, which still fits the longest Linux path. */
 export const maxRun = 4096;
 
 /**
- * Three kinds of character: word characters, spaces and separators. Long runs of one kind are shortened. Separators end
- * a word, so compact JSON is not treated as one long word.
+ * The characters that form a word, a run of spaces, and a run of separators. Quotes, commas and semicolons are
+ * separators, so JSON without spaces does not count as one long word.
  */
 const classes = ['[^\\s",;]', "[^\\S\\r\\n]", '[",;]'];
 const longRun = new RegExp(classes.map((one) => `(?<!${one})${one}{${maxRun + 1},}`).join("|"), "g");

@@ -40,7 +40,7 @@ const chineseMessages: readonly (readonly [RegExp, string])[] = [
   [/代理抛出异常错误/g, "Exception thrown by the agent "],
 ];
 
-/** Search keywords for Chinese shell errors, in UTF-8 and GBK, as strings with one character per byte. */
+/** Keywords for finding Chinese shell errors in a log. Each character stands for one byte of UTF-8 or GBK. */
 export const shellErrorKeywords: readonly string[] = [
   ...["没有那个文件或目录", "权限不够", "未找到命令", "不是内部或外部命令", "未预期的记号", "未预期的符号"].map(
     (text) => String.fromCharCode(...new TextEncoder().encode(text)),
@@ -73,7 +73,7 @@ function chineseDigitValue(digit: string): number {
   return digit === "" ? 0 : "一二三四五六七八九".indexOf(digit) + 1;
 }
 
-/** The English message to assume for each Java network exception if its logged message cannot be translated. */
+/** The usual English message of each Java network exception. It replaces a message that cannot be translated. */
 const defaultMessageByException: Readonly<Record<string, string>> = {
   "java.net.ConnectException": "Connection refused",
   "java.net.NoRouteToHostException": "No route to host",

@@ -34,11 +34,11 @@ export const connectionErrorPatterns: readonly Pattern[] = [
     ["We got a connection request from a server with our own ID"],
     /^We got a connection request from a server with our own ID/,
   ),
-  // The peer of a broken connection has the same sid as this server (QuorumCnxManager.RecvWorker.run). Older releases
-  // accept connections from such a peer.
+  // A connection broke, and the peer has the same sid as this server (QuorumCnxManager.RecvWorker.run). This reveals a
+  // duplicate sid in older releases, which do not reject such connections.
   defineFailure("own-id", ["Connection broken for id"], /^Connection broken for id (\d+), my id = \1(?!\d)/),
-  // The server closes its connection to a peer with a larger sid, and waits for that peer to connect back. Logged by
-  // QuorumCnxManager.startConnection, or before 3.5 by initiateConnection, which prints the peer's sid first.
+  // The server closes its connection to a peer with a larger sid, and waits for that peer to connect back
+  // (QuorumCnxManager.startConnection). Before 3.5, initiateConnection logs this, with the peer's sid first.
   defineFailure(
     "smaller-id",
     ["Have smaller server identifier"],
@@ -53,8 +53,8 @@ export const connectionErrorPatterns: readonly Pattern[] = [
     ["Couldn't find the leader with id"],
     /^Couldn't find the leader with id ?= ?(?<leader>-?\d+)/,
   ),
-  // TLS host name verification failed (ZKTrustManager.performHostVerification). Only the server that checks the
-  // certificate logs this reason. The other server only learns that its certificate was rejected.
+  // A peer's TLS certificate does not match its host name (ZKTrustManager.performHostVerification). Only the server
+  // that checks the certificate logs this; the peer is not told the reason.
   defineFailure("host-unverified", ["Failed to verify host"], /^Failed to verify host(?:name| address): (?<host>\S+)$/),
   // The first read or write on an election connection failed, because of TLS or because the peer disconnected
   // (QuorumCnxManager.handleConnection, startConnection).

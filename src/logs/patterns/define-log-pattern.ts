@@ -5,10 +5,10 @@ import type { Entry, Pattern } from "../model/log-record-types.ts";
 const maxTextLength = 300;
 
 /**
- * Defines how to find and parse one failure message in a log. The result's `args` are the expression's named groups,
- * plus the message as `text`.
+ * Creates the pattern for one failure message in a log. The parsed entry's `args` hold the named groups of
+ * `expression`, and the message itself as `text`.
  *
- * @param signature the identifier by which other code recognizes this message, such as "own-id"
+ * @param signature the name by which other code refers to this message, such as "own-id"
  * @param words the search keywords; see {@link Pattern}
  */
 export function defineFailure(signature: string, words: readonly string[], expression: RegExp): Pattern {
@@ -29,9 +29,9 @@ function shorten(text: string): string {
 }
 
 /**
- * A parsed log message, plus two facts from its thread name:
+ * A parsed log message, with two details taken from the name of the thread that logged it:
  * - `isClosed`: the server has no client port
- * - `handler`: the address of the learner that this LearnerHandler thread serves
+ * - `handler`: the address of the follower or observer that the message is about
  */
 export type ThreadAwareEntry = Entry & { readonly isClosed?: true; readonly handler?: string };
 
@@ -42,10 +42,9 @@ export type ThreadAwareEntry = Entry & { readonly isClosed?: true; readonly hand
 const learnerHandlerThread = /^LearnerHandler-\/?(\S+:\d+)/;
 
 /**
- * Extends a pattern so that it also reads the thread name (see `ThreadAwareEntry`).
+ * Extends a pattern so that it also reads details from the thread name (see `ThreadAwareEntry`).
  *
- * Since 3.5.5, the QuorumPeer thread's name includes the client ports. If a port is set in a `server.N` line, nothing
- * else in the log shows it.
+ * Since 3.5.5, the thread name shows the client ports. Other log lines miss a port that is set in a `server.N` line.
  */
 export function withClientPortCheck({ words, parse }: Pattern): Pattern {
   const isClosed = (thread: string) => thread.includes("(plain=disabled)(secure=disabled)");

@@ -13,8 +13,8 @@ import {
 /**
  * Search keywords for log messages that are just a state, such as LOOKING.
  *
- * Longer keywords are faster to find, so each includes the character before the state, such as a colour code's "m".
- * ":LOOKING" also appears inside notifications, so it counts only at the end of a line.
+ * Longer keywords are faster to find, so each includes the character before the state ("m" ends a colour code).
+ * ":LOOKING" must end the line, because it also appears in the middle of every logged vote.
  */
 const stateWords = ["LOOKING", "FOLLOWING", "LEADING", "OBSERVING"].flatMap((state) => [
   ...[" ", "m", "\t", "\n", '"', "=", "|", "]"].map((before) => `${before}${state}`),
@@ -105,8 +105,8 @@ function parsePhase(message: string): Entry | undefined {
 }
 
 /**
- * Parses "Starting quorum peer" (QuorumPeerMain.runFromConfig), which includes the myid since 3.5.5. Ignores the
- * identical DEBUG message of the QuorumPeer thread.
+ * Parses "Starting quorum peer" (QuorumPeerMain.runFromConfig). Since 3.5.5, the message includes the myid. The
+ * QuorumPeer thread logs the same text at DEBUG level, and that copy is ignored.
  */
 function parseStart(message: string, thread: string): Entry | undefined {
   if (!/^Starting quorum peer(?:, myid=\d+)?$/.test(message)) return undefined;
@@ -129,8 +129,8 @@ function parseSync(message: string): Entry | undefined {
 }
 
 /**
- * Matches a new leader's "Have quorum of supporters" (Leader.startZkServer). Since 3.4.6, it lists their sids. During a
- * reconfiguration, it has one list per configuration.
+ * Matches "Have quorum of supporters", which a new leader logs (Leader.startZkServer). Since 3.4.6, the message lists
+ * the supporters' sids. During a reconfiguration, there is one list per configuration.
  */
 const supporters = new RegExp(
   `^Have quorum of supporters(?:, sids: \\[([\\d\\s,[\\]]*)\\])?; starting up and setting last processed zxid: ${long}$`,
@@ -143,7 +143,7 @@ function parseQuorum(message: string): Entry | undefined {
   return { kind: "quorum", sids: [...sids].sort((a, b) => a - b), zxid: parseJavaLong(match[2]) };
 }
 
-/** The time to load a snapshot is recorded only if it is at least this many ms. */
+/** Loading a snapshot counts as slow if it takes at least this many ms. */
 const slowLoadMs = 10_000;
 
 /** Parses "Snapshot loaded in … ms, highest zxid is …" (ZKDatabase.loadDataBase, since 3.6). */
@@ -184,7 +184,7 @@ function parseExit(message: string): Entry | undefined {
 /** Parses "Connection broken for id …" (QuorumCnxManager.RecvWorker.run). */
 function parseBroken(message: string): Entry | undefined {
   const match = /^Connection broken for id (\d{1,16}), my id = (\d+)(?:, error = ?)?$/.exec(message);
-  // Skip the message if the peer has the same id as this server. The `own-id` failure pattern handles that case.
+  // Skip a connection between two servers with the same sid. The `own-id` pattern reports that as an error.
   const to = match && match[1] !== match[2] ? parseSid(match[1] as string) : undefined;
   return to === undefined ? undefined : { kind: "broken", to };
 }

@@ -6,9 +6,9 @@
 import type { Pattern } from "../model/log-record-types.ts";
 import { defineFailure } from "./define-log-pattern.ts";
 
-// The first words of each error message. The ZooKeeper classes that log them are, in order: SecretUtils, X509Util,
-// ZKConfig; MetricsProviderBootstrap; NIOServerCnxnFactory, NettyServerCnxnFactory; ZooKeeperServer; FileTxnSnapLog;
-// CommitProcessor; SaslServerCallbackHandler, SecurityUtils; ServiceUtils.
+// The first words of each error message. ZooKeeper logs them in these classes: SecretUtils, X509Util, ZKConfig,
+// MetricsProviderBootstrap, NIOServerCnxnFactory, NettyServerCnxnFactory, ZooKeeperServer, FileTxnSnapLog,
+// CommitProcessor, SaslServerCallbackHandler, SecurityUtils and ServiceUtils.
 const texts = [
   ...[
     "Exception occurred when reading secret from file",

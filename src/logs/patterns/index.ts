@@ -9,7 +9,7 @@ import { truncatedPatterns } from "./truncated-messages.ts";
 
 /**
  * The patterns for all failure messages in the logs of ZooKeeper 3.4 to 3.9. Normal election messages are in
- * `election.ts`.
+ * `election-messages.ts`.
  */
 export const failurePatterns: readonly Pattern[] = [
   ...startupErrorPatterns,

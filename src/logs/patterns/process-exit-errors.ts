@@ -27,11 +27,11 @@ export const exitErrorPatterns: readonly Pattern[] = [
     ],
     /^(?:(?:Error: )?Could not find or load main class|错误[:：] ?找不到或无法加载主类|Error occurred during initialization of VM|(?!Caused by).*UnsupportedClassVersionError|There is insufficient memory for the Java Runtime|JAVA_HOME is (?:not|incorrectly) set|(?:Error: )?Exception thrown by the agent|(?:Error: )?JMX connector server communication error|Exception in thread "main" (?=javax?\.|com\.sun\.|sun\.|jdk\.|org\.(?:slf4j|eclipse\.jetty|apache\.(?:log4j|logging|jute|zookeeper\.(?!KeeperException)))|ch\.qos\.|io\.(?:netty|prometheus)\.)|Unrecognized (?:VM )?option|Invalid (?:maximum|initial) heap size|Could not create the Java Virtual Machine|Could not reserve enough space|Error opening zip file or JAR manifest missing|Failed to start thread .*pthread_create failed|java\.lang\.NullPointerException: Cannot invoke "jdk\.internal)/,
   ),
-  // A start script failed: a shell error, or an error from Docker, Bitnami, Strimzi, Confluent's dub or HBase's
+  // A start script failed. The error comes from the shell, Docker, Bitnami, Strimzi, Confluent's dub or HBase's
   // HQuorumPeer.
   //
-  // An error from `grep` counts only if its path contains `/bin/../`, as in zkServer.sh. Otherwise the user may have
-  // run `grep` by hand.
+  // An error from `grep` may come from a command that the user typed. It counts only if the file's path contains
+  // `/bin/../`, as the paths in zkServer.sh do.
   defineFailure(
     "script-failed",
     [
@@ -74,7 +74,7 @@ export const exitErrorPatterns: readonly Pattern[] = [
     /^(?:(?:e?grep|awk|source|\.): |cat: can't open )['"‘]?(?=\/)(?!\S*log(?:4j|back))\S+\.(?:cfg|properties)['"’]?: No such file or directory$/,
   ),
   // A server thread died from an uncaught exception (NIOServerCnxnFactory, NettyServerCnxnFactory,
-  // ZooKeeperThread.handleException). The JVM's "Exception in thread" counts only if it names a ZooKeeper thread.
+  // ZooKeeperThread.handleException). "Exception in thread" must name a ZooKeeper thread, since any JVM can print it.
   defineFailure(
     "thread-died",
     ["Thread Thread[", "Exception occurred from thread", 'Exception in thread "'],
@@ -93,9 +93,9 @@ export const exitErrorPatterns: readonly Pattern[] = [
     ["but next pending txn 0x", "Not able to truncate the log", "Got unexpected packet from leader", ". Exiting"],
     /^(?:Committing zxid .* but next pending txn |Not able to truncate the log|Got unexpected packet from leader|Throttled request .*Exiting)/,
   ),
-  // The JVM ran out of memory. The JVM prints this itself, or any thread logs it as an exception.
+  // The JVM ran out of memory. The error can appear anywhere in a line.
   defineFailure("out-of-memory", ["OutOfMemoryError"], /\bjava\.lang\.OutOfMemoryError(?:: (?<reason>.+))?/),
-  // The disk is full or read-only. The exception line is enough, because the log message above it may be missing.
+  // The disk is full or read-only. This matches the exception itself, because the log message above it may be missing.
   defineFailure(
     "disk-error",
     [": No space left on device", ": Read-only file system"],

@@ -3,8 +3,8 @@ import { defineFailure } from "./define-log-pattern.ts";
 
 /** Errors that a server survives but that indicate a fixable problem. */
 export const recoverableErrorPatterns: readonly Pattern[] = [
-  // The dynamic configuration file could not be written (QuorumPeer.setLastSeenQuorumVerifier and setQuorumVerifier).
-  // "Error closing file" also means that file.
+  // The dynamic configuration file could not be written or closed (QuorumPeer.setLastSeenQuorumVerifier and
+  // setQuorumVerifier).
   defineFailure(
     "members-unwritten",
     ["Error writing next dynamic config file to disk", "Error closing file"],
@@ -118,8 +118,8 @@ export const recoverableErrorPatterns: readonly Pattern[] = [
   ),
   // The server could not delete a file while truncating its transaction log (FileTxnLog.truncate).
   defineFailure("log-uncut", ["Unable to truncate "], /^Unable to truncate (?<path>\S+)$/),
-  // The transaction log is too short to verify the snapshot's checksum ("digest"). Logged by FileTxnSnapLog.restore
-  // since 3.6.
+  // The transaction log ends too early, so the snapshot's checksum ("digest") cannot be verified
+  // (FileTxnSnapLog.restore, since 3.6).
   defineFailure(
     "log-short",
     [" is not covering the snapshot digest"],
@@ -150,8 +150,8 @@ export const recoverableErrorPatterns: readonly Pattern[] = [
 ];
 
 /**
- * Parses "Got zxid X expected Y" if the follower missed a proposal: X is higher than Y, in the same epoch. ZooKeeper
- * also logs this for a first or repeated proposal, which is harmless.
+ * Parses "Got zxid X expected Y". The follower missed a proposal if X is higher than Y and in the same epoch. Otherwise
+ * the message is harmless (a first or repeated proposal), and the result is undefined.
  */
 function parseGap(message: string): Entry | undefined {
   const [, epoch, got, next, due] =

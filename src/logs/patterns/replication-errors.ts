@@ -1,7 +1,7 @@
 import type { Pattern } from "../model/log-record-types.ts";
 import { defineFailure } from "./define-log-pattern.ts";
 
-/** Messages in which a leader loses a learner or hands over the leadership. */
+/** Messages that a leader logs when it loses a follower or observer, or hands over the leadership. */
 export const departurePatterns: readonly Pattern[] = [
   // The leader closes its connection to a learner, and names the learner's sid (LearnerHandler.closeSocket, since 3.6).
   defineFailure(
@@ -9,7 +9,7 @@ export const departurePatterns: readonly Pattern[] = [
     ["closing socket to learner "],
     /^(?:Synchronously|Asynchronously) closing socket to learner (?<id>\d{1,15})\.?$/,
   ),
-  // Leader.tryToCommit: a reconfiguration makes another server the leader.
+  // A reconfiguration makes another server the leader (Leader.tryToCommit).
   defineFailure(
     "handed-over",
     ["designated leader anymore"],
@@ -19,36 +19,36 @@ export const departurePatterns: readonly Pattern[] = [
 
 /** Messages about problems after a leader has been elected. */
 export const replicationErrorPatterns: readonly Pattern[] = [
-  // An exception made the server stop leading or following (QuorumPeer.run). On a leader, it shows which step timed
-  // out: Leader.getEpochToPropose or waitForEpochAck.
+  // An exception made the server stop leading or following (QuorumPeer.run). On a leader, the stack trace shows which
+  // step timed out: Leader.getEpochToPropose or waitForEpochAck.
   defineFailure("peer-exception", ["Unexpected exception"], /^Unexpected exception$/),
-  // Learner.connectToLeader (LeaderConnector since 3.6): the connection to the leader's quorum port failed.
+  // The server could not connect to its leader's quorum port (Learner.connectToLeader; LeaderConnector since 3.6).
   defineFailure(
     "leader-refused",
     [", connecting to "],
     /^Unexpected exception, ?(?:[\w ]+\. ?)?tries=\d+, (?:remaining init limit=-?\d+, )?connecting to (?<address>\S+)$/,
   ),
-  // LearnerHandler.run: the leader's connection to a learner failed.
+  // The leader's connection to a follower or observer failed (LearnerHandler.run).
   defineFailure(
     "learner-broken",
     ["Unexpected exception causing shutdown while sock", "Unexpected exception in LearnerHandler"],
     /^Unexpected exception (?:causing shutdown while sock still open|in LearnerHandler)/,
   ),
-  // LearnerHandler.run, up to 3.5: a follower has finished synchronizing.
+  // The leader logs that a follower has finished synchronizing (LearnerHandler.run, up to 3.5).
   defineFailure(
     "synchronised",
     ["Received NEWLEADER-ACK message from "],
     /^Received NEWLEADER-ACK message from (?<id>\d{1,15})$/,
   ),
-  // Learner.syncWithLeader, since 3.6: the learner has finished synchronizing and starts serving.
+  // A follower or observer has finished synchronizing and starts serving (Learner.syncWithLeader, since 3.6).
   defineFailure("up-to-date", ["Learner received UPTODATE message"], /^Learner received UPTODATE message$/),
   ...departurePatterns,
   // The leader's connection to a learner has ended (LearnerHandler.run, in every release).
   defineFailure("goodbye", ["******* GOODBYE "], /^\*+ GOODBYE (?<address>\S+) /),
-  // NIOServerCnxn, NettyServerCnxn: a client is rejected because the server has no leader or has not started.
+  // A client is rejected because the server has no leader or has not started (NIOServerCnxn, NettyServerCnxn).
   defineFailure("not-running", ["ZooKeeperServer not running", ": ZK down"], /ZooKeeperServer not running|: ZK down$/),
-  // The thread that prepares requests ended (PrepRequestProcessor.run). This is normal at shutdown. Up to 3.4.6, an
-  // exception can also end the thread while the server remains the leader.
+  // The thread that prepares client requests has ended (PrepRequestProcessor.run). This is normal at shutdown. Up to
+  // 3.4.6, the thread can also crash in a leader that keeps running.
   defineFailure("requests-end", ["PrepRequestProcessor exited loop!"], /^PrepRequestProcessor exited loop!$/),
   // An exception occurred on a client connection (NettyServerCnxnFactory.CnxnChannelHandler). Releases 3.6.0 to 3.6.3
   // and 3.7.0 log this if clients connect while there is no leader.
@@ -78,7 +78,8 @@ export const replicationErrorPatterns: readonly Pattern[] = [
     [" as it has seen zxid 0x"],
     /^(?:[\w.$]+: )?Refusing session.* as it has seen zxid 0x[0-9a-f]+ our last zxid is 0x[0-9a-f]+/,
   ),
-  // LearnerMaster, LearnerHandler.ping: a proposal was not acknowledged within syncLimit ticks.
+  // The leader drops a follower that did not acknowledge a proposal within syncLimit ticks (LearnerMaster,
+  // LearnerHandler.ping).
   defineFailure(
     "transaction-timeout",
     ["due to transaction timeout"],
@@ -91,7 +92,7 @@ export const replicationErrorPatterns: readonly Pattern[] = [
     ["is not the designated leader"],
     /^This leader is not the designated leader, it will be initialized with allowedToCommit = false/,
   ),
-  // QuorumPeer.updateVote: a reconfiguration names the new leader without an election.
+  // A reconfiguration names the new leader without an election (QuorumPeer.updateVote).
   defineFailure("suggested-leader", ["Suggested leader: "], /^Suggested leader: (?<leader>\d{1,15})$/),
   // The server runs 3.9.0 to 3.9.2, according to the version in its log (Environment.logEnv). These releases send an
   // extra byte that clients older than 3.4 do not expect (ZOOKEEPER-4814).
@@ -106,8 +107,8 @@ export const replicationErrorPatterns: readonly Pattern[] = [
     ["Connection request from old client"],
     /^Connection request from old client \/?(?<client>\S+):\d+; will be dropped/,
   ),
-  // A reconfiguration was refused (PrepRequestProcessor, since 3.5). The client's version of the error also matches,
-  // because Kubernetes operators log it.
+  // A reconfiguration was refused (PrepRequestProcessor, since 3.5). The exception that the client receives matches
+  // too, because it appears in the logs of Kubernetes operators.
   defineFailure(
     "reconfig-refused",
     [
@@ -134,7 +135,7 @@ export const replicationErrorPatterns: readonly Pattern[] = [
     ["Detected pause in JVM or host machine"],
     /^Detected pause in JVM or host machine \(eg GC\): pause of approximately (?<ms>\d+) ?ms/,
   ),
-  // BinaryInputArchive.checkLength: a packet exceeds jute.maxbuffer.
+  // A packet is larger than jute.maxbuffer (BinaryInputArchive.checkLength).
   defineFailure("too-long", ["Unreasonable length"], /Unreasonable length ?= ?(?<length>-?\d+)/),
   // A message on the client port has an invalid length (NIOServerCnxn.readLength, NettyServerCnxn.receiveMessage). The
   // log line names the client since 3.8.
@@ -157,8 +158,8 @@ export const replicationErrorPatterns: readonly Pattern[] = [
     ["is less than our accepted epoch"],
     /^Proposed leader epoch (?<leader>\S+) is less than our accepted epoch (?<accepted>\S+)/,
   ),
-  // TLS between servers has no key store (X509Util.createSSLContextAndOptionsFromConfig). Warnings about other stores
-  // are ignored: Java has a default trust store, and clients need no keys.
+  // No key store is configured for TLS between servers (X509Util.createSSLContextAndOptionsFromConfig). A missing trust
+  // store or client key store is harmless, so those warnings do not match.
   defineFailure(
     "no-key-store",
     ["ssl.quorum.keyStore.location not specified"],

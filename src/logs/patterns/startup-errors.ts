@@ -53,18 +53,19 @@ export function isBeforeStart(entry: Entry): boolean {
 
 /** Messages about errors that prevent a server from starting or from taking part in elections. */
 export const startupErrorPatterns: readonly Pattern[] = [
-  // The server uses hierarchical quorums (QuorumHierarchical.parse). It logs only three counts (weights, grouped
-  // servers, groups), so the line is found by the class name.
+  // The server uses hierarchical quorums (QuorumHierarchical.parse). The message is just three numbers, such as "9, 9,
+  // 3", so the search keyword is the class name.
   defineFailure("hierarchical", ["QuorumHierarchical"], /^\d+, \d+, \d+$/),
   ...ensembleIdentityPatterns,
   hostPattern,
-  // The server is starting (ServerCnxnFactory.initMaxCnxns, since 3.6). This is the only sign of a start at WARN level.
+  // The server is starting (ServerCnxnFactory.initMaxCnxns, since 3.6). If the log level is WARN, no other line shows a
+  // start.
   defineFailure("begins", ["maxCnxns is not configured"], /^maxCnxns is not configured/),
-  // QuorumPeerMain.main: the exception below says what is wrong with zoo.cfg or myid (QuorumPeerConfig.parse).
+  // zoo.cfg or myid is invalid (QuorumPeerMain.main). The exception below this log line gives the reason
+  // (QuorumPeerConfig.parse).
   defineFailure("invalid-config", ["Invalid config, exiting abnormally"], /^Invalid config, exiting abnormally/),
   abortedPattern,
-  // The server's myid is in no `server.N` line (QuorumPeer.start). Some layouts print this exception on the same line
-  // as the log message.
+  // The server's myid is not listed in any `server.N` line (QuorumPeer.start).
   defineFailure("not-in-list", ["not in the peer list"], /My id (?<id>-?\d+) not in the peer list/),
   // The myid file is missing (QuorumPeerConfig.checkValidity since 3.5, parseProperties before that).
   defineFailure("myid-missing", ["myid file is missing"], /(?<!\S)(?<path>\S*)\bmyid file is missing/),
@@ -76,7 +77,8 @@ export const startupErrorPatterns: readonly Pattern[] = [
     ["Peer type from servers list"],
     /^Peer type from servers list \((?<listed>\w+)\) doesn't match peerType \((?<type>\w+)\)/,
   ),
-  // The data folder is empty, with db.autocreate=false and no "initialize" file (FileTxnSnapLog.restore, since 3.6).
+  // The data folder is empty, and db.autocreate=false forbids a new database without an "initialize" file
+  // (FileTxnSnapLog.restore, since 3.6).
   defineFailure("no-database", ["Unexpected empty data tree"], /^Unexpected empty data tree, setting zxid to -1/),
   // The committed transactions have a gap (ZKDatabase.addCommittedProposal, since 3.9.4). An exception with the same
   // text follows.

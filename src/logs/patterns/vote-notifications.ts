@@ -10,7 +10,7 @@ type Notification = Extract<Entry, { kind: "notification" }>;
 const observerLeader = "-9223372036854775808";
 
 const state = "(LOOKING|FOLLOWING|LEADING|OBSERVING)";
-/** Matches a Java long. 3.4.0 prints it in decimal, and later versions in hexadecimal. */
+/** Matches a Java long. ZooKeeper 3.4.0 logs it in decimal, and later releases in hexadecimal. */
 const long = "(0x[0-9a-f]{1,16}|-?\\d{1,19})";
 const sid = "(\\d{1,19})";
 const leader = "(-?\\d{1,19})";
@@ -108,7 +108,10 @@ const updating = new RegExp(
   `^Updating proposal: ${sid} \\(newleader\\), ${long} \\(newzxid\\), ${leader} \\(oldleader\\), ${long} \\(oldzxid\\)$`,
 );
 
-/** Parses the DEBUG message of FastLeaderElection.updateProposal. */
+/**
+ * Parses "Updating proposal: …", which a server logs when it changes its vote (FastLeaderElection.updateProposal, at
+ * DEBUG level).
+ */
 export function parseProposal(message: string): Entry | undefined {
   const match = updating.exec(message);
   const elected = match ? parseSid(match[1] as string) : undefined;
@@ -123,7 +126,7 @@ const adding = new RegExp(
     `[pP]roposed election epoch ?= ?${long}$`,
 );
 
-/** Parses the DEBUG message that lookForLeader logs when it counts a vote. */
+/** Parses "Adding vote: …", which a server logs when it counts a vote (lookForLeader, at DEBUG level). */
 export function parseCountedVote(message: string): Entry | undefined {
   const match = adding.exec(message);
   if (!match) return undefined;

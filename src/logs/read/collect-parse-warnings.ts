@@ -3,12 +3,10 @@ import type { LogWarning } from "../model/log-record-types.ts";
 type Warning = Omit<LogWarning, "file">;
 type Kind = LogWarning["kind"];
 
-/** Collects the warnings about one log while it is being read. */
 export class WarningCollector {
   readonly #all: Warning[] = [];
-  /** The warnings that are reported only once per log. */
   readonly #onceOnly = new Map<Kind, Warning>();
-  /** For warnings that can apply to many lines: the first such line, and how many there are. */
+  /** For each kind of warning, the first affected line and the number of affected lines. */
   readonly #counted = new Map<Kind, { readonly line: number; count: number }>();
 
   /** @param line the 1-based line number, or undefined for a warning about the whole log */

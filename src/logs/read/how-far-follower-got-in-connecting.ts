@@ -1,28 +1,29 @@
-/** Uses stack traces to determine how far a learner got in connecting to its leader. */
+/** Reads from a stack trace how far a follower or observer (a "learner") got in connecting to its leader. */
 
 import type { Entry } from "../model/log-record-types.ts";
 import { maxLookaheadLines } from "../scan/line-scanner.ts";
 import type { LineLookahead } from "./line-parser.ts";
 
 /**
- * Matches the stack frames of a learner that is still connecting to its leader or synchronizing. In that phase, the
- * timeout is initLimit and not syncLimit.
+ * Matches a stack frame that shows that a follower was still connecting to its leader or synchronizing. During that
+ * phase, the timeout is initLimit, not syncLimit.
  */
 const joiningFrame = /\bLearner\.(?:registerWithLeader|syncWithLeader)\(/;
 const learnerHandlerFrame = /\bLearnerHandler\.run\(LearnerHandler\.java:(\d+)\)/;
 const frame = /^\W*(?:\S+ +\| +)?(?:at |\.\.\. )|Exception\b/;
 
 /**
- * Checks whether this line of LearnerHandler.java reads a learner's first packet, which identifies the learner.
- * Releases up to 3.5 do that before line 400, and later releases in lines 466 to 474.
+ * Checks whether `line` is where LearnerHandler.java reads a follower's first packet, which holds its sid. In ZooKeeper
+ * 3.5 and older, that is before line 400. In later releases, it is in lines 466 to 474.
  */
 function isFirstRead(line: number): boolean {
   return line < 400 || (line >= 466 && line <= 474);
 }
 
 /**
- * Marks a lost connection between leader and learner if its stack trace shows that the learner was still joining. Sets
- * `joining` on a learner's entry, or `args.unnamed` on a leader's.
+ * Uses the stack trace of a lost leader-follower connection to record how far the follower got:
+ * - In the follower's log, sets `joining` if it was still connecting or synchronizing.
+ * - In the leader's log, sets `args.unnamed` if the follower had not sent its sid yet.
  */
 export function addJoinProgress(entry: Entry, below: LineLookahead | undefined): Entry {
   const isBroken = entry.kind === "failure" && entry.signature === "learner-broken";

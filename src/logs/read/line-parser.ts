@@ -13,7 +13,7 @@ export interface ParsedLine {
   readonly entry: Entry | undefined;
   /** The exception that is printed on the same log line as the message, if any. */
   readonly cause: string | undefined;
-  /** True if the log line's layout is unknown, and its message was found by searching for known text. */
+  /** True if the line's format is unknown, so its message was found by searching for known text. */
   readonly isGuessed: boolean;
   /** Gives access to a stack trace that is stored inside this log line, as in JSON logs. */
   readonly below: LineLookahead | undefined;
@@ -35,11 +35,11 @@ export type LineLookahead = (count: number) => string | undefined;
 const exception = /^(?:Caused by: )?((?:[a-z_][\w$]*\.)+(?:[A-Z][\w$]*)?(?:Exception|Error)(: .*)?)$/;
 const frame = /^\s*(?:at |\.\.\. )|[\s|>](?:at [\w$./@-]+\(|\.\.\. \d+ )/;
 
-/** Matches a stack trace line without a prefix. */
+/** Matches a stack trace line that does not start with a container or host name. */
 const bareStackTraceLine =
   /^\s*(?:at [\w$./@-]+\(|\.{3} \d+ |(?:Caused by: |Suppressed: )?(?:[a-z_]\w*\.)+(?:[A-Z][\w$]*)?(?:Exception|Error)\b)/;
 
-/** Matches a timestamp that starts a second log message in the same line, because a line break was lost. */
+/** Finds where a second log message starts inside a line. This happens if a line break was lost in copying. */
 const joinedEntryStart =
   /(?<=[^\s[]\s*)(?=\[?\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(?:[.,]\d{3})?\]? *(?:\[|- *[A-Z]{4,5}\b|(?:INFO|WARN|ERROR|DEBUG)\b))/g;
 const level = /\b(?:INFO|WARN|ERROR|DEBUG|TRACE|FATAL)\b/;
@@ -47,25 +47,27 @@ const level = /\b(?:INFO|WARN|ERROR|DEBUG|TRACE|FATAL)\b/;
 const maxCachedExceptions = 1000;
 const maxCachedLineLength = 1000;
 
-/** Checks whether a line belongs to a stack trace, with or without a prefix. */
+/** Checks whether a line belongs to a stack trace, even if it starts with a container or host name. */
 export function isStackTraceLine(text: string): boolean {
   return bareStackTraceLine.test(text) || bareStackTraceLine.test(parseLine(text).message);
 }
 
-/** Parses log lines by their layout if it is known, and otherwise by searching for the message text. */
+/** Parses log lines. If a line's format is unknown, it searches the line for a known message. */
 export class LineReader {
   readonly #patterns: readonly Pattern[];
   readonly #messages: MessageFinder;
-  /** Maps the text of an exception line to its parsed parts. `prefix` is the container or host name. */
+  /** A cache of parsed exception lines, keyed by their text. `prefix` is the line's container or host name. */
   readonly #exceptionCache = new Map<string, { readonly prefix: string; readonly cause: string }>();
 
-  /** @param idWords keywords of extra log lines that are read only because they show the server's id */
+  /** @param idWords keywords of the log lines that match no pattern but show the server's id */
   constructor(patterns: readonly Pattern[], idWords: readonly string[]) {
     this.#patterns = patterns;
     this.#messages = new MessageFinder(patterns, idWords);
   }
 
-  /** Returns a log line's meaning as a string that is easy to compare, or undefined if the message is unknown. */
+  /**
+   * Parses a log line and returns the result as JSON, for comparing lines. Returns undefined for an unknown message.
+   */
   meaningOf(text: string): string | undefined {
     const { entry } = this.read(text);
     return entry && serializeEntry(entry);
@@ -77,7 +79,7 @@ export class LineReader {
     if (text.indexOf(text.slice(0, 8), minLineLength) < 0) return [text];
     const starts = [0];
     for (const { index } of text.matchAll(joinedEntryStart)) {
-      // Split only after a complete log message. A log forwarder's prefix can also precede a timestamp.
+      // Split at this timestamp only if a whole log message precedes it, and not just a log collector's prefix.
       const before = text.slice(starts.at(-1), index);
       if (level.test(before) && this.#messages.hasKeyword(before)) starts.push(index);
     }
@@ -87,7 +89,7 @@ export class LineReader {
   /**
    * Parses one line.
    *
-   * @param text a sanitized line
+   * @param text the line, cleaned by `sanitizeLine`
    * @param patterns the patterns to try; all by default
    */
   read(text: string, patterns = this.#patterns): ParsedLine {
@@ -95,7 +97,7 @@ export class LineReader {
     if (!json) return this.#readWithEscapedTrace(text, patterns);
     const { line, ...read } = this.#read(sanitizeLine(json.text), this.#patterns);
     const { continuationLines } = json;
-    // Text without a timestamp, such as a stack trace line in Docker's JSON, does not count as an unknown layout.
+    // Do not report an unknown format for text without a timestamp. It may be a stack trace line in Docker's JSON.
     const isGuessed = read.isGuessed && line.stamp !== undefined;
     return {
       ...read,
@@ -105,7 +107,7 @@ export class LineReader {
     };
   }
 
-  /** Parses a line that may also hold a stack trace, with line breaks escaped as rsyslog does (`#012`). */
+  /** Parses a line that may contain a whole stack trace. For example, rsyslog writes each line break as `#012`. */
   #readWithEscapedTrace(text: string, patterns: readonly Pattern[]): ParsedLine {
     const [first = text, ...below] = hasEscapedStackTrace(text) ? text.split(/#012|\\r?\\n|\\n/) : [text];
     if (below.length === 0) return this.#read(text, patterns);
@@ -121,8 +123,8 @@ export class LineReader {
         ? findException(line.message)
         : undefined;
     const known = { line, entry, cause, isGuessed: false, below: undefined };
-    // A failure pattern can match in the middle of a line. If the line's layout is uncertain, continue below to find
-    // where the failure message starts.
+    // A failure pattern can match in the middle of a line. If the line's format is unknown, continue below to find
+    // where that message starts.
     if (entry && (line.certain || entry.kind !== "failure")) return known;
     if (line.certain) {
       const found = this.#messages.find(line.message, patterns, line.thread);
@@ -138,8 +140,8 @@ export class LineReader {
   }
 
   /**
-   * Checks whether a log's last line may have been cut off: its message is unknown, or it ends in a value that could
-   * have more digits.
+   * Checks whether the last line of a log may have been cut off. For example, "time out: 40" may be the start of "time
+   * out: 400". Always true for an unknown message.
    */
   mayBeTruncated(line: Line, entry: Entry | undefined): boolean {
     if (!entry) return true;
@@ -150,10 +152,10 @@ export class LineReader {
   }
 
   /**
-   * Returns the exception printed below a log line. An exception without a message is replaced by its "Caused by".
+   * Returns the exception printed below a log line. If that exception has no message, returns its "Caused by" instead.
    *
    * @param prefix the log line's container or host name; lines with a different name are skipped
-   * @param isGuessed true if the log line's layout is unknown
+   * @param isGuessed true if the log line's format is unknown
    */
   causeBelow(prefix: string, isGuessed: boolean, below: LineLookahead): string | undefined {
     let first: string | undefined;
@@ -213,14 +215,14 @@ function hasEscapedStackTrace(text: string): boolean {
   return (text.includes("\\n") || text.includes("#012")) && escapedStackTrace.test(text);
 }
 
-/** Checks whether `text` contains the first word of the server name `name`. */
+/** Checks whether `text` contains a server's name. If `name` has several words, only the first is needed. */
 function containsName(name: string, text: string): boolean {
   const [first = ""] = name.split(" ");
   const at = text.indexOf(first);
   return (at >= 0 && !/[\w]/.test(text[at + first.length] ?? "")) || first === "";
 }
 
-/** Fills in a line's missing fields from the JSON object that wrapped it. */
+/** Completes a log line that was wrapped in JSON. Missing fields, such as the time, come from the JSON object. */
 function mergeJsonFields(json: JsonLine, line: Line): Line {
   const stamp = line.stamp ? completeTimestamp(line.stamp, json.stamp) : json.stamp;
   const myid = line.myid ?? (json.myid ? parseSid(json.myid) : sidOfThread(json.thread));

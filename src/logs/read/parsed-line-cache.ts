@@ -7,7 +7,7 @@ import type { FoundLine } from "../scan/line-scanner.ts";
 import { ByteTimestampParser, timestampLength } from "../scan/parse-timestamp-from-bytes.ts";
 import type { ParsedLine } from "./line-parser.ts";
 
-/** The maximum length of a cached line and the total cache size, in bytes. */
+/** Lines longer than this many bytes are not cached. */
 const maxLineLength = 1000;
 const cacheBytes = 256 << 10;
 /** The cache has 2^slotBits slots. A line's hash selects its slot, and each slot holds one line. */
@@ -28,17 +28,16 @@ export class LineCache {
   readonly #read: (line: FoundLine) => ParsedLine | undefined;
   readonly #time = new ByteTimestampParser();
   readonly #slots = new Array<CachedLine | undefined>(1 << slotBits).fill(undefined);
-  /** The hash of the last line seen for each slot. A line is cached only when it appears a second time. */
+  /** For each cache slot, the hash of the last line seen. It detects repeats: only a repeated line is cached. */
   readonly #hashes = new Int32Array(1 << slotBits);
   readonly #lineBytes = new DataView(new ArrayBuffer(cacheBytes));
   #filled = 0;
 
-  /** @param read parses an uncached line; it must return undefined unless given one log line of printable ASCII */
+  /** @param read parses a line; must return undefined unless it is printable ASCII with a single log message */
   constructor(read: (line: FoundLine) => ParsedLine | undefined) {
     this.#read = read;
   }
 
-  /** Parses a line, using the cache if possible. */
   read(line: FoundLine): ParsedLine | undefined {
     const { view, start, end } = line;
     const length = end - start;
@@ -61,8 +60,8 @@ export class LineCache {
   }
 
   /**
-   * Checks that the line has only one timestamp. A line with two is not cached, because the second timestamp can change
-   * the time zone that the parser assumes.
+   * Checks that the line has only one timestamp. Lines with two are not cached, because the parser may derive the time
+   * zone from their difference.
    */
   #isOnlyStamp(line: FoundLine, { line: { stamp, prefix, thread, message }, cause }: ParsedLine): boolean {
     const { at, local } = this.#time;
@@ -107,8 +106,8 @@ export class LineCache {
 }
 
 /**
- * Checks whether two byte ranges are equal. For speed, it compares eight bytes at a time as doubles. That is exact
- * here, because eight printable ASCII bytes never form NaN or zero.
+ * Checks whether two byte ranges are equal. For speed, it reads eight bytes at a time as one float. Floats compare
+ * wrongly only for NaN and ±0, which printable ASCII bytes never form.
  */
 function isEqual(ascii: DataView, from: number, other: DataView, otherFrom: number, length: number): boolean {
   let at = 0;

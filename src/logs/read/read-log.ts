@@ -24,7 +24,8 @@ import { type LineParser, lineParserFor } from "./message-pattern-tables.ts";
 import type { LineCache } from "./parsed-line-cache.ts";
 
 /**
- * One log file as chunks of bytes. Each chunk is fully processed before the next is read, so a buffer may be reused.
+ * One log file as chunks of bytes. The reader finishes each chunk before it asks for the next, so the chunks may share
+ * one buffer.
  */
 export interface LogSource {
   /** The file as the user named it, or `-` for standard input. */
@@ -42,7 +43,7 @@ export interface ReadOptions {
   /** The sid to use for log records whose server cannot be identified. If omitted, such records are dropped. */
   readonly unnamed?: number;
   /**
-   * If true, a log from an unknown server is attributed to the sender of its first vote. A server normally receives its
+   * If true and a log's server is unknown, assume the sender of the first logged vote. A server normally receives its
    * own vote first.
    */
   readonly takesOwnVote?: boolean;
@@ -60,16 +61,16 @@ export interface ReadOptions {
 }
 
 /**
- * Log records are buffered until their server is known. If more than this many are waiting, the server is guessed from
- * the file name or container name.
+ * The maximum number of log records that are buffered while their server is unknown. After that, the server is guessed
+ * from the file name or container name.
  */
 const maxPendingRecords = 20_000;
 /** How many of a server's first log lines are remembered, to detect a file that contains the same log twice. */
 const maxRememberedLines = 50;
 
 /**
- * Reads a log in constant memory and yields its records in batches, in line order. An empty input chunk means that a
- * live log has no new data yet. It produces an empty batch.
+ * Reads a log and yields its records in batches, in line order. Memory use does not grow with the log's size. While a
+ * live log has no new data, both the input chunks and the batches are empty.
  *
  * @throws any error from reading the chunks, or RangeError for an unknown time zone
  */
@@ -116,8 +117,8 @@ const untimedSignatures: ReadonlySet<string> = new Set(["caused-by", "script-fai
 type RawLine = Pick<FoundLine, "text" | "ended" | "before" | "after" | "mayHaveException">;
 
 /**
- * A stand-in for "no lines above or below". If one line holds several messages, all but the last get this, because the
- * stack trace below belongs to the last.
+ * A stand-in for "no lines above or below". If several messages share one line, all but the last use it, so that only
+ * the last gets the stack trace below.
  */
 const noNeighbouringLines = {
   ended: true,
@@ -138,7 +139,7 @@ class LogReader {
   private held: PendingRecord[] = [];
   private found = 0;
   private dropped = 0;
-  /** The line number and timestamp of the first line with an unknown layout, for a warning. */
+  /** The first line whose format is unknown: its number and timestamp, for a warning. */
   private firstUnknownLayout: { readonly number: number; readonly at: readonly string[] } | undefined;
   private readonly noTime: LineTime;
   private readonly warnings = new WarningCollector();
@@ -177,7 +178,7 @@ class LogReader {
 
   end(): void {
     this.scanner.end();
-    // `server.N=` lines or state names without timestamps may come from a table of servers instead of a log.
+    // Detect input that is not a log but a table of servers: `server.N=` lines or state names, without timestamps.
     const isTable = ({ entry, time }: PendingRecord) => (entry.kind === "member" || entry.kind === "state") && !time;
     if (this.held.length === this.found && (this.held.every(isTable) || this.held.every(isOrphanCause))) {
       [this.held, this.found] = [[], 0];
@@ -225,8 +226,8 @@ class LogReader {
     }
     const text = found.text();
     if (text.includes("\ufffd")) this.warnings.count("not-utf8", number);
-    // In a plain ASCII line, try only the patterns whose keywords were found. Any other line needs all patterns,
-    // because translating or cleaning it can reveal more keywords.
+    // For speed, try only the patterns whose keywords are in the line. A line that is not plain ASCII needs all
+    // patterns, because its keywords may appear only after it is cleaned or translated.
     const patterns = found.isPlain() ? this.patterns.of(found.words) : undefined;
     const texts = this.lines.splitJoinedLines(sanitizeLine(text));
     for (const [at, one] of texts.entries()) {
@@ -239,8 +240,7 @@ class LogReader {
     const { text, ended } = found;
     const isOfScript = entry?.kind === "failure" && entry.signature === "script-failed";
     if (isOfScript && isShellErrorReply(found.before(), text())) return;
-    // Remember the first line with an unknown layout, for a warning. Skip stack traces, and script output that only
-    // shows the server's id.
+    // Remember the first line with an unknown format, for a warning. Stack traces and script output do not count.
     if (isGuessed && !this.firstUnknownLayout && !isStackTraceLine(text()) && (entry || line.stamp))
       this.firstUnknownLayout = { number, at: line.stamp?.at ? [line.stamp.at] : [] };
     const isDetachedException = !line.stamp && isInSortedExceptions(text(), found.after(1));
@@ -299,7 +299,10 @@ class LogReader {
     return { server, time };
   }
 
-  /** Returns a placeholder server and a time for an exception that `sort` has separated from its log message. */
+  /**
+   * Handles an exception in a log that was piped through `sort`. The exception is no longer below its log message, so
+   * its server is unknown and it gets a placeholder.
+   */
   private placeholderServerAndTime(line: Line): Pick<PendingRecord, "server" | "time"> {
     return { server: this.attribution.placeholderServer(), time: this.attribution.of(line).last };
   }
@@ -316,8 +319,8 @@ class LogReader {
   }
 
   /**
-   * Guesses a log's sid from its first notification, if the sender votes for itself. A server normally receives its own
-   * vote first, because that vote bypasses the network (FastLeaderElection.WorkerSender).
+   * Guesses which server wrote a log: the sender of the first logged vote, if that sender votes for itself. A server
+   * normally receives its own vote first, because that vote bypasses the network (FastLeaderElection.WorkerSender).
    */
   private ownVoteOf(server: LoggingServer): number | undefined {
     for (const { entry, server: other } of this.held) {
@@ -390,10 +393,7 @@ function isInSortedExceptions(text: string, next: string | undefined): boolean {
   return next !== undefined && exceptionName.test(next) && exceptionName.test(text.replace("Caused by: ", ""));
 }
 
-/**
- * Checks for a "Caused by" line that could also come from a client's log. A ConfigException can only come from a
- * server.
- */
+/** Checks for a "Caused by" line that could come from a client's log too. Only servers log a ConfigException. */
 function isOrphanCause({ entry }: PendingRecord): boolean {
   if (entry.kind !== "failure" || entry.signature !== "caused-by") return false;
   return !/ConfigException: /.test(entry.args["cause"] ?? "");

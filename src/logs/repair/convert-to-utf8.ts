@@ -7,8 +7,8 @@ const firstBytes = [0xc2, 0xe2, 0xe3];
 const partialSpace = /\xc2$|\xe2\x80?$|\xe3\x80?$/;
 
 /**
- * Prepares a log for the byte-wise keyword search: converts UTF-16 to UTF-8, and Unicode spaces to ASCII spaces. GBK
- * and Big5 need no conversion, because they encode ASCII characters as UTF-8 does.
+ * Converts UTF-16 to UTF-8, and Unicode spaces to ASCII spaces, so that a log can be searched for ASCII keywords. The
+ * Chinese encodings GBK and Big5 are compatible with ASCII, so they need no conversion.
  */
 export async function* toSearchableUtf8(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   let decoder: InstanceType<typeof TextDecoder> | undefined;
@@ -34,8 +34,8 @@ export async function* toSearchableUtf8(chunks: AsyncIterable<Uint8Array>): Asyn
 }
 
 /**
- * The maximum chunk size, in bytes. An archive may deliver a whole file as one chunk, but format detection is slow on a
- * huge first chunk.
+ * Larger chunks are split to this size, in bytes. An archive may deliver a whole file as one chunk, which would make
+ * detecting the log's format slow.
  */
 const maxChunkBytes = 1 << 20;
 

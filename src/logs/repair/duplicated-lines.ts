@@ -1,4 +1,4 @@
-/** Repairs logs in which everything appears twice, for example because two collectors wrote to one stream. */
+/** Repairs logs in which everything appears twice, for example because two log collectors wrote to the same file. */
 import { mapLines } from "./transform-each-line.ts";
 
 /**
@@ -42,7 +42,7 @@ export function removeDuplicatedLines(
   which: "lines" | "entries",
   startsEntry: StartsEntry,
 ): AsyncGenerator<Uint8Array> {
-  // `entry` is the last log message with its stack trace. `repeatedCount` counts how many of its lines have been repeated.
+  // The lines of the last log message and its stack trace. So far, `repeatedCount` of them have appeared again.
   let entry: string[] = [];
   let repeatedCount = 0;
   const take = (line: string): string => {

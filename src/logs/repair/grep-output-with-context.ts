@@ -1,7 +1,7 @@
 /** Handles the output of `grep -A`, `-B` or `-C`: matching lines with context, and "--" where lines are omitted. */
 import { mapLines } from "./transform-each-line.ts";
 
-/** Checks whether the lines are grep output with context. Events may be missing from such an excerpt. */
+/** Checks whether the lines are the output of `grep -A`, `-B` or `-C`, in which "--" marks omitted lines. */
 export function isGrepExcerpt(lines: readonly string[]): boolean {
   return lines.includes("--");
 }
@@ -10,8 +10,8 @@ export function isGrepExcerpt(lines: readonly string[]): boolean {
 const contextPrefix = /^(?:(\S*?\.(?:log|out|txt)(?:\.\d+)?)-(?:(\d+)-)?|(\d+)-(?=\d{4}-\d\d-|\D))/;
 
 /**
- * Rewrites the prefix of grep's context lines from "zk1.log-12-" to "zk1.log:12:", so that all lines of a file show the
- * same name. Also empties the "--" separator lines.
+ * Gives all lines of grep's output the same kind of prefix: "zk1.log-12-" (a context line) becomes "zk1.log:12:" (as on
+ * a matching line). The "--" separators become empty lines.
  */
 export function normalizeGrepPrefixes(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   const take = (line: string): string => {

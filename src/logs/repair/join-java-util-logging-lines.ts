@@ -8,7 +8,7 @@ import { mapLines } from "./transform-each-line.ts";
 
 /** Matches the first line of a java.util.logging entry, which ends with a class and a method and has no level. */
 const heading = /\d:\d\d:\d\d\b.* (?:[\w$]+\.)+[A-Z][\w$]* [\w$<>]+$/;
-/** Matches the level, such as "INFO: " in any language, that starts the second line of a java.util.logging entry. */
+/** Matches the start of the second line of a java.util.logging entry: a level such as "INFO: ", in any language. */
 const levelPrefix = /^([^\s:[\]()]{2,40}) ?: (?=\S)/;
 
 /**

@@ -1,4 +1,4 @@
-/** Handles layouts that put the timestamp and other header fields on a separate line above the message. */
+/** Repairs logs that use two lines per message: a header with the timestamp, and the message below it. */
 import { mapLines } from "./transform-each-line.ts";
 
 const minSplitEntries = 3;
@@ -40,7 +40,7 @@ export function joinSplitHeaders(
   return mapLines(chunks, take, () => above ?? "");
 }
 
-/** Removes the first words of `line`, such as a container name, if `header` starts with the same words. */
+/** Removes the words at the start of `line` that `header` also starts with, such as a container name. */
 function stripSharedPrefix(header: string, line: string): string {
   let common = 0;
   while (common < line.length && header[common] === line[common]) common++;

@@ -1,9 +1,9 @@
-/** Rejoins occasional wrapped log lines. It is used if too few lines are wrapped to reveal the wrap width. */
+/** Rejoins wrapped log lines in a log that has too few of them to reveal the wrap width. */
 import { mapLines } from "./transform-each-line.ts";
 
 /** A log line with fewer characters than this is assumed not to be wrapped. */
 const minLength = 40;
-/** If two lines start with this many equal characters, such as a container name, they are separate log lines. */
+/** Two lines are never joined if they start with the same text of this length, such as a container name. */
 const nameLength = 8;
 /** The maximum number of line breaks that are removed to restore one wrapped log line. */
 const maxBreaks = 4;
@@ -14,10 +14,10 @@ const headerOnly = /\d:\d\d:\d\d.*(?:-|@\d+\]|\b(?:TRACE|DEBUG|INFO|WARN|ERROR))
 const level = /\b(?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL)\b/;
 const frame = /^\s*(?:at [\w$./@-]+\(|\.\.\. \d)/;
 
-/** Returns a log line's meaning as a string that is easy to compare, or undefined if the message is unknown. */
+/** Parses a log line and returns the result as text, for comparing lines. Returns undefined for an unknown message. */
 export type LineInterpreter = (line: string) => string | undefined;
 
-/** Callbacks that classify a log line, used to decide whether it continues a wrapped line. */
+/** The checks that are used to decide whether a line is the rest of a wrapped log line. */
 export interface LineClassifier {
   /** True if the line starts a log message or is part of a stack trace, so it does not continue a wrapped line. */
   readonly startsOwnLine: (line: string) => boolean;
@@ -73,12 +73,13 @@ function countContinuations(
   if (line.length < minLength || end === 0 || below.length === 0) return 0;
   const maxJoined = Math.min(end < 0 ? below.length : end, maxBreaks);
   const next = below[0] ?? "";
-  // An exception's text continues up to its first stack frame. Without a stack frame, the next lines may be the user's
-  // own remarks, so at most one is joined.
+  // A wrapped exception message continues until the first stack frame ("at …"). If no stack frame follows, join at most
+  // one line, because the rest may be the user's own remarks.
   if (exception.test(line))
     return frame.test(below[maxJoined] ?? "") ? maxJoined : Number(/^[a-z\d]/.test(next) && !level.test(next));
   const meaning = meaningOf(line);
-  // Do not extend an already recognized message if it has no timestamp, or if a sentence or line number follows.
+  // The line is already a known message. Treat it as complete if it has no timestamp, or if the next line looks like a
+  // new sentence or a line number.
   if (meaning !== undefined && (!startsOwnLine(line) || /^(?:[A-Z]|\d+$)/.test(next))) return 0;
   for (let breaks = 1; breaks <= maxJoined; breaks++) {
     if (meaningOf(below[breaks - 1] ?? "") !== undefined && !headerOnly.test(line)) return 0;

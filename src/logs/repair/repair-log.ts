@@ -24,7 +24,7 @@ import { detectWrapWidth, unwrapLines } from "./word-wrapped-lines.ts";
 const maxLines = 400;
 /** Terminals are assumed to be at least this many columns wide. */
 const minWidth = 40;
-/** The maximum size in bytes of a log that is sorted newest first, because it must be reversed in memory. */
+/** The size limit for a log that has its newest line first, in bytes. Such a log must be reversed in memory. */
 export const maxReversedBytes = 256 << 20;
 
 /** A log with its lines restored to the form in which the server wrote them. */
@@ -37,11 +37,11 @@ export interface RepairedLog {
 }
 
 /**
- * Detects from a log's first chunk how it was changed (exported, wrapped, reversed and so on), and undoes those
- * changes.
+ * Undoes the changes made to a log after it was written, such as exporting, wrapping or reversing it. The changes are
+ * detected in the first chunk.
  *
  * @param chunks the input; each is consumed before the next is requested
- * @param file the name for messages
+ * @param file the file name for error messages
  * @throws InputError if the log has the newest line first and is too large to reverse
  */
 export async function repairLog(
@@ -62,7 +62,7 @@ export async function repairLog(
     : repairLines(all, meaningOf, file);
 }
 
-/** Repairs a line-based log, as opposed to a CSV, YAML or JSON export. */
+/** Repairs a plain text log, as opposed to a CSV, YAML or JSON export. */
 async function repairLines(
   chunks: AsyncIterable<Uint8Array>,
   meaningOf: LineInterpreter,
@@ -102,7 +102,7 @@ function rejoinLines(
     : all;
 }
 
-/** Converts an exported document or table into one line per record, then repairs those lines. */
+/** Converts a log that was exported as CSV, YAML or JSON into plain lines, then repairs those lines. */
 async function repairExport(
   chunks: AsyncIterable<Uint8Array>,
   meaningOf: LineInterpreter,
@@ -207,8 +207,8 @@ async function* unwrapAtWidth(chunks: AsyncIterable<Uint8Array>, width: number):
 }
 
 /**
- * A log counts as sorted newest first only if its time goes backwards at least this often. Fewer jumps may just be
- * clock changes.
+ * A log is treated as newest first only if its time goes backwards at least this many times. A few backward jumps may
+ * just be clock changes.
  */
 const minBackwardSteps = 4;
 
@@ -251,7 +251,10 @@ async function* linesToChunks(lines: readonly string[]): AsyncGenerator<Uint8Arr
 const exceptionLine = /^(?:[a-z]\w*\.)+(?:[A-Z][\w$]*)?(?:Exception|Error)\b/;
 const frame = /^\s*(?:at [\w$./@-]+\(|\.\.\. \d)/;
 
-/** Returns the line indexes of a newest-first log, oldest message first. Each stack trace stays below its message. */
+/**
+ * Takes a log that has its newest message first, and returns its line indexes in chronological order. Each stack trace
+ * stays below its message.
+ */
 function orderOf(lines: readonly string[]): number[] {
   const begins = lines.map(startsEntry);
   const all = [...lines.keys()].reverse();

@@ -11,10 +11,7 @@ const name =
 /** Matches the words allowed around the server name in a heading such as "Here are the logs of zk1:". */
 const fillerWords =
   /^(?:\b(?:the|an?|my|our|here|is|are|logs?|configs?|configuration|contents?|of|from|for|on|in|at|output|files?|full|container|pod|leader|follower|txt|out)\b|zookeeper|zk|的|日志|日誌|配置|文件|内容|如下|第|台|[^\p{L}\d=;{}"'|])*$/iu;
-/**
- * Matches a server name that is safe to use as a file name. The match leaves out a file extension and trailing
- * punctuation.
- */
+/** Matches the part of a server name that can be used as a file name. Example: "zk1" in "zk1.log". */
 const fileSafeName = /^[a-z][\w.-]*?(?=(?:\.(?:log|out|txt))?[._-]*$)/i;
 /** Matches a command such as `kubectl logs zk-0`, or the `root@zk1` of a shell prompt. */
 const logCommand = /\b(?:kubectl|oc|docker|podman)\b.*? logs\b.*|^\[?[\w.-]+@[\w.-]+(?=[\s:~\]].*[#$] )/;
@@ -90,7 +87,7 @@ export function hasServerHeadings(lines: readonly string[]): boolean {
   });
 }
 
-/** Checks for a made-up file name such as "myid-2.log", which a log gets if it is pasted below "Server 2". */
+/** Checks for a file name such as "myid-2.log". This tool invents that name for a log pasted below "Server 2". */
 export function isGeneratedHeadingName(name: string): boolean {
   return /^myid-\d{1,3}\.log$/.test(name);
 }

@@ -41,21 +41,21 @@ const markupKinds: readonly (readonly [sign: RegExp, marks: string])[] = [
   [/^(?:> ?)+(?=[^>]).*\d:\d\d:\d\d/m, "^(?:> ?)+"],
   [/<br ?\/?>\r?$|<\/(?:p|div|span|li|td)>\r?$/m, tag],
   [new RegExp(others), others],
-  // Collapse the double spaces that an editor leaves when it joins lines. Double spaces before "id" and "for" do not
-  // trigger this, because ZooKeeper itself writes them.
+  // Collapse the double spaces that an editor leaves when it joins lines. ZooKeeper itself writes two spaces before
+  // "id" and "for", so those are no sign of an editor.
   [/[a-z,] {2}(?!id\b|for\b)[a-z(]|\] - {2}[A-Z]/, "(?<=\\S) +(?= \\S)"],
 ];
 
 /** How many bytes at the start of a log are examined for markup. */
 const headLength = 32 << 10;
 
-/** `grep --color` prints this after each match. Its colour codes must be removed, because they can split a keyword. */
+/** The code that `grep --color` prints after each match. Such colour codes can split a keyword, so they are removed. */
 const grepHighlightEnd = "\x1b[K";
 
 /** Matches a line number added by an editor or `cat -n`. */
 const numbered = /^ *(\d{1,6})(?:\t|[:.|] ?| {2,})/;
 
-/** If all lines are numbered or indented, returns a list with one pattern for that prefix. Otherwise returns []. */
+/** Detects line numbers or indentation in front of every line. Returns `[pattern]` to remove them, or else `[]`. */
 function detectLinePrefix(head: string): string[] {
   // Leave out the last line, which may be incomplete.
   const lines = head
@@ -70,7 +70,8 @@ function detectLinePrefix(head: string): string[] {
 }
 
 /**
- * Returns one pattern for all markup at the start of a log, such as colour codes or HTML. Undefined if there is none.
+ * Detects markup, such as colour codes or HTML, in the first bytes of a log. Returns a pattern that matches this
+ * markup, or undefined if there is none.
  */
 function detectMarkup(begin: Uint8Array): RegExp | undefined {
   const bytes = Buffer.from(begin.buffer, begin.byteOffset, begin.length);
@@ -96,7 +97,7 @@ function removeMarkup(line: string, marks: RegExp): string {
   return line.replace(marks, (mark) => replacements[mark] ?? "");
 }
 
-/** Removes the markup from a log stream. Each chunk is consumed before the next is requested. */
+/** Removes markup, such as colour codes or HTML, from a log. Each chunk is consumed before the next is requested. */
 export async function* stripMarkup(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   const rest = withMinFirstChunk(chunks, headLength)[Symbol.asyncIterator]();
   const first = await rest.next();

@@ -7,7 +7,7 @@ import { mapLines } from "./transform-each-line.ts";
 /** Matches a line that starts with a complete date, year first or year last, followed by a time. */
 const dated = /^(\W{0,3})((?:\d{4}([-/.])\d\d\3\d\d|\d\d([-/.])\d\d\4\d{4})[ T])\d\d:\d\d:\d\d/;
 const cut = /^([\d/.-]{0,9}[ T]|)\d\d:\d\d:\d\d/;
-/** How many lines below a truncated date are searched for a complete date to copy from. */
+/** A truncated date is completed from a later line. This is how many lines are searched for a complete date. */
 const maxLinesToDate = 50;
 
 /** Finds lines that have lost the start of their date. Maps each such line's index to the missing characters. */
@@ -23,7 +23,6 @@ export function findTruncatedDates(lines: readonly string[]): ReadonlyMap<number
   return missing;
 }
 
-/** Prepends the missing characters to the lines with truncated dates. */
 export function restoreTruncatedDates(
   chunks: AsyncIterable<Uint8Array>,
   missing: ReadonlyMap<number, string>,

@@ -1,7 +1,7 @@
 /** Rejoins lines that an email program or a web page has word-wrapped to a fixed width. */
 import { mapLines } from "./transform-each-line.ts";
 
-/** Word wrapping is detected only at a width of at least this many columns. */
+/** The smallest wrap width that is detected, in columns. */
 const minWidth = 50;
 const minWrappedLines = 3;
 
@@ -12,7 +12,7 @@ function stripCarriageReturn(line: string): string {
   return line.replace(/\r$/, "");
 }
 
-/** Returns the length that a line would have with the first word of the next line appended. */
+/** Returns how long `line` would be if the first word of `next` were added to it. */
 function lengthWith(line: string, next: string): number {
   return line.length + 1 + next.search(/\s|$/);
 }
@@ -33,7 +33,7 @@ export function detectWrapWidth(lines: readonly string[], startsOwnLine: StartsO
   // Skip lines with only one word. A long word is never split, so it can exceed the wrap width.
   const multiWordLines = broken.filter(([line]) => line.includes(" "));
   const width = Math.max(0, ...multiWordLines.map(([line]) => line.length));
-  // Lines that keep starting with the same word are not wrapped text but repeated output, such as from a restart loop.
+  // If most lines start with the same word as the next line, they are repeated output and not wrapped text.
   if (broken.filter(([line, next]) => firstWord(line) === firstWord(next)).length * 2 > broken.length) return undefined;
   const isText =
     multiWordLines.length * 3 >= broken.length && !broken.some((both) => /[^\P{Cc}\t\x80-\x9f]/u.test(both.join("")));

@@ -1,4 +1,4 @@
-/** Searches bytes for many keywords at once, by hashing four bytes at regular steps. */
+/** Searches a log for many keywords at once. For speed, it skips ahead and checks only four bytes at each stop. */
 
 /**
  * Finds all occurrences of a set of keywords before offset `end`.
@@ -11,13 +11,11 @@ export type KeywordSearch = (bytes: Uint8Array, end: number) => number[];
 /** A four-byte fragment of a search keyword. The search looks for fragments, then compares the whole keyword. */
 interface KeywordFragment {
   readonly four: number;
-  /** The offset of this four-byte fragment within its keyword. */
   readonly offset: number;
-  /** Another four bytes of the keyword, found at `checkOffset`. Comparing them first rejects false matches quickly. */
+  /** Four more bytes of the keyword, taken at `checkOffset`. Comparing them rejects most false matches quickly. */
   readonly checkBytes: number;
   readonly checkOffset: number;
   readonly word: string;
-  /** The keyword's index in the list of all keywords. */
   readonly keywordIndex: number;
   /** The next keyword fragment in the same hash bucket. */
   readonly next: KeywordFragment | undefined;
@@ -31,14 +29,13 @@ const hashTableSize = 0x10000;
 /**
  * Builds a function that searches bytes for all keywords at once.
  *
- * The search jumps through the input in fixed steps, and looks up the four bytes at each position in a hash table. The
- * step is the shortest keyword's length minus 3, so no keyword can be skipped. Fixed steps let the CPU run several
- * lookups in parallel.
+ * A hash table holds four-byte fragments of every keyword. The search jumps through the input in fixed steps, and looks
+ * up the four bytes at each stop. Fixed steps let the CPU run several lookups in parallel.
  *
- * A keyword can start anywhere between two steps, so the table holds several four-byte fragments of each keyword.
+ * The step is the shortest keyword's length minus 3, so at least one stop falls inside every keyword.
  *
  * @param words the keywords as Latin-1 strings of at least 4 bytes
- * @param sample typical input, up to 64 KiB; fragments that are rare in it are preferred
+ * @param sample typical input, up to 64 KiB; the table prefers fragments that are rare in this sample
  */
 export function createKeywordSearch(words: readonly string[], sample: Uint8Array): KeywordSearch {
   const step = Math.min(0xff, ...words.map(({ length }) => length - 3));
@@ -48,7 +45,7 @@ export function createKeywordSearch(words: readonly string[], sample: Uint8Array
 
 const sharedFinders = new WeakMap<readonly string[], KeywordSearch>();
 
-/** Returns a cached, general-purpose keyword search. For a short log, building a customized one would take too long. */
+/** Returns a cached keyword search for short logs. For them, tuning a search to the log takes longer than it saves. */
 export function sharedKeywordSearch(words: readonly string[]): KeywordSearch {
   const find = sharedFinders.get(words) ?? createKeywordSearch(words, new Uint8Array(0));
   sharedFinders.set(words, find);
@@ -79,7 +76,10 @@ function hashAt(bytes: DataView, at: number): number {
   return Math.imul(bytes.getInt32(at, true), 0x9e3779b1) >>> 16;
 }
 
-/** Returns the next offset whose four bytes may belong to a keyword, or `end`. Advances `stepBytes` bytes at a time. */
+/**
+ * Jumps `stepBytes` at a time until it finds four bytes that may be part of a keyword. Returns their offset, or `end`
+ * if there are none.
+ */
 function nextFragmentOffset(
   bytes: DataView,
   from: number,
@@ -87,7 +87,7 @@ function nextFragmentOffset(
   stepBytes: number,
   places: Uint16Array,
 ): number {
-  // The bit masks change no value. They let V8 skip its overflow checks. The loop is also unrolled for speed.
+  // For speed only: the bit masks let V8 skip its overflow checks, and the loop does four steps per iteration.
   const step = stepBytes & 0xff;
   let at = from & 0xffffff;
   for (const last = end - 3 * step - 4; at <= last; at = (at + step) & 0xffffff) {
@@ -123,8 +123,8 @@ function insert(found: number[], start: number, number: number): void {
 }
 
 /**
- * Builds the hash table of four-byte keyword fragments. `parts[places[hash]]` is the linked list of the fragments with
- * that hash. `places[hash]` is 0 if there are none.
+ * Builds the hash table of four-byte keyword fragments. `places` maps a hash to an index into `parts`, or to 0 if no
+ * fragment has that hash. Each entry of `parts` is a linked list of fragments.
  */
 function buildFragmentTable(
   words: readonly string[],

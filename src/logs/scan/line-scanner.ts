@@ -6,11 +6,11 @@ const maxBufferBytes = 2 << 20;
 /** How many bytes of a log are buffered before the first keyword search. */
 const firstBytes = 1 << 20;
 /**
- * How many bytes are read between keyword searches. Small chunks fit in the CPU cache, and their parsed objects are
- * garbage-collected early.
+ * How many bytes are read between keyword searches. A small size is faster: the bytes fit in the CPU cache, and the
+ * parsed lines are freed sooner.
  */
 export const chunkBytes = 256 << 10;
-/** How many bytes at the start of a log are sampled to learn which parts of each keyword are rare. */
+/** How many bytes at the start of a log are used to tune the keyword search. */
 const sampleBytes = 64 << 10;
 /** Lines are truncated after this many bytes. */
 export const maxLineBytes = 64 << 10;
@@ -19,16 +19,14 @@ export const maxLookaheadLines = 16;
 
 const newline = 10;
 const carriageReturn = 13;
-/**
- * To recognize a container's next log message, compare its name and this many more bytes (usually "|" and the date).
- */
+/** Two lines come from the same container if they start with its name and this many more equal bytes. */
 const sharedPrefixBytes = 12;
 
 /** A line that contains a keyword. The object is reused, so it is valid only during the callback. */
 export interface FoundLine {
   /**
-   * The buffer that holds the line's bytes, from offset `start` to `end`. The range excludes the line break, and is at
-   * most `maxLineBytes` long.
+   * The buffer that holds the line, from offset `start` to `end`. The line has no line break, and at most
+   * `maxLineBytes` bytes.
    */
   readonly view: DataView;
   readonly start: number;
@@ -44,7 +42,7 @@ export interface FoundLine {
   readonly ended: boolean;
   /** Returns the previous line, if it is still in the buffer. */
   before(): string | undefined;
-  /** Returns the line that is `count` lines below, for 1 to `maxLookaheadLines`, or undefined if there is none. */
+  /** Returns the line that is `count` lines below, if any. `count` must be from 1 to `maxLookaheadLines`. */
   after(count: number): string | undefined;
   /**
    * Quickly checks whether "Exception" or "Error" appears below this log line, before the same server's next message.
@@ -54,7 +52,7 @@ export interface FoundLine {
   mayHaveException(name: string): boolean;
 }
 
-/** Finds the lines that contain a keyword in a byte stream, in constant memory. Only matching lines are decoded. */
+/** Finds the lines of a log that contain a keyword. Only those lines are decoded, and memory use stays constant. */
 export class LineScanner {
   private readonly words: readonly string[];
   private find: KeywordSearch | undefined;
@@ -67,9 +65,9 @@ export class LineScanner {
   /** The 1-based number of the line that the scanner is currently at. */
   private number = 1;
   private start = 0;
-  /** The Chinese encoding of lines that are not valid UTF-8, once it has been detected. */
+  /** The Chinese encoding that was detected in this log, if any. It is used for lines that are not valid UTF-8. */
   private encoding: ReturnType<typeof detectChineseEncoding>;
-  /** The end offsets of the current line and of the lines below it that have already been read. */
+  /** Where lines end in the buffer: first the current line, then each line below it that has been looked at. */
   private readonly ends: number[] = [];
   /** The current matching line. The same object is reused for every line. */
   private readonly line = {
@@ -135,7 +133,6 @@ export class LineScanner {
     this.drop(ends);
   }
 
-  /** Scans the remaining bytes at the end of the input. */
   end(): void {
     this.scan(true);
   }
@@ -149,8 +146,8 @@ export class LineScanner {
   }
 
   /**
-   * Returns the offset up to which the buffer can be scanned now, or 0. The last few lines are held back, because their
-   * stack traces may not have arrived yet.
+   * Returns how many bytes of the buffer can be scanned now. The last few lines must wait, because their stack traces
+   * may not have arrived yet.
    */
   private scannableEnd(): number {
     let from = this.bytes.lastIndexOf(newline, this.filled - 1) + 1;
@@ -270,7 +267,7 @@ export class LineScanner {
     let at = start;
     for (; at + 4 <= end; at += 4) {
       const four = this.view.getInt32(at, true);
-      // A byte outside 0x20 to 0x7e sets its top bit in at least one of these three terms.
+      // This test finds any byte outside 0x20 to 0x7e: such a byte has its top bit set in one of the three terms.
       if (((four | (four + 0x01010101) | (four - 0x20202020)) & 0x80808080) !== 0) return false;
     }
     for (; at < end; at++) if (!isPrintable(this.bytes[at] as number)) return false;
@@ -279,7 +276,8 @@ export class LineScanner {
 
   private decoded(start: number, to: number, end: number): string {
     const text = this.bytes.toString("utf8", start, to);
-    // Keep valid UTF-8. Also keep a truncated line, because its last character may just have been cut in half.
+    // Try a Chinese encoding only if the line is not valid UTF-8. A truncated line does not count, because the cut may
+    // have split its last character.
     if (!text.includes("\ufffd") || end - start > maxLineBytes) return text;
     this.encoding ??= detectChineseEncoding(this.bytes.subarray(start, to));
     return this.encoding ? new TextDecoder(this.encoding).decode(this.bytes.subarray(start, to)) : text;
@@ -329,7 +327,6 @@ function matchesAt(word: string, bytes: Uint8Array, from: number): boolean {
   return true;
 }
 
-/** Checks whether two ranges of `length` bytes are equal. The ranges start at `from` and `otherFrom`. */
 function rangesEqual(bytes: Uint8Array, from: number, otherFrom: number, length: number): boolean {
   for (let at = 0; at < length; at++) if (bytes[from + at] !== bytes[otherFrom + at]) return false;
   return true;

@@ -4,10 +4,7 @@ import type { Pattern } from "../model/log-record-types.ts";
 const maxWords = 8;
 const maxTrieNodes = 1000;
 
-/**
- * A cache entry for one combination of keywords. `patterns` can match a line that has those keywords. `next` leads to
- * the combinations with one more keyword.
- */
+/** Caches which `patterns` can match a log line that has one set of keywords. Each node in `next` adds a keyword. */
 interface TrieNode {
   readonly numbers: ReadonlySet<number>;
   readonly patterns: readonly Pattern[];
@@ -19,13 +16,12 @@ interface TrieNode {
  * about a hundred patterns.
  */
 export class KeywordIndex {
-  /** All keywords to search for in a log. */
   readonly words: readonly string[];
   readonly #patterns: readonly Pattern[];
   readonly #root: TrieNode = { numbers: new Set(), patterns: [], next: new Map() };
   #nodeCount = 0;
 
-  /** @param extraKeywords extra search keywords that belong to no message pattern */
+  /** @param extraKeywords keywords to search for, although no message pattern uses them */
   constructor(patterns: readonly Pattern[], extraKeywords: readonly string[]) {
     this.#patterns = patterns;
     this.words = [...new Set([...patterns.flatMap((pattern) => pattern.words), ...extraKeywords])];

@@ -1,6 +1,6 @@
 import { daysFromCivil } from "../time/time-zone.ts";
 
-/** The length of the most common timestamp format, `2026-11-22 09:54:13,058`, which may also use "T" and ".". */
+/** The length of a timestamp in the most common format, `2026-11-22 09:54:13,058`. */
 export const timestampLength = 23;
 /** The length of a timestamp without its millisecond digits. */
 const secondLength = 20;
@@ -16,7 +16,7 @@ const hyphen = 45;
  * milliseconds is cached.
  */
 export class ByteTimestampParser {
-  /** The last timestamp without its milliseconds: as bytes, as text (`#second`) and as a number (`#secondMs`). */
+  /** The bytes of the last timestamp, without the milliseconds. `#second` and `#secondMs` cache its text and value. */
   readonly #bytes = new DataView(new ArrayBuffer(secondLength));
   #second = "";
   #secondMs = 0;

@@ -3,8 +3,8 @@ import { daysFromCivil, offsetOf, type Zone } from "./time-zone.ts";
 
 const dayMs = 86_400_000;
 /**
- * In a log without dates, a jump back by more than this many ms starts a new day. It exceeds one hour, because daylight
- * saving time also sets clocks back.
+ * In a log without dates, a new day begins when the time jumps back by more than this many ms. The limit is above one
+ * hour, so that the end of daylight saving time does not begin a new day.
  */
 const newDayJumpMs = 2 * 3_600_000;
 
@@ -13,7 +13,7 @@ export class YearAndZoneResolver {
   private readonly zone: Zone;
   private year: number;
   private month = 0;
-  /** For a log without dates: the number of midnights passed so far. `time` is the last time of day seen. */
+  /** In a log without dates, the number of midnights passed so far. */
   private days = 0;
   private time = 0;
 
@@ -37,7 +37,7 @@ export class YearAndZoneResolver {
     return stamp.yearless === "time" ? this.onDay(stamp.local) : this.inYear(stamp, stamp.yearless);
   }
 
-  /** Assigns a date to a time of day. A large backward jump starts the next day. */
+  /** Adds a date to a timestamp that has only a time of day. A jump such as from 23:59 to 00:01 begins a new day. */
   private onDay(time: number): number {
     const first = daysFromCivil(this.year, 1, 1);
     // A slow thread can log 23:59:59 after another thread has logged 00:00:00. That line belongs to the previous day.
@@ -47,7 +47,7 @@ export class YearAndZoneResolver {
     return (first + this.days) * dayMs + time;
   }
 
-  /** Assigns a year to a date. A backward jump of more than six months starts the next year. */
+  /** Adds a year to a timestamp that has none. A jump such as from December to January begins a new year. */
   private inYear(stamp: Timestamp, month: number): number {
     if (this.month - month > 6) this.year++;
     this.month = month;

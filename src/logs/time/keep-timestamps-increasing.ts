@@ -5,7 +5,7 @@ export const outOfOrderMs = 1000;
 
 /** Adjusts the times of one log so that they never decrease, even if the server's clock was set back. */
 export class MonotonicClock {
-  /** The time of the log's last record in ms, adjusted so that it never decreases. */
+  /** The adjusted time of the last log record, in ms. The caller must update it. */
   last = Number.NEGATIVE_INFINITY;
   /** The total ms by which the server's clock was set back. It is added to all later timestamps. */
   setBackMs = 0;

@@ -5,16 +5,17 @@ export interface Timestamp {
   /** The timestamp as written in the line. */
   readonly at: string;
   /**
-   * The local time in ms since 1970. A missing year counts as year 0. Without a date, this is the ms since midnight.
+   * The local time in ms since 1970. If the timestamp has no year, year 0 is used. If it has no date, this is the time
+   * in ms since midnight.
    */
   readonly local: number;
   /** The time zone offset in ms east of UTC, or undefined if the timestamp has none. */
   readonly offset: number | undefined;
   /**
-   * Shows what the timestamp lacks:
-   * - undefined: it has a full date
-   * - a month (1 to 12): it has no year
-   * - "time": it has no date at all
+   * Which part of the date is missing:
+   * - undefined: nothing
+   * - a number: the year (the number is the timestamp's month, 1 to 12)
+   * - "time": the whole date
    */
   readonly yearless: number | "time" | undefined;
   /** The timestamp's resolution in ms: 1, or 1000 for whole seconds. */
@@ -59,7 +60,6 @@ const epoch = /(?<![\w.:-])(1\d{9})(?:[.,](\d{1,9})|(\d{3}|\d{6}|\d{9}))?(?![\w.
  */
 const tai = /@4([0-9a-f]{15})([0-9a-f]{8})\b/g;
 
-/** A timestamp and its position in the text. */
 export interface LocatedTimestamp {
   readonly from: number;
   readonly to: number;
@@ -153,9 +153,9 @@ export function parseZoneOffset(zone: string): number {
 const quarterMs = 15 * 60_000;
 
 /**
- * Fills in the date or time zone that a server's timestamp lacks, using the timestamp added by a log forwarder.
+ * Fills in the missing date or time zone of a server's timestamp (`own`).
  *
- * @param outer the forwarder's timestamp, if there is one
+ * @param outer a second timestamp on the same line, added by a log forwarder such as Docker or syslog
  */
 export function completeTimestamp(own: Timestamp, outer: Timestamp | undefined): Timestamp {
   if (!outer || own.offset !== undefined) return own;
@@ -170,14 +170,14 @@ export function completeTimestamp(own: Timestamp, outer: Timestamp | undefined):
 }
 
 /**
- * Completes `own`, which is only a time of day, with the date from a log forwarder's timestamp `outer`. The two are
- * assumed to be less than 12 hours apart.
+ * Adds a date to `own`, a timestamp with only a time of day. The date comes from `outer`, which a log forwarder added
+ * to the same line. The two times are assumed to be less than 12 hours apart.
  */
 function addForwarderDate(own: Timestamp, outer: Timestamp): Timestamp {
   const ofDay = ((outer.local % dayMs) + dayMs) % dayMs;
   const apart = own.local - ofDay;
   const nearest = apart - Math.round(apart / dayMs) * dayMs;
-  // Whole quarter hours between the two timestamps come from time zones. The remainder is the log forwarder's delay.
+  // Separate the time zone difference (whole quarter hours) from the log forwarder's delay (the rest).
   const zones = Math.round(nearest / quarterMs) * quarterMs;
   return { ...own, local: outer.local + nearest - zones, offset: outer.offset, yearless: outer.yearless };
 }

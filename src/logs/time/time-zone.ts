@@ -7,8 +7,8 @@ const quarterMs = 15 * 60_000;
 const offsets = new Map<string, Map<number, number>>();
 
 /**
- * Returns a time zone's offset at a local time, in ms east of UTC. In the hour that repeats when clocks go back, either
- * offset may be returned, depending on the zone.
+ * Returns a time zone's offset at a local time, in ms east of UTC. When daylight saving time ends, one hour occurs
+ * twice. For that hour, the result may be the summer or the winter offset.
  *
  * @param local the local time in ms since 1970
  * @throws RangeError for an unknown time zone
@@ -20,8 +20,8 @@ export function offsetOf(zone: Zone, local: number): number {
   const quarter = Math.floor(local / quarterMs);
   let offset = known.get(quarter);
   if (offset === undefined) {
-    // Find the offset in two steps. The first lookup treats the local time as UTC, which can be wrong near a daylight
-    // saving change. The second lookup corrects that.
+    // `offsetAt` needs a UTC time, but only the local time is known. Estimate the offset first, then use the estimate
+    // to look it up again. The results differ only near a daylight saving change.
     const near = offsetAt(zone, quarter * quarterMs);
     offset = offsetAt(zone, quarter * quarterMs - near);
     known.set(quarter, offset);

@@ -6,25 +6,25 @@ interface PendingRecords {
   readonly log: number;
   readonly records: readonly LogRecord[];
   readonly at: number;
-  /** The records from this server's next log file, if its log was rolled. */
+  /** The records of this server's next log file, if its log continues in another file. */
   readonly next?: PendingRecords | undefined;
 }
 
-/** How many of a server's upcoming log records are searched, for example for a vote that it cast. */
+/** The maximum number of records to look ahead in one server's log. */
 const maxAhead = 500;
-/** How many of each server's own votes are remembered. */
 const maxRememberedVotes = 64;
 
-/** How far a server's elections have progressed. Used to order log records with equal timestamps. */
+/** Where a server is in its elections: whether it is LOOKING, and how many elections it has finished. */
 interface Progress {
   readonly isLooking: boolean;
-  /** The timestamp of the server's last election start or end. `finishedElections` counts the elections that ended at that time. */
+  /** When the server last started or finished an election. `finishedElections` is reset when this time changes. */
   readonly ms: number;
   readonly finishedElections: number;
 }
 
 /**
- * Orders log records by cause and effect, for logs with whole-second timestamps or none. The rules are:
+ * Orders the log records of several servers when their timestamps are missing or show only whole seconds. It uses two
+ * rules:
  * - A vote is cast before it is received.
  * - All servers finish one election before the next election begins.
  */
@@ -32,7 +32,7 @@ export class CausalOrder {
   /** The votes that each server has cast so far according to its own log, keyed by sid. */
   readonly #cast = new Map<number, Set<string>>();
   readonly #progress = new Map<number, Progress>();
-  /** Maps each sid to the number of elections that must end before that server starts LOOKING (see `#countEarlierElections`). */
+  /** The last result of `#countEarlierElections` for each sid. */
   readonly #electionsBeforeLooking = new Map<number, number>();
 
   /**
@@ -52,10 +52,10 @@ export class CausalOrder {
     return best && [...best];
   }
 
-  /** Takes note of a log record that has just been merged: a vote cast, or an election started or finished. */
+  /** Updates the known votes and elections. Call it for each log record that is added to the timeline. */
   note(record: LogRecord): void {
     const { sid, entry, ms } = record;
-    // A restarted server counts its electionEpoch from 0 again, so forget its old votes: new ones may look the same.
+    // Forget a restarted server's votes. Its electionEpoch starts again, so new votes can look like old ones.
     if (entry.kind === "start") this.#cast.delete(sid);
     if (entry.kind === "notification" && entry.from === sid && entry.state === "LOOKING") {
       const cast = this.#cast.get(sid) ?? new Set();
@@ -80,8 +80,10 @@ export class CausalOrder {
   }
 
   /**
-   * Returns a sort key for a server's next log record; the lowest is merged first. Each election uses three consecutive
-   * keys: for the votes, for choosing the leader, and for what follows.
+   * Returns the sort key of a server's next log record. The record with the lowest key enters the timeline first.
+   *
+   * Keys 0, 1 and 2 belong to the first election: its votes, the choice of leader, and the records after that. Keys 3,
+   * 4 and 5 belong to the second election, and so on.
    */
   #rankOf({ records, at }: PendingRecords, all: readonly (readonly [PendingRecords, number])[]): number {
     const record = records[at] as LogRecord;
@@ -99,8 +101,8 @@ export class CausalOrder {
   }
 
   /**
-   * Returns how many elections must end before server `sid` starts LOOKING. For example, if a peer chose its leader
-   * before it received a vote from `sid`, that election came first.
+   * Returns how many elections ended before server `sid` started LOOKING. For example, a peer may choose its leader
+   * before the first vote from `sid` arrives. That election is counted.
    */
   #countEarlierElections(sid: number, all: readonly (readonly [PendingRecords, number])[]): number {
     let after = 0;
@@ -120,9 +122,9 @@ export class CausalOrder {
   }
 
   /**
-   * Checks whether the cause of a log record has already been merged:
-   * - for a received vote, the sender's record of casting it
-   * - for a broken connection, the last record of the process at the other end
+   * Checks whether the event that caused a log record is already in the timeline:
+   * - A received vote must come after the sender cast it.
+   * - A broken connection must come after the last record of the peer that stopped.
    */
   #isCauseMerged({ sid, entry, ms }: LogRecord, all: readonly (readonly [PendingRecords, number])[]): boolean {
     if (entry.kind === "broken") return !all.some(([other]) => other.sid === entry.to && endsWithin(other, ms));
@@ -156,8 +158,8 @@ function aheadOf({ records, at, next }: PendingRecords): readonly LogRecord[] {
 }
 
 /**
- * Checks whether a server's process is about to end: its remaining log records are all at or before `ms`. Records after
- * a restart are ignored. Returns false if no records remain.
+ * Checks whether a server's process still has log records to merge, but none later than `ms`. Records after a restart
+ * do not count, because they belong to a new process.
  */
 function endsWithin(coming: PendingRecords, ms: number): boolean {
   const ahead = aheadOf(coming);

@@ -5,13 +5,13 @@ import { MonotonicClock } from "../time/keep-timestamps-increasing.ts";
 const maxDeliveryMs = 300;
 /** Logging can lag, so a receiver may log a vote up to this many ms before its sender does. */
 const maxLoggingLagMs = 20;
-/** Two servers' clocks count as equal if at most 1 in this many votes suggests otherwise. */
+/** Tolerance for outliers: two clocks still count as equal if 1 vote in this many suggests a difference. */
 const toleranceRatio = 10;
 /** A LOOKING server resends its vote, so a copy may arrive up to this many ms after the vote was cast. */
 const maxResendMs = 600_000;
 /** Clock differences below this many ms are ignored, because they may just be thread or network delays. */
 const minSkewMs = 100;
-/** At most this many timestamps are stored per vote, and at most `maxCompared` pairs of timestamps are compared. */
+/** The maximum number of timestamps that are stored for one vote. */
 const maxSightings = 400;
 const maxCompared = 10_000;
 
@@ -22,8 +22,7 @@ type Sightings = Map<string, number[]>;
  * Estimates the clock differences between servers, by comparing when a vote was cast and when it was received.
  *
  * @param records the records of all servers, each server's in log order
- * @returns by sid, how many ms that server's clock is ahead of the server with the lowest sid. Equal clocks are
- * omitted.
+ * @returns for each sid, how many ms its clock is ahead of the lowest sid's clock; omitted if there is no difference
  */
 export function estimateClockSkew(records: Iterable<LogRecord>): Map<number, number> {
   const sightings = new Map<string, Sightings>();
@@ -52,10 +51,7 @@ export function estimateClockSkew(records: Iterable<LogRecord>): Map<number, num
 
 const dayMs = 86_400_000;
 
-/**
- * Removes whole days from each clock difference. Used for logs without dates, where only the time of day can be
- * compared.
- */
+/** Removes whole days from each clock difference, for logs without dates. Example: 24 h 5 s becomes 5 s. */
 export function toTimeOfDaySkew(skew: ReadonlyMap<number, number>): Map<number, number> {
   const rest = [...skew].map(([sid, ms]) => [sid, ms - Math.round(ms / dayMs) * dayMs] as const);
   return new Map(rest.filter(([, ms]) => Math.abs(ms) >= minSkewMs));
@@ -70,8 +66,8 @@ function addSighting(sightings: Map<string, Sightings>, pair: string, ballot: st
 }
 
 /**
- * Returns how many ms each server's clock is ahead of the first server in `sids`. If `compare` has no result for S1 and
- * S3, the differences S1 to S2 and S2 to S3 are added.
+ * Returns how many ms each server's clock is ahead of the clock of the first server in `sids`. Servers that cannot be
+ * compared directly are compared through a third server.
  */
 function combinePairSkews(
   sids: readonly number[],
@@ -97,15 +93,16 @@ function combinePairSkews(
 /** Returns how many ms the clock of `a` is ahead of that of `b`, or undefined if they exchanged no votes. */
 function estimatePairSkew(sightings: Map<string, Sightings>, a: number, b: number): number | undefined {
   const own = (sid: number) => sightings.get(`${sid} ${sid}`) ?? new Map<string, number[]>();
-  // If the clock of `a` is 1 s ahead, votes to `a` seem to take 1 s longer, and votes to `b` 1 s less.
+  // Measure how long votes take in each direction. If the clock of `a` is 1 s ahead, votes to `a` seem 1 s too slow,
+  // and votes to `b` 1 s too fast.
   const [toA, toB] = [
     measureVoteDelays(sightings.get(`${b} ${a}`), own(b)),
     measureVoteDelays(sightings.get(`${a} ${b}`), own(a)),
   ];
   const differences = [...toA.all, ...toB.all.map((delay) => -delay)].sort((one, other) => one - other);
   if (differences.length === 0) return undefined;
-  // A vote that seems to arrive before it was cast suggests clock skew. But it may just belong to an election that is
-  // missing from the sender's log. So the clocks also count as equal if nearly all cast votes arrived promptly.
+  // Treat the clocks as equal if nearly all votes arrived on time. Count this once per received vote and once per cast
+  // vote. Either count is enough, because the sender's log may lack some elections.
   const isNearlyAll = (part: number, all: number) => (all - part) * toleranceRatio <= all;
   const isEqual = [toA, toB].every(
     ({ heard, possible, cast, answered }) =>
@@ -135,10 +132,11 @@ function largestCluster(numbers: readonly number[]): readonly number[] {
 }
 
 /**
- * Compares when one server cast its votes (`castTimes`) with when another server received them (`heard`). Returns:
- * - `all`: every delay in ms between casting a vote and receiving it
- * - `heard`, `possible`: the number of votes received, and how many of them need no clock skew to explain
- * - `cast`, `answered`: the number of votes cast, and how many of them arrived promptly
+ * Measures how long votes took from one server to another. `castTimes` comes from the sender's log, and `heard` from
+ * the receiver's. The result has:
+ * - `all`: every delay, in ms
+ * - `cast`: the number of votes cast; `answered`: how many of them arrived promptly
+ * - `heard`: the number of votes received; `possible`: how many of them arrived at a plausible time
  */
 function measureVoteDelays(
   heard: Sightings | undefined,

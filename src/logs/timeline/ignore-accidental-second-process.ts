@@ -4,13 +4,13 @@ import type { Entry, LogRecord } from "../model/log-record-types.ts";
 const portTaken = /BindException: Address already in use/;
 
 /**
- * Drops the log records of a process that could not start because its port was in use. Usually the user started the
- * same server twice. If the server is really down, the other servers' logs still show that.
+ * Drops the log records of a process that could not start because its port was in use. Usually the user started a
+ * server that was already running, so the failure must not mark that server as down.
  */
 export async function* dropDuplicateStarts(batches: AsyncGenerator<LogRecord[]>): AsyncGenerator<LogRecord[]> {
-  /** The records of each starting process, held until the start succeeds or fails. Keyed by `LogRecord.stream`. */
+  /** For each log, the records of a process that is starting. They are held until the start succeeds or fails. */
   const starting = new Map<number, LogRecord[]>();
-  /** The logs (`LogRecord.stream`) whose next "exit" record is dropped, because it belongs to the failed process. */
+  /** The logs in which a start has just failed. The "exit" record that follows is dropped too. */
   const ending = new Set<number>();
   for await (const records of batches) {
     const all: LogRecord[] = [];

@@ -15,7 +15,10 @@ const voteKinds: ReadonlySet<Entry["kind"]> = new Set([
   "counted",
 ] as const);
 
-/** Tracks one server's state through its log, and infers missing start, election and state records from its votes. */
+/**
+ * Fills the gaps in one server's log. It uses the logged votes to infer when the server started, began an election, or
+ * found a leader.
+ */
 export class StateInference {
   readonly #sid: number;
   #logsStart = false;
@@ -23,35 +26,30 @@ export class StateInference {
   #logsState = false;
   #logsOtherEntries = false;
   #logsVotes = false;
-  /**
-   * The latest "New election" record that is still waiting for the server's first vote. That vote's electionEpoch is
-   * then stored in `#rounds`.
-   */
+  /** The last "New election" record. It is cleared at the server's first vote, which shows the electionEpoch. */
   #electionAwaitingVote: LogRecord | undefined;
   readonly #rounds = new WeakMap<LogRecord, number>();
 
   #state: PeerState | undefined;
   /** True once the current election has a "New election" record, logged or inferred. */
   #isBegun = false;
-  /**
-   * True if the server logged that it stopped following or leading. That explains its next election without a restart.
-   */
+  /** True if the server logged that it stopped following or leading. Its next election is then no sign of a restart. */
   #hasLeft = false;
   /** The server's own last vote in this election. */
   #vote: Notification["vote"] | undefined;
-  /** The electionEpoch of the server's latest own vote since its process started. */
+  /** The electionEpoch of the server's last vote, or 0 after a restart. */
   #round = 0;
   /** The last notification from each server in this election, including its own. */
   readonly #heard = new Map<number, Notification>();
   /** The last notification that the server logged in the current election. */
   #last: LogRecord | undefined;
   /**
-   * Notifications that arrived after a pause, so they may belong to the next election. They are held until the server's
-   * next vote settles this.
+   * Received votes that may belong to this election or to the next, because they arrived after a pause. They are held
+   * back until a later record shows which.
    */
   readonly #held: LogRecord[] = [];
   readonly #voters = new Set<number>();
-  /** The highest vote count known to be short of a majority, because the server kept waiting at that count. */
+  /** The largest number of votes that is known to be too few to win, because the server kept waiting. */
   #maxMinorityCount = 1;
 
   constructor(sid: number) {
@@ -59,7 +57,7 @@ export class StateInference {
     this.#voters.add(sid);
   }
 
-  /** Previews a record, to learn which kinds of message the log contains. Call it for each record before `take`. */
+  /** Learns which kinds of message the log contains. Call it for each record before passing that record to `take`. */
   preview(record: LogRecord): void {
     const { entry } = record;
     if (entry.kind === "notification") {
@@ -79,7 +77,7 @@ export class StateInference {
   }
 
   /**
-   * Appends `record` to `all`, preceded by any records inferred from it. A notification is held back while it is
+   * Appends `record` to `all`, and inserts any inferred records before it. A received vote is held back while it is
    * unclear which election it belongs to.
    */
   take(record: LogRecord, all: LogRecord[]): void {
@@ -89,7 +87,7 @@ export class StateInference {
     }
     const inferred = this.#inferBefore(record);
     if (inferred.length > 0 || this.#held.length > 0) {
-      // The server chose its leader before the held notifications arrived, so the inferred state goes first.
+      // If the server chose a leader, it did so before the held-back votes arrived. Put that state change first.
       const decided = inferred.splice(0, inferred[0]?.entry.kind === "state" ? 1 : 0);
       all.push(...decided, ...this.#held.splice(0), ...inferred);
     }
@@ -118,7 +116,7 @@ export class StateInference {
         this.#start();
         return [];
       case "interval":
-        // The minNotificationInterval message is logged only at startup, so it can replace a missing start line.
+        // A server logs its minNotificationInterval only at startup, so this message shows that it has started.
         return entry.which === "max" || this.#logsStart ? [] : [...this.#decide(record), ...this.#startAt(record)];
       case "look": {
         const isRestart = this.#impliesRestart(this.#rounds.get(record));
@@ -149,16 +147,16 @@ export class StateInference {
     return looks ? [{ ...record, entry: { kind: "look", zxid: null } }] : [];
   }
 
-  /** Call at the end of the log. Returns the server's inferred final state, if any, and the remaining notifications. */
+  /** Call this at the end of the log. Returns the server's inferred final state, and any votes still held back. */
   finish(): LogRecord[] {
-    // Assume that the last election ended only if this server itself voted for the majority's candidate.
+    // The log may end in the middle of an election. Infer a result only if this server voted with the majority.
     const isChosen = this.#vote !== undefined && this.#vote.leader === this.#majority();
     return [...(isChosen ? this.#decide(undefined) : []), ...this.#held];
   }
 
   /** Handles a notification received while the server is not LOOKING. */
   #receiveWhileNotLooking(record: LogRecord, { myState }: Notification): LogRecord[] {
-    // Until the server has voted in a new election, "my state" may still show its old state, so ignore that field.
+    // At the start of an election, the logged "my state" can be out of date. Ignore it until the server has voted.
     const isLate = this.#state === "LOOKING" && this.#vote === undefined && myState !== "OBSERVING";
     const isNews = this.#state === undefined || this.#state === "LOOKING";
     return this.#logsState || isLate || !isNews ? [] : [this.#inferState(myState, record)];
@@ -172,11 +170,11 @@ export class StateInference {
     const isLater = record.ms >= (this.#last?.ms ?? record.ms) + finalizeMs;
     if (electionEpoch > this.#round && isLater) inferred.push(...this.#decide(record));
     if (this.#isOwn(heard)) {
-      // An identical vote is only a resend. In a new election, the zxid or an epoch would differ.
+      // Detect a vote that is only being sent again. In a new election, the zxid or an epoch would differ.
       const isSame = this.#vote !== undefined && isEqual(vote, this.#vote);
       if (isSame && isLater) this.#noteStillWaiting();
-      // A server that receives a higher electionEpoch adopts it and may vote for itself again. That is not a new
-      // election.
+      // A server that receives a higher electionEpoch adopts it and may vote for itself again. This looks like a new
+      // election, but the old one continues.
       const adoptsEpoch = electionEpoch > this.#round && this.#hasHeard(electionEpoch);
       const isFirst = leader === this.#sid && !isSame && !adoptsEpoch;
       if (isFirst && this.#vote && !this.#logsLook)
@@ -190,7 +188,7 @@ export class StateInference {
       this.#vote = vote;
       this.#round = electionEpoch;
     }
-    // The received votes are needed only to infer missing state lines or "New election" lines.
+    // Remember the received votes only if the log lacks state lines or "New election" lines, which must be inferred.
     if (!this.#logsState || !this.#logsLook) this.#heard.set(heard.from, heard);
     this.#last = record;
     return inferred;
@@ -207,8 +205,8 @@ export class StateInference {
   }
 
   /**
-   * Checks whether a new election's electionEpoch (`round`) reveals a restart that was not logged. Without a restart,
-   * each election has a higher electionEpoch than the one before.
+   * Checks whether the server restarted without logging it. The electionEpoch (`round`) rises with every election, so
+   * one that does not rise reveals a restart.
    */
   #impliesRestart(round: number | undefined): boolean {
     return !this.#logsStart && !this.#hasLeft && round !== undefined && round <= this.#round;
@@ -217,8 +215,8 @@ export class StateInference {
   /** Checks whether the server's own vote starts an election whose "New election" line is missing. */
   #startsElection({ leader }: Notification["vote"], { tickMs }: LogRecord): boolean {
     if (this.#state === "LOOKING") return true;
-    // A normal log may begin in the middle of an election, so its first vote need not start one. An excerpt with only
-    // votes or without timestamps is assumed to begin at an election's start.
+    // A normal log may begin in the middle of an election. Only an excerpt (just votes, or no timestamps) is assumed to
+    // begin at the start of one.
     const isCut = this.#logsOtherEntries && tickMs !== Number.POSITIVE_INFINITY;
     return this.#state === undefined ? !isCut && leader === this.#sid : !this.#logsLook && !this.#logsState;
   }
@@ -248,15 +246,15 @@ export class StateInference {
     this.#round = 0;
   }
 
-  /** Notes that the server kept waiting, so the highest vote count so far is not a majority. */
+  /** Notes that the server is still waiting for votes, which proves that no candidate has a majority yet. */
   #noteStillWaiting(): void {
     this.#maxMinorityCount = Math.max(this.#maxMinorityCount, this.#topCandidate()[1]);
   }
 
   /**
-   * Infers from the votes that the server has chosen a leader. Returns a list with the missing state record, or [].
+   * Infers from the votes which leader the server chose. Returns a record for the server's new state, or none.
    *
-   * @param isSure true if the election must have ended; the top candidate then needs only two votes
+   * @param isSure true if the election is known to have ended; then two votes are enough for the top candidate
    */
   #decide(next: LogRecord | undefined, isSure = false): LogRecord[] {
     if (this.#logsState || this.#state !== "LOOKING" || !this.#last) return [];
@@ -272,7 +270,6 @@ export class StateInference {
     return count > this.#maxMinorityCount && 2 * count > this.#voters.size ? leader : undefined;
   }
 
-  /** Returns the candidate with the most received votes, and their number. */
   #topCandidate(): [leader: number | undefined, count: number] {
     const counts = new Map<number, number>();
     for (const { vote, from } of this.#heard.values()) {
@@ -281,7 +278,10 @@ export class StateInference {
     return [...counts].sort(([, one], [, other]) => other - one)[0] ?? [undefined, 0];
   }
 
-  /** Creates a record for an inferred state change, timed between the election's last notification and `next`. */
+  /**
+   * Creates the record for a state change that the log does not show. Its time lies between the election's last vote
+   * and the record `next`.
+   */
   #inferState(state: PeerState, next: LogRecord | undefined): LogRecord {
     const last = this.#last ?? next;
     if (!last) throw new Error("a server found a leader in no line");

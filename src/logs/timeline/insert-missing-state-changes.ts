@@ -2,12 +2,11 @@
 import type { LogRecord } from "../model/log-record-types.ts";
 import { StateInference } from "./infer-server-state-from-votes.ts";
 
-/** How many log records are read ahead. For example, sometimes only a later vote reveals a restart. */
+/** How many log records are read ahead, because a restart may become visible only in a later vote. */
 const lookaheadRecords = 100;
 
 /** Infers the process starts, elections and state changes that are missing from a log, and adds records for them. */
 export async function* addInferredStates(batches: AsyncGenerator<LogRecord[]>): AsyncGenerator<LogRecord[]> {
-  /** Keyed by `LogRecord.stream`, which identifies one server's lines in the log. */
   const inferences = new Map<number, StateInference>();
   const inferenceFor = ({ stream, sid }: LogRecord): StateInference => {
     if (!inferences.has(stream)) inferences.set(stream, new StateInference(sid));

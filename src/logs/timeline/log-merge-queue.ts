@@ -5,7 +5,7 @@ import { CausalOrder } from "./causal-order.ts";
 import type { TimedRecord } from "./timestamped-log-record.ts";
 import { StreamQueue } from "./track-which-logs-are-being-merged.ts";
 
-/** A server counts as dead if it refuses a connection within this many ms after a connection to it broke. */
+/** After a connection breaks, the peer counts as dead if it refuses a new connection within this many ms. */
 const refusalWindowMs = 5000;
 /** How many of a server's upcoming log records are searched to find out which servers are up or down. */
 const maxAhead = 500;
@@ -25,20 +25,19 @@ interface Stream {
   /** The time of the next log record to merge, in ms, corrected for clock skew. Computed on first use. */
   ms: number | undefined;
   claimant: number | undefined;
-  /** The records from this server's next log file, if its log was rolled. */
+  /** The records of this server's next log file, if its log continues in another file. */
   next?: Stream;
 }
 
 /**
- * Buffers the log records of all servers and merges them chronologically. It also detects when servers die. A "stream"
- * here is one server's records in one log.
+ * Merges the log records of all servers in time order, and detects when servers die. A `Stream` holds one server's
+ * records from one log file.
  */
 export class MergeQueue {
   readonly #streams = new Map<number, Stream>();
-  /** One entry per server and log file, in the order in which they were added. */
   readonly #all: Stream[] = [];
   readonly #queue = new StreamQueue<Stream>((stream) => this.#timeOf(stream) as number);
-  /** Each server's logs from which no record has been merged yet, keyed by sid. Empty lists stay in the map. */
+  /** For each sid, the logs whose merging has not started yet. A sid stays in the map when its list becomes empty. */
   readonly #unstarted = new Map<number, Stream[]>();
   readonly #aheadMs: (sid: number) => number;
   readonly #warn: (warning: LogWarning) => void;
@@ -46,8 +45,11 @@ export class MergeQueue {
   readonly #currentStreams = new Map<number, number>();
   readonly #dead = new Set<number>();
   /**
-   * The election connections: `#links.get(a).get(b)` is true once server a has received a vote from b. It becomes false
-   * when that connection breaks. Server a has an entry only if its start was logged.
+   * Which servers are connected. `#links.get(a).get(b)` is:
+   * - true after server a has received a vote from server b
+   * - false after that connection has broken
+   *
+   * Only servers whose start was logged are tracked.
    */
   readonly #links = new Map<number, Map<number, boolean>>();
   /** The last server that logged that it was leading. */
@@ -57,7 +59,7 @@ export class MergeQueue {
   #isCoarse = false;
   #now = Number.NEGATIVE_INFINITY;
   readonly #order = new CausalOrder();
-  /** The unmerged log records that report a refused connection, keyed by the sid of the server that refused it. */
+  /** The upcoming "Connection refused" log records, keyed by the sid of the server that refused. */
   readonly #refused = new Map<number, Set<LogRecord>>();
 
   /** The index of the log from which the last record was taken. */
@@ -118,7 +120,7 @@ export class MergeQueue {
     const firstMs = this.#isCoarse ? this.#now : (first.ms as number);
     this.#advance(first);
     first.claimant ??= this.#startStream(first, record, firstMs);
-    // A `claimant` above 0 marks a second process with the same sid. Its records must not affect the order.
+    // Ignore the records of a second process that uses the same sid (`claimant` above 0).
     if (this.#isCoarse && first.claimant === 0) this.#order.note(record);
     if (record.entry.kind === "unreachable") this.#refused.get(record.entry.to)?.delete(record);
     this.#dead.delete(record.sid);
@@ -131,8 +133,8 @@ export class MergeQueue {
   }
 
   /**
-   * Activates every waiting log that may hold the next record. A whole-second timestamp can mean any time in that
-   * second.
+   * Adds a waiting log to the merge if its first record could come next. A timestamp without milliseconds can mean any
+   * time in that second.
    */
   #activateDue(): void {
     let dueMs: number;
@@ -159,15 +161,18 @@ export class MergeQueue {
     return first;
   }
 
-  /** Returns the log that supplies the next record, judged by cause and effect. Sets `#now` to that record's time. */
+  /**
+   * Chooses the log whose record comes next, when the timestamps are too coarse to decide. Sets `#now` to that record's
+   * time.
+   */
   #firstByCause(): Stream | undefined {
     const open: [Stream, number][] = [];
     for (const stream of this.#queue.active) {
       const ms = this.#timeOf(stream);
       if (ms !== undefined && !this.#waitsForOlderFile(stream, ms)) open.push([stream, ms]);
     }
-    // Link each server's current log file to its next one, so that looking ahead can continue there. Calling `#waitsForOlderFile`
-    // sets the link.
+    // Link each server's current log file to its next file, so that `CausalOrder` can look ahead into it.
+    // `#waitsForOlderFile` sets this link as a side effect.
     for (const sid of this.#currentStreams.keys()) {
       const current = this.#currentStreamOf(sid) as Stream;
       if (current.at === current.records.length) continue;
@@ -182,8 +187,8 @@ export class MergeQueue {
     }
     const [first, shownMs] = this.#order.first(near) ?? [undefined, 0];
     if (!first) return undefined;
-    // Give the record an exact time within its logged second, keeping the records in order if possible. A record
-    // without a timestamp takes its time from the other logs.
+    // Choose the record's time in ms: within its logged second, and if possible not before the previous record. A
+    // record without a timestamp takes its time from the other logs.
     const timed = near.filter(([stream]) => isTimed(stream)).map(([, ms]) => ms);
     const least = isTimed(first) || timed.length === 0 ? this.#now : Math.max(this.#now, Math.min(...timed));
     this.#now = Math.max(shownMs, Math.min(least, shownMs + tickOf(first) - 1));
@@ -209,7 +214,8 @@ export class MergeQueue {
   }
 
   /**
-   * Checks whether an older log file of the same server must be merged first. If so, sets `next` on that older file.
+   * Checks whether `stream` must wait until an older log file of the same server has been merged. If so, also sets
+   * `next` of the older file to `stream`.
    */
   #waitsForOlderFile(stream: Stream, ms: number): boolean {
     if (stream.claimant !== undefined) return false;
@@ -225,10 +231,9 @@ export class MergeQueue {
   }
 
   /**
-   * Checks whether the log `stream` ends before another log of the same server begins. `first` is that other log's
-   * first record, and `ms` is its time.
+   * Checks whether `stream` ends before the same server's next log begins. That log's `first` record is at time `ms`.
    *
-   * The logs may overlap by `outOfOrderMs`, unless `first` is a process start with a whole-second timestamp.
+   * The logs may overlap by `outOfOrderMs`, except at a restart whose timestamp has no milliseconds.
    */
   #endsBy(stream: Stream, ms: number, first: LogRecord | undefined): boolean {
     const last = lastOf(stream);
@@ -238,8 +243,8 @@ export class MergeQueue {
   }
 
   /**
-   * Starts merging a log, and normally returns 0. If the log overlaps in time with the same server's current log, two
-   * processes share one sid. The method then warns and returns a `claimant` number above 0.
+   * Starts merging a log, and normally returns 0. If the log overlaps in time with another log of the same sid, two
+   * processes use that sid. The method then warns, and returns a number above 0 for the extra process.
    */
   #startStream(stream: Stream, record: LogRecord, ms: number): number {
     const { sid, file, line } = record;
@@ -263,8 +268,8 @@ export class MergeQueue {
   }
 
   /**
-   * Returns the servers that this log record shows to be dead. A dead server refuses connections, and its own log ends
-   * or continues with a restart.
+   * Returns the servers that this log record shows to be dead. A server counts as dead if it refuses connections and
+   * its process logs nothing more.
    */
   #deathsSeenBy(record: LogRecord, ms: number, stream: Stream): readonly number[] {
     const { entry } = record;
@@ -283,8 +288,8 @@ export class MergeQueue {
   }
 
   /**
-   * Checks whether server `sid` is really down, given that server `by` failed to connect to it. If `by` has never
-   * reached `sid` while another server is connected, `by` probably just has a wrong address.
+   * Server `by` failed to connect to server `sid`. Returns false if `by` probably just has a wrong address: it has
+   * never reached `sid`, although another server is connected to `sid`.
    */
   #isReallyDown(sid: number, by: number): boolean {
     if (this.#links.get(by)?.has(sid) !== false) return true;
@@ -292,9 +297,9 @@ export class MergeQueue {
   }
 
   /**
-   * Returns the servers that must have died together with the leader, because they never log losing it.
+   * Returns the servers that must have died together with the leader, because they never log that they lost it.
    *
-   * @param isLater true if the leader died some time ago. Only then does a log that simply ends count as a death.
+   * @param isLater true if the leader died some time ago; a server whose log has ended then also counts as dead
    */
   #silentAfterLeaderDied(isLater: boolean): number[] {
     return [...this.#currentStreams.keys()].filter((sid) => {
@@ -310,7 +315,7 @@ export class MergeQueue {
     );
   }
 
-  /** Returns a server's next unmerged log record, skipping the configuration messages that precede a process start. */
+  /** Returns a server's next log record. If a restart comes next, skips the configuration messages logged before it. */
   #nextOf(sid: number): LogRecord | undefined {
     const { records = [], at = 0 } = this.#currentStreamOf(sid) ?? {};
     for (let next = at; next < Math.min(records.length, at + maxAhead); next++) {
@@ -323,7 +328,7 @@ export class MergeQueue {
 
   /** Looks ahead in one server's log, and returns the peers that refuse its next connection attempt. */
   #refusingServers({ records, at }: Stream): number[] {
-    // Shortcut for the usual case, in which none of the servers that refused connections can be newly dead.
+    // Shortcut: usually, every server that refuses a connection is either still logging or already known to be dead.
     if (![...this.#refused.keys()].some((sid) => this.#mayBeGone(sid))) return [];
     const first = new Map<number, boolean>();
     for (const record of records.slice(at, at + maxAhead)) {
@@ -339,7 +344,10 @@ export class MergeQueue {
     return !this.#dead.has(sid) && this.#isSilent(sid);
   }
 
-  /** Checks whether a server's process logs nothing more: it has no log, its log has ended, or a restart comes next. */
+  /**
+   * Checks whether a server's process logs nothing more. This is true if the server has no log, if its log has ended,
+   * or if its next record is a restart.
+   */
   #isSilent(sid: number): boolean {
     if (!this.#currentStreamOf(sid)) return !this.#unstarted.has(sid);
     const next = this.#nextOf(sid);
@@ -358,12 +366,12 @@ function isTimed(stream: Stream): boolean {
   return tickOf(stream) !== Number.POSITIVE_INFINITY;
 }
 
-/** Returns the timestamp resolution of the next record in a server's log, in ms. */
+/** Returns the precision of a log's next timestamp, in ms: 1, 1000, or Infinity if there is no timestamp. */
 function tickOf({ records, at }: Stream): number {
   return records[at]?.tickMs ?? 1;
 }
 
-/** Checks whether the next record of `stream` is above the next record of `other` in the same file. */
+/** Checks whether both logs are in the same file, and the next record of `stream` is on an earlier line. */
 function isBefore(stream: Stream, other: Stream): boolean {
   return stream.log === other.log && (stream.records[stream.at]?.line ?? 0) < (other.records[other.at]?.line ?? 0);
 }

@@ -7,8 +7,8 @@ import type { TimedRecord } from "./timestamped-log-record.ts";
 export const totalReadAhead = 200_000;
 export const readAheadPerLog = 20_000;
 /**
- * How many records of each log are read ahead during the merge, to see whether a server has died. The buffer is
- * refilled when half empty. A larger one would slow garbage collection.
+ * How many records of each log are read ahead during the merge, to see whether a server has died. More would slow down
+ * garbage collection.
  */
 const laterReadAhead = 600;
 
@@ -23,7 +23,7 @@ interface Log {
   held: number;
 }
 
-/** Merges several logs chronologically, correcting for clock skew. It buffers only a limited window of each log. */
+/** Merges several logs in time order, correcting for clock skew. Only a small part of each log is kept in memory. */
 export class Timeline {
   readonly #logs: Log[];
   readonly #streams: MergeQueue;
@@ -34,8 +34,8 @@ export class Timeline {
   /** Maps each sid to the number of ms by which that server's clock is ahead. */
   skew: ReadonlyMap<number, number> = new Map();
   /**
-   * The clock differences to show to the user, in ms, keyed by sid. For logs without dates, whole days are removed,
-   * because one log may simply begin after midnight.
+   * The clock differences to show to the user, in ms, keyed by sid. In logs without dates, a difference of whole days
+   * is left out: it only means that one log began after midnight.
    */
   clocksApart: ReadonlyMap<number, number> = new Map();
 
@@ -78,7 +78,6 @@ export class Timeline {
   /** Yields all log records chronologically, in batches. An empty batch means that a live log has no new data yet. */
   async *read(): AsyncGenerator<readonly TimedRecord[]> {
     const needsRefill = ({ done, held }: Log) => !done && held < this.#window;
-    // The logs whose buffers need refilling.
     let needRefill = new Set(this.#logs.filter(needsRefill));
     let unfinished = this.#logs.filter(({ done }) => !done).length;
     for (;;) {
@@ -105,7 +104,6 @@ export class Timeline {
     }
   }
 
-  /** How many records of each log are read ahead. */
   get #window(): number {
     return Math.min(this.#isOpen ? laterReadAhead : readAheadPerLog, Math.ceil(totalReadAhead / this.#logs.length));
   }

@@ -5,9 +5,7 @@ export interface TimedRecord {
   readonly record: LogRecord;
   /** The time in ms since 1970 (UTC), corrected for clock skew. */
   readonly ms: number;
-  /**
-   * Normally 0. If several processes use one sid at the same time, the records of the extra ones get 1, 2 and so on.
-   */
+  /** Which process wrote the record, if several use the same sid at once: 0 for the first, then 1, 2 and so on. */
   readonly claimant: number;
   /** The sids of the servers that this log record shows to be dead, for example by a refused connection. */
   readonly died?: readonly number[];

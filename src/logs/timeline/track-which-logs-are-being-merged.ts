@@ -5,7 +5,7 @@
 export class StreamQueue<T extends { readonly index: number }> {
   readonly #startMsOf: (stream: T) => number;
   readonly #active: T[] = [];
-  /** The logs that begin later. Sorting puts the earliest one last. */
+  /** The logs that have not joined the merge yet. After sorting, the log that begins first is at the end. */
   readonly #pending: T[] = [];
   #isSorted = true;
 
@@ -41,7 +41,7 @@ export class StreamQueue<T extends { readonly index: number }> {
     this.#active.splice(this.#active.findLastIndex(({ index }) => index < stream.index) + 1, 0, stream);
   }
 
-  /** Removes a log that has run out of records from the merge. */
+  /** Removes a log from the merge when it has no records left. */
   deactivate(stream: T): void {
     this.#active.splice(this.#active.indexOf(stream), 1);
   }

@@ -20,13 +20,16 @@ import {
 
 interface MessageStyle {
   readonly colour: Colour;
-  /** The text colour on a filled label. If absent, the label has only an outline. */
+  /** The text colour of a message's label, if the label is filled. If absent, the label has only an outline. */
   readonly onColour?: Colour;
   /** The symbol at the end of a message's line. If absent, the line ends at the message's label. */
   readonly end?: "arrow" | "bar" | "cross";
 }
 
-/** The style for each outcome of a message, such as adopted or lost. The shapes differ too, for colour-blind users. */
+/**
+ * How a message is drawn, depending on what happens to it (adopted, lost and so on). Both colour and shape vary, to
+ * help colour-blind users.
+ */
 const messageStyles: Readonly<Record<Fate, MessageStyle>> = {
   sent: { colour: "text" },
   adopted: { colour: "changed", onColour: "onChanged", end: "arrow" },
@@ -96,7 +99,7 @@ function Label({ flight: { from, to, fate }, start, box: { x, y, width, height }
   const { colour, onColour } = messageStyles[fate];
   const isFilled = onColour !== undefined || text === "";
   return (
-    // A lost message without a label ends up invisible, so that only its cross remains.
+    // Hide the dot of a lost message that has no text. Only its cross remains.
     <g
       class="flight"
       opacity={fate === "lost" && text === "" ? 0 : 1}
@@ -125,7 +128,8 @@ function Label({ flight: { from, to, fate }, start, box: { x, y, width, height }
 export function FlightLegend({ scene, messages }: { readonly scene: Scene; readonly messages: PageMessages }) {
   const { flights = [] } = scene;
   const fates = [...new Set(flights.map(({ fate }) => fate))];
-  // In protocols other than ZooKeeper, a message's label may not fit in the drawing, so show it in the legend too.
+  // A message without a short label may not fit in the drawing, so show its text in the legend too. This happens in
+  // protocols other than ZooKeeper.
   const kind = flights.find(({ short }) => short === undefined)?.text;
   return (
     <p class="legend quiet">
@@ -150,7 +154,7 @@ export function arrowheadPath(start: Point, tip: Point, size = 13): string {
   return `M${pointNearEnd(start, tip, 0, 0)}L${pointNearEnd(start, tip, size, size / 2)}L${pointNearEnd(start, tip, size, -size / 2)}Z`;
 }
 
-/** Returns "x y" for the point `back` px before the end of a line and `aside` px to the side of it. */
+/** Returns the SVG coordinates ("x y") of a point near a line's end: `back` px before it, `aside` px to the side. */
 function pointNearEnd(start: Point, end: Point, back: number, aside: number): string {
   const length = distance(start, end) || 1;
   const [dx, dy] = [(end.x - start.x) / length, (end.y - start.y) / length];

@@ -1,6 +1,6 @@
 /**
- * Draws the cluster: servers, links, network partitions and moving votes. The SVG holds the finished picture, and
- * page.css only animates it. It therefore also works without animation, and as a PNG.
+ * Draws the cluster: servers, links, network partitions and moving votes. The SVG shows how the scene ends, and
+ * page.css adds the movement. The picture is therefore complete without animation, for example in a PNG.
  */
 import { useMemo } from "preact/hooks";
 import { type Animation, maxLinkedServers, type Scene } from "../../render/animation/animation-types.ts";
@@ -17,7 +17,7 @@ import { useSize } from "./use-element-size.ts";
 interface Props {
   readonly animation: Animation;
   readonly scene: Scene;
-  /** The scene from which the servers' states are drawn. While votes are still moving, this is the previous scene. */
+  /** The scene that supplies the servers' states. While votes are still moving, this is the previous scene. */
   readonly shown: Scene;
   readonly messages: PageMessages;
   /** The selected servers, given by their column indexes in the election table. */
@@ -82,7 +82,7 @@ function Sides({ layout: { sides } }: { readonly layout: ClusterLayout }) {
   );
 }
 
-/** Draws a thin line for each working link, a blue one from each follower to its leader, and the cut links. */
+/** Draws the network links: thin if working, blue from a follower to its leader, and crossed out if cut. */
 function Links({ scene, layout }: { readonly scene: Scene; readonly layout: ClusterLayout }) {
   const { cells, network, follows = [] } = scene;
   const isRunning = (column: number) => cells[column]?.shape !== "down" && cells[column]?.shape !== "off";

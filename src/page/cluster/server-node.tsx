@@ -19,7 +19,7 @@ interface Props {
   readonly onPick: (() => void) | undefined;
 }
 
-/** The minimum radius of a server's circle, in px, for showing its name, its state and its zxid (`log`). */
+/** How large a server's circle must be to show each label, as a radius in px. `log` is the zxid label. */
 const minRadius = { name: 12, state: 20, log: 31 };
 
 /** One server of the cluster drawing: a circle with its name and its state or vote. It is also a button. */

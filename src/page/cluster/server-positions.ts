@@ -8,7 +8,7 @@ export interface Point {
   readonly y: number;
 }
 
-/** A rectangle, given by its centre. */
+/** A rectangle. `x` and `y` are its centre. */
 export interface Box extends Point {
   readonly width: number;
   readonly height: number;
@@ -52,8 +52,8 @@ export function layOutCluster(
     const rings = areas.map((area, at) =>
       placeServers(groups[at]?.length ?? 0, area, radius, count > maxLinkedServers),
     );
-    // The minimum distance between neighbouring servers, in radii. Large circles are allowed only with extra room for
-    // messages between them.
+    // The minimum distance between neighbouring servers, as a multiple of the radius. It is larger for large circles,
+    // to leave room for messages.
     const spacing = count > maxLinkedServers ? 2.3 : radius > 36 ? 3.4 : 2.8;
     const fitsWidth = areas.every(({ width }) => width >= 2 * radius + 8);
     if (radius > 4 && !(fitsWidth && rings.every((ring) => hasRoom(ring, spacing * radius)))) continue;
@@ -78,7 +78,7 @@ function hasRoom(points: readonly Point[], minDistance: number): boolean {
 }
 
 function placeServers(count: number, area: Box, radius: number, isGrid: boolean): Point[] {
-  // In a tall area, three servers fit better if their triangle points sideways, away from the partition.
+  // In a tall area, three servers fit better if their triangle is turned to point left or right.
   const isLeftmost = area.x <= area.width / 2;
   const turn = count === 3 && area.height > area.width ? (isLeftmost ? -Math.PI / 2 : -Math.PI / 6) : 0;
   const width = Math.max(0, area.width - 2 * (radius + padding));
@@ -119,7 +119,10 @@ export function along(a: Point, b: Point, fraction: number): Point {
   return { x: a.x + (b.x - a.x) * fraction, y: a.y + (b.y - a.y) * fraction };
 }
 
-/** Returns the line from one server's circle to another's. `offset` shifts it to the right, as seen from `from`. */
+/**
+ * Returns the line between the circles of two servers. `offset` moves the line sideways, to the right as seen from
+ * server `from`.
+ */
 export function lineBetween({ centres, radius }: ClusterLayout, from: number, to: number, offset = 0): [Point, Point] {
   const [a = { x: 0, y: 0 }, b = a] = [centres[from], centres[to]];
   const length = distance(a, b) || 1;
@@ -153,7 +156,7 @@ const labelPositions = {
   arrived: [0.66, 0.58, 0.5, 0.74, 0.42, 0.34, 0.26, 0.18],
 };
 
-/** If a scene has more messages than this, their lines are thin, and either all labels are shortened or none. */
+/** A scene with more messages than this is crowded: its lines are thin, and all labels are shortened equally. */
 export const maxUncrowdedFlights = 12;
 
 /**

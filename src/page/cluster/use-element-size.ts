@@ -5,7 +5,10 @@ interface Size {
   readonly height: number;
 }
 
-/** Returns a ref and the size of its element, in units of 1/16 rem. Drawings therefore grow with the font size. */
+/**
+ * Measures an element. Returns a ref to attach to the element, and its size. The unit is 1/16 rem (normally 1 px), so
+ * that drawings grow with the font size.
+ */
 export function useSize() {
   const ref = useRef<HTMLDivElement>(null);
   const [size, setSize] = useState<Size | undefined>(undefined);

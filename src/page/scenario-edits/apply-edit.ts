@@ -31,8 +31,8 @@ export function applyChange(original: Cluster, change: Change): Cluster | undefi
 }
 
 /**
- * Returns the cluster with a new zxid for one server. A plain number such as `9` changes only the zxid's counter, not
- * its epoch, because the page usually shows only the counter.
+ * Returns the cluster with a new zxid for one server. A plain number such as `9` sets the zxid's counter and keeps its
+ * epoch. The page usually shows only the counter.
  */
 function withZxid(cluster: Cluster, { sid, zxid: text }: ChangedZxid): Cluster | undefined {
   const server = cluster.servers.find((one) => one.sid === sid);
@@ -65,7 +65,7 @@ function withStep(cluster: Cluster, change: InsertedStep): Cluster | undefined {
   if (!isPossible) return undefined;
   for (const step of cluster.steps.slice(count)) {
     const skipped = new Set<unknown>();
-    // Find the servers for which this step has become impossible. An error's `path` ends with the index into `sids`.
+    // Find the servers that can no longer take part in this step. Each error's `path` ends with an index into `sids`.
     checkStepPreconditions(conditions, [step], {}, ({ path }) => skipped.add(path.at(-1)));
     const later =
       "sids" in step.action

@@ -6,8 +6,11 @@ const serverActions = ["start", "fail", "restart", "pause", "resume"] as const;
 export type ServerAction = (typeof serverActions)[number];
 
 /**
- * A scenario step that the user inserts. `sids` holds the affected server, both ends of a `cut`, or one side of a
- * `split`. It is empty for `heal`.
+ * A scenario step that the user inserts. `sids` depends on the kind:
+ * - `cut`: both ends of the link
+ * - `split`: the servers on one side of the partition
+ * - `heal`: empty
+ * - otherwise: the affected server
  */
 export interface InsertedStep {
   readonly kind: ServerAction | "cut" | "split" | "heal";
@@ -37,8 +40,8 @@ export const actionsFor: Readonly<Record<Presence, readonly ServerAction[]>> = {
 };
 
 /**
- * Adds a change to the user's list. Inserting a step discards the steps that the user inserted at later times, because
- * they may no longer make sense.
+ * Adds a change to the user's list of changes. If it inserts a step, the user's steps after that point are dropped,
+ * because they may no longer make sense.
  */
 export function addChange(changes: readonly Change[], added: Change): Change[] {
   const stays = (old: Change) =>
@@ -55,7 +58,7 @@ export function findSceneAfter(scenes: readonly Scene[], change: Change): number
   return index < 0 ? scenes.length - 1 : index;
 }
 
-/** Returns the index of the scene to show after undoing a change. `scenes` must be simulated without that change. */
+/** Returns the index of the scene to show after undoing a change. `scenes` is the animation without that change. */
 export function findSceneBefore(scenes: readonly Scene[], change: Change): number {
   if (change.kind === "zxid") return 0;
   const { steps, ms = Number.POSITIVE_INFINITY } = change.at;

@@ -33,8 +33,7 @@ export function runScenario(description: unknown, requested: readonly Change[]):
     cluster = changed ?? cluster;
     return changed !== undefined;
   });
-  // Without changes, the page may already have the animation. So simulate only on demand, to keep the page's start
-  // fast.
+  // The page may already contain the animation for an unchanged scenario. To start fast, simulate only on demand.
   if (changes.length === 0) return { cluster, changes, trace: () => recordTrace(original) };
   try {
     const trace = recordTrace(cluster);

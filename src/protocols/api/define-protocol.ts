@@ -1,13 +1,10 @@
-/**
- * Bundles a protocol's algorithm with its presenter, which renders the tables and the explanation. The protocol's
- * scenario options are defined separately.
- */
+/** Bundles a protocol's algorithm with its presenter, the code that renders its tables and explanation. */
 
 import type { Message, Protocol, UntimedEvent } from "../../simulation/protocol-runner/protocol-interface.ts";
 import type { OwnEvent } from "../../trace/format/non-zookeeper-event-types.ts";
 import type { Fact, Presenter } from "./protocol-output-interface.ts";
 
-/** A protocol's algorithm and presenter. They are typed with `any`, so that all protocols fit one interface. */
+/** A protocol's algorithm and its output code (`presenter`). Both use `any`, so that all protocols fit one type. */
 export interface ProtocolModule {
   // biome-ignore lint/suspicious/noExplicitAny: only the protocol itself knows its types
   readonly protocol: Protocol<any, any, any, any>;

@@ -27,7 +27,7 @@ export type Source =
       readonly lines: AsyncIterable<readonly NumberedTraceLine<AnyLine>[]>;
     };
 
-/** Options for printing a trace. The `animation` format is JSON for the web page, with one animation per language. */
+/** Options for printing a trace. The `animation` format produces the JSON data for the web page. */
 export interface TableOptions {
   readonly format: "table" | "markdown" | "csv" | "animation" | PictureFormat;
   readonly rounds?: { readonly from: number; readonly to: number } | undefined;
@@ -62,7 +62,6 @@ export interface ExplainOptions {
   readonly source?: true | undefined;
 }
 
-/** Functions that the application passes to `explain`. */
 export interface ExplainTools {
   /** Returns the style for text output. It is a function so that JSON output does not have to load translations. */
   readonly style: () => Style;
@@ -73,7 +72,7 @@ export interface ExplainTools {
    * scenario file.
    */
   readonly argumentsFor: (cluster: Cluster) => readonly string[] | string;
-  /** Tells the user that the trace is cut off after `line`, so its scenario is simulated again. */
+  /** Tells the user that the trace is cut off after `line`, and that its scenario will be simulated again. */
   readonly reportTruncatedTrace: (line: number) => void;
 }
 
@@ -110,7 +109,7 @@ export interface ProtocolService {
    * Simulates the cluster's scenario. The same cluster always gives the same events and result.
    *
    * @param emit called with each event as it happens
-   * @param options set `keepsEvents` if the caller stores all events; this limits the events of a `wait` step
+   * @param options set `keepsEvents` if the caller stores all events; this limits how many a `wait` step may produce
    * @throws InputError if the run has, or would have, too many events
    */
   simulate(cluster: Cluster, emit?: (event: AnyEvent) => void, options?: { readonly keepsEvents: boolean }): AnyResult;

@@ -34,7 +34,7 @@ export interface Statement<F extends Fact> {
 /** One section of an explanation: a heading, such as a scenario step, and the sentences below it. */
 export interface Part<F extends Fact> {
   readonly heading: F;
-  /** The start time, in ms, of the scenario step that this section describes. The section's times count from here. */
+  /** When this section's scenario step starts, in ms. Times in the section are shown relative to it. */
   readonly at?: number;
   /** The sentences of this section. A `label`, such as a sid, is printed before its sentence. */
   readonly told: readonly (Statement<F> & { readonly label?: string })[];
@@ -48,17 +48,14 @@ export interface ProtocolExplanation<F extends Fact> {
   readonly today: readonly F[];
 }
 
-/**
- * For each kind of `Fact`, a function that formats it as a sentence. The type forces every language to cover every
- * kind.
- */
+/** The sentences of an explanation in one language: for each kind of `Fact`, a function that formats it. */
 export type FactMessages<F extends Fact> = { readonly [K in F["kind"]]: (fact: Extract<F, { kind: K }>) => string };
 
 /**
- * Functions that format a `Fact` for the short explanation. A function can return undefined to omit the sentence. If a
- * kind has no function, the full explanation's sentence is used.
+ * Like `FactMessages`, but for the short explanation. A function can return undefined to omit its sentence. If a
+ * function is missing, the sentence of the full explanation is used.
  *
- * `isNew(rule)` is true only the first time, so that each election rule is explained once.
+ * `isNew(rule)` is true only on the first call for that rule, so that each election rule is explained once.
  */
 export type ShortFactMessages<F extends Fact> = {
   readonly [K in F["kind"]]?: (fact: Extract<F, { kind: K }>, isNew: (rule: string) => boolean) => string | undefined;
@@ -107,7 +104,7 @@ export interface Presenter<E extends OwnEvent, F extends Fact> {
   explain(trace: ProtocolTrace<E>): ProtocolExplanation<F>;
   words(language: Language): FactMessages<F>;
   /**
-   * Provides the short explanation. If this is set, the `explain` command is short unless the user passes `--full` or
+   * The short form of the explanation. If a protocol has one, `explain` prints it unless the user passes `--full` or
    * `--source`.
    */
   readonly short?: {

@@ -1,9 +1,9 @@
 /**
- * One server running Curator 5.9's LeaderLatch or LeaderSelector. Each server creates an ephemeral sequential znode.
- * The owner of the lowest znode leads, and every other server watches the znode just before its own.
+ * Simulates one server that runs Curator 5.9's LeaderLatch or LeaderSelector. Each server creates an ephemeral
+ * sequential znode. The owner of the lowest znode leads, and every other server watches the znode just before its own.
  *
- * A leader gives up when its connection is SUSPENDED (StandardConnectionStateErrorPolicy). For LeaderSelector, this
- * assumes a LeaderSelectorListenerAdapter that responds to interrupts.
+ * A leader gives up when its connection is SUSPENDED (StandardConnectionStateErrorPolicy). For LeaderSelector, the
+ * application is assumed to stop leading when it is interrupted (LeaderSelectorListenerAdapter).
  *
  * After getting a new session, a simulated server creates a znode immediately. Real Curator first looks for its old
  * znode.
@@ -162,8 +162,7 @@ function becomeLeader(draft: Draft): void {
   if (options.recipe === "LeaderLatch") return;
   draft.contender = { ...draft.contender, turns: turns + 1 };
   emitEvent(draft, { type: "turn", sid: draft.contender.sid, change: "begins" });
-  // Only a server's first turn as leader in a scenario step is ended by a timer. Otherwise the servers would take turns
-  // forever.
+  // Limit the server's time as leader only once per scenario step. Otherwise the servers would take turns forever.
   if (turns === 0) draft.effects.push({ kind: "timer", name: "turn", ms: options.turnMs });
 }
 
@@ -191,8 +190,8 @@ function requeue(draft: Draft): void {
 }
 
 /**
- * Resets the server's count of turns as leader. If it is still leading without a time limit, starts the timer that ends
- * its turn.
+ * Resets the server's count of turns as leader. If the server is leading with no timer running, starts the timer that
+ * ends its turn.
  */
 function onScenarioStepStart(draft: Draft): void {
   const { role, options, turns } = draft.contender;
@@ -200,7 +199,6 @@ function onScenarioStepStart(draft: Draft): void {
   if (role === "LEADING" && turns > 1) draft.effects.push({ kind: "timer", name: "turn", ms: options.turnMs });
 }
 
-/** Makes the server stop leading, or stop waiting in the queue. */
 function stopLeadingOrWaiting(draft: Draft, reason: "suspended" | "session-expired" | "closed"): void {
   const { role, sid, options } = draft.contender;
   if (role === "LEADING" && options.recipe === "LeaderSelector") {
