@@ -1,6 +1,6 @@
 /**
- * Runs the stages that turn facts into findings. The order matters, because a stage can change the severities that
- * later stages see.
+ * Turns the collected input (`Facts`) into findings, in several stages. The order matters, because one stage can change
+ * a finding's severity for the next.
  */
 
 import { classifyStackTraces } from "./analysis/process-exits.ts";
@@ -58,8 +58,8 @@ export function runRulesOnMixedLogs(facts: Facts): LinkedFindings {
 }
 
 /**
- * Prepares the findings for the report: merges repeats, marks each as observed or inferred, and sorts them. A finding
- * about a wrong zoo.cfg line also gets the startup error that it caused.
+ * Prepares the findings for the report: merges repeats, marks each as observed or inferred, and sorts them. If a wrong
+ * zoo.cfg line caused a startup error, its finding also quotes that error.
  *
  * @param select filters and adjusts the sorted findings as the user asked
  */
@@ -91,8 +91,7 @@ function mergeFindings(findings: readonly Finding[], facts: Facts): Finding[] {
 }
 
 /**
- * Returns findings for stack traces that were pasted without a log. This is a last resort, used only if there is no
- * known leader and no other cause.
+ * Diagnoses stack traces that were pasted without a log. Does so only if the input shows no leader and no other cause.
  */
 function fallBackOnStackTraces(findings: readonly Finding[], facts: Facts): Finding[] {
   const isSymptom = (finding: Finding) =>
@@ -101,7 +100,8 @@ function fallBackOnStackTraces(findings: readonly Finding[], facts: Facts): Find
 }
 
 /**
- * If a log has gaps, drops the findings that are based on a message not being logged. The message could be in a gap.
+ * Some findings rely on a message being absent from the log. Drops those if a log has gaps, because the message may be
+ * in a gap.
  */
 function dropUnprovable(findings: readonly Finding[], { isExcerpt }: Facts): Finding[] {
   return findings.filter((finding) => !isExcerpt || !rules.needsWholeLog(finding));

@@ -19,7 +19,6 @@ interface ClassifiedFiles {
    * `sources` too.
    */
   readonly inputFiles: { readonly file: string; readonly inputs: readonly Input[] }[];
-  /** The pod names in all files. */
   readonly pods: Set<string>;
   /** The log files that also contain other content, such as a configuration. */
   readonly withInputs: Set<string>;
@@ -105,7 +104,7 @@ function siblingReader(file: string, open: (file: string) => LogSource): Sibling
   };
 }
 
-/** Returns an input error instead of throwing it, so that the other files are still diagnosed. */
+/** Turns a caught `InputError` into a return value, so that one bad file does not stop the diagnosis. */
 function catchInputError(error: unknown): { readonly faults: readonly LocatedError[] } {
   if (error instanceof InputError) return error;
   throw error;

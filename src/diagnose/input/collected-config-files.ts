@@ -79,8 +79,7 @@ export class ConfigStore {
       if (!myid || hasUnusedId(server, servers)) continue;
       const own = { ...readMyidFile(config.file, myid.text), evidence: source.quote(myid.line), setup, scaled };
       this.myids.push(own);
-      // All replicas of a service have the same myid. Add it again for the second replica, so that the duplicate id is
-      // reported.
+      // All replicas of a Compose service get the same myid. Add a second copy, so that the duplicate id is reported.
       if (copies > 1 && countServerLines(server) > 1) this.myids.push({ ...own, file: `${origin} (${name}.2)` });
     }
   }
@@ -105,8 +104,8 @@ export class ConfigStore {
   }
 
   /**
-   * The variables, scripts and mounted files that the containers use but the input does not show. Any zoo.cfg in the
-   * input is assumed to be the mounted one.
+   * The variables, scripts and mounted files that the containers use, but that are missing from the input. A mounted
+   * zoo.cfg does not count as missing if the input has any zoo.cfg.
    */
   get unchecked(): Unevaluated[] {
     const hasPlainConfig = this.configs.some(({ origin }) => origin === undefined);

@@ -49,11 +49,11 @@ function sidsInLinePrefixes({ text }: TailBuffer): Set<number> {
  */
 export class Collector {
   /**
-   * Maps the id of each file (its `stream`) to the id of its log. A rotated log has several files, which all map to the
-   * id of the first file.
+   * Maps each file's id to its log's id. All files of a rotated log share one log id, which is the id of the first
+   * file.
    */
   readonly #streams = new Map<number, number>();
-  /** The summary of each server log, by the log's id (its `stream`). */
+  /** The summary of each server log, by log id. */
   readonly #logs = new Map<number, ServerLog>();
   /** For each sid, the log that has the server's most recent record. */
   readonly #latest = new Map<number, ServerLog>();
@@ -84,7 +84,7 @@ export class Collector {
   }[] = [];
   /** The last lines of the logs that have election messages. */
   readonly #tails: { readonly file: string; readonly tail: TailBuffer; readonly sid: undefined }[] = [];
-  /** The sids that appear in the line prefixes of any log. */
+  /** The server ids found in `[myid:N]` line prefixes. */
   readonly #writers = new Set<number>();
   #endMs = Number.NEGATIVE_INFINITY;
   #isExcerpt = false;
@@ -144,8 +144,8 @@ export class Collector {
   }
 
   /**
-   * Returns the record's time in ms, corrected if the system clock was set back during an election. If time jumps back
-   * outside an election, the correction is reset to 0.
+   * Returns the record's time in ms. If the system clock was set back during an election, adds the difference so that
+   * time keeps increasing. A jump back outside an election resets this correction.
    */
   #correctedTimeMs(stream: number, { ms, entry }: LogRecord): number {
     const before = this.#clocks.get(stream);
@@ -191,7 +191,7 @@ export class Collector {
   /**
    * Adds the last lines of a log. Call this after all records of the log have been added.
    *
-   * @param isCut whether the log is longer than the tail
+   * @param isCut whether the end of the log is missing, because its archive is damaged
    */
   async addTail(file: string, tail: TailBuffer, zone: Zone, isCut: boolean): Promise<void> {
     this.#byLastFile ??= new Map(
@@ -214,8 +214,8 @@ export class Collector {
    * Runs the rules on everything that was added.
    *
    * @param elections the elections in the logs, needed to report repeated elections
-   * @param isWanted returns false to omit a finding and its symptoms. It can call `lasts` to ask whether the problem is
-   * still present when the logs end.
+   * @param isWanted returns false to omit a finding and its symptoms. Its argument `lasts` returns whether an affected
+   * server is still down when the logs end.
    */
   diagnose(
     elections: readonly ElectionSummary[],
@@ -288,8 +288,8 @@ export class Collector {
       ...sourceFilesOf(facts.machines),
     ]);
     const variables = envVariablesBySetting(facts);
-    // Some files contain only IP addresses or startup exceptions. The report counts them as checked only if there is no
-    // other input.
+    // A file with only IP addresses or startup exceptions says little. Count it in the report's summary only if there
+    // is no other input.
     const starts = besides.thrown.filter(({ from }) => from === "start");
     const addressOnlyFiles = new Set([...besides.ownNames, ...facts.machines.addresses, ...starts].map(fileOf));
     return {
@@ -347,8 +347,8 @@ export class Collector {
   }
 
   /**
-   * Replaces a server id that was guessed from a file name with the id from the myid file. Applies only if the input
-   * has exactly one log and one myid file.
+   * Corrects a server id that was guessed from a file name, using the myid file. This needs exactly one log and one
+   * myid file.
    */
   #correctGuessedSid(finding: Finding): Finding {
     const [{ file, sid } = { file: "", sid: 0 }] = this.#assumed;

@@ -12,8 +12,8 @@ export function listedHosts({ servers }: ConfigFile): string[] {
 }
 
 /**
- * Groups configurations by ensemble. A configuration without server lines joins an ensemble whose server lines name its
- * container. Otherwise it is left out.
+ * Groups configurations by ensemble. A configuration with no server lines is included only if another configuration
+ * lists its container as a server.
  */
 export function groupConfigsByEnsemble(configs: readonly ConfigFile[], myids: readonly MyidFile[]): ConfigFile[][] {
   const variants = labelAlternativeServices(configs, myids);
@@ -55,8 +55,8 @@ function mayBeSameHost(one: string, other: string): boolean {
 }
 
 /**
- * Finds Compose services that share a server id but never run together, for example because they are in different
- * profiles. Returns a label per service. Services with different labels are in different ensembles.
+ * Finds Compose services that have the same server id but never run together, such as services in different profiles.
+ * Gives them different labels, so that they count as separate ensembles.
  */
 function labelAlternativeServices(configs: readonly ConfigFile[], myids: readonly MyidFile[]): Map<ConfigFile, string> {
   const ids = new Map(myids.map(({ file, id }) => [file, id]));

@@ -12,8 +12,8 @@ export interface EnsembleRecords {
 }
 
 /**
- * Returns the configurations that can belong to the ensemble that logged `own`. Drops those that list none of its
- * server ids, or only the addresses of another ensemble.
+ * Returns the configurations that may belong to the ensemble whose log records are in `own`. A configuration is dropped
+ * if its server ids or addresses point to another ensemble.
  */
 export function selectEnsembleConfigs(configs: readonly ConfigFile[], { own, others }: EnsembleRecords): ConfigFile[] {
   const sids = new Set(own.map(({ sid }) => sid));

@@ -63,8 +63,8 @@ export type SiblingFileReader = (name: string) => Promise<string | undefined>;
 const confluentChartValues = /^cp-zookeeper *:\s*(?:#.*)?\n(?: .*\n|\s*\n)*? +servers *: *\d/m;
 
 /**
- * Parses a file that is not a log, such as zoo.cfg, myid or a Compose file. Returns undefined, without consuming the
- * file, if it may contain a log.
+ * Parses a file that is not a log, such as zoo.cfg, myid or a Compose file. If the file may be a log, returns undefined
+ * and leaves the file unread.
  */
 export async function readInputs(
   file: string,
@@ -81,7 +81,7 @@ export async function readInputs(
     const inputs = (await findEmbeddedInputs(file, head)).filter(({ kind }) => kind !== "status");
     if (inputs.length > 0 || isServerLog(head)) return inputs;
   }
-  // Leave pasted text to `findEmbeddedInputs`. Repeated settings suggest several pasted configurations, except in a
+  // Leave pasted text to `findEmbeddedInputs`. Several configurations in one file also suggest pasted text, except in a
   // .cfg, .conf or .properties file.
   if (hasSurroundingText(head) || (!/\.(?:cfg|conf|properties)$/.test(file) && hasMultipleConfigs(head)))
     return undefined;
@@ -170,8 +170,8 @@ export async function findEmbeddedInputs(file: string, pasted: string): Promise<
 }
 
 /**
- * Returns the containers that the `docker run` commands in a text start. If the text defines no containers, uses the
- * output of `env` instead.
+ * Returns the containers that a terminal session starts with `docker run`. If the session defines no container at all,
+ * reads containers from the output of `env`.
  */
 function readContainersFromTerminal(
   document: Document,

@@ -15,10 +15,10 @@ export interface ConfiguredEnsemble {
 }
 
 /**
- * Moves the files in `all` into one new store per ensemble. Returns an empty list, and moves nothing, if there is only
- * one ensemble.
+ * Splits the files in `all` by ensemble, and moves each group to a new store. With only one ensemble, moves nothing and
+ * returns an empty list.
  *
- * If a file fits no ensemble, a configuration stays in `all`, and a myid or data file is dropped.
+ * Configurations that fit no ensemble stay in `all`. Myid and data files that fit no ensemble are dropped.
  */
 export function separateEnsembles(all: ConfigStore): ConfiguredEnsemble[] {
   const groups = groupConfigsByEnsemble(all.configs, all.myids);

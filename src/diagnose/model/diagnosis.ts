@@ -19,10 +19,7 @@ export interface Diagnosis {
     readonly elections: number;
   };
   readonly verdict: Verdict;
-  /**
-   * Names for the servers whose ids could only be guessed, such as a pod or host name. The report shows these names
-   * instead of the ids.
-   */
+  /** The pod or host names of servers whose ids were only guessed. The report shows these names instead of the ids. */
   readonly names: readonly ServerName[];
   /**
    * Maps each zoo.cfg setting to the environment variable that sets it. Present if a Docker image generates zoo.cfg.
@@ -106,8 +103,8 @@ export interface Leadership {
   /** The id of the leader, or null if the input shows no leader with a quorum. */
   readonly leader: number | null;
   /**
-   * A server that won an election, but is not known to have a quorum of followers. Null if `leader` is set or a server
-   * is LOOKING.
+   * The winner of an election, if the logs do not show that a quorum follows it. Null if `leader` is set or a server is
+   * still LOOKING.
    */
   readonly elected: number | null;
   /** Whether the logs show that the leader still has a quorum when the logs end. */
@@ -117,7 +114,7 @@ export interface Leadership {
   readonly observing?: readonly number[];
   /** Members that neither lead nor follow, according to their own logs or those of other servers. */
   readonly missing: readonly number[];
-  /** The time at which the first of the `missing` servers disappeared. Null if the time is unknown for any of them. */
+  /** When the first of the `missing` servers disappeared. Null unless the time is known for all of them. */
   readonly missingSince: string | null;
   /** Members for which no log was given. */
   readonly unlogged: readonly number[];

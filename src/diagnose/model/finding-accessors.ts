@@ -1,4 +1,4 @@
-/** Small functions on findings that the rules and the engine share. */
+/** Small helper functions for filtering findings and reading their fields. */
 
 import type { Finding } from "./finding.ts";
 

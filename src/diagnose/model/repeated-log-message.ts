@@ -27,14 +27,17 @@ export function evidenceOf(record: LogRecord): Evidence {
 
 const withoutColon = memoize((text) => text.replace(/:? *$/, ""));
 
-/** Creates the quotation of an input line that is not a parsed log record. `at` is the line's index, starting at 0. */
+/**
+ * Creates the `Evidence` for a line that is not a log record, such as a line of zoo.cfg. `at` is the line's index,
+ * starting at 0.
+ */
 export function evidenceAt(file: string, at: number, text = ""): Evidence {
   return { file, line: at + 1, at: null, ms: null, text: text.trim() };
 }
 
 /**
- * Returns the text that the report quotes for a log entry. Only failure messages keep their original text. All other
- * text is rebuilt in the wording of ZooKeeper 3.6 and later.
+ * Returns the text that the report quotes for a log entry. Only failure entries store their original text. For other
+ * entries, the text is rebuilt as ZooKeeper 3.6 and later would log it.
  */
 function textOf(entry: Entry, sid: number): string {
   switch (entry.kind) {

@@ -9,7 +9,7 @@ export function splitFileName(file: string): string[] {
 
 /** Matches a date with an optional time, as in the name of a rotated log. */
 const date = /\d{4}[-_.]?\d\d[-_.]?\d\d(?:[-_.T]?\d\d){0,3}/g;
-/** Matches the word in a name such as "part2", where the number counts the files of one log and not ensembles. */
+/** Matches words that number the files of a single log, such as "part" in "part2". */
 const rotationWord = /^(?:log|out|part|old|bak|copy|day|run|restart)?$/i;
 
 /**
@@ -91,8 +91,8 @@ function matchesPattern(file: string, pattern: readonly string[]): boolean {
 }
 
 /**
- * Returns the greatest `length` for which `holds(text, length)` is true for every text. Used to find a common prefix or
- * suffix.
+ * Returns the length of the common prefix or suffix of `texts`. The callback `holds` tests whether one text matches up
+ * to a given length.
  */
 function longestLength(texts: readonly string[], holds: (text: string, length: number) => boolean): number {
   const shortest = Math.min(...texts.map((text) => text.length));

@@ -1,4 +1,4 @@
-/** Detects other protocols on a ZooKeeper port. The server reads the first bytes as a number, and logs that number. */
+/** Detects traffic such as HTTP on a ZooKeeper port, from the first bytes that the server logs as a number. */
 import type { ForeignProtocol } from "../model/finding-types/connection-problems.ts";
 
 const methods = /^(?:GET |POST|HEAD|PUT |OPTI|CONN|DELE|PATC|TRAC|PRI |HTTP)/;

@@ -54,8 +54,8 @@ const maxTxnBytes = 1 << 29;
 
 /** Returns what is wrong with the data on disk (QuorumPeer.loadDataBase, FileTxnSnapLog.restore). */
 export function classifyDatabaseError(reason: string): DatabaseProblem {
-  // Test for "accepted epoch" first, because that error mentions the current epoch too. In 3.4.3 and 3.5.0, it names
-  // the two epochs in the opposite order.
+  // Test for "accepted epoch" first, because that message also contains "current epoch" (in the opposite order in 3.4.3
+  // and 3.5.0).
   if (/accepted epoch/.test(reason)) return "accepted-epoch";
   if (/current epoch/.test(reason)) return "current-epoch";
   // Thrown by FileTxnSnapLog.checkSnapDir and checkLogDir.
@@ -64,7 +64,8 @@ export function classifyDatabaseError(reason: string): DatabaseProblem {
   // Thrown by Learner.syncWithLeader and FileTxnLog.truncate.
   if (/Not able to truncate the log|No log files found to truncate/.test(reason)) return "uncut";
   const length = /Unreasonable length ?= ?(-?\d+)/.exec(reason)?.[1];
-  // An impossible length means that the file is damaged, not that a transaction is too large.
+  // A negative or huge length means that the file is damaged. Any other length means that a transaction exceeds
+  // jute.maxbuffer.
   if (length !== undefined) return Number(length) < 0 || Number(length) > maxTxnBytes ? "cut-short" : "too-long";
   // Thrown by SerializeUtils.deserializeTxn for a transaction that a newer version wrote.
   if (/Unsupported Txn with type/.test(reason)) return "newer";
@@ -124,8 +125,8 @@ export function classifyDiskError(reason: string): DiskProblem | undefined {
 }
 
 /**
- * Returns whether an error says that the server has no permission to read a data file. Excludes snapshot.0, because a
- * new server writes that file rather than reading it.
+ * Returns whether an error means that the server lacks permission to read a data file. An error about snapshot.0 does
+ * not count, because a new server writes that file.
  */
 export function isUnreadableDataError(reason: string): boolean {
   const file = /version-2[\\/](?:log\.[\da-f]+|snapshot\.(?!0 )[\da-f]+(?:\.\w+)?|(?:current|accepted)Epoch) \(/;

@@ -1,10 +1,7 @@
 /** Matches invisible characters and unusual spaces, which Java reads as part of a key or value in a properties file. */
 export const invisibleCharacters = /[\p{Cf}\u00a0\u2000-\u200a\u3000]/u;
 
-/**
- * Decodes the UTF-8 bytes of a text as Latin-1, as `Properties.load` does. An invisible byte order mark becomes three
- * letters.
- */
+/** Decodes UTF-8 text as Latin-1, as Java's `Properties.load` does. For example, a byte order mark becomes `ï»¿`. */
 export function decodeAsLatin1(text: string): string {
   return [...new TextEncoder().encode(text)].map((byte) => String.fromCharCode(byte)).join("");
 }

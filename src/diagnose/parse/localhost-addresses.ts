@@ -9,7 +9,10 @@ export const containerLocalAddress = /^(?:localhost$|127\.|0\.0\.0\.0$|\[::1?\]$
 /** Matches the addresses that Docker usually assigns to containers, 172.17.0.x to 172.31.0.x. */
 const dockerAddress = /^172\.(?:1[7-9]|2\d|3[01])\.0\./;
 
-/** Returns whether a server line's host is another machine, not the container itself. */
+/**
+ * Returns whether `host` is the IPv4 address of another machine. Local addresses and Docker's own addresses do not
+ * count.
+ */
 export function isRemoteHost(host: string): boolean {
   return /^\d{1,3}(?:\.\d{1,3}){3}$/.test(host) && !containerLocalAddress.test(host) && !dockerAddress.test(host);
 }

@@ -18,12 +18,12 @@ export function findLeaderChanges(
   let before: number | null = null;
   let outageStart: LogPoint | undefined;
   let isLoss = false;
-  // True if the input lacks the log of one of the new leader's voters. The outage then counts as over when the leader
-  // has a quorum.
+  // True if a server voted for the new leader, but its log is not in the input. The outage is then measured only until
+  // the leader has a quorum.
   let isVoterLogMissing = false;
   for (const election of elections) {
     const { number, start, outcome, established, withoutServiceMs } = election;
-    // Joining an existing leader is not an outage, unless that leader had no quorum yet.
+    // A server that merely joins an existing leader does not start an outage, but it can end one.
     if (outcome.kind === "none" || outcome.kind === "unknown" || (outcome.kind === "joined" && !outageStart)) continue;
     outageStart ??= start;
     isLoss ||= isReelection(election);
@@ -32,7 +32,7 @@ export function findLeaderChanges(
     const { leader } = outcome;
     const isKnown = sidsWithLog.size === 0 || sidsWithLog.has(leader);
     if (!established && isKnown) continue;
-    // If the new leader's log is missing, report a change only if a different server is known to have led before.
+    // If the new leader's log is missing, report a change only if another server is known to have led before.
     if (isLoss && (isKnown || (before !== null && before !== leader))) {
       const outageMs = isVoterLogMissing ? undefined : withoutServiceMs;
       const recoveryMs = established ? (outageMs ?? established.ms - outageStart.ms) : null;

@@ -12,8 +12,8 @@ import type { Doubt, Leadership, Verdict } from "../model/diagnosis.ts";
 import type { Finding } from "../model/finding.ts";
 
 /**
- * Decides whether the ensemble is healthy. Finding no problem is not enough: the input must also show a leader that
- * still has a quorum. Input with only configurations needs no leader.
+ * Decides whether the ensemble is healthy. That needs two things: no problem was found, and the input shows a leader
+ * with a quorum. If the input has only configurations, no leader is needed.
  *
  * @param quiet the server logs that have no election messages
  */
@@ -25,7 +25,7 @@ export function decideVerdict(
 ): Verdict {
   if (findings.some(({ severity }) => severity !== "note")) return { kind: "problems" };
   const { logs, answers, tallies } = facts;
-  // Without server logs, a client's failure stays unexplained, even if the servers report that they are healthy now.
+  // Only server logs can explain why a client failed. It is not enough that the servers are healthy now.
   const hasClientProblem = facts.clients.some(({ trouble }) => trouble !== "none");
   if (logs.length === 0 && (hasClientProblem || (facts.clients.length > 0 && answers.length === 0)))
     return { kind: "undecided", doubt: { why: "client" } };
@@ -69,8 +69,8 @@ export function decideVerdict(
 }
 
 /**
- * Returns the unreachable servers that may simply not have started yet. Returns an empty list unless every log was cut
- * off soon after startup, as with `head`.
+ * Returns the unreachable servers that may simply not have started yet. Applies only if every log has just its first
+ * few lines, as after `head`.
  */
 function findServersNotYetStarted(current: readonly ServerLog[], { unlogged }: Leadership): readonly number[] {
   const [length, ...lengths] = new Set(current.map((log) => log.length));

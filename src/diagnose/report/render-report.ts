@@ -77,8 +77,7 @@ function summaryBlock(
   words: DiagnoseMessages,
 ): Block {
   if (verdict.kind === "undecided") return { kind: "line", text: words.looked(null, looked), tone: "quiet" };
-  // The summary names the leader only if there are server logs, and no finding shows two leaders or a standalone
-  // server.
+  // Name the leader only if there are server logs. Do not name it if there are two leaders or a standalone server.
   const isSeen =
     looked.servers.length > 0 &&
     findings.every(({ kind, past }) => kind !== "two-leaders" && (kind !== "stand-alone" || past));
@@ -115,7 +114,7 @@ function fixLineBlock(line: string): Block {
 
 /** Maximum length of a quoted line. */
 const maxQuoteLength = 160;
-/** When a quoted line is shortened, up to this many characters are kept of the exception at its end. */
+/** Maximum length of the exception text at the end of a shortened log line. */
 const maxExceptionLength = 110;
 
 function lineText({ file, line, text }: Evidence): string {

@@ -6,9 +6,8 @@ import { classifyDiskError } from "../../parse/java-errors.ts";
 
 /** A logged exit, or an error after which a process cannot continue normally. */
 export interface ProcessEnd {
-  /** The log lines that report this exit or error. */
   seen: Occurrence;
-  /** The name of the last error message before the exit, such as "out-of-memory", or "" if there is none. */
+  /** The type of the last error before the exit, such as "out-of-memory", or "" if none was logged. */
   readonly signature: string;
   readonly said: Evidence | null;
   /** The innermost exception of the last error, or null if there is none. */
@@ -26,7 +25,7 @@ export interface ProcessStart {
   readonly wasLeader: boolean;
 }
 
-/** Maximum time between two starts of a server that count as repeated restarts, in ms. */
+/** Two starts of a server count as a restart loop only if they are at most this many ms apart. */
 const maxRestartGapMs = 3_600_000;
 
 /**
@@ -39,7 +38,7 @@ const maxOverlappingStarts = 10;
 /** The log timestamps of different threads in one process may be out of order by up to this many ms. */
 const overlapMs = 1000;
 
-/** The names of the log messages after which a server process, or one of its threads, ends. */
+/** The types of log message that mean that the server process, or one of its threads, has died. */
 const fatalSignatures: ReadonlySet<string> = new Set([
   ...["invalid-config", "aborted", "database", "cannot-go-on", "thread-died", "packet-error", "out-of-memory"],
   ...["listener-left", "not-in-list", "no-jvm", "jvm-crashed", "script-failed"],
@@ -68,8 +67,8 @@ interface PendingError {
   /** Later repetitions of the error, which show that the process was still running. */
   repeats?: Occurrence;
   /**
-   * Whether the server has become a leader or follower since the error. It then has new request processor threads, so a
-   * dead one no longer matters.
+   * Whether the server has become a leader or follower since the error. Doing so replaces a dead request processor
+   * thread with a new one.
    */
   hasNewRole?: boolean;
 }
@@ -78,22 +77,22 @@ export class ProcessTracker {
   readonly sid: number;
   readonly stream: number;
   readonly ends = new Map<string, ProcessEnd>();
-  /** The longest series of quick restarts in which the server never logged an exit. */
+  /** The longest restart loop: a series of quick restarts without a logged exit. */
   restarts: readonly ProcessStart[] = [];
   /** Whether the server has exited and not started again. */
   hasExited = false;
   /**
-   * The start lines of server processes that ran at the same time. This happens if one file contains the logs of
-   * several servers with the same id.
+   * The start lines of processes that ran at the same time. This happens if several servers with the same id log to one
+   * file.
    */
   overlappingStarts: readonly Evidence[] = [];
-  /** If two server processes in this log ran at the same time, the shortest such overlap, in ms. */
+  /** The shortest time, in ms, for which two server processes in this log ran at once. */
   shortestOverlapMs = 0;
   #start: Evidence | undefined;
   #latestMs = Number.NEGATIVE_INFINITY;
   /** When the last process ended, in ms since 1970. */
   #exitMs = Number.NEGATIVE_INFINITY;
-  /** Whether the last process logged why it ended. */
+  /** Whether the server logged an error that explains its last exit. */
   #isExplained = false;
   #pending: PendingError | undefined;
   /** A warning that is not fatal itself, but explains a later "Invalid config". */
@@ -156,10 +155,7 @@ export class ProcessTracker {
     for (const end of this.ends.values()) end.isHealed ||= preElectionErrors.has(end.signature);
   }
 
-  /**
-   * Handles a server that now leads or follows successfully. If one of its threads died earlier, records that the
-   * server survived this.
-   */
+  /** Called when the server leads or follows successfully. Marks its earlier errors as resolved. */
   #recordServing(): void {
     const pending = this.#pending;
     // Restarting a thread does not fix a disk error or a lack of memory, so the server has not recovered from those.
@@ -232,9 +228,9 @@ export class ProcessTracker {
       // An embedded server logs a configuration exception without a preceding "Invalid config" line.
       this.#pending = { signature: "invalid-config", said: evidenceOf(record), reason: args["cause"] ?? null };
     } else if (signature === "caused-by" && this.#hint && informativeReason(args["cause"] ?? null) === null) {
-      // Do nothing: this exception is generic, and the configuration warning in `#hint` explains more.
+      // Ignore this "Caused by" line, because the earlier warning in `#hint` explains the error better.
     } else if (signature === "caused-by") {
-      // Use the "Caused by" exception as the reason. But if Java could not start, its own message says more than
+      // Use the "Caused by" line as the reason. But if Java could not start, Java's own message is clearer than
       // ClassNotFoundException.
       if (this.#pending?.reason && !(this.#pending.signature === "no-jvm" && /ClassNotFound/.test(args["cause"] ?? "")))
         this.#pending.reason = args["cause"] ?? this.#pending.reason;
@@ -254,7 +250,7 @@ export class ProcessTracker {
       const shown = (hint ?? (isNamed ? before : undefined))?.said ?? evidenceOf(record);
       // If an OutOfMemoryError follows another fatal error, treat it as the reason for that error.
       if (signature === "out-of-memory" && this.#pending) this.#pending.reason = reason;
-      // If the start script could not write a file, keep that error. Later errors are only its consequences.
+      // The start script could not write a file. Ignore later errors, because they only result from that failure.
       else if (this.#pending?.signature === "script-failed" && classifyDiskError(this.#pending.reason ?? "")) return;
       // Do not replace a specific startup error with a generic one such as "FAILED TO START".
       else if (launchErrors.has(this.#pending?.signature ?? "") && genericError.test(reason ?? "")) return;
@@ -299,8 +295,8 @@ export class ProcessTracker {
 }
 
 /**
- * Returns whether a log message reports the exception that ended the QuorumPeer thread. ZooKeeper logs this message
- * only after "main thread exited".
+ * Returns whether a log message says that an exception ended the QuorumPeer thread. This message comes after the exit
+ * line, "main thread exited".
  */
 function isMainThreadError(text = ""): boolean {
   return text.startsWith("Exception occurred from thread QuorumPeer");

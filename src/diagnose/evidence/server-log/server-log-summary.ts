@@ -39,20 +39,18 @@ interface Heard {
 }
 
 /**
- * A logged vote can reveal the server's new state early. A line such as "FOLLOWING" must then follow within this many
- * ms.
+ * A "Notification" line can show a server's new state before the server logs "FOLLOWING" or "LEADING". This is the
+ * longest normal delay between the two lines, in ms.
  */
 const stateLineDelayMs = 1000;
 
 /**
- * A LOOKING server logs a line at least once per notification timeout. If it is silent for this many ms longer, log
- * lines must be missing.
+ * A LOOKING server logs at least one line per notification timeout. A silence that exceeds the timeout by this many ms
+ * means that log lines are missing.
  */
 const maxExtraSilenceMs = 20_000;
 
-/**
- * The notification timeout grows during an election. Once it reaches this many ms, the election has lasted a long time.
- */
+/** An election counts as long once the notification timeout, which keeps doubling, reaches this many ms. */
 const longWaitMs = 5000;
 
 /** Maximum number of peers that are tracked, which limits the memory used for a damaged log. */
@@ -61,7 +59,7 @@ const maxPeers = 1000;
 /** Number of lines that are kept to detect duplicate logs. */
 const maxLines = 500;
 
-/** The kinds of log entry that a server writes at level INFO, and that a log at level WARN therefore lacks. */
+/** The kinds of log entry that are written at level INFO. A log at level WARN does not have them. */
 const infoLevelKinds: ReadonlySet<string> = new Set(["state", "phase", "notification", "start"]);
 
 /** The summary of one server's log. Its size does not grow with the log. */
@@ -73,10 +71,10 @@ export class ServerLog {
   /** The time of the last line of any kind, in ms since 1970. */
   until: number;
   start: Evidence | undefined;
-  /** Whether the log contains the start of an election, when a server connects to all peers. */
+  /** Whether the log includes the start of an election, when a server tries to connect to every peer. */
   hasElectionStart = false;
   exit: Evidence | undefined;
-  /** A log line that shows, in its thread name, that the server has no open client port. */
+  /** A log line whose thread name shows that the server has no open client port. */
   noClientPortLine: Evidence | undefined;
   /** Whether the log includes INFO or DEBUG lines. Without them, an event may have happened without being logged. */
   hasInfoLines = true;
@@ -94,7 +92,7 @@ export class ServerLog {
    * Whether the log shows "Exception when following the leader" or a similar message, but omits the exception itself.
    */
   lacksCause = false;
-  /** The name of the container or pod, if the file mixes several. */
+  /** The container or pod that wrote this log, if a line prefix such as "zoo1 | " names it. */
   name: string | undefined;
   /** Whether the log ends while the server is starting, before it opens any port. */
   isStarting = false;
@@ -117,7 +115,8 @@ export class ServerLog {
   /** The longest finished period in which the server was LOOKING. */
   longestLooking: LookingPeriod | undefined;
   /**
-   * The current leader according to a leading or following peer. This server receives such reports while it is LOOKING.
+   * The leader that a peer named in its vote while this server was LOOKING. Only peers that already lead or follow
+   * count.
    */
   reportedLeader: number | undefined;
   /**
@@ -131,10 +130,7 @@ export class ServerLog {
   /** The election address of the server and of its peers, as `host:port`, by id. */
   readonly hosts = new Map<number, string>();
   readonly unreachable = new Map<number, Unreachable>();
-  /**
-   * When the server last received a vote from an unknown sender, in ms since 1970. The sender is unknown if the log
-   * line is cut off.
-   */
+  /** When the server last received a vote whose sender is cut off in the log, in ms since 1970. */
   heardUnknownMs = Number.NEGATIVE_INFINITY;
   /** The address of the last failed connection attempt to each peer. */
   readonly lastFailedAddresses = new Map<number, { readonly address: string; readonly evidence: Evidence }>();
@@ -149,18 +145,16 @@ export class ServerLog {
   readonly lines = new Set<string>();
   readonly #peers = new Set<number>();
   readonly #dialledPeers = new ContactedPeerTracker();
-  /** For each peer, the election connections that this server closed while the log had not yet shown any state. */
+  /** For each peer, the election connections that this server closed while its own state was still unknown. */
   readonly #dropped = new Map<number, Occurrence>();
-  /**
-   * The server's new state, if only "Notification" lines show it so far. `ms` is the time of the first of those lines.
-   */
+  /** A new state of the server that so far appears only in "Notification" lines. `ms` is when it first appeared. */
   #inferred: { readonly state: PeerState; readonly ms: number } | undefined;
   /** Whether the log has lines that contain only a state, such as "LOOKING". */
   #hasStates = false;
   /** Whether the server has logged LOOKING, but not yet "New election". */
   #hasLoggedLooking = false;
 
-  /** @param before the previous log of the same server, as when logs are rotated */
+  /** @param before the same server's previous log, such as the file before a log rotation */
   constructor(record: LogRecord, before?: ServerLog) {
     this.sid = record.sid;
     const isContinued = before !== undefined && record.entry.kind !== "start" && !before.exit;
@@ -193,7 +187,8 @@ export class ServerLog {
     this.hasInfoLines = signs.hasInfoLines || this.logsState;
     this.lastErrors = signs.lastErrors;
     this.errors = signs.errors;
-    // "Notification" lines showed a new state, but the log ends before a line such as "FOLLOWING". Accept that state.
+    // The log ends before the server logs its new state, such as "FOLLOWING". Take the state from the last
+    // "Notification" lines.
     if (this.#inferred && this.#inferred.state !== "LOOKING") this.#stopLooking(this.#inferred.state);
     const said = [this.start?.ms, this.looking?.since.ms, this.leaderFoundMs];
     if (this.state && said.every((at) => lastStartMs > (at ?? Number.NEGATIVE_INFINITY)))
@@ -202,8 +197,8 @@ export class ServerLog {
   }
 
   /**
-   * Marks a log that looks like grep output as incomplete, because the lines about a new leader may have been filtered
-   * out. Does nothing if the log shows a real problem: a long election or a failed connection.
+   * Marks the log as incomplete, because grep may have removed the lines that show a new leader. Does nothing if the
+   * log shows a long election or a failed connection.
    */
   markAsFiltered(): void {
     const { longestWaitMs = longWaitMs } = this.looking ?? {};
@@ -245,16 +240,16 @@ export class ServerLog {
   }
 
   /**
-   * The peers that seem to have been removed from the ensemble, because this server did not contact them in its current
-   * election.
+   * The known peers that this server did not contact in its current election. They were probably removed from the
+   * ensemble.
    */
   get uncontactedPeers(): readonly number[] {
     return this.looking ? this.#dialledPeers.findUncontacted(this.#peers, lookingDurationMs(this.looking)) : [];
   }
 
   /**
-   * Returns whether this log would show it if the peer `sid` stopped. That is so only if the two servers have had an
-   * election connection since the last reconfiguration.
+   * Returns whether this server would log a broken connection if the peer `sid` stopped. That needs an election
+   * connection between the two since the last reconfiguration.
    */
   wouldNoticeExit(sid: number): boolean {
     return this.#dialledPeers.isConnectedTo(sid);
@@ -267,8 +262,8 @@ export class ServerLog {
   }
 
   /**
-   * Detects a state change from the "my state" field of "Notification" lines. A line such as "FOLLOWING" should follow
-   * soon. If it does not, marks the log as incomplete.
+   * Reads the server's own state from "Notification" lines. If the state changes and no line such as "FOLLOWING"
+   * confirms it soon, the log is marked as incomplete.
    */
   #inferState({ entry, ms }: LogRecord, evidence: Evidence): void {
     const inferred = this.#inferred;
@@ -292,8 +287,8 @@ export class ServerLog {
       this.hasGaps = true;
     if ((entry.kind === "notification" || entry.kind === "state") && this.looking?.heard.size) {
       const { until, longestWaitMs, timeouts } = this.looking;
-      // Estimate how long the server could wait without logging. The timeout doubles each time it expires. If the log
-      // does not show the current timeout, assume the maximum.
+      // Estimate the server's current notification timeout, which is twice the last expired one. If that is unknown,
+      // use the maximum timeout.
       const waitMs = timeouts || this.hasElectionStart ? 2 * longestWaitMs : defaultTiming.maxNotificationInterval;
       if (ms - until > waitMs + maxExtraSilenceMs) this.hasGaps = true;
     }
@@ -317,8 +312,7 @@ export class ServerLog {
         // Without a zxid, this entry is just the line "LOOKING". The "state" case below handles that line.
         if (entry.zxid === null) break;
         this.hasElectionStart = true;
-        // If log lines are missing, forget earlier failed connections. The missing lines might show that they work
-        // again.
+        // Forget earlier connection failures if the log has gaps, because the peers may have reconnected during a gap.
         if (this.hasGaps) this.unreachable.clear();
         this.#startLooking(evidence);
         break;
@@ -340,8 +334,8 @@ export class ServerLog {
       case "left":
         this.state = undefined;
         this.observes = entry.role === "OBSERVING";
-        // The server had a leader until now, so forget its earlier failed connections. A log at level WARN has no other
-        // sign that they recovered.
+        // A log at level WARN does not show successful connections. This server had a leader until now, so assume that
+        // its connections work again.
         if (!this.logsState) this.unreachable.clear();
         break;
       case "exit":
@@ -359,8 +353,7 @@ export class ServerLog {
   }
 
   #startLooking(evidence: Evidence): void {
-    // The log may start in the middle of an election. Connections that ended earlier in the log then belong to this
-    // election too.
+    // If the log starts in the middle of an election, all broken connections logged so far belong to that election.
     const isFirst = this.state === undefined;
     const before = isFirst ? [...this.broken] : [];
     this.state = "LOOKING";
@@ -419,8 +412,8 @@ export class ServerLog {
         break;
       case "broken":
         if (entry.to === this.sid || (this.broken.size >= maxPeers && !this.broken.has(entry.to))) break;
-        // Only a lower id proves that the peer is a member, because this server opened that connection. Any program can
-        // connect to the election port and claim a higher id (QuorumCnxManager.handleConnection).
+        // A peer with a lower id must be a member, because this server connected to it. A higher id proves nothing: any
+        // program can connect and claim such an id (QuorumCnxManager.handleConnection).
         if (entry.to >= 0 && entry.to < this.sid) this.#isPeer(entry.to);
         // "Socket closed" is not a failure. The server closed the connection itself, to reconnect or to reconfigure.
         if (/Socket (?:is )?closed/.test(cause)) break;
@@ -511,7 +504,8 @@ export class ServerLog {
     const before = this.heard.get(peer);
     const round = said?.vote.electionEpoch ?? before?.round ?? 0;
     const isLooking = said ? said.state === "LOOKING" : (before?.isLooking ?? false);
-    // A peer starts each new election with a higher round. If it is LOOKING again without one, it must have restarted.
+    // Detect a restart of the peer. A running peer raises its round for each new election, but a restart resets the
+    // round.
     const hasRestarted =
       before !== undefined && isLooking && (round < before.round || (round === before.round && !before.isLooking));
     this.heard.set(peer, { first: before && !hasRestarted ? before.first : ms, last: ms, round, isLooking });
@@ -523,8 +517,8 @@ export class ServerLog {
 }
 
 /**
- * Returns the notification timeout that just expired, in ms, given the next one. Each timeout is twice the previous
- * one, up to the maximum.
+ * Returns the notification timeout that just expired, in ms. ZooKeeper logs only the next timeout, which is twice as
+ * long unless it has reached the maximum.
  */
 function expiredTimeoutMs(nextMs: number): number {
   return nextMs === defaultTiming.maxNotificationInterval ? nextMs : nextMs / 2;

@@ -1,7 +1,4 @@
-/**
- * Tracks two delays of a server: loading or saving its data, and starting an election after it stops leading or
- * following.
- */
+/** Measures how long a server takes to load or save its data, and to shut down its leader or follower role. */
 import type { LogRecord } from "../../../logs/model/log-record-types.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { evidenceOf } from "../../model/repeated-log-message.ts";
@@ -30,7 +27,7 @@ interface Stall {
 export class StallTracker {
   /** The server's slowest load or save of its data. */
   slowestDataAccess: Stall | undefined;
-  /** The longest time that the server took to start an election after it stopped leading or following. */
+  /** The server's slowest shutdown of its leader or follower role, measured until the next election starts. */
   slowestShutdown: Stall | undefined;
   #left: Evidence | undefined;
 
@@ -42,7 +39,7 @@ export class StallTracker {
       const to = evidenceOf(record);
       this.slowestDataAccess = longer(this.slowestDataAccess, { from: to, to, ms: tookMs });
     }
-    // A server logs two lines when it stops leading or following. Keep the first.
+    // A server logs two lines when it stops leading or following. Measure from the first line.
     if (entry.kind === "left" && !(ms - (this.#left?.ms ?? 0) < pairMs)) this.#left = evidenceOf(record);
     const isBack = entry.kind === "look" || (entry.kind === "state" && entry.state === "LOOKING") || isSlow;
     if (this.#left && isBack) {

@@ -1,6 +1,6 @@
 /**
- * Summarises the end of a log, such as its last timestamp and last errors. Also reads messages that the log parser does
- * not know.
+ * Summarises the last lines of a log: when it ends, and with which errors. Unlike the main log parser, this code also
+ * reads unknown messages.
  */
 
 import type { Pattern } from "../../../logs/model/log-record-types.ts";
@@ -98,8 +98,8 @@ export class TailBuffer {
   }
 
   /**
-   * The number of lines per container, if all containers in the log have equally many, as after `--tail=100`. Null if
-   * the numbers differ. Undefined if the log is longer than the buffer.
+   * The number of lines that each container logged, such as 100 after `--tail=100`. Null if the containers have
+   * different counts. Undefined if the log does not fit in the buffer.
    */
   get linesPerContainer(): number | null | undefined {
     if (!this.isWhole) return undefined;
@@ -191,8 +191,8 @@ export async function summarizeTail<K extends KnownLog>(
     if (own.length === 0)
       return isWhole && logs.length === 1 ? [{ log, signs: summarizeBareMessages(log.last, lines) }] : [];
     const offset = isWhole ? 0 : findLineOffset(log.last, lines);
-    // The time in `log.last` may have been corrected for clock skew. Find the same line here, to apply the same
-    // correction.
+    // Find the line `log.last` again. Its time may have been corrected for clock skew, and the other lines need the
+    // same correction.
     const known = own.findLast(({ line, at }) => at === log.last.at && line + (offset ?? 0) === log.last.line);
     const aheadMs = known ? known.ms - (log.last.ms ?? known.ms) : 0;
     const ms = own.reduce((latest, one) => Math.max(latest, one.ms), Number.NEGATIVE_INFINITY) - aheadMs;
@@ -223,7 +223,7 @@ export async function summarizeTail<K extends KnownLog>(
   });
 }
 
-/** Returns the last run of errors in which each error comes at most `burstGapMs` after the one before. */
+/** Returns the last group of errors that were logged close together, at most `burstGapMs` apart. */
 function lastBurst(errors: readonly TailLine[]): readonly TailLine[] {
   const isBegin = ({ ms }: TailLine, at: number) => at === 0 || ms - (errors[at - 1]?.ms ?? ms) > burstGapMs;
   const begin = errors.findLastIndex(isBegin);
@@ -304,8 +304,8 @@ function readError(
 }
 
 /**
- * Returns how many lines of the log come before `lines`, which are its last lines. Works by searching them for a line
- * whose number is known.
+ * Returns how many lines of the log come before `lines`, the buffered end of the log. The first argument is a line with
+ * a known number, which is looked up in `lines`.
  */
 function findLineOffset({ line, at, text }: Evidence, lines: readonly string[]): number | undefined {
   const here = lines.findLastIndex((one) => at !== null && one.includes(at) && one.includes(text.slice(0, 12)));

@@ -14,8 +14,8 @@ export interface LookingPeriod {
   /** For each peer, the longest time that this server waited before a vote from the peer arrived. */
   readonly longestSilences: Map<number, TimeSpan>;
   /**
-   * For each peer, the connections that this server opened and then closed. A server closes its connection to a peer
-   * with a higher id, and waits for that peer to connect back.
+   * For each peer, the connections that this server closed on purpose. ZooKeeper closes a connection to a peer with a
+   * higher id, and waits for that peer to connect back.
    */
   readonly dropped: Map<number, Occurrence>;
   /** Peers whose connection broke. */
@@ -24,21 +24,18 @@ export interface LookingPeriod {
   timeouts: Occurrence | undefined;
   /** Whether the log line of a received vote is cut off, so that the sender is unknown. */
   hasUnknownSender: boolean;
-  /**
-   * The peers that already have a leader, according to their last vote. Each has that vote's leader and election round.
-   */
+  /** The peers whose last vote says that they already have a leader. Maps each peer's id to that leader and round. */
   readonly peersWithLeader: Map<number, { readonly leader: number | null; readonly round: number }>;
-  /** The peers that already had a leader at some point in this period. These peers send a vote only in reply to one. */
+  /**
+   * The peers that reported a leader at any time in this period. Such peers only reply to votes; they never send first.
+   */
   readonly peersThatHadLeader: Set<number>;
   /** When the server last sent its vote, in ms since 1970. */
   sentMs: number | undefined;
   longestGapMs: number;
 }
 
-/**
- * Returns the longest time span in which a LOOKING server logged neither a vote from `peer` nor a failed connection to
- * it.
- */
+/** Returns the longest time span in which this server logged nothing about `peer`: no vote and no failed connection. */
 export function longestSilence(looking: LookingPeriod, peer: number, until = looking.until): TimeSpan {
   const { since, lastContactMs, longestSilences } = looking;
   const now = { from: lastContactMs.get(peer) ?? since.ms ?? until, to: until };

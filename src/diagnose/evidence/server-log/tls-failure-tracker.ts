@@ -12,10 +12,7 @@ export interface Handshake {
   readonly seen: Occurrence;
   /** The text of the exception and of its causes. */
   exceptionText: string;
-  /**
-   * Whether the handshake has just failed again, so that the next "Caused by" line should replace the old text in
-   * `exceptionText`.
-   */
+  /** True just after the handshake has failed again. The next "Caused by" line then replaces `exceptionText`. */
   awaitsNewCause: boolean;
   /** The last "Caused by" line of the stack trace, if there is one. */
   reason: Evidence | undefined;

@@ -1,4 +1,7 @@
-/** Tracks when a server may have been down: between its last log line before a restart and the restart itself. */
+/**
+ * Tracks when a server may have been down. A downtime lasts from the last log line of one process to the start of the
+ * next.
+ */
 import type { LogRecord } from "../../../logs/model/log-record-types.ts";
 
 /** A span of time, in ms since 1970. */
@@ -19,8 +22,8 @@ export class UptimeTracker {
   add({ entry, ms }: LogRecord): void {
     const before = { from: this.#lastMs, to: ms };
     if (entry.kind === "start") {
-      // If only the server's votes reveal the restart, the real start was earlier. The server was down in the pause
-      // before it logged "LOOKING".
+      // A restart that was inferred from votes is noticed late. In that case, the downtime is the pause before the last
+      // "LOOKING" line.
       const away = entry.isInferred ? (this.#pauseBeforeLooking ?? before) : before;
       if (away.to > away.from && this.#downtimes.length < maxDowntimes) this.#downtimes.push(away);
     }

@@ -8,7 +8,7 @@ export interface LoggedZxid {
   readonly evidence: Evidence;
 }
 
-/** Data lost in a restart: `beforeRestart` is the server's zxid before the restart, and `afterRestart` is the lower zxid afterwards. */
+/** A loss of data: after a restart, the server's zxid is lower than before. */
 export interface DataLoss {
   readonly beforeRestart: LoggedZxid;
   readonly afterRestart: LoggedZxid;
@@ -20,8 +20,8 @@ export interface DataLoss {
 }
 
 /**
- * Transactions that a server truncated from its transaction log but still has in a snapshot. `cut` is the last zxid
- * left in the transaction log.
+ * Transactions that a server deleted from its transaction log, but still has in a snapshot. `cut` is the last zxid that
+ * the log kept.
  */
 export interface TruncationRemnant {
   readonly snapshot: LoggedZxid;
@@ -51,15 +51,15 @@ export class ZxidTracker {
   /** The data that this server lost by synchronizing with a leader whose database was empty. */
   lostToEmptyLeader: OverwrittenData | undefined;
   /**
-   * Data that this server lost because its leader had data from an older epoch. This is normal if no leader served
-   * clients in the epoch of the lost data.
+   * Data that this server lost by synchronizing with a leader whose data is from an older epoch. That is normal if no
+   * client was served in the newer epoch.
    */
   lostToOlderLeader: OverwrittenData | undefined;
   /** The last zxid that the server logged as its own. */
   lastZxid: LoggedZxid | undefined;
-  /** The zxid of each candidate, by server id, from the last vote for that candidate. */
+  /** For each server that was proposed as leader, the zxid in the latest vote for it. */
   readonly candidateZxids = new Map<number, bigint>();
-  /** The vote of the peer that reported itself as LEADING while this server was LOOKING. */
+  /** The vote that the current leader sent to this server while this server was LOOKING. */
   #leading: LoggedVote | undefined;
   #before: LoggedZxid | undefined;
   #isRestarted = false;
@@ -69,7 +69,7 @@ export class ZxidTracker {
   #latestMs = Number.NEGATIVE_INFINITY;
 
   add({ entry, ms }: LogRecord, evidence: Evidence): void {
-    // Skip an older log that is read after a newer one.
+    // Ignore records that go back in time, as when an old log file is read after a newer one.
     if (ms < this.#latestMs) return;
     this.#latestMs = ms;
     switch (entry.kind) {
@@ -77,8 +77,8 @@ export class ZxidTracker {
         this.#isRestarted = true;
         break;
       case "loaded":
-        // A server reloads its data after it truncates its transaction log. If the reloaded zxid is too high, a
-        // snapshot still contains the truncated transactions.
+        // After truncating its transaction log, the server reloads its data. A zxid above the truncation point means
+        // that a snapshot still has the deleted transactions.
         if (this.#truncatedTo && entry.zxid > this.#truncatedTo.zxid)
           this.#recordRemnant({ zxid: entry.zxid, evidence });
         this.#truncatedTo = undefined;
@@ -116,8 +116,8 @@ export class ZxidTracker {
       leaderZxid: { zxid: elected.zxid, evidence },
       isCut: mode === "TRUNC",
     };
-    // Check that the server's data is from before this leader was elected. Newer data came from this leader, so it is
-    // not lost.
+    // The server can lose only data that is older than this leader's election. Any newer data came from the leader
+    // itself.
     const isOlder = epochOf(had.zxid) <= elected.peerEpoch || (zxid !== null && epochOf(had.zxid) < epochOf(zxid));
     if (elected.zxid === 0n && isOlder) this.lostToEmptyLeader ??= given;
     else if (zxid !== null && epochOf(zxid) < epochOf(had.zxid)) this.lostToOlderLeader ??= given;
@@ -144,8 +144,8 @@ export class ZxidTracker {
   }
 
   /**
-   * Updates `loss` when the server syncs with a leader. If the leader has the lost data, clears `loss`. Otherwise marks
-   * it as permanent. Data that the leader tells the server to truncate does not count as lost.
+   * Updates `loss` when the server syncs with a leader. The loss is undone if the leader has the data, and is permanent
+   * otherwise. A truncation that the leader orders is not a loss.
    */
   #recordSync({ mode, zxid }: Extract<Entry, { kind: "sync" }>): void {
     const { loss } = this;

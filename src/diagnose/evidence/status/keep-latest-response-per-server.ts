@@ -10,8 +10,8 @@ import type { StatusMode, StatusResponse } from "./status-response-type.ts";
 const modesWithoutRole: ReadonlySet<StatusMode> = new Set(["alive", "refused"]);
 
 /**
- * Returns the status responses that no later response makes outdated. If several servers share a host, also works out
- * which one sent each response.
+ * Removes status responses that a later response contradicts. If several servers share a host, also works out which
+ * server sent each response.
  */
 export function selectLatestResponses(answers: readonly StatusResponse[]): StatusResponse[] {
   const received = answers.filter(({ mode }) => mode !== "unreachable");
@@ -27,7 +27,9 @@ export function selectLatestResponses(answers: readonly StatusResponse[]): Statu
   });
 }
 
-/** Returns whether a "Mode: leader" response is outdated, because a follower has since become the leader. */
+/**
+ * Returns whether a "Mode: leader" response is outdated, because another server later changed from follower to leader.
+ */
 function isDeposed(answer: StatusResponse, at: number, answers: readonly StatusResponse[]): boolean {
   return answers.slice(at).some((later, further) => {
     if (later.mode !== "leader" || isSameServer(later, answer) || !isIdentified(later)) return false;
@@ -45,10 +47,7 @@ function isIdentified({ host, config }: StatusResponse): boolean {
   return host !== "" || sidFromName(config, false) !== undefined;
 }
 
-/**
- * Returns whether the response `later` comes from the given host and port. A response on another port does not prove
- * that this port is open.
- */
+/** Returns whether `later` is a real reply from the same host and port as the first argument. */
 function respondsLater({ host, port }: StatusResponse, later: StatusResponse): boolean {
   return host !== "" && later.host === host && later.port === port && later.mode !== "unreachable";
 }
@@ -68,8 +67,8 @@ function latestPerServer(answers: readonly StatusResponse[]): StatusResponse[] {
 }
 
 /**
- * Drops the status responses of one server that its latest response contradicts. Drops nothing if a sender is unknown,
- * because the responses may then come from different servers.
+ * Keeps only the responses that agree with the server's latest mode, such as "follower". If any response has an unknown
+ * sender, keeps them all, because they may be from different servers.
  */
 function dropOutdated(answers: readonly StatusResponse[]): StatusResponse[] {
   if (!answers.every(isIdentified)) return [...answers];

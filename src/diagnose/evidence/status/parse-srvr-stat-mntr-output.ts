@@ -126,8 +126,7 @@ function toUnreachableResponse(document: Document, { host, isPod, port, line }: 
 }
 
 /**
- * Returns whether a failed status check on localhost is outdated, because a client later connected to localhost
- * successfully.
+ * Returns whether a client connected to localhost after this status check failed there. The failure is then outdated.
  */
 function isServedAfter({ mode, host, evidence }: StatusResponse, lines: readonly string[]): boolean {
   if ((mode !== "not-serving" && mode !== "unreachable") || host !== "") return false;
@@ -224,15 +223,15 @@ export function assignResponsesToServers(
       ? undefined
       : (places.find((one) => one.host === host) ?? places.find((one) => one.host.startsWith(`${host}.`)))?.id;
   const isFromZero = areNamesZeroBased(answers.map(({ evidence }) => evidence.file));
-  // Detect whether host names count from 0, so that zk-0 is server 1. The signs are a host such as zk-0, or a file such
-  // as zk-1.log that server 2 wrote.
+  // Detect whether host names count from 0, so that zk-0 is server 1. Either a host is numbered 0, or a file such as
+  // zk-1.log was written by server 2.
   const areHostsZeroBased =
     (answers.some(({ sid }) => sid === 0) && !servers.some(({ id }) => id === 0)) ||
     logs.some(({ sid, first, logsState }) => logsState && sid > 0 && sidFromName(first.file, false) === sid - 1);
   return answers.map((answer) => {
     const { host, evidence, sid } = answer;
-    // Check whether `sid` is simply the number in the host name. An id from `kubectl get pods` has already been
-    // increased by 1.
+    // If host names count from 0, add 1 to an id that was copied from a host name. Ids from `kubectl get pods` already
+    // include that 1.
     const isSidFromHostName = sid !== undefined && sid === sidFromName(host, false);
     const asked = host === "" ? hostInName(evidence.file, new Set(places.map((one) => one.host))) : host;
     const own = sid === undefined ? undefined : sid + (areHostsZeroBased && isSidFromHostName ? 1 : 0);

@@ -10,7 +10,7 @@ export type StatusMode = ServerMode | "unreachable" | "running" | "unready";
 
 /** One server's response to a status command, such as `srvr` or `mntr`. */
 export interface StatusResponse {
-  /** The id according to the command or the file name, or undefined if neither shows it. */
+  /** The server id, guessed from the host name or the file name. Undefined if neither has a number. */
   readonly sid: number | undefined;
   /** The host that was asked, or "" if it is not named. */
   readonly host: string;
@@ -19,7 +19,7 @@ export interface StatusResponse {
   /** The path in zkServer.sh's "Using config:" line, or "" if there is none. */
   readonly config: string;
   readonly mode: StatusMode;
-  /** Present if the server is a leader with `leaderServes=no`, which responds that it is not serving. */
+  /** Present for a leader with `leaderServes=no`. Such a leader reports "not serving" although it is healthy. */
   readonly isMute?: true;
   readonly zxid: string | null;
   /** The number of znodes, and the line that shows it. */

@@ -67,8 +67,8 @@ export interface AheadFinding {
   readonly seen: string;
   readonly own: string;
   /**
-   * Present if `seen` is the first zxid of a newer epoch than the server's. The client has then talked to a newer
-   * leader.
+   * Present if the client has talked to a newly elected leader: `seen` is the first zxid of an epoch that this server
+   * has not reached.
    */
   readonly begun?: true;
   /** Present if the server is standalone, and so never receives the data that the clients have seen. */
@@ -94,8 +94,8 @@ export interface HarmlessFinding {
 }
 
 /**
- * A port that receives connections without any data, typically from a health check. On the `client` port, such
- * connections are noticed only if they cause a Netty exception.
+ * A port that receives empty connections, typically from a health check. On the `client` port, they are detected only
+ * if Netty logs an exception.
  */
 export type ProbedPort = "election" | "quorum" | "client";
 

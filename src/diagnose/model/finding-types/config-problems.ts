@@ -19,8 +19,8 @@ export type ConfigFinding =
    */
   | { readonly kind: "misread-key"; readonly key: string; readonly keys: readonly string[]; readonly read: string }
   /**
-   * The values of the settings in `keys` are invalid, or include extra text such as a comment. `read` is how the server
-   * reads the first value.
+   * The settings in `keys` have invalid values, such as a number followed by a comment. `read` is the first value as
+   * the server reads it.
    */
   | {
       readonly kind: "misread-value";
@@ -39,7 +39,7 @@ export type ConfigFinding =
       readonly problem: RefusedProblem;
       readonly key: string;
       readonly value: string;
-      /** The other side of the problem: a setting that `key` requires, or a value that conflicts with `value`. */
+      /** A second setting that `key` requires, or a second value that conflicts with `value`. */
       readonly other: string;
     }
   /**
@@ -63,8 +63,8 @@ export type ConfigFinding =
   /** zoo.cfg has both server lines and dynamicConfigFile, which is not allowed. */
   | { readonly kind: "misplaced-line"; readonly key: string; readonly keys: readonly string[] }
   /**
-   * Several server lines have the same id. `alone` is true if the file has no other id, so each server assumes that it
-   * is the only server.
+   * Several server lines have the same id. `alone` is true if all lines have that id, so each server believes that it
+   * has no peers.
    */
   | {
       readonly kind: "id-twice";
@@ -87,8 +87,8 @@ export type ConfigFinding =
       readonly contained: boolean;
       readonly known: readonly string[];
       /**
-       * Present if some containers cannot reach `hosts` because they share no Docker network. Lists those containers,
-       * whose server ids are in `ids`.
+       * The containers that share no Docker network with `hosts`. If present, `ids` lists the server ids of these
+       * containers.
        */
       readonly isolated?: readonly string[];
     }
@@ -103,17 +103,15 @@ export type ConfigFinding =
       readonly why: "selector" | "address" | "service";
       readonly set: string;
       readonly service: string;
-      /**
-       * The value that the pods should have, such as the labels that the Service selects. `has` is their actual value.
-       */
+      /** The expected labels or Service name of the pods. `has` is what the pods really have. */
       readonly wanted: string;
       readonly has: string;
       readonly ids: readonly number[];
       readonly hosts: readonly string[];
     }
   /**
-   * Containers are meant to form an ensemble, but have no server list. `id` and `list` name the image's environment
-   * variables for the server id and the server list. Each is "" if the image has no such variable.
+   * Containers should form an ensemble, but have no server list. `id` and `list` name the environment variables that
+   * set the server id and the server list ("" if the image has none).
    */
   | {
       readonly kind: "no-server-list";
@@ -139,8 +137,10 @@ export type ConfigFinding =
       /** Present if the container exits when the variable `wanted` is not set. */
       readonly isRequired?: true;
       /**
-       * Present if the user set one variable per server, but the image reads a single list. `names` lists those
-       * variables, and `places` their values, such as `zk1:2888:3888`. `id` names the variable for the server id.
+       * Present if the user set one variable per server, but the image expects all servers in one variable.
+       * - `names`: the user's variables
+       * - `places`: their values, such as `zk1:2888:3888`
+       * - `id`: the variable that sets the server id
        */
       readonly servers?: { readonly names: readonly string[]; readonly places: readonly string[]; readonly id: string };
     }
@@ -164,10 +164,7 @@ export type ConfigFinding =
       readonly renamed?: readonly { readonly host: string; readonly id: number; readonly other: number }[];
       /** The correct server line, as the other configuration files have it. Present only if it can be determined. */
       readonly right?: string;
-      /**
-       * Present if the differing server lists cut some servers off. Shows whether the remaining servers still form a
-       * quorum.
-       */
+      /** Whether the ensemble still has a quorum. Present if the different server lists exclude some servers. */
       readonly standing?: QuorumState;
     }
   /** The pods have an Istio sidecar, but quorumListenOnAllIPs is not set. */

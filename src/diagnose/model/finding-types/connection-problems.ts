@@ -11,7 +11,7 @@ export type ConnectionFinding =
       readonly cause: ConnectCause;
       /** Whether the peer's own log shows that it was running the whole time. */
       readonly peerRuns: boolean;
-      /** The IP address that `peer` really listens on, if other servers try a different one. Otherwise null. */
+      /** The real IP address of `peer`, if the other servers connect to a wrong one. Otherwise null. */
       readonly movedTo: string | null;
       /** The port that `peer` really listens on. Present if other servers connect to a different port. */
       readonly port?: number;
@@ -21,8 +21,8 @@ export type ConnectionFinding =
        */
       readonly fronted?: true;
       /**
-       * Present if the servers in `by` never connect back to the servers in `sids`. The servers in `by` probably use an
-       * outdated address.
+       * Present if the servers in `by` never connect back to the servers in `sids`, probably because they use outdated
+       * addresses.
        */
       readonly uncalled?: { readonly sids: readonly number[]; readonly by: readonly number[] };
       /** Present if the input shows that the firewalls of the peers are off. */
@@ -57,7 +57,7 @@ export type ConnectionFinding =
       readonly certificate: Certificate | null;
       readonly standing: QuorumState;
     }
-  /** The server received nothing from a running peer. `mutual`: the peer received nothing from the server either. */
+  /** A server receives no messages from a running peer. `mutual` is true if messages are lost in both directions. */
   | {
       readonly kind: "one-way";
       readonly peer: number;
@@ -69,7 +69,7 @@ export type ConnectionFinding =
        * LOOKING.
        */
       readonly silentMs: number | null;
-      /** Whether the opposite direction worked, so that the peer did receive this server's votes. */
+      /** Whether the peer did receive this server's votes. */
       readonly isHeard: boolean;
       readonly longestWaitMs: number;
     }
@@ -81,15 +81,15 @@ export type ConnectionFinding =
       readonly kind: "server-down";
       readonly since: string | null;
       /**
-       * The time of the last failed connection, if the server may have come back afterwards. Logs with only warnings do
-       * not show a return. Null if the server is still missing when the logs end.
+       * Null if the server is still missing when the logs end. Otherwise the time of the last failed connection to it.
+       * The server may have returned after that, which a log at level WARN would not show.
        */
       readonly until: string | null;
       readonly standing: QuorumState;
     }
   /**
-   * A server announces 0.0.0.0 as its election address, so its peers cannot connect back. `peer` is one such peer, or
-   * null if the finding comes only from a configuration.
+   * A server tells its peers that its election address is 0.0.0.0, so they cannot connect back. `peer` is one of those
+   * peers, or null if only a configuration shows the problem.
    */
   | {
       readonly kind: "wildcard-address";
@@ -155,5 +155,5 @@ export type TlsProblem = "plain" | "untrusted" | "refused" | "name" | "time" | "
 /** Why a connection could not be opened. `other` is also used if the log gives no reason. */
 export type ConnectCause = "refused" | "timeout" | "no-route" | "other";
 
-/** A protocol other than ZooKeeper's. `text` is readable text of no known protocol. */
+/** A protocol other than ZooKeeper's. `text` means readable text in an unknown protocol. */
 export type ForeignProtocol = "http" | "tls" | "ssh" | "text";

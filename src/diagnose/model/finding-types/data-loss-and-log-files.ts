@@ -10,8 +10,8 @@ export type DataFinding =
       readonly holder: { readonly sid: number; readonly zxid: string } | null;
     }
   /**
-   * A server replaced its own data with the leader's. `had` is the server's old zxid. `taken` is the leader's zxid when
-   * it was elected, where 0x0 means no data.
+   * A server replaced its own data with the leader's. `had` is the server's old zxid. `taken` is the leader's zxid at
+   * its election (0x0 means no data).
    */
   | {
       readonly kind: "overwritten";

@@ -14,13 +14,15 @@ export type MachineFinding =
       readonly open: readonly number[];
       readonly callers: readonly number[];
       /**
-       * The servers that the `callers` cannot reach, with a timeout or "no route to host". They probably all have the
-       * same firewall rules.
+       * The servers that `callers` cannot reach (timeout or "no route to host"). They are probably all behind the same
+       * firewall rules.
        */
       readonly peers: readonly number[];
       readonly standing: QuorumState;
     }
-  /** No process listens on these ports. `isUp`: the client port is open, so only the election port is missing. */
+  /**
+   * No process listens on these ports. `isUp` is true if the client port is open and only the election port is closed.
+   */
   | {
       readonly kind: "not-listening";
       readonly hosts: readonly string[];
@@ -50,7 +52,9 @@ export type MachineFinding =
     }
   /** These file systems are full. */
   | { readonly kind: "disk-full"; readonly hosts: readonly string[]; readonly mounts: readonly string[] }
-  /** A service manager starts the server with a command that returns immediately. */
+  /**
+   * systemd or Supervisor runs `zkServer.sh start`. That command returns at once, so the server seems to have exited.
+   */
   | { readonly kind: "unit-returns"; readonly by: "systemd" | "supervisor" }
   /** The host's process list has no ZooKeeper server. */
   | { readonly kind: "not-running"; readonly hosts: readonly string[] };

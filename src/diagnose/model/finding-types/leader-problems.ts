@@ -9,8 +9,10 @@ export type LeaderFinding =
       readonly hosts: readonly string[];
       readonly both: readonly number[];
       /**
-       * Present if different server lists split the ensemble in two. `files` are the configurations that differ from
-       * the rest, and `sids` are the leaders that use them. `ports` is true if only the ports differ.
+       * Present if the ensemble split in two because its server lists differ.
+       * - `files`: the configurations that differ from the rest
+       * - `sids`: the leaders that use those configurations
+       * - `ports`: whether only the ports differ
        */
       readonly lists?: {
         readonly files: readonly string[];
@@ -28,7 +30,7 @@ export type LeaderFinding =
       readonly why: (typeof reconfigRefusals)[number] | "quorum";
       /** Present if servers request the reconfiguration at startup, and exit when it is refused. */
       readonly joins?: true;
-      /** Servers that stay LOOKING because, without the refused servers, there are too few votes. */
+      /** The servers that stay LOOKING, because they have no quorum until the refused servers join. */
       readonly waiting?: readonly number[];
     }
   /** Followers lost their leader repeatedly, and the logs show no cause. */
@@ -37,7 +39,7 @@ export type LeaderFinding =
       readonly leader: number | null;
       readonly times: number;
       /**
-       * Present if the followers lost the leader at the same moments. This rules out a network problem of a single
+       * Present if the followers lost the leader at the same moments. This rules out a network problem at a single
        * follower.
        */
       readonly together?: true;
@@ -51,8 +53,8 @@ export type LeaderFinding =
   /** A server's data digest differs from the leader's after the same transactions. */
   | { readonly kind: "digest" }
   /**
-   * A server made no progress for `ms` milliseconds. `dataMs` is how much of that time it spent reading or writing
-   * data. `left` is true if the server had just stopped leading or following, so the election lacked its vote.
+   * A server was stuck for `ms` milliseconds, of which it spent `dataMs` reading or writing data. `left` is true if it
+   * had just stopped leading or following, and so could not vote.
    */
   | { readonly kind: "standstill"; readonly ms: number; readonly dataMs: number | null; readonly left: boolean }
   /** The JVM or its host paused. */

@@ -4,8 +4,8 @@ import type { ForeignProtocol } from "./connection-problems.ts";
 export type ListenerOrAuthFinding =
   /**
    * A server listens for elections on an address that other hosts cannot reach, usually a loopback address.
-   * - `reached`: the addresses that its peers try, if the server does not listen on loopback
-   * - `unlisted`: the host's name resolves to loopback, but no server line in the input uses that name
+   * - `reached`: the addresses that the peers connect to instead; absent for a loopback address
+   * - `unlisted`: a host resolves its own name to loopback, but that name is in no server line of the input
    */
   | {
       readonly kind: "loopback";
@@ -18,11 +18,9 @@ export type ListenerOrAuthFinding =
       readonly kind: "sasl-refused";
       readonly peer: number | null;
       readonly addresses: readonly string[];
-      /** Whether the rejected server is an observer. Before 3.9.4, observers could skip authentication. */
+      /** Whether the rejected server is an observer. Before 3.9.4, an observer with a low id did not authenticate. */
       readonly observes: boolean;
-      /**
-       * The rejected server's Kerberos principal, if it was rejected because no server line has the principal's host.
-       */
+      /** The Kerberos principal of the rejected server, if no server line has the principal's host. Otherwise null. */
       readonly principal: string | null;
       /** The Java error message, if the peer tries to authenticate and fails. */
       readonly reason: string | null;

@@ -71,15 +71,13 @@ export type ProcessFinding =
    * server.
    */
   | { readonly kind: "killed-by-hand"; readonly pid: string | null; readonly port: number | null }
-  /**
-   * A program other than ZooKeeper exited for an unrelated reason. Its output is mixed with ZooKeeper's in the input.
-   */
+  /** Another program exited for a reason unrelated to ZooKeeper. The input mixes its output with ZooKeeper's. */
   | { readonly kind: "neighbour"; readonly name: string; readonly reason: string }
   /** A command that was meant to start a server failed. `call` is the correct way to call the script. */
   | { readonly kind: "not-started"; readonly why: FailedStartCause; readonly script: string; readonly call: string }
   /**
-   * A rolling update went too fast. It stopped the pod `ended` only `age` seconds after it had started the pod
-   * `started`.
+   * A rolling update went too fast. It stopped one pod (`ended`) when the previous pod (`started`) had run for only
+   * `age` seconds.
    */
   | { readonly kind: "hasty-update"; readonly started: string; readonly ended: string; readonly age: number }
   /**
@@ -102,7 +100,8 @@ export type ProcessFinding =
         readonly why: "elsewhere" | "later" | "kept";
       };
       /**
-       * The servers in a client's connect string. Present if only that string shows that the user wanted an ensemble.
+       * The servers in a client's connect string. Present if this string is the only sign that the user wanted an
+       * ensemble.
        */
       readonly listed?: readonly string[];
       /**
@@ -196,7 +195,7 @@ export const recoverableErrorNames = [
 
 export type RecoverableError = (typeof recoverableErrorNames)[number];
 
-/** How many pods of an ensemble are `ready`, out of a total of `of`. */
+/** The number of ready pods (`ready`) and of all pods (`of`) in an ensemble. */
 export interface PodEnsemble {
   /** The Kubernetes namespace, or "" if unknown. */
   readonly namespace: string;
@@ -205,8 +204,10 @@ export interface PodEnsemble {
 }
 
 /**
- * Why a start command failed. `usage`: the script only printed its usage message. `path`: Windows cannot run the
- * program that the script calls. `unknown`: the shell cannot find the script.
+ * Why a start command failed:
+ * - `usage`: the script only printed its usage message
+ * - `path`: Windows cannot run the program that the script calls
+ * - `unknown`: the shell cannot find the script
  */
 export type FailedStartCause = "usage" | "path" | "unknown";
 

@@ -11,8 +11,8 @@ export type ReplicationFinding =
       readonly support: Support;
       readonly ms: number;
       /**
-       * Missing servers that may still be running and have a quorum of their own. Empty if there are too few of them
-       * for a quorum.
+       * Missing servers that may have elected a separate leader among themselves. Empty if they are too few for a
+       * quorum.
        */
       readonly perhaps: readonly number[];
       /**
@@ -76,8 +76,8 @@ export type ReplicationFinding =
       readonly observes: boolean;
       readonly reason: string;
       /**
-       * The servers that were elected one after another, if none of them could be reached. `ports` lists the ports that
-       * the followers tried.
+       * Present if several leaders were elected in turn, and the followers could reach none of them. Lists those
+       * leaders. `ports` lists the ports that were tried.
        */
       readonly elected?: readonly number[];
       readonly ports?: readonly number[];
@@ -88,9 +88,7 @@ export type ReplicationFinding =
       /** The leader when the partition began, or null if there was none yet. */
       readonly leader: number | null;
       readonly groups: readonly (readonly number[])[];
-      /**
-       * True if no side of the partition has enough servers for a quorum. False if one side has, or if that is unknown.
-       */
+      /** True if no side of the partition is large enough for a quorum. False otherwise, or if that is unknown. */
       readonly halved: boolean;
     }
   /** A follower received nothing from its leader for syncLimit ticks. */
@@ -118,7 +116,7 @@ export type ReplicationFinding =
       readonly late: boolean;
       /** Present if the followers were still synchronizing. The timeout is then initLimit instead of syncLimit. */
       readonly loading?: true;
-      /** Whether the followers received nothing from the leader either, which points to the network between them. */
+      /** Whether the followers also received nothing from the leader. That suggests a network problem. */
       readonly mutual: boolean;
     }
   /** A follower reconnects to the same leader repeatedly. */
@@ -174,8 +172,8 @@ export type ReplicationFinding =
     }
   | { readonly kind: "zxid-rollover" | "voter-left" }
   /**
-   * The server refuses four-letter commands such as `ruok`. `probed` is true if this makes a liveness probe fail and
-   * restart the server. `variable` is the container variable that allows the commands.
+   * The server refuses four-letter commands such as `ruok`. `probed` is true if a liveness probe therefore fails and
+   * restarts the server. `variable` names the environment variable that enables the commands.
    */
   | {
       readonly kind: "command-blocked";
@@ -184,8 +182,10 @@ export type ReplicationFinding =
       readonly variable?: string;
     }
   /**
-   * Clients are rejected, by default because they do not authenticate. If `plain` is true, they do not use the required
-   * TLS. If `tls` is present, their TLS handshake fails.
+   * A server rejects clients. The reason is one of:
+   * - `plain` is true: the clients do not use the required TLS
+   * - `tls` is present: their TLS handshake fails
+   * - otherwise: the clients do not authenticate
    */
   | { readonly kind: "client-refused"; readonly plain: boolean; readonly tls?: ClientTls }
   /** The clients at each of these addresses open more connections than `limit` (maxClientCnxns). */
@@ -194,8 +194,8 @@ export type ReplicationFinding =
 /** Why a server has not joined an ensemble that has a leader. */
 export type LeftOutCause =
   /**
-   * The server is waiting to send its vote again, which it will do in `asksInMs`. It sent its last vote before there
-   * was a leader.
+   * The server last sent its vote before there was a leader. It will learn of the leader when it sends its vote again,
+   * in `asksInMs` milliseconds.
    */
   | { readonly is: "waits"; readonly asksInMs: number }
   /** The server has an old member list, and connects to servers that were removed. */

@@ -18,8 +18,8 @@ export type StartupFinding =
       /** Present if a reconfiguration was refused. The user may have been trying to add these servers. */
       readonly refused?: true;
       /**
-       * Present if a pod's start script computes the wrong id. The script gives the first pod the id `from`, but the
-       * pod's server line has `wanted`. `set` is the StatefulSet, which has `count` pods.
+       * Present if the pods of the StatefulSet `set` get wrong ids from their start script. The first pod gets the id
+       * `from`, and its server line has the id `wanted`. `count` is the number of pods.
        */
       readonly pods?: {
         readonly set: string;
@@ -116,8 +116,8 @@ export type StartupFinding =
       /** Present if the server is already serving, and was started a second time. */
       readonly serves?: true;
       /**
-       * Present if the container does not set its server id, and so may be using another server's id. Names the
-       * environment variable to set.
+       * The environment variable for the server id, if the container does not set it. The container may then be using
+       * another server's id.
        */
       readonly unset?: string;
       /**
@@ -132,7 +132,7 @@ export type StartupFinding =
       readonly apart?: { readonly list: string };
       /** The name and id of the process that holds the port, if a list of listening ports shows it. */
       readonly holder?: string;
-      /** The log file of a standalone server that holds the port. */
+      /** The log file of a standalone server that is already using the port. */
       readonly loner?: string;
     }
   | {

@@ -26,8 +26,8 @@ export type StatusFinding =
       readonly voters: number;
     }
   /**
-   * Servers with the same `zxid` have different numbers of znodes. This server has `nodes`, while the leader or most
-   * other servers have `usual`. `hosts` lists the servers whose id is unknown.
+   * Servers with the same `zxid` have different numbers of znodes. `nodes` is this server's count, and `usual` is the
+   * count of the leader or of most servers. `hosts` lists the servers whose id is unknown.
    */
   | {
       readonly kind: "znodes-differ";
@@ -44,8 +44,8 @@ export type StatusFinding =
       /** Whether the connections are dropped by the network, rather than refused by the host. */
       readonly blocked: boolean;
       /**
-       * Present if too few servers respond to form a quorum. `sids` lists the remaining voters. A quorum takes `need`
-       * of the `of` votes.
+       * Present if too few servers respond to form a quorum. `sids` lists the remaining voters. `need` is the quorum
+       * size, and `of` is the total number of votes.
        */
       readonly left?: { readonly sids: readonly number[]; readonly need: number; readonly of: number };
     }

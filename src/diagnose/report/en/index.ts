@@ -49,9 +49,9 @@ export const texts = {
   findings,
   unchecked: describeUnchecked,
   /**
-   * Replaces "S-1", the placeholder for a server whose id is unknown.
+   * Replaces "S-1", the placeholder for an unknown server id, with words such as "the server".
    *
-   * @param isFirst whether the text is the heading of the finding, which introduces the server
+   * @param isFirst whether the text is the finding's heading, which says "A server" instead of "The server"
    */
   nameless: (text: string, isFirst: boolean) =>
     text
@@ -112,7 +112,6 @@ export const texts = {
     const { unlogged } = service;
     return `${describeLeader(service)}${unlogged.length === 0 ? "" : ` There is no log of ${servers(unlogged)}.`}`;
   },
-  /** Explains why the diagnosis is inconclusive, and how to get the missing evidence. */
   doubt: (doubt: Doubt, service: Leadership) => doubtText(doubt, service),
   /** Summarizes many leader changes in one line. */
   changes: (count: number, from: string, to: string, longestMs: number) =>

@@ -42,7 +42,8 @@ function isReportedByServer(
   if (cause.kind === "client-log") return false;
   if (trouble === "unknown-user")
     return cause.kind === "client-refused" || (cause.kind === "mishap" && isLoginError(cause));
-  // A stopped container's name does not resolve, so a stopped server can explain a client's failed name lookup.
+  // If a container stops, its name no longer resolves. So a stopped server can explain why a client cannot resolve a
+  // name.
   if (trouble === "unresolved")
     return cause.severity === "error" && (hasTag(cause, "process-down") || cause.kind === "not-running");
   const affectsClients = cause.severity === "error" || cause.first !== null || cause.kind === "killed-by-hand";
@@ -74,8 +75,8 @@ function findClientErrors({ clients, expired }: Facts): FindingOf<"client-log">[
 }
 
 /**
- * Drops the logs of clients that connect through a local proxy, as in Strimzi's pods. The proxy's own log shows the
- * real problem: the servers are unreachable.
+ * Drops the log of a client that connects through a failing local proxy, as in Strimzi's pods. The proxy's log shows
+ * the real problem: the servers are unreachable.
  */
 function withoutProxied(clients: readonly ClientLog[]): readonly ClientLog[] {
   const isBehind = ({ trouble, servers }: ClientLog) =>

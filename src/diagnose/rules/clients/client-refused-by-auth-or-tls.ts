@@ -44,7 +44,8 @@ function findFailedHandshakes(facts: Facts): FindingOf<"client-refused">[] {
       const seen = group.map((one) => one.seen);
       const sids = sidsOf(group.map(({ log }) => log));
       const finding = findingFromLogs("warning", sids, seen, { kind: "client-refused", plain: false, tls });
-      // Add the "Caused by" line only now, because `findingFromLogs` would count it as another failure.
+      // Append the "Caused by" line afterwards. If it were passed to `findingFromLogs`, it would count as another
+      // failure.
       return { ...finding, evidence: [...finding.evidence.slice(0, 3), ...(reason ? [reason] : [])] };
     });
   // A log at level ERROR shows that a handshake failed, but not the exception. Report those failures too.

@@ -22,14 +22,14 @@ function isOtherEpoch(text: string): boolean {
   return seen !== own;
 }
 
-/** Returns whether a server's message about a rejected client shows that the server has no data (zxid 0x0). */
+/** Returns whether a "client rejected" log message shows that the server has no data (zxid 0x0). */
 function hasNoData(text: string): boolean {
   return /last zxid is 0x0\b/.test(text);
 }
 
 /**
- * Returns whether the client's zxid and the server's zxid in a message both have epoch 0. Only standalone servers use
- * that epoch.
+ * Returns whether the client's zxid and the server's zxid in a log message are both in epoch 0. Only standalone servers
+ * use epoch 0.
  */
 function areBothInEpochZero(text: string): boolean {
   const both = (zxidPair.exec(text) ?? []).slice(1);
@@ -39,8 +39,8 @@ function areBothInEpochZero(text: string): boolean {
 function findClientsAhead({ tallies, logs }: Facts): FindingOf<"client-ahead">[] {
   const all = tallies.of("client-ahead");
   const reported = all.filter(({ sid, first, last }) => {
-    // In a short log excerpt, report even one rejected client if its epoch differs from the server's. Normal lag is
-    // never a whole epoch.
+    // A server that merely lags is never a whole epoch behind a client. So in a short log, one rejection with different
+    // epochs is enough to report.
     const isEpochGapInExcerpt = logs.some((log) => log.sid === sid && isFragment(log)) && isOtherEpoch(first.text);
     return (
       isEpochGapInExcerpt ||
@@ -55,8 +55,8 @@ function findClientsAhead({ tallies, logs }: Facts): FindingOf<"client-ahead">[]
   const hasSeenNewEpoch =
     counterOf(BigInt(seen)) === 0 && seenEpoch > ownEpoch && !hasNoData(reported[0]?.first.text ?? "");
   const isStandalone = reported.every(({ first }) => areBothInEpochZero(first.text));
-  // A server started with empty data if it wrote an empty snapshot and is still in epoch 0 or 1. Joining an existing
-  // ensemble would have raised its epoch.
+  // Check whether the server started from nothing: it wrote an empty snapshot, and its epoch is still 0 or 1. In an
+  // existing ensemble, its epoch would be higher.
   const isFresh =
     ownEpoch <= 1 &&
     tallies

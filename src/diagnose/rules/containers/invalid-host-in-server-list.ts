@@ -82,7 +82,7 @@ function findUnknownHosts(config: ConfigFile, { myids, configs }: Facts): WrongH
   if (!neighbours) return [];
   const known = neighbours === "untold" ? [] : neighbours;
   const here = configs.filter((one) => one.origin === config.origin);
-  // If the file defines only some of the servers, an unknown host name may belong to a container in another file.
+  // If this file defines fewer containers than there are servers, an unknown host may be a container in another file.
   const areNamesUnknown = neighbours === "untold" || here.length < config.servers.size;
   const owner = findConfigOwner(config, myids, configs);
   // Accept IP addresses, qualified names and variables, because they cannot be checked against the container names.

@@ -61,8 +61,8 @@ function findInDeploymentFiles({ configs, myids }: Facts): FindingOf<"unpublishe
       others.length > 0 && others.every(({ endpoints }) => endpoints.every(({ host }) => isRemoteHost(host)));
     if (!published || !own || !isApart) return [];
     const ports = own.endpoints.flatMap(({ quorumPort, electionPort }) => [quorumPort, electionPort]);
-    // If the container tries to listen on its host's address, the `cannot-bind` rule reports that. Do not also report
-    // its forwarded ports as unpublished.
+    // A container that tries to listen on its host's address gets a `cannot-bind` finding. Count its forwarded ports as
+    // open, to avoid a second finding.
     const isOpen = (port: number) => published.includes(port) || (isBound(own.id) && config.forwarded?.has(port));
     const missing = sortUnique(new Set(ports.filter((port) => !isOpen(port))));
     return missing.length === 0 ? [] : [{ sid: own.id, missing, evidence: own.evidence }];

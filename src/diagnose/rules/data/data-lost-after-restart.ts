@@ -55,8 +55,8 @@ function findLostData(facts: Facts): FindingOf<"data-lost">[] {
 }
 
 /**
- * Returns the server with the highest zxid among those that lost no data. Returns null unless it is ahead of every
- * server that did lose data.
+ * Returns the server to restore from: the one with the highest zxid among those that lost no data. Returns null if a
+ * server that lost data is at least as up to date.
  */
 function findNewestCopy(
   { data }: Facts,

@@ -18,8 +18,8 @@ export const overwrittenRule: Rule<"overwritten"> = {
 };
 
 /**
- * Reports servers that replaced their data with a leader's empty or older data. Example: a standalone server is joined
- * by two empty servers, which elect one of themselves.
+ * Reports servers that replaced their data with a leader's empty or older data. Example: two empty servers are added to
+ * a standalone server, and one of the two wins the election.
  */
 function findOverwrittenData({ data, logs }: Facts): FindingOf<"overwritten">[] {
   return [...data].flatMap(([sid, { lostToEmptyLeader, lostToOlderLeader }]): FindingOf<"overwritten">[] => {
@@ -38,8 +38,8 @@ function findOverwrittenData({ data, logs }: Facts): FindingOf<"overwritten">[] 
 }
 
 /**
- * Returns whether the new leader's epoch is at most the epoch of the overwritten data. That shows that the leader's
- * voters had lost the data.
+ * Returns whether the new leader started an epoch that was used before. This happens only if the servers that elected
+ * it had lost their data.
  */
 function reusesEpoch({ lostZxid, leader, leaderZxid }: OverwrittenData, logs: readonly ServerLog[]): boolean {
   const terms = logs.flatMap(({ sid, roles }) => (sid === leader ? roles.terms : []));

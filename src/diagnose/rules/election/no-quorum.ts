@@ -26,7 +26,7 @@ export const noQuorumRule: Rule<"no-quorum"> = {
   check: (facts) => findingsOf("no-quorum", findStalledElections, facts),
   servers: { absent: missingSids },
   enrich: (finding, facts) => ({ ...finding, ...firewallHints(missingSids(finding), facts) }),
-  // If a `one-way` finding names the same silent server, report `no-quorum` instead, because it is more informative.
+  // Prefer this finding to a `one-way` finding about the same silent server, because this one says more.
   ignoresAsCause: (finding, other) => isReportedWithElection(other, finding),
   causedBy: [
     {
@@ -136,7 +136,7 @@ function lacksVoters({ missing, support }: FindingOf<"no-quorum">): boolean {
   return missing.length > 0 && support.have < support.need;
 }
 
-/** Returns whether a server is missing only because its votes do not arrive, without any connection error. */
+/** Returns whether a missing server is merely silent: its votes do not arrive, but there is no connection error. */
 function isUnheard({ why }: { readonly why: MissingCause }): boolean {
   return why === "silent" || why === "mute" || why === "unheard";
 }
@@ -148,8 +148,7 @@ function isStalledByPeer(one: Finding): one is FindingOf<"no-quorum"> {
 }
 
 /**
- * Returns whether the finding `one` is only a symptom of `other`, an election that is delayed by connection timeouts.
- * Late votes are one such symptom.
+ * Returns whether `other` is an election delayed by connection timeouts, and the finding `one` is a symptom of that.
  */
 function isCausedByStalledPeer(one: Finding, other: Finding): boolean {
   const isSeen =

@@ -30,8 +30,8 @@ const maxElections = 3;
 const withinMs = 600_000;
 
 /**
- * Reports more than `maxElections` elections within ten minutes. Elections at startup do not count, nor does a server
- * that joins an existing leader.
+ * Reports more than `maxElections` elections within ten minutes. Starting up or joining an existing leader does not
+ * count as an election.
  */
 function findRepeatedElections({ elections, logs }: Facts): FindingOf<"repeated-elections">[] {
   const reelections = elections.filter(isReelection).sort((a, b) => a.start.ms - b.start.ms);

@@ -52,8 +52,8 @@ function addSecondMemberList(
   const differences = ofKind("members-differ", explained).filter((one) => hasSecondMemberList(one, finding));
   if (differences.length === 0) return finding;
   const files = [...new Set(differences.flatMap((one) => one.files))];
-  // Blame a leader only if fewer than half of the configurations have its server list. On a tie, either list may be
-  // right.
+  // A leader has the wrong server list only if fewer than half of the configurations agree with it. On a tie, either
+  // list may be right.
   const isMinority = files.length * 2 < configs.length;
   const sids = isMinority ? finding.leaders.filter((sid) => differences.some((one) => one.sids.includes(sid))) : [];
   const evidence = [...finding.evidence.slice(0, 2), ...differences.flatMap((one) => one.evidence)].slice(0, 4);
@@ -65,8 +65,8 @@ interface Leading extends LeaderTerm {
 }
 
 /**
- * Finds servers that all lead at the same time, each with a quorum, until the logs end. An old leader that later steps
- * down or is killed does not count.
+ * Finds servers that are leaders at the same time, each with its own quorum. Only servers that still lead when their
+ * log ends count.
  */
 function findTwoLeadersByLogs({ logs }: Facts): FindingOf<"two-leaders">[] {
   const leading = logs.flatMap((log): Leading[] => {

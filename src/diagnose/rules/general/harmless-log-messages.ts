@@ -44,7 +44,7 @@ const patterns: readonly (readonly [Harmless, RegExp])[] = [
   ["admin", /Problem starting AdminServer(?! on address)|Unable to (?:start JettyAdminServer|load jetty)/],
 ];
 
-/** A harmless log message gets a note in the report if it occurs at least this many times. */
+/** Minimum number of times that a harmless message must occur to get a note in the report. */
 const minRepeats = 2;
 
 /**

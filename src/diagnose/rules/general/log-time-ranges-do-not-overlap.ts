@@ -16,14 +16,14 @@ export const otherTimesRule: Rule<"other-times"> = {
 };
 
 /**
- * Two logs count as overlapping if the gap between them is at most this many ms. Idle servers log nothing, and clocks
- * differ.
+ * Two logs cover the same period if the gap between them is at most this many ms. Some gap is normal, because idle
+ * servers log nothing and clocks differ.
  */
 const maxGapMs = 600_000;
 
 /**
- * 1 January 2001, in ms since 1970. An earlier time means that the log has no dates, because the parser then assumes
- * the year 2000.
+ * 1 January 2001, in ms since 1970. The parser puts timestamps without a date in the year 2000, so any earlier time is
+ * not a real date.
  */
 const firstDatedMs = daysFromCivil(2001, 1, 1) * 86_400_000;
 
@@ -39,7 +39,8 @@ function groupByPeriod(logs: readonly ServerLog[]): ServerLog[][] {
 }
 
 /**
- * Returns the last log of every server if two servers' logs do not overlap in time. Otherwise returns an empty list.
+ * If the logs of any two servers do not overlap in time, returns the last log of each server. Otherwise returns an
+ * empty list.
  */
 function findNonOverlappingLogs({ logs }: Pick<Facts, "logs">): ServerLog[] {
   // Skip logs without dates. Also skip logs with only warnings, because they can be silent for hours.

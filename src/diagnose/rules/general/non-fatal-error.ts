@@ -49,7 +49,7 @@ function findRecoverableErrors(facts: Facts): FindingOf<"mishap">[] {
   return [...findLoggedErrors(facts), ...findUnreadSettings(facts), ...findOutdatedClients(facts)];
 }
 
-/** A client that reconnects more often than once in this many ms is assumed to fail on every response. */
+/** A client is in a reconnect loop if its connections are, on average, less than this many ms apart. */
 const reconnectLoopMs = 10_000;
 
 const minReconnects = 5;
@@ -101,8 +101,8 @@ function innermostCause({ stream, first }: FailureCount, logs: Facts["logs"]): s
 }
 
 /**
- * For each error, the kinds of finding that describe the same fault in more detail. If such a finding exists, the
- * report omits the error.
+ * Maps each error to the kinds of finding that explain it in more detail. If the report has such a finding, it omits
+ * the error.
  */
 const moreSpecificKinds: Readonly<Record<RecoverableError, readonly Finding["kind"][]>> = {
   "members-unwritten": ["disk-failed"],
@@ -136,7 +136,7 @@ function isRecoverableErrorExplained({ what }: FindingOf<"mishap">, other: Findi
   return (
     moreSpecificKinds[what].includes(other.kind) ||
     (what === "auth-refused" && other.kind === "mishap" && other.what === "auth-unloaded") ||
-    // If the server's own login failed, the unknown user is the server itself and not a client.
+    // If the server's own SASL login failed, the unknown user is the server itself, not a client.
     (what === "user-unknown" && other.kind === "aborted" && (other.problem === "jaas" || other.problem === "kdc"))
   );
 }

@@ -55,7 +55,7 @@ const requestErrors =
 const closingExceptions =
   /RejectedExecution|CancelledKey|ClosedChannel|AsynchronousClose|Interrupted|Socket closed|Broken pipe|Connection reset/;
 
-/** For each server that is not serving, reports the first unknown error among the last errors in its log. */
+/** For each server that is not serving, reports the first unknown error at the end of its log. */
 function findFinalErrors({ logs, tallies }: Facts): FindingOf<"unknown-error">[] {
   // Report nothing for a standalone server, because its log does not show whether it serves.
   if (tallies.of("stand-alone").length > 0) return [];
@@ -82,15 +82,16 @@ function findFinalErrors({ logs, tallies }: Facts): FindingOf<"unknown-error">[]
 const maxPerServer = 3;
 
 /**
- * Reports unknown errors that a server logged after it last joined a leader. Earlier errors evidently did not stop it
- * from joining.
+ * Reports unknown errors that a server logged while it was leading or following. Errors from before its last election
+ * are ignored, because the server joined despite them.
  */
 function findErrorsWhileServing({ logs, tallies }: Facts): FindingOf<"unknown-error">[] {
   const seen = logs.flatMap(({ sid, stream, start, errors, state, looking, leaderFoundMs, exit }) => {
     if (state === undefined || looking || exit) return [];
     const late = errors.filter((one) => (one.said.ms ?? 0) >= leaderFoundMs);
     const isKnown = (line: number) => late.some(({ said }) => said.line === line);
-    // `errors` has only the errors near the end of the log. Add earlier errors that are known to cause lasting damage.
+    // Also include errors from earlier in the log if they cause lasting damage. `errors` covers only the end of the
+    // log.
     const lasting = tallies.of("lasting-error").flatMap(({ first, last, cause, stream: of }): LastError[] => {
       const isOver = (last.ms ?? 0) < (start?.ms ?? 0) || isKnown(first.line) || isKnown(last.line);
       return of !== stream || isOver
@@ -143,7 +144,7 @@ export function errorsInLogsWithoutElections(quiet: readonly LogTail[]): Finding
   });
 }
 
-/** Parses the error in line number `at`, together with the innermost exception of its stack trace. */
+/** Parses the error in `lines[at]`, and the innermost exception in its stack trace. */
 function errorAt(at: number, lines: readonly string[], file: string): LastError {
   const next = lines.findIndex((line, below) => below > at && errorLevel.test(line));
   const below = lines.slice(at + 1, next < 0 ? at + 100 : next).flatMap((line) => exceptionLine.exec(line)?.[1] ?? []);

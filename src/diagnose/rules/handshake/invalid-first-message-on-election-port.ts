@@ -31,7 +31,7 @@ function findBadGreetings({ tallies, logs }: Facts): FindingOf<"bad-greeting">[]
   const sasl = new Set(tallies.of("sasl-refused").map(({ stream }) => stream));
   const rejected = tallies.of("turned-away").filter(({ stream }) => !sasl.has(stream));
   const isMany = rejected.reduce((sum, { count }) => sum + count, 0) >= minDropped;
-  // Up to 3.4.5, QuorumCnxManager.receiveConnection reads the protocol version as a server id.
+  // Servers up to 3.4.5 mistake the protocol version for a server id (QuorumCnxManager.receiveConnection).
   const old = tallies.of("unknown-sid").filter(({ args }) => protocolVersions.has(args["to"] ?? ""));
   const all = [...tallies.of("bad-greeting"), ...old, ...(isMany ? rejected : [])];
   const [first] = all;

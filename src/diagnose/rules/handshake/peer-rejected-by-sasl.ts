@@ -33,11 +33,11 @@ function findSaslRefusals(facts: Facts): FindingOf<"sasl-refused">[] {
   const hosts = [...new Set(addresses.map(ipOf))];
   const refusing = sidsOf(refused);
   const misconfigured = findMisconfiguredServer(facts);
-  // A server that rejects its peers and is also rejected by them is itself misconfigured. The `sasl-failed` rule
-  // reports that instead.
+  // If one server fails SASL with its peers in both directions, that server is the misconfigured one. Leave it to the
+  // `sasl-failed` rule.
   const failed = tallies.of("sasl-failed").filter((one) => isSaslError(one) && one.sid === misconfigured);
   if (failed.length > 1 && refusing.every((sid) => sid === misconfigured)) return [];
-  // Guess which server is being rejected: the only one that is LOOKING and rejects no other server.
+  // The rejected server is probably the one that is still LOOKING and has not logged any rejection itself.
   const outside = logs.filter(({ sid, looking }) => looking !== undefined && !refusing.includes(sid));
   const only = new Set(sidsOf(outside)).size === 1 ? (outside[0]?.sid ?? null) : null;
   const peer = refusing.some((sid) => sid !== misconfigured) ? (misconfigured ?? only) : only;

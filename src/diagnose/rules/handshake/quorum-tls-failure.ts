@@ -69,7 +69,7 @@ function findRejectedCertificates(facts: Facts): FindingOf<"tls">[] {
   // Also report certificates that have the wrong host name. The log message gives the host, but no server id.
   const unverified = facts.tallies.of("host-unverified").flatMap((tally): Refusal[] => {
     if (named.some(({ loggedBy }) => loggedBy === tally.sid)) return [];
-    // Since 3.9.4, the same message is also logged for a client's certificate. Skip it in that case.
+    // Since 3.9.4, a wrong host name in a client's certificate produces the same log message. Skip that case.
     const clients = facts.logs.flatMap(({ stream, tls }) => (stream === tally.stream ? tls.clients : []));
     if (clients.some(({ exceptionText }) => classifyTlsError(exceptionText) === "name")) return [];
     const { sid, args, cause } = tally;
@@ -83,8 +83,8 @@ function findRejectedCertificates(facts: Facts): FindingOf<"tls">[] {
 }
 
 /**
- * Returns whether a rejected certificate is still a problem. If the log does not name the peer, the problem ends once
- * every peer has sent a vote.
+ * Returns whether a rejected certificate is still a problem. If the peer is unknown, the problem is over once a later
+ * vote has arrived from every peer.
  */
 function isOngoing({ by, of, seen }: Refusal, { sid, heard }: ServerLog, { members }: Facts): boolean {
   if (by !== null && of !== null) return true;
@@ -144,24 +144,25 @@ function summarizeCertificate(group: readonly Refusal[]): Certificate {
 }
 
 function serversExcludedByCertificate({ of, by, ends }: Certificate): readonly number[] {
-  // If one server rejects the certificates of several others, blame that one server. Expired certificates are the
-  // exception.
+  // If one server rejects the certificates of several peers, that server is probably misconfigured. This does not apply
+  // if the certificates have expired.
   return by.length === 1 && of.length > 1 && ends === null ? by : of;
 }
 
-/** Returns whether a finding is only about servers whose certificates are rejected. */
+/** Returns whether the finding `one` is only a symptom of the rejected certificate that `other` reports. */
 function isCausedByCertificate(one: Finding, other: FindingOf<"tls">): boolean {
   if (!other.certificate) return false;
   const out = serversExcludedByCertificate(other.certificate);
   const areOut = (sids: readonly number[]) => sids.length > 0 && sids.every((sid) => out.includes(sid));
   if (one.kind === "unreachable") {
-    // A refused connection to such a server only means that it had not started yet. Omit that finding too.
+    // "Connection refused" only means that the server with the certificate problem had not started yet. Treat it as a
+    // symptom too.
     if (one.cause === "refused") return areOut(one.peers);
     return one.cause === "other" && (areOut(one.sids) || areOut(one.peers));
   }
   if (one.kind === "tls") return !one.certificate && one.problem === "other" && (areOut(one.sids) || areOut(one.peers));
   if (one.kind === "cannot-follow") return one.cause === "tls" || (one.cause === "closed" && areOut(one.sids));
-  // If it is unknown whose certificate was rejected, treat every finding about the rejecting servers as a symptom.
+  // The owner of the certificate may be unknown. Findings about the servers that reject it then count as symptoms.
   const { of, by } = other.certificate;
   if (of.length === 0 && one.sids.length > 0 && one.sids.every((sid) => by.includes(sid))) return true;
   return areOut(one.sids) || ("peers" in one && areOut(one.peers));

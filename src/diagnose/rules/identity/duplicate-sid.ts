@@ -50,8 +50,8 @@ function findDuplicateIds(facts: Facts): FindingOf<"duplicate-sid">[] {
     const twins = [...new Set(pairs.flat())];
     const failed = tallies.of("cannot-listen").filter(({ stream }) => twins.some((log) => log.stream === stream));
     const starts = twins.map((log) => singleOccurrence(log.start ?? log.first));
-    // Two servers with the same id may log to one file. Then identify them by container name or line number instead of
-    // by file.
+    // If both servers log to one file, the file name cannot tell them apart. Use the container name or line number
+    // instead.
     const shareOneFile = new Set(twins.map(({ first }) => first.file)).size < twins.length;
     const files = twins.map(({ name }, at) => {
       const { file = "", line = 0 } = starts[at]?.first ?? {};
@@ -80,8 +80,8 @@ function findDuplicateIds(facts: Facts): FindingOf<"duplicate-sid">[] {
     ({ id }) => String(id),
   ).filter((group) => group.length > 1 && !known.has(group[0].id ?? -1));
   const inFiles = duplicateMyids.length === 0 ? [] : [toDuplicateFilesFinding(duplicateMyids.flat(), facts)];
-  // A server that gets a connection from its own id usually shares that id with another server. A server line with
-  // 0.0.0.0 has the same effect, but also causes dropped connections.
+  // A connection from the server's own id usually means a duplicate id. If connections are also dropped repeatedly, the
+  // likely cause is 0.0.0.0 in a server line instead.
   const hasOtherExplanation =
     known.size + inFiles.length > 0 || logs.some(({ longestLooking, looking }) => isDropped(longestLooking, looking));
   const own = hasOtherExplanation ? [] : groupBy(tallies.of("own-id"), ({ sid }) => String(sid));
@@ -96,8 +96,8 @@ function findDuplicateIds(facts: Facts): FindingOf<"duplicate-sid">[] {
 }
 
 /**
- * Returns whether a myid value in pasted output only repeats the id of a container in the same text. It is then not a
- * second server.
+ * Returns whether a pasted myid value belongs to a container that the same text defines. The two are then one server,
+ * not a duplicate id.
  */
 function isOfContainer({ id, host, evidence }: MyidFile, all: readonly MyidFile[]): boolean {
   return host === "" && all.some((one) => one.setup && one.id === id && one.evidence.file === evidence.file);

@@ -8,10 +8,7 @@ import { numberSteps } from "../../shared-messages/language-independent/data-rec
 import { shortenFileLabels } from "../../shared-messages/language-independent/format-addresses.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 
-/**
- * Returns the steps to fix a container's id: first `correction`, which changes the id variable, and then the removal of
- * the old myid file.
- */
+/** Returns two steps that fix a container's id: apply `correction`, and then remove the old myid file. */
 function recreateMyid(sids: readonly number[], correction: string): string {
   return numberSteps([
     correction,

@@ -8,10 +8,7 @@ import { of, subject } from "../../shared-messages/zh-CN/common-phrases.ts";
 import { copiesOf, oneByOne } from "../../shared-messages/zh-CN/container-replica-phrases.ts";
 import { moveDataDir, nameServers, oneAtATime, restart } from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
 
-/**
- * Returns the steps to fix a container's id: first `correction`, which changes the id variable, and then the removal of
- * the old myid file.
- */
+/** Returns two steps that fix a container's id: apply `correction`, and then remove the old myid file. */
 function recreateMyid(sids: readonly number[], correction: string): string {
   return numberSteps([
     correction,

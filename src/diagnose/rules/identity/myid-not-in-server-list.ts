@@ -42,7 +42,7 @@ function findUnlistedIds(facts: Facts): FindingOf<"not-in-list">[] {
   const messagesOnly = tallies
     .of("not-in-list")
     .filter(({ stream }) => !fatalErrors.some((other) => other.stream === stream));
-  // An id was valid before if an older server list has it, or if the server once led or followed with it.
+  // A server used to be a member if an older server list has its id, or if it once led or followed.
   const wasMember = (id: number) =>
     facts.formerMembers.has(id) || logs.some((log) => log.sid === id && Number.isFinite(log.leaderFoundMs));
   // Report all ids that were never in the server list as one finding.
@@ -55,8 +55,8 @@ function findUnlistedIds(facts: Facts): FindingOf<"not-in-list">[] {
     const detail = { ...kind, id, ids, listed, ...(wasMember(id) && { removed: true as const }) };
     return findingFromLogs("error", ids, group, { ...detail, ...containerSetup(facts, ids) });
   });
-  // Skip a myid file if the server's log already shows the same error. Also skip it if the server is running, as it can
-  // be after a reconfiguration removed it.
+  // Do not report a myid file if the server's log already shows the error, or if the server is running. A server can
+  // keep running after a reconfiguration has removed it.
   const isCoveredByLog = (id: number) =>
     inLogs.some((one) => one.ids.includes(id)) || logs.some(({ sid, state }) => sid === id && state);
   const unlistedMyids = configs.some(({ servers }) => servers.size > 0)

@@ -38,7 +38,7 @@ function findUnreadIds(facts: Facts): FindingOf<"id-not-read">[] {
     const [foreign] = facts.tallies
       .of("cannot-listen")
       .filter(({ stream, cause }) => stream === log.stream && classifyBindError(cause) === "foreign");
-    // Decide whether the id in the myid file is the right one, rather than the id that the server runs with.
+    // Look for signs that the myid file is right and the running server's id is wrong.
     const isFileIdCorrect = isLater || isListed || foreign !== undefined;
     const how = isLater === false ? "elsewhere" : isFileIdCorrect ? "changed" : "unknown";
     const { isSeen, leader, following } = determineLeadership(facts);
@@ -51,8 +51,8 @@ function findUnreadIds(facts: Facts): FindingOf<"id-not-read">[] {
 }
 
 /**
- * Returns the log of the server that owns a myid file, matching by host or folder. If the input has only one log and
- * one myid file, they are assumed to match.
+ * Returns the log of the server that a myid file belongs to, matched by host or folder. A single log and a single myid
+ * file always match.
  */
 function ownLogOf({ file, host = "" }: MyidFile, count: number, { logs, assumed }: Facts): ServerLog | undefined {
   const known = logs.filter(({ sid, first }) => !assumed.some((one) => one.file === first.file && one.sid === sid));

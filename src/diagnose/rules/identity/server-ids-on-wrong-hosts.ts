@@ -40,7 +40,7 @@ function findMovedIds(facts: Facts): FindingOf<"ids-moved">[] {
     const wanted = idAt(place.host, facts) ?? (foreign.length > 0 ? idOfPod(place.host, places) : undefined);
     return wanted === undefined || wanted === place.id ? [] : [{ ...place, wanted }];
   });
-  // Other rules report an id that is duplicated or not in any server line.
+  // Skip duplicate ids and ids without a server line, because other rules report them.
   const isListedAndUnique = ({ id }: HostWithId) =>
     isListed(id, facts) && places.filter((one) => one.id === id).length === 1;
   if (moved.length === 0 || !moved.every(isListedAndUnique)) return [];
@@ -117,8 +117,8 @@ function idAmong(all: readonly { readonly id: number; readonly host: string }[],
 }
 
 /**
- * Returns the usual server id of a pod: `zk-0` has id 1, `zk-1` has id 2, and so on. Returns undefined if the pods in
- * `places` use a different set of ids.
+ * Returns the usual server id of a pod: 1 for `zk-0`, 2 for `zk-1`, and so on. Returns undefined if the ensemble
+ * numbers its servers in another way.
  */
 function idOfPod(host: string, places: readonly HostWithId[]): number | undefined {
   const numbers = places.map((place) => numberOf(place.host));
