@@ -6,8 +6,11 @@ import { resolveCluster, type Scenario, type ScenarioOptions } from "./scenario-
 export interface CheckOptions extends CheckSettings, Pick<ScenarioOptions, "set"> {}
 
 /**
- * Tries every order of messages in a scenario's last election and reports safety violations, like `zk-elect check`. The
- * search is exhaustive only if the result is `complete`, and only within the result's `bounds`.
+ * Checks a scenario's last election for safety violations, like `zk-elect check`. It tries every order in which the
+ * messages could arrive.
+ *
+ * The search has limits, which the result lists in `bounds`. If the result's `complete` is false, the search ended
+ * before it had tried every order within those limits.
  *
  * @returns the document of `zk-elect check --json`; each violation also has a `trace` for `table` and `explain`
  * @throws InputError for an invalid scenario or option, or a scenario without an election

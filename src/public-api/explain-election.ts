@@ -63,7 +63,7 @@ export async function table(subject: Subject, options: TableOptions = {}): Promi
 /**
  * Explains why an election ended as it did, like `zk-elect explain`.
  *
- * @returns the explanation, or a JSON string of the facts with `format: "json"`
+ * @returns the explanation as text, or as a JSON string with `format: "json"`
  * @throws InputError for an invalid scenario or option
  */
 export async function explain(subject: Subject, options: ExplainOptions = {}): Promise<string> {

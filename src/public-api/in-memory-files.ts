@@ -13,8 +13,8 @@ type Content = string | Uint8Array | AsyncIterable<Uint8Array>;
 export type Files = Readonly<Record<string, string | Uint8Array | AsyncIterable<Uint8Array>>>;
 
 /**
- * Opens one of the in-memory `files`. Reading throws an InputError if it is missing, or is neither text nor gzipped
- * text.
+ * Opens one of the in-memory `files`, which must be text or gzipped text. If the file is missing or has another format,
+ * reading it throws an InputError.
  */
 export function openFile(file: string, files: Files, warn: (warning: LogWarning) => void): LogSource {
   return { file, chunks: rejectUnreadableFormats(file, bytesOf(file, files, warn)) };
@@ -48,8 +48,8 @@ async function* chunksOf(content: Content): AsyncGenerator<Uint8Array> {
 const gunzipChunkBytes = 16 << 10;
 
 /**
- * Decompresses gzip data up to the first damaged part. It does not use node:zlib, because the library also runs in
- * browsers.
+ * Decompresses gzip data, and stops with a warning if it is damaged. It avoids node:zlib, because the library also runs
+ * in browsers.
  */
 async function* gunzip(
   file: string,

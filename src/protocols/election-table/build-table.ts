@@ -3,7 +3,7 @@
  * one column per server and time running downwards.
  *
  * This file builds what all protocols share, such as the headline and the rows for leader changes. Each protocol
- * supplies the rest in a `ElectionTableExtension`.
+ * supplies the rest in an `ElectionTableExtension`.
  */
 
 import { electionTableMessagesOf, protocolElectionTableMessagesOf } from "../../locales/index.ts";
@@ -30,8 +30,8 @@ import type { ElectionTableExtension } from "./protocol-specific-rows-interface.
 import { buildChapter, type Chapter, cellsAt, type ElectionTableContext } from "./scenario-step-rows.ts";
 
 /**
- * Renders a trace as an election table, with a headline above and notes below. The caller must check that `step`
- * exists.
+ * Renders a trace as an election table, with a headline above and notes below. The option `step` selects a single
+ * scenario step; the caller must check that the trace has that step.
  */
 export function renderProtocolElectionTable<E extends OwnEvent>(
   trace: ProtocolTrace<E>,
@@ -109,9 +109,7 @@ function dimUnchangedCells(rows: readonly ElectionTableRow[]): ElectionTableRow[
   }));
 }
 
-/**
- * Builds one heading for several merged columns. The servers come first, as one list, followed by any other headings.
- */
+/** Builds one heading for columns that are merged. Servers come first, then other headings such as "ZooKeeper". */
 function joinHeadings(heads: readonly string[], columns: (sids: readonly number[]) => string): string {
   const sids = heads.flatMap((head) => (/^S\d+$/.test(head) ? [Number(head.slice(1))] : []));
   return [columns(sids), ...heads.filter((head) => !/^S\d+$/.test(head))].filter((text) => text !== "").join(" ");

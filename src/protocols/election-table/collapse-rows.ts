@@ -11,8 +11,8 @@ export const maxScreenRows = 20;
 const leadingStepCount = 3;
 
 /**
- * Shortens the election table to `maxRows` rows. The last election keeps all its rows, and every other scenario step gets
- * one row.
+ * Shortens the election table to `maxRows` rows. The last election is shown in full. Each of the other scenario steps
+ * shrinks to one row.
  */
 export function collapseChapters<E extends OwnEvent>(
   chapters: readonly Chapter<E>[],

@@ -21,8 +21,8 @@ export function describeOutcome<E extends OwnEvent>(
 }
 
 /**
- * Describes what happens, such as the leader's crash, for the headline of a scenario without a title. Returns undefined
- * unless exactly one scenario step is shown.
+ * Describes the scenario step, such as the leader's crash, for use as a headline. Returns undefined unless the table
+ * shows exactly one step.
  */
 export function describeSubject<E extends OwnEvent>(
   chapters: readonly Chapter<E>[],
@@ -71,8 +71,8 @@ export function describeLeaderlessTime<E extends OwnEvent>(
 }
 
 /**
- * Returns a function that tests whether a period, such as a time without a leader, ends during the given scenario
- * steps. A period that never ends belongs to the last step.
+ * Returns a filter that keeps the periods of time that end during the given scenario steps. A period that never ends
+ * belongs to the trace's last step.
  */
 function endsIn<E extends OwnEvent>(
   chapters: readonly Chapter<E>[],

@@ -19,8 +19,9 @@ export interface LeaderChange {
 const takeoverWindowMs = 100;
 
 /**
- * Finds the leader changes during one scenario step. Ignores a server that leads for less than 1 ms. Also ignores
- * changes that the step itself makes, such as stopping or resuming a leader.
+ * Finds the leader changes during one scenario step. It ignores:
+ * - a server that leads for less than 1 ms
+ * - a leader that the step itself stops or resumes, because the step has its own table row
  */
 export function findLeaderChanges<E extends AnyEvent>(view: TraceView<E>, segment: Segment<E>): LeaderChange[] {
   const changes: (LeaderChange & { readonly t: number })[] = [];
@@ -41,8 +42,8 @@ export function findLeaderChanges<E extends AnyEvent>(view: TraceView<E>, segmen
 }
 
 /**
- * Finds each millisecond in which a server starts or stops leading. `first` and `last` are the indexes of the trace
- * events for these changes.
+ * Finds the moments at which a server starts or stops leading. Events in the same millisecond form one moment, from
+ * trace event `first` to trace event `last`.
  */
 function findLeadershipBoundaries<E extends AnyEvent>(view: TraceView<E>, { from, to }: Segment<E>) {
   const moments = new Map<number, { readonly t: number; readonly first: number; last: number }>();

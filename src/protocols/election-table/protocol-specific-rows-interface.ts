@@ -29,14 +29,11 @@ export interface ElectionTableExtension<E extends OwnEvent> {
    * default label.
    */
   step?(action: StepAction): string | undefined;
-  /**
-   * Returns the label of the row in which the servers `sids` become leader. Protocols without voting need their own
-   * wording here.
-   */
+  /** Returns the label of the row in which the servers `sids` become leader, such as "S2 leads". */
   elected?(sids: readonly number[]): string;
   /**
-   * Returns the protocol's own table rows for one scenario step, such as one row per Raft term. They must be in order,
-   * with repeated rows already merged.
+   * Returns the rows that this protocol adds for one scenario step, such as one row per Raft term. The rows must be in
+   * time order, and the protocol must merge any repeated rows itself.
    */
   rows?(segment: Segment<ProtocolEvent<E>>): readonly ProtocolRow[];
   /** Returns the text below the election table: the reasons for the result, and what happened to the writes. */
@@ -48,11 +45,11 @@ export interface ProtocolRow {
   /** Index of the first trace event that this row covers. */
   readonly index: number;
   readonly label: string;
-  /** The row shows the servers' states just before the trace event with this index. Defaults to `index`. */
+  /** The moment that the row shows: just before the trace event at this position. Defaults to `index`. */
   readonly at?: number;
   /** The row's cells, by sid. A server without an entry gets its default cell, such as "follows". */
   readonly cells: ReadonlyMap<number, ElectionTableCell>;
   readonly count?: string;
-  /** Whether the row's `count`, such as its number of votes, is enough to decide the election. */
+  /** True if the number in this row, such as its votes, is high enough to elect a leader. */
   readonly decides?: boolean;
 }

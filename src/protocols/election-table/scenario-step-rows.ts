@@ -9,7 +9,7 @@ import type { ServerStatus } from "../../trace/trackers/server-status.ts";
 import { findLeaderChanges } from "./leader-changes.ts";
 import type { ElectionTableExtension, ProtocolRow } from "./protocol-specific-rows-interface.ts";
 
-/** A scenario step with its rows in the election table. The first row names the step itself. */
+/** A scenario step and its rows in the election table. The first row says what the step does, such as a crash. */
 export interface Chapter<E extends OwnEvent> {
   readonly segment: Segment<ProtocolEvent<E>>;
   readonly label: string;
@@ -25,7 +25,7 @@ export interface ElectionTableContext<E extends OwnEvent> {
   readonly own: ProtocolElectionTableMessages;
 }
 
-/** An election table row whose cells may still be missing. They are filled in later from the servers' states. */
+/** An election table row that is not finished yet. Its missing cells are filled in later from the servers' states. */
 type PlannedRow = { readonly index: number; readonly label: string } | ProtocolRow;
 
 export function buildChapter<E extends OwnEvent>(
@@ -39,8 +39,7 @@ export function buildChapter<E extends OwnEvent>(
   const drafts: PlannedRow[] = [
     ...protocolRows,
     ...changes.map(({ index: began, electedAt, elected, left }) => {
-      // Keep the rows in time order. Rows for the election itself, such as Raft terms, must come before the row of the
-      // new leader.
+      // The row of a new leader must come after the rows of its election, such as Raft's terms.
       const isBetween = protocolRows.some((row) => row.index >= began && row.index < electedAt);
       const index = isBetween ? electedAt : began;
       return { index, label: elected.length > 0 ? (part.elected ?? own.elected)(elected) : own.stepsDown(left) };

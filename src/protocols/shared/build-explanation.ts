@@ -38,8 +38,7 @@ import { checkStep } from "../api/validate-step-number.ts";
 import { renderExplanationJson } from "./explanation-as-json.ts";
 
 /**
- * A trace with the line number of each event in the input (`inputLines`). If the trace is truncated, `cutAfter` is its last
- * usable line.
+ * A trace, with each event's line number in the input file. `cutAfter` is the last usable line of a truncated trace.
  */
 interface LocatedTrace {
   readonly trace: ProtocolTrace;
@@ -113,7 +112,7 @@ function formatBrief(answer: string, cut: string | undefined, language: Language
   return `${explanationMessagesOf(language).sentences([answer, ...(cut === undefined ? [] : [cut])])}\n`;
 }
 
-/** The explanation's result for a truncated trace: the servers that were acting as leader at its last line. */
+/** The servers that were leading at the last line of a truncated trace. They are reported instead of a winner. */
 interface TruncatedTraceFact extends Fact {
   readonly kind: "cut";
   readonly leading: readonly number[];
@@ -176,8 +175,8 @@ function inputLineMapper({ inputLines }: LocatedTrace): (line: number) => number
 }
 
 /**
- * Builds the text of the short explanation, with one paragraph per scenario step. A rule that applies several times is
- * stated in full only once.
+ * Builds the text of the short explanation, with one paragraph per scenario step. Each election rule is spelled out
+ * only the first time that it applies.
  */
 function formatShortExplanation(
   { answer, parts, today }: ProtocolExplanation<Fact>,
@@ -200,8 +199,8 @@ function formatShortExplanation(
       // Remove duplicates: several Kafka partitions can produce the same sentence.
       sentences: [...new Set([part.heading, ...part.told.map(({ fact }) => fact)].flatMap(formatFact))],
     }));
-  // Sentences that belong to no scenario step become closing notes. Skip those with a label: they say why a server
-  // lost, and are printed separately.
+  // Sentences outside the scenario steps become closing notes. Skip those with a `label` (a sid): they say why that
+  // server lost, and are printed elsewhere.
   const closingNotes = parts.flatMap(({ at, told: all }) =>
     at === undefined ? all.filter(({ label }) => !label) : [],
   );

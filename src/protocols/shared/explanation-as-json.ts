@@ -6,8 +6,8 @@ import { hexZxid } from "../../zxid.ts";
 import type { Fact, ProtocolExplanation, Statement } from "../api/protocol-output-interface.ts";
 
 /**
- * The data behind one sentence of an explanation. `events` lists the trace lines that support the sentence. The trace's
- * header is line 1.
+ * One sentence of an explanation, as data. `events` lists the line numbers of the trace events that the sentence is
+ * based on. The trace's header is line 1.
  */
 type FactWithLines<F extends Fact> = F & { readonly events: readonly number[] };
 
@@ -19,7 +19,7 @@ interface PartDocument<F extends Fact> {
   readonly step: { readonly index: number; readonly action: StepAction } | null;
   /** Time at which the section's scenario step starts, in ms since the first event of the trace. */
   readonly start?: number;
-  /** The data behind this section's heading. */
+  /** This section's heading, as data instead of text. */
   readonly heading: F;
   readonly facts: readonly (FactWithLines<F> & {
     /** A label that is printed before the sentence, such as a sid or a partition name. */
@@ -131,10 +131,7 @@ function toDocument(
   return { ...short, parts: told, today, result };
 }
 
-/**
- * Returns the scenario step that a heading of the explanation refers to, or null if there is none. Step headings have
- * the same fields in every protocol.
- */
+/** Returns the scenario step that a section's heading names, or null if the section is not about a step. */
 function stepOf(
   heading: Fact & { readonly number?: number; readonly action?: StepAction },
 ): PartDocument<Fact>["step"] {

@@ -8,8 +8,8 @@ import { createMeasuredRuns } from "./measure-runs-for-comparison.ts";
 import { createTracePrinter } from "./trace-printer.ts";
 
 /**
- * Creates the object that simulates, prints and explains a protocol such as Raft. It is not used for ZooKeeper's own
- * election. An "actor" is a simulated server that reacts to messages and timers.
+ * Creates the object that simulates, prints and explains a protocol such as Raft (but not ZooKeeper's own election). An
+ * "actor" is a simulated server that reacts to messages and timers.
  *
  * @param extension reads the protocol's options from the scenario
  */

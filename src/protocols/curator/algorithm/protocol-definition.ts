@@ -30,7 +30,8 @@ import {
 } from "./state-and-option-types.ts";
 
 /**
- * Curator's LeaderLatch and LeaderSelector: servers queue with ephemeral sequential znodes, and the first one leads.
+ * Curator's two elections, LeaderLatch and LeaderSelector. Each server joins a queue by creating an ephemeral
+ * sequential znode. The first server in the queue leads.
  */
 export const curator: Protocol<CuratorState, CuratorMessage, CuratorEvent, CuratorOptions> = {
   name: "curator",
@@ -57,8 +58,8 @@ export const curator: Protocol<CuratorState, CuratorMessage, CuratorEvent, Curat
     return Math.max(sessionTimeout, turnMs) + 2 * pingIntervalMs(sessionTimeout);
   },
   outcome,
-  // Tests whether nothing more will happen. With LeaderLatch, that is true once the sessions are stable. With
-  // LeaderSelector it is never true, because the servers keep taking turns.
+  // Whether the simulation can stop early, because no session can begin or expire. Always false for LeaderSelector,
+  // where the servers take turns as leader.
   atRest(view, { options }, latencyMs) {
     const { states } = view;
     const service = states.get("zookeeper");
@@ -127,11 +128,10 @@ function nameOf(path: string): string {
 }
 
 /**
- * Determines the result of a Curator election. The leader must be running, own the first znode, and consider itself
- * leader.
+ * Returns the result of a Curator election.
  *
- * `eligible` holds the first queued server that is running and can reach ZooKeeper. If there is none, it lists every
- * running server that could join the queue.
+ * - `leader`: the first server in the queue, if it is running and knows that it leads.
+ * - `eligible`: the first queued server that can reach ZooKeeper, or else all servers that could join the queue.
  */
 function outcome(
   { states, running, reachable }: ClusterView<CuratorState>,

@@ -8,7 +8,7 @@ export interface CuratorOptions {
   readonly recipe: "LeaderLatch" | "LeaderSelector";
   /** The session timeout in ms, as granted by the ZooKeeper server. */
   readonly sessionTimeout: number;
-  /** How long each server stays leader, in ms (LeaderSelector only). This is the duration of takeLeadership. */
+  /** How long each server stays leader, in ms. LeaderSelector only: it models the run time of takeLeadership(). */
   readonly turnMs: number;
   /** Whether a server rejoins the queue after its turn as leader (LeaderSelector only). */
   readonly autoRequeue: boolean;
@@ -88,10 +88,11 @@ export function parentOf({ recipe }: CuratorOptions): string {
 }
 
 /**
- * Returns a queue znode's path without its sequence number (LeaderLatch.LOCK_NAME, InterProcessMutex.LOCK_NAME).
+ * Returns the path of a znode in the queue, without the sequence number. Example: `/latch/latch-`. The names come from
+ * LeaderLatch.LOCK_NAME and InterProcessMutex.LOCK_NAME.
  *
- * Real Curator starts the name with `_c_<UUID>-`, to find its znode after a lost reply (ProtectedUtils). The order
- * depends only on the sequence number (LockInternals.getSortedChildren).
+ * Real Curator also adds `_c_<UUID>-`, to find its znode after a lost reply (ProtectedUtils). That prefix does not
+ * affect the order of the queue (LockInternals.getSortedChildren).
  */
 export function prefixOf(options: CuratorOptions): string {
   return `${parentOf(options)}/${options.recipe === "LeaderLatch" ? "latch-" : "lock-"}`;

@@ -85,8 +85,8 @@ function partOf(trace: CuratorTrace, step: CuratorStep, inTurns: RequeueMode | n
     ...(inTurns
       ? turnFacts(step, options.turnMs, inTurns)
       : [...wakeUpFacts(step), ...newLeaderFacts(step), ...waitingFacts(step)]),
-    // With LeaderSelector, every normal handover leaves a few ms without a leader. Report only gaps longer than
-    // `turnMs`, which mean that a server failed.
+    // With LeaderSelector, a few ms without a leader are normal between two turns. Report only the gaps that last
+    // longer than a whole turn, because they mean that a server failed.
     ...leaderlessGapFacts(trace, step).filter(
       ({ fact }) => !inTurns || (fact.kind === "gap" && fact.ms > options.turnMs),
     ),
@@ -168,15 +168,15 @@ function turnFacts({ events: any, lineOf }: CuratorStep, ms: number, inTurns: Re
     .map(({ event }) => event.sid);
   const last = turnEvents.at(-1)?.event;
   if (order.length === 0) return [];
-  // A server that becomes leader twice in one scenario step stays leader until the next step. Find that server.
+  // So that the turns do not go on forever, a server's second turn as leader lasts until the next scenario step.
   const turnsOfLast = turnEvents.filter(({ event }) => event.change === "begins" && event.sid === last?.sid).length;
   const holds = last?.change === "begins" && turnsOfLast > 1 ? last.sid : null;
   return [{ fact: { kind: "turns", order, ms, holds, inTurns }, lines: turnEvents.map(({ line }) => line) }];
 }
 
 /**
- * Summarizes a Curator trace for `compare`. One election attempt is one turn as leader (LeaderSelector), or one check
- * of the queue (LeaderLatch).
+ * Summarizes a Curator trace for `compare`. With LeaderSelector, each turn as leader counts as an election attempt.
+ * With LeaderLatch, an attempt is counted whenever a server checks its place in the queue.
  */
 export function summarize(trace: CuratorTrace): Summary {
   const events = trace.events as readonly TracedCuratorEvent[];
@@ -195,10 +195,10 @@ export function summarize(trace: CuratorTrace): Summary {
 }
 
 /**
- * Whether the event shows that a server checked its place in the queue. A check has one of three results:
- * - the server becomes leader
- * - it watches the znode ahead of it
- * - it finds that this znode is already gone
+ * Whether the event shows that a server checked its place in the queue. After a check, the server does one of these:
+ * - becomes leader
+ * - watches the znode ahead of its own
+ * - fails to read the znode ahead of its own, because that znode was just deleted
  */
 function isLeadershipCheck(event: TracedCuratorEvent): boolean {
   if (event.type === "state") return event.to === "LEADING";

@@ -11,26 +11,25 @@ export type CuratorTrace = ProtocolTrace<TracedCuratorEvent>;
 
 export type CuratorFact =
   | SessionFact
-  /** Server `leader` leads because it owns the first znode in the queue. `inTurns` is null for a LeaderLatch. */
+  /** Server `leader` leads because it owns the first znode in the queue. */
   | { readonly kind: "leads"; readonly leader: number; readonly znode: string; readonly inTurns: RequeueMode | null }
   /** There is no leader. `down`: all servers are down. `empty`: the queue is empty. */
   | { readonly kind: "nobody"; readonly down: boolean; readonly empty: boolean }
   /** The servers in Curator's queue when the scenario step begins, in order. */
   | { readonly kind: "line"; readonly sids: readonly number[] }
   /**
-   * The znode of server `gone` was deleted, which notified the servers in `woken`. `asleep` counts the queued servers
-   * that were not notified.
+   * Server `gone` lost its znode, so ZooKeeper notified the servers in `woken`. `asleep` counts the rest of the queue.
    */
   | { readonly kind: "woken"; readonly gone: number; readonly woken: readonly number[]; readonly asleep: number }
   | { readonly kind: "first"; readonly sid: number; readonly since: number; readonly znode: string }
   /** Server `sid` is waiting in the queue directly behind server `behind`. */
   | { readonly kind: "behind"; readonly sid: number; readonly behind: number }
   /**
-   * Leader `sid` gave up after hearing nothing from ZooKeeper for `silence` ms. `since` is the time in ms since the
-   * scenario step began.
+   * Leader `sid` stepped down because ZooKeeper was silent for `silence` ms. This happened `since` ms into the scenario
+   * step.
    */
   | { readonly kind: "stopped"; readonly sid: number; readonly since: number; readonly silence: number }
-  /** A paused leader resumed and kept leading for `ms`, until its connection was reported as SUSPENDED. */
+  /** A paused leader resumed. It kept leading for `ms` milliseconds, until Curator reported the lost connection. */
   | { readonly kind: "led-on"; readonly sid: number; readonly ms: number }
   | { readonly kind: "closed"; readonly sid: number; readonly led: boolean }
   | {

@@ -77,8 +77,8 @@ function cellOf(
 }
 
 /**
- * Returns one election table row for each znode that was deleted because its session expired. A `close` gets no row,
- * because the next server takes over immediately.
+ * Returns an election table row for each znode that was deleted because its session expired. A server that leaves with
+ * `close` gets no such row, because the next server takes over at once.
  */
 function rowsOf(view: View, range: Range, words: ZnodeElectionTableMessages): ProtocolRow[] {
   const gone = serviceEventsOfType(view, "znode", range).filter(

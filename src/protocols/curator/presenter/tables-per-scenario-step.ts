@@ -67,8 +67,8 @@ interface ZnodeHistory extends QueuePlace {
 }
 
 /**
- * Lists what happened to each znode in Curator's queue. A server's own events, such as a crash, are listed under its
- * newest znode.
+ * Lists what happened to each znode in Curator's queue. If a server crashes or becomes leader, that event is listed
+ * under the server's newest znode.
  */
 function buildZnodeHistories(events: readonly TracedCuratorEvent[]): ZnodeHistory[] {
   const histories: ZnodeHistory[] = [];

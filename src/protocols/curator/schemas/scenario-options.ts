@@ -39,10 +39,7 @@ const shape = objectSchema(["objectSuchAs", "{ recipe: LeaderSelector }"], {
   ),
 });
 
-/**
- * The options and commands that Curator adds to the scenario format. Any cluster is valid, because a server's place in
- * the queue does not depend on its data.
- */
+/** The options and commands that Curator adds to the scenario format. */
 export const curatorExtension: ProtocolExtension<CuratorOptions> = {
   schema: shape,
   options: (data, cluster) => {

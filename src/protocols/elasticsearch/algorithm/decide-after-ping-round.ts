@@ -16,7 +16,7 @@ export function findMaster(node: Node): ZenStep {
     seen.filter(({ sid }) => isEligible(node, sid)),
     order,
   );
-  // Ignore nodes that report this node as their master. They have not yet noticed that it stepped down.
+  // This node is not master, but other nodes may still believe that it is. Ignore their outdated reports.
   const reportedMasters = pingAnswers.flatMap(({ master }) => (master === null || master === node.sid ? [] : [master]));
   const masters = [...new Set(reportedMasters)].sort((a, b) => a - b);
   const choice = chooseMaster(masters, pingAnswers, candidates, need);
@@ -36,7 +36,7 @@ function actOnChoice(node: Node, { why, chosen }: ReturnType<typeof chooseMaster
   return chainSteps(refuseJoins(node), (state) => requestJoin(state, chosen));
 }
 
-/** Counts how many ping rounds in a row had the same result, so that the simulation can stop waiting for a change. */
+/** Counts how many ping rounds in a row had the same result, to detect a node that is stuck. */
 function recordRoundResult(node: Node, { sees, versions, masters, chosen }: PingRoundEvent): Node {
   const result = JSON.stringify([sees, node.options.order === "version" && versions, masters, chosen]);
   const times = node.last.result === result ? node.last.times + 1 : 1;

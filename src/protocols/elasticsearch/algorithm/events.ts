@@ -35,7 +35,7 @@ export interface PingRoundEvent {
   readonly versions: readonly number[];
   /** The masters that the answering nodes reported. */
   readonly masters: readonly number[];
-  /** The minimumMasterNodes setting: how many master-eligible nodes must be seen to elect a master. */
+  /** Number of master-eligible nodes needed to elect a master (the minimumMasterNodes setting). */
   readonly need: number;
   readonly chosen: number | null;
   /**
@@ -49,7 +49,7 @@ export interface PingRoundEvent {
   readonly why: "named" | "unreachable" | "first" | "too-few";
 }
 
-/** A node that wants to become master counts the join requests, which act as votes (NodeJoinController). */
+/** A node that wants to become master has counted its votes. Each join request is a vote (NodeJoinController). */
 export interface JoinsEvent {
   readonly type: "joins";
   readonly sid: number;
@@ -68,7 +68,7 @@ export interface RetryEvent {
   readonly why: "refused" | "no-answer" | "crashed" | "too-few-joins" | "failed-to-publish";
 }
 
-/** A master committed a cluster state that contains `nodes`. */
+/** A master committed a new cluster state. `nodes` lists the members of its cluster. */
 export interface NodesEvent {
   readonly type: "nodes";
   readonly sid: number;
@@ -100,7 +100,7 @@ export interface AnotherMasterEvent {
   readonly other: number;
   readonly version: number;
   readonly otherVersion: number;
-  /** The master that must step down: the one with the older cluster state, or `other` on a tie. */
+  /** The sid of the master that must step down, because its cluster state is older. On a tie, `other` steps down. */
   readonly yields: number;
 }
 
@@ -110,7 +110,7 @@ export interface SteppedDownEvent {
   readonly sid: number;
   readonly why: "not-enough-nodes" | "failed-to-publish" | "older-state" | "told-to";
   /**
-   * Number of master-eligible nodes that were still in the master's cluster, including the master. For
+   * Number of master-eligible nodes still in the master's cluster, including the master. If `why` is
    * `failed-to-publish`, only the nodes that acknowledged the new cluster state count.
    */
   readonly have: number;

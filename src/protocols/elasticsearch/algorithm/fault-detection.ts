@@ -26,8 +26,8 @@ import {
 } from "./publish-cluster-state.ts";
 
 /**
- * Sends the master's regular ping to a node, and repeats it until it is answered. The repeats model TCP retransmission,
- * so losing one message does not cause a timeout.
+ * Sends the master's regular ping to a node. The ping is repeated until the node answers, like a TCP retransmission. So
+ * a single lost message does not cause a timeout.
  */
 export function pingNode(node: Node, to: number): ZenStep {
   if (node.role.kind !== "master" || !members(node).includes(to)) return withoutEffects(node);
@@ -113,9 +113,10 @@ export function onPingFromMaster(node: Node, from: number, version: number, atte
 }
 
 /**
- * Handles a ping that shows that there are two masters. The first few pings are ignored, because they may be stale
- * (NodeFaultDetectionListener.onPingReceived). Then the master with the older cluster state steps down. On a tie, the
- * sender does (ZenDiscovery.handleAnotherMaster).
+ * Handles a ping that this master got from a second master. The master with the older cluster state must step down; on
+ * a tie, the sender must (ZenDiscovery.handleAnotherMaster).
+ *
+ * The first few pings are ignored, because they may be outdated (NodeFaultDetectionListener.onPingReceived).
  */
 function onPingFromOtherMaster(node: Node, other: number, otherVersion: number): ZenStep {
   const { role, sid, version } = node;
@@ -143,9 +144,7 @@ export function onRejoinRequest(node: Node): ZenStep {
     : withoutEffects(node);
 }
 
-/**
- * Handles a master that has been silent for too long. The node pings it, or treats it as failed after the last retry.
- */
+/** Pings this node's master, which has been silent for too long. After the last retry, looks for a new master. */
 export function onMasterTimeout(node: Node): ZenStep {
   const { role, sid } = node;
   if (role.kind !== "following") return withoutEffects(node);
@@ -166,7 +165,7 @@ export function onMasterTimeout(node: Node): ZenStep {
   };
 }
 
-/** Answers a node that checks whether its master is alive (MasterFaultDetection.MasterPingRequestHandler). */
+/** Replies to a follower that asks whether its master is alive (MasterFaultDetection.MasterPingRequestHandler). */
 export function onPingFromNode(node: Node, from: number): ZenStep {
   const isMaster = node.role.kind === "master";
   const kind = !isMaster ? "not-master" : members(node).includes(from) ? "master-alive" : "not-in-cluster";

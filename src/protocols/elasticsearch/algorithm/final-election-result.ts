@@ -9,21 +9,20 @@ export function status(node: Node) {
 }
 
 /**
- * A scenario step ends after this many ms of inactivity. Timers that take longer are marked `awaited`, so the
- * simulation still waits for them.
+ * Returns how long the cluster must be idle, in ms, before a scenario step ends. Longer timers need the `awaited` flag,
+ * or the step would end before they fire.
  */
 export function quietMs({ options }: Ensemble<ZenOptions>): number {
   return options.faultDetection.interval + options.pingTimeout;
 }
 
 /**
- * Determines the result of an Elasticsearch election. `masters` lists all running masters.
+ * Returns the result of an Elasticsearch election.
  *
- * The `leader` is the master that reaches the most followers; on a tie, the lowest id. It must reach minimumMasterNodes
- * master-eligible nodes, including itself.
- *
- * `eligible` lists who could lead each large enough side of a network partition: its master, or else its best
- * candidate.
+ * - `masters`: all running masters. A network partition can leave several.
+ * - `leader`: the master that reaches the most followers (on a tie, the lowest id). It must reach minimumMasterNodes
+ *   master-eligible nodes, including itself.
+ * - `eligible`: the master or best candidate on each side of the network that has enough nodes.
  */
 export function outcome({ states, running, reachable }: ClusterView<Node>): Outcome {
   const up = [...states.values()].filter(({ sid }) => running(sid));

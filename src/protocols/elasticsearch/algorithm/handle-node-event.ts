@@ -25,7 +25,10 @@ import {
   stepDown,
 } from "./publish-cluster-state.ts";
 
-/** Handles one input of a node. Client writes are ignored, because they go to shards and not to the master. */
+/**
+ * Handles one input of a node, such as a message or a timer. Client writes are ignored: in Elasticsearch they go to the
+ * shards, not to the master.
+ */
 export function step(node: Node, input: Input<ZenMessage>): ZenStep {
   switch (input.kind) {
     case "initial-leader":
@@ -58,7 +61,7 @@ function withLeader(node: Node, master: number, up: readonly number[]): ZenStep 
   return { state, effects: nodes.flatMap((sid) => (sid === master ? [] : startFaultDetection(node, sid))) };
 }
 
-/** Makes a master step down if it has too few master-eligible nodes. A scenario can start in that state. */
+/** Makes a master step down if it has too few master-eligible nodes. A scenario can start with such a master. */
 function stepDownIfTooFewNodes(node: Node): ZenStep {
   if (node.role.kind !== "master") return withoutEffects(node);
   const have = countEligible(node, members(node));

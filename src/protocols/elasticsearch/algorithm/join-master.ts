@@ -30,8 +30,8 @@ export function requestJoin(node: Node, master: number, refusals = 0): ZenStep {
 }
 
 /**
- * Handles a refused join request (NotMasterException). The node retries a few times, because its chosen node may soon
- * become master.
+ * Handles a refused join request (NotMasterException). The node that refused may be about to become master, so this
+ * node retries a few times.
  */
 export function onJoinRefused(node: Node, from: number): ZenStep {
   if (node.role.kind !== "joining" || node.role.master !== from) return withoutEffects(node);
@@ -59,7 +59,8 @@ export function restartPinging(node: Node, why: RetryEvent["why"]): ZenStep {
 }
 
 /**
- * The node has chosen itself as master and now waits for join requests, which act as votes. Earlier requests count too.
+ * Makes the node a candidate for master. It waits for join requests from other nodes, which act as votes. Requests that
+ * have already arrived count too.
  */
 export function electSelf(node: Node): ZenStep {
   const ms = Math.floor(node.options.joinTimeout / 2);
@@ -70,11 +71,11 @@ export function electSelf(node: Node): ZenStep {
 }
 
 /**
- * Handles a join request, depending on this node's role:
- * - a master adds the sender to its cluster
- * - a node that wants to become master counts it as a vote
- * - a node that is still pinging keeps it for later
- * - any other node refuses it
+ * Handles a request to join this node's cluster. If this node:
+ * - is master, it adds the sender to the cluster
+ * - wants to become master, it counts the request as a vote
+ * - is still looking for a master, it keeps the request for later
+ * - has chosen another master, it refuses the request
  */
 export function onJoinRequest(node: Node, from: number): ZenStep {
   const joins = node.joins.includes(from) ? node.joins : [...node.joins, from];
@@ -93,8 +94,8 @@ export function onJoinRequest(node: Node, from: number): ZenStep {
 }
 
 /**
- * Counts this node's votes: itself and the master-eligible nodes that asked to join. With enough votes, it publishes a
- * cluster state (NodeJoinController.checkPendingJoinsAndElectIfNeeded).
+ * Counts this node's votes: its own, plus one for each master-eligible node that asked to join. With enough votes, the
+ * node sends out its first cluster state (NodeJoinController.checkPendingJoinsAndElectIfNeeded).
  */
 function countJoins(node: Node, from: readonly number[]): ZenStep {
   const nodes = [node.sid, ...node.joins].sort((a, b) => a - b);
@@ -108,10 +109,7 @@ function countJoins(node: Node, from: readonly number[]): ZenStep {
   return have < need ? counted : chainSteps(counted, (state) => publish(state, nodes));
 }
 
-/**
- * Abandons the election because too few nodes asked to join in time. Does nothing if the node is already publishing a
- * cluster state.
- */
+/** Gives up trying to become master, because too few votes (join requests) arrived in time. */
 export function onJoinTimeout(node: Node): ZenStep {
   return node.role.kind === "elected" && node.publication === null
     ? abandonElection(node, "too-few-joins")

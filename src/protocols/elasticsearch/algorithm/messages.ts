@@ -1,11 +1,12 @@
-/** The messages between nodes. Each comment names the Elasticsearch class that the message models. */
+/** The messages between Elasticsearch nodes. Names in brackets refer to classes in Elasticsearch's source. */
 
 /** Sent to all other nodes by a node without a master (UnicastZenPing). `round` identifies the ping round. */
 interface Ping {
   readonly kind: "ping";
   readonly round: number;
   /**
-   * Set if the sender keeps pinging with the same result. The simulation does not wait for such a ping or its reply.
+   * Set if the sender is stuck: its ping rounds keep ending in the same way. The simulation may then end a scenario
+   * step without waiting for this ping or its reply.
    */
   readonly vain?: true;
 }
@@ -29,8 +30,8 @@ interface JoinRefused {
 }
 
 /**
- * A master sends a new cluster state to its nodes (PublishClusterStateAction, phase one). Only the node list is
- * modelled.
+ * A master sends a new cluster state to its nodes (PublishClusterStateAction, phase one). The simulated state is just a
+ * list of nodes.
  */
 interface Publish {
   readonly kind: "publish";
@@ -43,15 +44,17 @@ interface PublishAck {
   readonly version: number;
 }
 
-/** Tells a node to apply the new cluster state, because enough nodes have it (PublishClusterStateAction, phase two). */
+/**
+ * Tells a node to apply the new cluster state. The master sends this once enough nodes have acknowledged that state
+ * (PublishClusterStateAction, phase two).
+ */
 interface Commit {
   readonly kind: "commit";
   readonly version: number;
 }
 
 /**
- * A master checks that a node is alive (NodesFaultDetection). The first attempt is a heartbeat, so it does not keep the
- * simulation running.
+ * A master checks that a node is alive (NodesFaultDetection). `attempt` is 1 for the regular ping, higher for a retry.
  */
 interface NodePing {
   readonly kind: "node-ping";
@@ -59,7 +62,7 @@ interface NodePing {
   readonly attempt: number;
 }
 
-/** A node checks that its silent master is still alive (MasterFaultDetection). */
+/** A node asks whether its master is still alive, after not hearing from it for a while (MasterFaultDetection). */
 interface MasterPing {
   readonly kind: "master-ping";
 }

@@ -73,8 +73,8 @@ export function createInitialNodes({ servers, leader, options }: Ensemble<ZenOpt
   return new Map(
     servers.map(({ sid, zxid }) => {
       const peers = sids.filter((other) => other !== sid);
-      // Use the counter part of the zxid as the node's initial cluster state version. It must be at least 1, because 0
-      // means "no cluster state".
+      // The scenario's zxid gives the node's first cluster state version: zxid 0x100000005 means version 5. The minimum
+      // is 1, because 0 means "no cluster state".
       const version = Math.max(1, counterOf(leaderZxid !== undefined && leaderZxid < zxid ? leaderZxid : zxid));
       return [sid, { ...downNodeDefaults, sid, options, peers, eligible, version }];
     }),
@@ -98,7 +98,7 @@ export function crash({ sid, options, peers, eligible, round }: Node): Node {
 }
 
 /**
- * Returns a copy of the node with a new role. This runs once per ping, so it lists the fields: a spread is much slower.
+ * Returns a copy of the node with a new role. It avoids `...node`, which is too slow for code that runs on every ping.
  */
 export function withRole(node: Node, role: Role): Node {
   const { sid, options, peers, eligible, round, version, nodes, joins, publication, pending, last } = node;
@@ -138,7 +138,7 @@ export function stateOf(node: Node): ActorState {
   }
 }
 
-/** Changes the node's role. Emits a `state` event only if `stateOf` changes too, such as from LOOKING to LEADING. */
+/** Changes the node's role. Emits a `state` event if the change is visible in the trace, such as LOOKING to LEADING. */
 export function changeRole(node: Node, role: Role, reason: Reason, master?: number): ZenStep {
   const next = { ...node, role };
   const [from, to] = [stateOf(node), stateOf(next)];
@@ -148,20 +148,20 @@ export function changeRole(node: Node, role: Role, reason: Reason, master?: numb
   return { state: next, effects: [{ kind: "event", event }] };
 }
 
-/** Calls `next` with the node state from `step`. Returns the new state, with the effects of both `step` and `next`. */
+/** Runs `next` on the node that `step` produced. Returns the final node and the effects (such as messages) of both. */
 export function chainSteps(step: ZenStep, next: (node: Node) => ZenStep): ZenStep {
   const { state, effects } = next(step.state);
   return { state, effects: [...step.effects, ...effects] };
 }
 
-/** Wraps a node state as a result with no effects (no messages, timers or events). */
+/** Returns the node as a result that has no messages, timers or events. */
 export function withoutEffects(state: Node): ZenStep {
   return { state, effects: [] };
 }
 
 /**
- * Whether the node's last three ping rounds all had the same result. The simulation then stops waiting for this node's
- * pings.
+ * Whether the node is stuck: its last three ping rounds all had the same result. The simulation does not wait for the
+ * pings of a stuck node.
  */
 export function isRepeatingRounds({ last }: Node): boolean {
   return last.times > 2;

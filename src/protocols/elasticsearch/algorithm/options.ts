@@ -1,13 +1,11 @@
 /** Scenario options, named after Elasticsearch's `discovery.zen.*` settings. Times are in ms. */
 export interface ZenOptions {
-  /**
-   * Number of master-eligible nodes needed to elect a master, including the master itself. They must answer its pings,
-   * join it and acknowledge its cluster state.
-   */
+  /** Number of master-eligible nodes needed to elect a master, including the master itself. */
   readonly minimumMasterNodes: number;
   /**
-   * How candidates for master are ranked. `version`: newest cluster state, then lowest id (Elasticsearch 5.0 to 6.8).
-   * `id`: lowest id only (up to 1.3).
+   * How the candidates for master are ranked:
+   * - `version`: newest cluster state, then lowest id (Elasticsearch 5.0 to 6.8)
+   * - `id`: lowest id only (up to 1.3)
    */
   readonly order: "id" | "version";
   /** How long a node collects ping replies before it chooses a master. */
@@ -35,8 +33,8 @@ export const defaultOrder: ZenOptions["order"] = "version";
 /** How long a master waits for enough nodes to acknowledge a cluster state (discovery.zen.commit_timeout). */
 export const commitTimeoutMs = 30_000;
 /**
- * Maximum number of attempts to join a master (discovery.zen.join_retry_attempts). `joinRetryDelayMs` models
- * join_retry_delay.
+ * Maximum number of attempts to join a master (discovery.zen.join_retry_attempts). The pause between attempts is
+ * `joinRetryDelayMs` (join_retry_delay).
  */
 export const joinAttempts = 3;
 export const joinRetryDelayMs = 100;

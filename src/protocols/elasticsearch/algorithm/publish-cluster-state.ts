@@ -28,10 +28,7 @@ export function publish(node: Node, nodes: readonly number[]): ZenStep {
   return chainSteps({ state: { ...node, publication }, effects }, (state) => commitIfEnough(state, publication));
 }
 
-/**
- * Records that a node has acknowledged the new cluster state. Once enough nodes have, the master commits it. A node
- * that acknowledges later gets its commit message at once.
- */
+/** Records that a node has acknowledged the new cluster state. With enough acknowledgements, the master commits it. */
 export function onPublishAck(node: Node, from: number, version: number): ZenStep {
   const { publication } = node;
   if (publication?.version === version) {
@@ -54,8 +51,8 @@ export function onPublishRefused(node: Node, from: number, version: number): Zen
 }
 
 /**
- * Handles a new cluster state that too few nodes accepted within commit_timeout. A master steps down, and a candidate
- * abandons its election.
+ * Handles a new cluster state that too few nodes accepted. A master steps down. A node that was trying to become master
+ * gives up.
  */
 export function onPublishFailed(node: Node): ZenStep {
   if (node.publication === null) return withoutEffects(node);
@@ -86,8 +83,8 @@ function becomeMaster(node: Node): ZenStep {
 }
 
 /**
- * Returns the master's two timers for node `sid`: when to ping it next, and when that ping times out
- * (NodesFaultDetection).
+ * Returns the timers with which the master monitors node `sid` (NodesFaultDetection). One sends the next ping; the
+ * other fires if that ping gets no reply.
  */
 export function startFaultDetection({ options }: Node, sid: number): ZenEffect[] {
   const { interval, timeout } = options.faultDetection;
@@ -130,8 +127,8 @@ export function refuseJoins(node: Node): ZenStep {
 }
 
 /**
- * Accepts or refuses a new cluster state (ZenDiscovery.validateStateIsFromCurrentMaster). A node without a master
- * always accepts. Any other node accepts only from its own master, and refuses outdated versions.
+ * Accepts or refuses a new cluster state from node `from` (ZenDiscovery.validateStateIsFromCurrentMaster). A node that
+ * has a master refuses states from other masters, and outdated versions. A node without a master accepts any state.
  */
 export function onStatePublished(node: Node, from: number, version: number, nodes: readonly number[]): ZenStep {
   const master = masterOf(node);

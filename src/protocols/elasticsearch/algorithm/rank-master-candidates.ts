@@ -6,11 +6,9 @@ interface Candidate {
 }
 
 /**
- * Sorts the candidates for master, best first.
+ * Sorts the candidates for master, best first. `order` selects the rule:
  * - `version`: newest cluster state, then lowest id (ElectMasterService.MasterCandidate.compare, 5.0 to 6.8)
  * - `id`: lowest id only (ElectMasterService.electMaster, up to 1.3)
- *
- * A node that has just started has no cluster state yet.
  */
 export function rankCandidates(candidates: readonly Candidate[], order: "id" | "version"): Candidate[] {
   const byId = (a: Candidate, b: Candidate) => a.sid - b.sid;
@@ -24,11 +22,11 @@ type Choice =
 /**
  * Chooses a master after pinging the other nodes.
  *
- * An existing master is preferred. Of several, the lowest id wins (ElectMasterService.tieBreakActiveMasters). It can be
- * joined only if it answered the ping.
+ * If they already have a master, it is chosen. If they have several, the lowest id wins
+ * (ElectMasterService.tieBreakActiveMasters).
  *
- * Otherwise the best candidate wins, if there are at least `need` candidates (ElectMasterService.hasEnoughCandidates,
- * electMaster).
+ * If they have none, the best candidate wins. That takes at least `need` candidates
+ * (ElectMasterService.hasEnoughCandidates, electMaster).
  *
  * @param masters the masters that other nodes report, in id order and excluding this node
  */

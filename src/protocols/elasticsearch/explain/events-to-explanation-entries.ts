@@ -11,7 +11,7 @@ export type ZenTrace = ProtocolTrace<ZenEvent & { readonly t: number }>;
 export type ZenStatement = Statement<ZenFact>;
 type TimedZenEvent = ZenEvent & { readonly t: number };
 
-/** Lists the nodes' events in a range of the trace. Skips `step`, `message` and `settled` events. */
+/** Lists the nodes' events in a range of the trace, without messages and the simulation's own events. */
 export function listZenEvents(
   trace: ZenTrace,
   { from, to }: Range = { from: 0, to: trace.events.length },
@@ -45,10 +45,7 @@ export function collectFacts(trace: ZenTrace, { from, to }: Range): ZenStatement
   return statements;
 }
 
-/**
- * Extra data about a trace event. `afterMs` is the time since the scenario step began. `tries` counts the node's
- * unanswered pings.
- */
+/** Extra data for a trace event: its time in the scenario step, and how many of the node's pings went unanswered. */
 interface EventContext {
   readonly afterMs: number;
   readonly tries: number;
@@ -102,8 +99,7 @@ function stateFact(
     case "not-in-cluster":
       return master === undefined ? undefined : { kind: "lost", sids: [sid], master, why: reason, ...counts };
     default:
-      // Other state changes get no sentence. Either a separate event reports them, or this version of zk-elect does not
-      // know their reason.
+      // Skip unknown reasons. Also skip `stepped-down`, which has its own trace event.
       return undefined;
   }
 }
@@ -116,10 +112,7 @@ function addOrMerge(statements: ZenStatement[], fact: ZenFact, line: number): vo
   else statements.push({ fact, lines: [line] });
 }
 
-/**
- * Returns a key that is equal for sentences that can be merged. It ignores which nodes were affected, when, and how
- * often.
- */
+/** Returns a key for merging sentences. It is the same if two nodes did the same thing, or one node did it twice. */
 function mergeKey(fact: ZenFact): string {
   return JSON.stringify({ ...fact, sids: null, nodes: null, times: null, afterMs: null });
 }

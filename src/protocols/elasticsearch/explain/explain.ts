@@ -28,10 +28,7 @@ export function minimumMasterNodesOf(trace: ZenTrace): number {
   return event?.type === "pinged" ? event.need : majority(countEligibleNodes(trace));
 }
 
-/**
- * Finds the last election that `master` won. Returns its last ping round, its number of votes (`have`), and the trace
- * lines.
- */
+/** Finds the last election that `master` won. Returns its final ping round, its votes (`have`) and its trace lines. */
 function electionOf(trace: ZenTrace, master: number) {
   const own = listZenEvents(trace).filter(({ event }) => "sid" in event && event.sid === master);
   const won = own.findLastIndex(({ event }) => event.type === "state" && event.reason === "elected");
@@ -110,10 +107,7 @@ function overlapPart(trace: ZenTrace): Part<ZenFact>[] {
   return told.length > 0 ? [{ heading: { kind: "overlaps" }, told }] : [];
 }
 
-/**
- * Returns the explanation's section on why the other nodes are not master. Returns it only if the trace ends with
- * exactly one elected master.
- */
+/** Builds the explanation's section "Why not the others", if the trace ends with exactly one elected master. */
 function othersPart(trace: ZenTrace): Part<ZenFact>[] {
   const [side, another] = sidesAt(trace, trace.events.length);
   const election = side && electionOf(trace, side.master);

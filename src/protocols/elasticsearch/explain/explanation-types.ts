@@ -35,7 +35,7 @@ export type ZenFact =
       readonly sees: readonly number[];
       /** The cluster state version with which the master won. Undefined if only its id decided the election. */
       readonly newest: number | undefined;
-      /** True if candidates are ranked by cluster state version, but all of them had the same version. */
+      /** True if the id decided the election because all candidates had equally new cluster states. */
       readonly alike: boolean;
       readonly have: number;
       readonly need: number;
@@ -113,7 +113,7 @@ export type ZenFact =
       readonly majority: number;
       readonly eligible: number;
     }
-  /** The network has healed, but no node has noticed that there are several masters. */
+  /** The network partition is over, but no node has noticed that there are several masters. */
   | { readonly kind: "unaware"; readonly masters: readonly number[] }
   | { readonly kind: "overlaps" }
   /** The heading of the list of reasons why the other nodes are not master. */

@@ -4,9 +4,10 @@ import { listZenEvents, type ZenTrace } from "./events-to-explanation-entries.ts
 import { minimumMasterNodesOf } from "./explain.ts";
 
 /**
- * Summarizes an Elasticsearch trace for `compare`. If the slowest node needed three ping rounds, the election took
- * three attempts. A round that finds an existing master does not count. Client writes are not measured, because they
- * bypass the master.
+ * Summarizes an Elasticsearch trace for `compare`.
+ *
+ * Each ping round of the slowest node counts as one election attempt, unless the round finds an existing master. Client
+ * writes are not measured, because they do not go through the master.
  */
 export function summarize(trace: ZenTrace): Summary {
   let count = 0;
@@ -22,7 +23,7 @@ export function summarize(trace: ZenTrace): Summary {
   return { watches: null, attempts: { count, unit: "round" }, write: "outside", ...measureOutages(trace) };
 }
 
-/** Measures how long there was no master that could reach enough master-eligible nodes. */
+/** Measures the time without a usable master. A master is usable while it reaches enough master-eligible nodes. */
 function measureOutages(trace: ZenTrace) {
   const need = minimumMasterNodesOf(trace);
   const eligible = new Set(trace.header.cluster.servers.flatMap(({ sid, role }) => (role === "observer" ? [] : [sid])));

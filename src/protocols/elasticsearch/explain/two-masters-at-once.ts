@@ -13,9 +13,7 @@ export interface Overlap {
   readonly lines: readonly number[];
 }
 
-/**
- * Tracks which master each node follows during the trace, or undefined for none. A master counts as following itself.
- */
+/** Tracks which master each node follows during the trace. A master follows itself. */
 const mastersOf = oncePerTrace((trace: ZenTrace) => {
   const view = viewOf(trace);
   const { leader } = trace.header.cluster;

@@ -50,15 +50,15 @@ export function renderSection(
 const introductoryKinds: ReadonlySet<ZenFact["kind"]> = new Set(["lost", "removed", "stepped-down", "another-master"]);
 
 /**
- * Lists the candidates for master that a node saw. Adds their cluster state versions if these decided the ranking: `S2
- * (v5),S1 (v4)`.
+ * Lists the candidates for master that a node saw.
+ * If the newest cluster state won, it adds each candidate's version. Example: `S2 (v5),S1 (v4)`.
  */
 function formatCandidates({ sees, versions }: RoundFact, trace: ZenTrace): string {
   if (!isDecidedByStateVersion(trace, versions)) return serverCell(sees);
   return sees.map((sid, at) => `S${sid} (v${versions[at]})`).join(",");
 }
 
-/** Builds the table cell that shows what happened next to each node after the ping round. */
+/** Builds the table cell that shows what each node did after a ping round, such as "follows S1". */
 function outcomeCell(
   trace: ZenTrace,
   { sids, times }: RoundFact,

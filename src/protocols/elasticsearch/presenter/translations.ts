@@ -6,9 +6,7 @@ import * as zhCN from "./zh-CN/index.ts";
 
 export const messagesOf = createMessageLookup({ en, "zh-CN": zhCN });
 
-/**
- * Returns the messages of Elasticsearch's full explanation. The added function `say` formats a `ZenFact` as a sentence.
- */
+/** Returns the messages of Elasticsearch's full explanation, plus `say`, which turns a sentence's data into text. */
 export function fullMessagesOf(language: Language) {
   const { words } = messagesOf(language);
   return { ...words, say: (fact: ZenFact) => (words.facts as FactMessages<ZenFact>)[fact.kind](fact as never) };

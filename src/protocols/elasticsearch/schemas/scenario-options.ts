@@ -43,9 +43,9 @@ export const elasticsearchExtension: ProtocolExtension<ZenOptions> = {
 };
 
 /**
- * Fills in the default options. At least one node is master-eligible, because every scenario has a voting server.
+ * Fills in the defaults of Elasticsearch's options.
  *
- * @throws InputError if there is an initial master but too few master-eligible nodes to have elected it
+ * @throws InputError if the scenario starts with a master but has too few master-eligible nodes to elect one
  */
 function optionsOf(data: v.InferOutput<typeof schema>, { servers, leader }: Cluster): ZenOptions {
   const { order = defaultOrder, pingTimeout = 3_000, joinTimeout = Math.min(20 * pingTimeout, maxMs) } = data;

@@ -57,8 +57,8 @@ export function brokerStep(broker: Broker, input: Input<KafkaMessage>): BrokerSt
 }
 
 /**
- * A fast path for inputs that do not change the broker's state, such as pings. Returns the effects, or null for any
- * other input.
+ * Quickly handles an input that does not change the broker's state, such as a ping. Returns the messages and timers
+ * that result, or null if the input needs full handling.
  */
 function handleRoutineInput(broker: Broker, input: Input<KafkaMessage>): readonly KafkaEffect[] | null {
   if (input.kind === "timer") {
@@ -79,7 +79,7 @@ function isFollowerOf({ replicas }: Broker, sid: Address): boolean {
   return false;
 }
 
-/** Creates a mutable copy of a broker. Listing every field is many times faster in V8 than a spread or rest pattern. */
+/** Creates a mutable copy of a broker. It names every field, because `...broker` is many times slower in V8. */
 function draftOf(broker: Broker, client: Client, effects: readonly KafkaEffect[]): Draft {
   return {
     kind: broker.kind,
@@ -130,7 +130,7 @@ export function crashedBroker({ sid, options, counts, replicas: kept }: Broker):
   return downBroker(sid, options, counts, new Map(replicas));
 }
 
-/** Returns a broker's state after its disk is wiped. It keeps its replicas, but they are empty. */
+/** Returns a broker's state after its disk is wiped. It still hosts the same partitions, but has no records. */
 export function wipedBroker(broker: Broker): Broker {
   const crashed = crashedBroker(broker);
   const replicas = [...crashed.replicas].map(

@@ -2,8 +2,8 @@
 import { changeRole, type Draft, emitEvent, sendToZooKeeper } from "./model/broker-state.ts";
 
 /**
- * Maximum number of shutdown requests that a broker sends to the controller (controlled.shutdown.max.retries).
- * `retryMs` models retry.backoff.ms.
+ * Maximum number of shutdown requests that a broker sends to the controller (controlled.shutdown.max.retries). The
+ * pause between requests is `retryMs` (retry.backoff.ms).
  */
 const maxShutdownAttempts = 3;
 const retryMs = 5000;
@@ -42,7 +42,7 @@ function scheduleShutdownRetry(draft: Draft, remaining: readonly string[]): void
 
 export const shutdownTimer = "shut-down";
 
-/** Repeats the shutdown request after the delay, or shuts down anyway after the last attempt. */
+/** Asks the controller again for permission to shut down. If all attempts are used up, the broker shuts down anyway. */
 export function retryControlledShutdown(draft: Draft): void {
   if (draft.leaving === null) return;
   if (draft.leaving.failed < maxShutdownAttempts) requestControlledShutdown(draft);

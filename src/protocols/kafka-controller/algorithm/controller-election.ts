@@ -1,7 +1,7 @@
 /**
  * The controller election: brokers race to create the znode /controller (KafkaController.elect, formerly
- * ZookeeperLeaderElector). The winner then increments /controller_epoch, as in Kafka up to 2.0. Since 2.1, both writes
- * are one transaction.
+ * ZookeeperLeaderElector). The winner then increments /controller_epoch in a second request, like Kafka up to 2.0.
+ * Later versions write both znodes in one transaction.
  */
 
 import { ShardedMap } from "../../zookeeper-clients/algorithm/immutable-sharded-map.ts";
@@ -26,8 +26,8 @@ export function registerBroker(draft: Draft): void {
 }
 
 /**
- * Handles the reply to creating /brokers/ids/<sid>. If the broker's previous session still owns that znode, the broker
- * exits. Kafka 0.8 retried instead.
+ * Handles ZooKeeper's reply to the broker's registration under /brokers/ids. If the broker's znode still exists from
+ * its previous session, the broker exits (Kafka 0.8 retried instead).
  *
  * See KafkaServer.startup, ZkUtils.registerBrokerInZk (0.9 to 1.0) and
  * KafkaZkClient.CheckedEphemeral.getAfterNodeExists (1.1 to 3.9).
@@ -104,7 +104,7 @@ export function onControllerCreateReply(draft: Draft, reply: Extract<Reply, { ki
   if (reply.znode !== null) follow(draft, reply.znode);
 }
 
-/** Increments /controller_epoch with a version check (KafkaController.incrementControllerEpoch). */
+/** Increments /controller_epoch, unless another broker changes it first (KafkaController.incrementControllerEpoch). */
 export function onEpochRead(draft: Draft, znode: Znode | null): void {
   if (znode === null) return;
   const { path, version } = znode;

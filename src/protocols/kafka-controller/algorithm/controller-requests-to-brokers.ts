@@ -5,8 +5,10 @@ import type { AnnouncedPartition, ControllerRpc } from "./model/messages.ts";
 import { statePath } from "./model/znodes.ts";
 
 /**
- * Tells the brokers which partitions have changed. Brokers that host such a partition get LeaderAndIsr, and all brokers
- * get UpdateMetadata. A new broker is told about all partitions. After a controller election, every broker is.
+ * Tells the brokers which partitions have changed. Every broker gets UpdateMetadata. The brokers that host a changed
+ * partition also get LeaderAndIsr.
+ *
+ * A new broker is sent the unchanged partitions too. A new controller sends all partitions to all brokers.
  */
 export function notifyBrokers(draft: Draft, controller: Controller, work: ActiveTask): void {
   const { task, changed } = work;
@@ -47,8 +49,8 @@ function previousLeaderOf({ asked }: ActiveTask, partition: string): number | nu
 }
 
 /**
- * Tells `broker` to delete the replicas that it no longer hosts. If it is shutting down, also tells it to stop fetching
- * (KafkaController.doControlledShutdown).
+ * Tells `broker` to delete its replicas of partitions that have moved to other brokers. A broker that is shutting down
+ * is also told to stop fetching records (KafkaController.doControlledShutdown).
  */
 function sendStopReplica(draft: Draft, controller: Controller, broker: number, work: ActiveTask): void {
   const { task, dropped } = work;

@@ -2,8 +2,8 @@
  * Kafka's controller, which handles one task at a time (ControllerEventManager). It reads partition states from
  * ZooKeeper, writes new ones with a version check, and notifies the brokers.
  *
- * A replaced controller must not be able to write. Here its writes fail because its ZooKeeper session has expired. Real
- * Kafka opens a new session, so it checks /controller_epoch with every write (2.1 and later).
+ * An old controller must not write after a new one is elected. In the simulation, its expired session prevents this. A
+ * real controller may open a new session, so Kafka 2.1 and later check /controller_epoch with every write.
  */
 
 import { ShardedMap } from "../../zookeeper-clients/algorithm/immutable-sharded-map.ts";
@@ -62,8 +62,8 @@ function listBrokers(draft: Draft, task: Task): void {
 }
 
 /**
- * Reads the znode of each broker listed under /brokers/ids. If its creation zxid (czxid) has changed, the broker has
- * registered again.
+ * Reads the znode of each broker under /brokers/ids. The controller detects a restarted broker by its znode, which has
+ * a new creation zxid (czxid).
  */
 export function onBrokersListed(draft: Draft, names: readonly string[]): void {
   const work = draft.controller?.work;
@@ -102,8 +102,8 @@ function brokersFound(draft: Draft, found: ReadonlyMap<number, number>): void {
     readPartitions(draft, work.task);
     return;
   }
-  // Queue one task for the brokers that left and one for those that joined. A broker that registered again is in both
-  // tasks (Kafka 2.2 and later).
+  // Queue one task for the brokers that left, and one for the brokers that joined. A restarted broker has both left and
+  // joined (Kafka 2.2 and later).
   const live = new Map([...before].filter(([broker]) => !gone.includes(broker)));
   const tasks: Task[] = [];
   if (gone.length > 0) tasks.push({ kind: "gone", brokers: gone });
@@ -146,8 +146,8 @@ function readPartitions(draft: Draft, task: Task): void {
 }
 
 /**
- * Reads a partition's state from ZooKeeper. If the partition is moving to other brokers, also sets a watch to see when
- * they catch up.
+ * Reads a partition's state from ZooKeeper. If the partition is moving to other brokers, also sets a watch, to learn
+ * when the new replicas are in sync.
  */
 function readPartition(draft: Draft, task: Task, name: string): void {
   const isReassigning = draft.controller?.partitions.get(name)?.target !== undefined;
@@ -179,8 +179,8 @@ export function onPartitionRead(draft: Draft, path: string, znode: Znode | null)
 }
 
 /**
- * Handles ZooKeeper's reply after the controller wrote a partition's state. On a version conflict, reads the partition
- * again.
+ * Handles ZooKeeper's reply after the controller wrote a partition's state. If the state was changed in the meantime,
+ * the write fails and the controller reads the state again.
  */
 export function onPartitionWritten(draft: Draft, reply: Extract<Reply, { kind: "done" | "failed" }>): void {
   const { controller } = draft;

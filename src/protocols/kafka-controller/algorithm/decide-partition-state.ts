@@ -66,8 +66,8 @@ function applyChoice(
 }
 
 /**
- * Decides who leads a partition after brokers have joined or left. A live leader stays. Otherwise a new one is elected,
- * or the partition goes offline. Dead brokers leave the in-sync replicas.
+ * Updates a partition after brokers have joined or left. Dead brokers are removed from its in-sync replicas. If it has
+ * no live leader, a new one is chosen, or else the partition goes offline.
  */
 function decideOnline(
   controller: Controller,
@@ -118,8 +118,8 @@ function decideReassignment(
 }
 
 /**
- * Removes a broker that is shutting down from a partition's in-sync replicas. If it was the leader, chooses another one
- * (KafkaController.doControlledShutdown).
+ * Removes a broker that is shutting down from a partition's in-sync replicas. If that broker led the partition, chooses
+ * a new leader (KafkaController.doControlledShutdown).
  */
 function decideShutdown(
   controller: Controller,

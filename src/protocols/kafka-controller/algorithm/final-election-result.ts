@@ -5,8 +5,10 @@ import { controllerPath, decodePartitionState, statePath } from "./model/znodes.
 import type { Service } from "./simulated-zookeeper.ts";
 
 /**
- * Determines the result of a Kafka run. `eligible` lists the running brokers that can reach ZooKeeper, even without a
- * session. One of them is the `leader` if it owns /controller and considers itself the controller.
+ * Returns the result of a Kafka run.
+ *
+ * - `leader`: the broker that owns /controller, knows that it is the controller, and can reach ZooKeeper.
+ * - `eligible`: the running brokers that can reach ZooKeeper, and so could become the controller.
  */
 export function outcome(
   { states, running, reachable }: ClusterView<Broker | Service>,

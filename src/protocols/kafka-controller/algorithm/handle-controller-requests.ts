@@ -36,8 +36,8 @@ export function onControllerRpc(draft: Draft, from: number, rpc: ControllerRpc):
 }
 
 /**
- * Applies a LeaderAndIsr request, which makes the broker a leader or follower of each listed partition. Skips
- * partitions whose leader epoch is not new.
+ * Applies a LeaderAndIsr request, which makes the broker a leader or follower of each listed partition. A partition is
+ * skipped if the broker already knows the same or a higher leader epoch.
  */
 function applyLeaderAndIsr(
   draft: Draft,

@@ -29,7 +29,7 @@ export function persistentPaths({ partitions }: Options): string[] {
 /**
  * Returns a partition's initial state in ZooKeeper.
  *
- * @param up the running brokers, or null if all are down; ZooKeeper then still holds the state from before the shutdown
+ * @param up the running brokers, or null if the scenario starts with all brokers down
  */
 export function initialStoredPartition(
   { replicas, isr, leader }: Partition,
@@ -45,8 +45,7 @@ export function initialStoredPartition(
 }
 
 /**
- * Returns how many records each broker starts with, by sid. This is the counter part of the broker's zxid in the
- * scenario.
+ * Returns how many records each broker starts with, by sid. Example: zxid 0x100000005 in the scenario means 5 records.
  */
 export function initialRecordCounts(servers: Ensemble<Options>["servers"]): Map<number, number> {
   return new Map(servers.map(({ sid, zxid }) => [sid, counterOf(zxid)]));
@@ -110,10 +109,7 @@ export function brokerWithLeader(broker: Broker, leader: number, up: readonly nu
   };
 }
 
-/**
- * Returns a replica's initial state in a cluster that is already running. A leader knows the offsets of its in-sync
- * followers. A follower that is behind is about to fetch.
- */
+/** Returns a replica's initial state in a scenario that starts with a running cluster. */
 function replicaWithLeader(replica: Replica, partition: Partition, broker: Broker, up: readonly number[]): Replica {
   const { leader, leaderEpoch: epoch, isr, replicas, controllerEpoch } = initialStoredPartition(partition, up);
   const { log } = replica;

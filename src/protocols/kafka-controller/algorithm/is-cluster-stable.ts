@@ -50,7 +50,7 @@ function isLedPartitionStable(
   return led.asked === null && led.isr.every((other) => other === sid || fetches(other));
 }
 
-/** Whether follower `sid` is in sync and has all of the leader's records, and the leader knows this. */
+/** Whether the leader knows that follower `sid` is in sync and has every record. */
 function isCaughtUp(sid: number, { epoch, log }: Replica, leader: Replica | undefined): boolean {
   if (!leader?.led || leader.epoch !== epoch) return false;
   const { end } = leader.log;

@@ -17,7 +17,7 @@ function fetchRequestFor(partition: string, { log, epoch }: Replica): PartitionF
 }
 
 /**
- * Asks the partition leaders for new records, for each replica that is marked as `waiting`.
+ * Sends fetch requests to the partition leaders, for the replicas that are `waiting` for records.
  *
  * @param names the partitions to consider, or null for all
  */

@@ -33,8 +33,8 @@ export function lagTimer({ options }: Pick<Broker, "options">, sid: number): Kaf
 }
 
 /**
- * Advances the high watermark: the offset that all in-sync replicas have reached. While the list of these replicas is
- * changing, both the old and the new members count.
+ * Advances the high watermark: the offset that all in-sync replicas have reached. Replicas that are joining or leaving
+ * the in-sync list still count.
  */
 function advanceHighWatermark(draft: Draft, partition: string, replica: Replica): Replica {
   const { led, log, epoch } = replica;
@@ -103,8 +103,8 @@ function respond(
 }
 
 /**
- * Handles a follower's fetch request. The leader answers when it has new records, but always answers a follower's first
- * request. A request with a different leader epoch is refused.
+ * Handles a follower's fetch request. The leader delays its reply until it has new records, except for the follower's
+ * first request. It refuses a request with the wrong leader epoch.
  */
 export function onFetchRequest(draft: Draft, from: number, requests: readonly PartitionFetchRequest[]): void {
   draft.effects.push(lagTimer(draft, from));

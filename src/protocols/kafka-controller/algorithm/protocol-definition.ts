@@ -4,8 +4,8 @@
  *
  * Simplifications:
  * - There are no topics, quotas, transactions or producers. A partition just has a name.
- * - Commands go directly to the controller, not through /admin.
- * - There is no /isr_change_notification. The controller reads each partition's state before deciding on it.
+ * - Commands go directly to the controller, not through the znode /admin.
+ * - The controller is not notified when in-sync replicas change (/isr_change_notification). It reads them when needed.
  */
 import type { Address, Ensemble, Input, Protocol } from "../../../simulation/protocol-runner/protocol-interface.ts";
 import { brokerStep, crashedBroker, wipedBroker } from "./broker.ts";

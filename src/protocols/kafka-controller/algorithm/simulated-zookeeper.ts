@@ -26,7 +26,7 @@ export interface Service {
   readonly options: Options;
   readonly counts: ReadonlyMap<number, number>;
   readonly store: Store;
-  /** Whether the initial `partitions` event has been emitted. */
+  /** Whether the trace event that lists the initial partitions has been emitted. */
   readonly told: boolean;
 }
 
@@ -74,10 +74,7 @@ export function serviceStep(service: Service, input: Input<KafkaMessage>): Servi
   return { state: state === service.store ? service : { ...service, store: state }, effects: told };
 }
 
-/**
- * Returns a trace event if `message` changed a partition's state in ZooKeeper, or else null. The trace shows the change
- * now, although the brokers learn of it later.
- */
+/** Returns a trace event if `message` changed a partition's state in ZooKeeper, or else null. */
 function changeOf(before: Store, after: Store, from: Address, message: KafkaMessage): KafkaEvent | null {
   if (message.kind !== "set" || typeof from !== "number") return null;
   const partition = partitionOf(message.path);

@@ -11,12 +11,9 @@ import type { AnyEvent, IndexedEvent, KafkaTrace } from "./trace-types.ts";
 
 type KafkaStatement = Statement<KafkaFact> & { readonly label?: string };
 
-/** If a scenario step has at most this many partition changes, the explanation gives each one its own sentence. */
+/** Up to this many partition changes in a scenario step get one sentence each. With more, similar ones are grouped. */
 const maxSeparateChanges = 12;
-/**
- * Maximum number of sentences about groups of partitions that changed in the same way. Further partitions are only
- * counted.
- */
+/** Maximum number of sentences about changed partitions, when similar changes are grouped. */
 const maxGroups = 8;
 
 /** Reports which partition leaders the controller chose or kept, in a range of trace events. */
@@ -29,7 +26,7 @@ export function leaderSelectionFacts(trace: KafkaTrace, from: number, to: number
 }
 
 /**
- * Returns the trace lines of each partition's first change after the cluster starts. The set is empty if the scenario
+ * Returns the trace line of each partition's first change after the brokers start. Returns an empty set if the scenario
  * begins with a running controller.
  */
 function findFirstDecisions({ events, header }: KafkaTrace): ReadonlySet<number> {
@@ -73,8 +70,7 @@ function changedFacts(
 }
 
 /**
- * Returns the brokers that a partition is moving to. The `partition` event lacks them, so they are read from the
- * partition's znode.
+ * Returns the brokers that a partition is moving to. They come from its znode, because the event does not list them.
  */
 function targetOf(events: readonly AnyEvent[], { event, line }: IndexedEvent<"partition">): readonly number[] {
   if (event.reason !== "reassigning") return [];

@@ -22,8 +22,8 @@ export function explain(trace: KafkaTrace): ProtocolExplanation<KafkaFact> {
   const { events } = trace;
   const { steps } = viewOf(trace);
   const changes = leaderChanges(events);
-  // A note says that Kafka runs preferred leader elections by itself. If the last scenario step is such an election,
-  // the note is printed with that step.
+  // If the last step requests a preferred leader election, add a note there that real Kafka does this automatically.
+  // Otherwise that note goes at the end of the explanation.
   const endsWithPreferredElection = isPreferredElection(steps.at(-1)?.step.action ?? {});
   const parts = steps.map((step, index): Part<KafkaFact> => {
     const { from, to, number } = step;

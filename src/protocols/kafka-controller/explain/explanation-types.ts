@@ -46,9 +46,9 @@ export type KafkaFact =
   /**
    * Counts the watches that fired.
    *
-   * - `woken`: when the znode /controller was deleted
-   * - `again`: when it was created again
-   * - `followers`: how many would fire if every follower watched its partition's leader (for comparison)
+   * - `woken`: fired when the znode /controller was deleted
+   * - `again`: fired when it was created again
+   * - `followers`: for comparison, the watches needed if each follower watched its partition's leader instead
    */
   | {
       readonly kind: "woken";
@@ -65,11 +65,11 @@ export type KafkaFact =
       readonly ms: number;
     }
   | { readonly kind: "unopposed"; readonly sid: number; readonly epoch: number; readonly ms: number }
-  /** No broker considered itself the controller for `ms`. */
+  /** No broker considered itself the controller for `ms` milliseconds. */
   | { readonly kind: "vacant"; readonly ms: number }
   /**
-   * Broker `sid` has been replaced as controller but does not know it. It finds out after `ms` milliseconds, or in the
-   * later scenario step `step`. If both are null, it never finds out.
+   * Broker `sid` still acts as controller although it has been replaced. It finds out after `ms` milliseconds, or in
+   * scenario step number `step`. If `ms` and `step` are both null, it never finds out.
    */
   | {
       readonly kind: "stale";
@@ -90,7 +90,7 @@ export type KafkaFact =
       readonly by: number;
       readonly replicas: readonly number[] | null;
       readonly was: number | null;
-      /** True if the cluster has just started. The previous leader (`was`) is then only an old value in ZooKeeper. */
+      /** True if the cluster has just started. `was` is then the leader that ZooKeeper had stored before the start. */
       readonly fromBefore: boolean;
       readonly leader: number | null;
       readonly isrWas: readonly number[];
@@ -177,7 +177,7 @@ export type KafkaFact =
   | { readonly kind: "model" }
   | { readonly kind: "epochs" }
   /**
-   * A note that Kafka restores preferred leaders by itself. `asked` is true if the last scenario step requests this
-   * explicitly.
+   * A note that real Kafka automatically gives each partition back to its preferred leader. `asked` is true if the
+   * scenario ends with a `preferred-election` command.
    */
   | { readonly kind: "rebalance"; readonly asked: boolean };

@@ -23,14 +23,14 @@ interface PartitionProgress {
 }
 
 /**
- * Lists the partition leader changes in trace order. A write to an already replaced leader also gets an entry, with its
- * records counted as lost.
+ * Lists the partition leader changes in trace order, with the records that each change kept or lost. Records written to
+ * an old leader after it was replaced are lost too, and get an extra entry.
  */
 export function leaderChanges(events: readonly AnyEvent[]): PartitionLeaderChange[] {
   return replayRecords(events).changes;
 }
 
-/** Whether any partition ends with no leader and with uncommitted records. */
+/** Whether the trace ends with a partition that has uncommitted records but no leader. */
 export function hasUndecidedRecords(events: readonly AnyEvent[]): boolean {
   const offline = new Map<string, boolean>();
   for (const event of events) if (event.type === "partition") offline.set(event.partition, event.leader === null);
@@ -100,17 +100,14 @@ function changeOf(
 /** The writes that partition leaders accepted in one scenario step, and which of them were committed. */
 export interface WrittenRecords {
   readonly appended: readonly IndexedEvent<"records">[];
-  /** The writes that were committed. `proofs` holds the trace events of those commits. */
+  /** The writes that were committed. The matching `committed` events of the trace are in `proofs`. */
   readonly committed: readonly IndexedEvent<"records">[];
   readonly proofs: readonly IndexedEvent<"records">[];
   /** The writes that are still undecided: not committed, and not removed from the log. */
   readonly waiting: readonly IndexedEvent<"records">[];
 }
 
-/**
- * Finds out which writes were committed, by matching `appended` events with `committed` events. Two leaders of the same
- * partition are tracked separately.
- */
+/** Finds out which writes were committed, by matching `appended` events with `committed` events of the same broker. */
 export function findWrittenRecords(records: readonly IndexedEvent<"records">[]): WrittenRecords {
   const waiting = new Map<string, IndexedEvent<"records">[]>();
   const appended: IndexedEvent<"records">[] = [];
@@ -139,7 +136,7 @@ export function findWrittenRecords(records: readonly IndexedEvent<"records">[]):
   return { appended, committed, proofs, waiting: [...waiting.values()].flat() };
 }
 
-/** Returns the writes in `waiting` that are committed by the later trace events in `after`. */
+/** Returns the writes in `waiting` that are committed by a later trace event (one of `after`). */
 export function findCommittedLater(
   waiting: readonly IndexedEvent<"records">[],
   after: readonly IndexedEvent<"records">[],

@@ -29,7 +29,7 @@ export const renderKafkaElectionTable: NonNullable<Presenter<TracedEvent, KafkaF
   const own = messagesOf(language).short;
   const view = viewOf(trace);
   const before = trace.header.cluster.leader ?? null;
-  // Show controller epochs only if there are ever two controllers at once. The epoch then shows which one is outdated.
+  // Controller epochs show which of two controllers is outdated. Hide them if there are never two at once.
   const withEpochs = view.overlaps.length > 0;
   return renderProtocolElectionTable(trace, options, {
     leaderTitle: messagesOf(language).office,
@@ -58,10 +58,7 @@ export const renderKafkaElectionTable: NonNullable<Presenter<TracedEvent, KafkaF
   });
 };
 
-/**
- * Whether a sentence of the explanation is also printed below the election table. A partition change is printed only if
- * the leader changed.
- */
+/** Selects the sentences of the explanation that are also printed below the election table. */
 function isShownInFooter(fact: KafkaFact): boolean {
   if (fact.kind === "changed") return fact.was !== fact.leader;
   return ["ended", "woken", "fenced", "dataLoss", "not-started", "notWritten", "rebalance"].includes(fact.kind);

@@ -17,7 +17,7 @@ import type { EventOf, KafkaTrace, KafkaView, TracedEvent } from "../explain/tra
 import type { KafkaTableMessages } from "./en/table-messages.ts";
 import { messagesOf } from "./translations.ts";
 
-/** With more partitions than this, the table lists only the first `fewRows` of them. */
+/** With more partitions than this, the table is cut to its first few rows (`fewRows`). */
 const maxRows = 12;
 const fewRows = 6;
 
@@ -155,7 +155,7 @@ function rowsOf(trace: KafkaTrace, part: Section<TracedEvent>, words: KafkaTable
   return [...rows.values()];
 }
 
-/** A table cell shows at most this many changes of a value. With more, it shows only the first and last value. */
+/** A table cell shows at most this many changes, as in "S1 → S2 → S3". With more, it shows "S1 → … → S4". */
 const maxChanges = 2;
 
 /** Formats a sequence of values, for example "3,1,2 → 1,2 → 4,1,2". */

@@ -144,8 +144,8 @@ function options(data: unknown, cluster: Cluster): Options {
 }
 
 /**
- * Assigns the replicas of each partition to the brokers round-robin. It starts at the controller; Kafka's AdminUtils
- * starts at a random broker.
+ * Spreads the partitions' replicas over the brokers round-robin, starting with the controller. Kafka's AdminUtils
+ * starts with a random broker instead.
  */
 function assignReplicas(
   count: number,
@@ -185,8 +185,8 @@ function validatePartitions(
 }
 
 /**
- * Builds a partition's initial state. The leader is the first in-sync replica with the most records. By default, all
- * replicas with that many records are in sync.
+ * Builds a partition's initial state. The in-sync replica with the most records leads. By default, a replica is in sync
+ * if no other replica has more records.
  */
 function asPartition({ name, replicas, isr: given }: PartitionData, { servers }: Cluster): Partition {
   const records = new Map(servers.map(({ sid, zxid }) => [sid, counterOf(zxid)]));

@@ -10,8 +10,8 @@ export class EffectCollector {
   server: Server;
   readonly effects: Effect<RaftMessage, RaftEvent>[] = [];
   /**
-   * True if the input belongs to an election that keeps failing. The simulation then does not wait for the resulting
-   * messages and events.
+   * True if the server is handling a message from a candidate that keeps failing. A scenario step may then end without
+   * waiting for the server's replies.
    */
   #redundant: boolean;
 
@@ -24,9 +24,7 @@ export class EffectCollector {
     this.server = { ...this.server, ...change };
   }
 
-  /**
-   * Changes the server's role. Emits a `state` event only if `stateOf` changes too, such as from LOOKING to LEADING.
-   */
+  /** Changes the server's role. Emits a `state` event if the trace shows the change, such as LOOKING to LEADING. */
   become(role: Role, reason: StateReason, change: Partial<Server> = {}): void {
     const from = stateOf(this.server);
     this.set({ ...change, role });

@@ -6,10 +6,7 @@ import { endOf, isUpToDate } from "./log.ts";
 import type { VoteRequest, VoteResult } from "./messages.ts";
 import { becomeLeader } from "./replication.ts";
 
-/**
- * Starts an election or a pre-vote. It is called after a full timeout in which the server neither heard from a leader
- * nor voted.
- */
+/** Starts an election or a pre-vote (a trial election), because the server has not heard from a leader in time. */
 export function onElectionTimeout(collector: EffectCollector): void {
   const { tries, unanswered, config } = collector.server;
   collector.set({ tries: tries + 1, unanswered: unanswered + 1 });
@@ -17,7 +14,9 @@ export function onElectionTimeout(collector: EffectCollector): void {
   else campaign(collector, "timeout");
 }
 
-/** Asks the voters whether they would vote for this server. Its term stays unchanged until a majority agrees. */
+/**
+ * Asks the voters whether they would vote for this server. The server starts a new term only if a majority says yes.
+ */
 function startPreVote(collector: EffectCollector): void {
   const { sid, currentTerm } = collector.server;
   collector.become("pre-candidate", "timeout", { leader: null, leaderAlive: false, votes: [sid], answered: [sid] });
@@ -98,8 +97,8 @@ function emitBallot(collector: EffectCollector, candidate: number, request: Vote
 /** Handles a voter's answer. Answers from an earlier election are ignored. */
 export function onVoteResult(collector: EffectCollector, from: number, result: VoteResult): void {
   const pre = result.kind === "PreVoteResult";
-  // A voter that grants a pre-vote may already be in the requested term. Do not adopt that term, or this candidate
-  // would step down.
+  // Ignore the term in a granted pre-vote. The voter may already be in the next term, and adopting that term would make
+  // this candidate step down.
   if (!(pre && result.voteGranted)) learnTerm(collector, from, result);
   const { server } = collector;
   const { role, currentTerm, config } = server;
@@ -117,7 +116,8 @@ function withSid(sids: readonly number[], sid: number): readonly number[] {
 }
 
 /**
- * If a message has a higher term than this server, the server adopts the term and becomes a follower (Raft paper §5.1).
+ * Checks a message's term. If it is higher than the server's own, the server adopts it and becomes a follower (Raft
+ * paper §5.1).
  */
 export function learnTerm(
   collector: EffectCollector,

@@ -11,8 +11,8 @@ export type BallotReason =
   /** The vote was refused because the voter's log is more up to date than the candidate's (Raft paper §5.4.1). */
   | "log-behind"
   /**
-   * A pre-vote was refused because the voter still has a leader (Ongaro's thesis §9.6). Either it is the leader, or it
-   * heard from the leader within the minimum election timeout.
+   * A pre-vote was refused because the voter still has a leader (Ongaro's thesis §9.6). The voter has heard from the
+   * leader within the minimum election timeout, or is the leader itself.
    */
   | "leader-alive";
 
@@ -23,11 +23,11 @@ export type RaftEvent =
       readonly sid: number;
       readonly from: ActorState;
       readonly to: ActorState;
-      /** The cause of the state change. `leader` means that a candidate heard from the leader of its term. */
+      /** The cause of the state change. `leader` means that a candidate gave up because another server won its term. */
       readonly reason: "start" | "restart" | "timeout" | "elected" | "leader" | "higher-term";
       readonly term: number;
     }
-  /** A server requests votes for a new term. With `pre`, it only asks whether it would get them. */
+  /** A server requests votes for a new term. If `pre` is true, this is only a trial election (pre-vote). */
   | {
       readonly type: "candidate";
       readonly sid: number;
@@ -38,7 +38,7 @@ export type RaftEvent =
       readonly lastLogTerm: number;
       readonly lastLogIndex: number;
     }
-  /** A voter answers a candidate. The event includes the term and index at which each one's log ends. */
+  /** A voter answers a candidate. The event also gives the term and index of the last log entry of both servers. */
   | {
       readonly type: "ballot";
       readonly sid: number;

@@ -10,8 +10,10 @@ export function status(server: Server) {
 }
 
 /**
- * Determines the result of a Raft run. A leader counts only if a majority follows it and can reach it. Of several such
- * leaders, the highest term wins. `eligible` lists the servers that could win an election now.
+ * Returns the result of a Raft run.
+ *
+ * - `leader`: the leader that a majority follows and can reach. If there are several, the one with the highest term.
+ * - `eligible`: the servers that could win an election now.
  */
 export function outcome(view: ClusterView<Server>, _: Ensemble<RaftOptions>): Outcome {
   const all = [...view.states.values()];
@@ -37,8 +39,10 @@ export function outcome(view: ClusterView<Server>, _: Ensemble<RaftOptions>): Ou
 }
 
 /**
- * Whether the cluster is stable. All running servers must follow one leader, have committed its whole log, and get its
- * heartbeats in time.
+ * Whether the cluster is stable. That is the case if every running server:
+ * - follows the same leader
+ * - has committed all of the leader's log entries
+ * - gets the leader's heartbeats in time
  */
 export function isAtRest(view: ClusterView<Server>, { options }: Ensemble<RaftOptions>, latencyMs: number): boolean {
   if (options.heartbeat + latencyMs >= options.electionTimeout[0]) return false;

@@ -64,8 +64,8 @@ function acceptLeader(collector: EffectCollector, leader: number): void {
 }
 
 /**
- * Adds the leader's entries to the follower's log. If an existing entry conflicts, it and all later entries are
- * discarded first.
+ * Adds the leader's entries to the follower's log. If the logs conflict, the follower first discards its own entries
+ * from the conflict onwards.
  */
 function mergeEntries(collector: EffectCollector, leader: number, prevLogIndex: number, entries: Log): void {
   const { sid, log, currentTerm: term } = collector.server;

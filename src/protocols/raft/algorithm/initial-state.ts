@@ -7,8 +7,7 @@ import { type Config, createDownServer, type Disk, type RaftOptions, type Server
 export function createInitialServers({ servers, options }: Ensemble<RaftOptions>): ReadonlyMap<number, Server> {
   const common = countTransactionsByEpoch(servers);
   const logs = new Map(servers.map((server) => [server.sid, logOf(server, common)]));
-  // No server starts in a lower term than the newest log entry has. Otherwise a term that already had a leader could be
-  // won again.
+  // Find the highest term in any log. That term already had a leader, so no server may start in a lower term.
   const newest = Math.max(...[...logs.values()].map((log) => endOf(log).term));
   const diskOf = ({ sid, epoch }: ConfiguredServer): Disk => ({
     term: Math.max(epoch, newest),
@@ -65,8 +64,8 @@ function zxidBeforeLog([first = 1n]: readonly bigint[]): bigint {
 }
 
 /**
- * Returns the initial leader's commit index. An entry is committed if a majority has it, and so does every possible
- * future leader (Raft paper §5.4.2).
+ * Returns how many log entries are already committed when the scenario starts with a leader. An entry must be on a
+ * majority of the voters, and on every server that could win an election (Raft paper §5.4.2).
  */
 export function initialCommitIndex({ disks, voters, majority }: Config, leader: number): number {
   const logs = voters.map((sid) => disks.get(sid)?.log ?? emptyLog);
@@ -79,10 +78,10 @@ export function initialCommitIndex({ disks, voters, majority }: Config, leader: 
 }
 
 /**
- * Returns the initial leader's term, which is normally the highest term of the running servers.
+ * Returns the term of the scenario's initial leader: normally the highest term of the running servers.
  *
- * If the leader lacks a log entry of that term, it cannot have led that term, so it gets the next one. The term is at
- * least 1, because every election increments it (Raft paper §5.2).
+ * If that term has entries that the leader lacks, another server led it, so the next term is returned. The result is at
+ * least 1, because the first election starts term 1 (Raft paper §5.2).
  */
 export function initialTerm({ disks }: Config, leader: number, up: readonly number[]): number {
   const leaderLog = disks.get(leader)?.log ?? emptyLog;

@@ -1,4 +1,4 @@
-/** A run of consecutive log entries with the same term. */
+/** A group of consecutive log entries that have the same term. */
 export interface TermRun {
   readonly term: number;
   readonly count: number;
@@ -94,8 +94,8 @@ export function firstOfTerm(log: Log, index: number): number {
 }
 
 /**
- * Whether log `one` is at least as up to date as `other` (Raft paper §5.4.1). The higher last term wins, then the
- * longer log.
+ * Whether log `one` is at least as up to date as log `other` (Raft paper §5.4.1). It compares the terms of their last
+ * entries. On a tie, it compares their lengths.
  */
 export function isUpToDate(one: End, other: End): boolean {
   return one.term === other.term ? one.index >= other.index : one.term > other.term;

@@ -4,8 +4,8 @@ interface Common {
   /** The sender's currentTerm. In a PreVote, it is the term that the sender would start. */
   readonly term: number;
   /**
-   * Set if the sender keeps starting elections without progress. The simulation then does not wait for this message or
-   * its replies.
+   * Set if the message belongs to a candidate whose elections keep failing. A scenario step may then end without
+   * waiting for this message or its replies.
    */
   readonly vain?: true;
 }
@@ -44,8 +44,8 @@ export interface AppendEntriesResult extends Common {
    */
   readonly index: number;
   /**
-   * After a log mismatch, the index that the leader should try next. It jumps back a whole term at once (Raft paper,
-   * end of §5.3).
+   * The index from which the leader should resend entries, if the follower's log does not match. To save round trips,
+   * it skips back over a whole term (Raft paper, end of §5.3).
    */
   readonly retry?: number;
 }

@@ -8,8 +8,11 @@ import type { RaftMessage } from "./messages.ts";
 import { crash, createDownServer, type RaftOptions, type Server } from "./server-state.ts";
 
 /**
- * Raft as described in §5.1 to §5.4 of "In Search of an Understandable Consensus Algorithm" (Ongaro and Ousterhout,
- * extended version, 2014), plus the no-op entry of §8. Pre-vote (Ongaro's thesis §9.6; etcd-io/raft) is optional.
+ * The Raft protocol. It follows the "Raft paper": "In Search of an Understandable Consensus Algorithm" (Ongaro and
+ * Ousterhout, extended version, 2014).
+ *
+ * It covers §5.1 to §5.4, and the empty log entry that a new leader appends (§8). Pre-vote is optional (Ongaro's thesis
+ * §9.6; etcd-io/raft).
  */
 export const protocol: Protocol<Server, RaftMessage, RaftEvent, RaftOptions> = {
   name: "raft",

@@ -1,4 +1,4 @@
-/** The leader's side of log replication (Raft paper §5.3, §5.4.2, and §8 for the no-op entry). */
+/** The leader's side of log replication (Raft paper §5.3, §5.4.2 and §8). */
 
 import type { EffectCollector } from "./collect-state-changes-and-messages.ts";
 import { append, endOf, entriesAfter, entriesUpTo, lengthOf, termAt } from "./log.ts";
@@ -42,8 +42,8 @@ export function appendClientEntries(
 }
 
 /**
- * Sends the log entries that a scenario's `write` step withheld from some servers. The commit is left to a timer, so
- * that a leader that is paused next commits nothing.
+ * Sends the log entries that the previous scenario step held back from some servers. They are committed by a timer and
+ * not at once, because the new step may pause the leader first.
  */
 export function releaseHeldEntries(collector: EffectCollector): void {
   if (collector.server.role !== "leader" || collector.server.hold === null) return;
@@ -52,7 +52,7 @@ export function releaseHeldEntries(collector: EffectCollector): void {
   collector.setTimer("answers", 0);
 }
 
-/** Commits the log entries that a scenario's `write` step withheld from some servers, if a majority has them. */
+/** Commits the log entries that `releaseHeldEntries` has just sent out, if a majority has them. */
 export function commitReleasedEntries(collector: EffectCollector): void {
   if (collector.server.role === "leader") advanceCommit(collector);
 }
@@ -107,8 +107,10 @@ export function onAppendEntriesResult(collector: EffectCollector, from: number, 
   if (collector.server.role !== "leader" || result.term < collector.server.currentTerm) return;
   const { match, next, probing } = progressOf(collector, from);
   if (!result.success) {
-    // Ignore a late rejection, such as one for entries that the follower has already confirmed. A restarted follower
-    // may have lost such entries. So while `probing`, accept the answer to the latest request and no other.
+    // Ignore an outdated rejection:
+    // - While the leader is `probing`, only the reply to its latest request counts. (A restarted follower may have lost
+    //   entries that it had confirmed.)
+    // - Otherwise, ignore a rejection of entries that the follower has confirmed.
     const stale = probing ? result.index !== next - 1 : result.index <= match;
     if (stale || result.retry === undefined) return;
     const retry = Math.max(1, Math.min(result.retry, result.index));
@@ -128,9 +130,7 @@ export function onAppendEntriesResult(collector: EffectCollector, from: number, 
   if (reached > match) advanceCommit(collector);
 }
 
-/**
- * Handles a crashed follower. Entries on their way to it are lost, so the leader goes back to the last confirmed entry.
- */
+/** Handles a follower's crash. Entries in transit are lost, so the leader will resend all unconfirmed entries. */
 export function onPeerDisconnected(collector: EffectCollector, from: number): void {
   if (collector.server.role !== "leader") return;
   const { match } = progressOf(collector, from);
@@ -138,8 +138,8 @@ export function onPeerDisconnected(collector: EffectCollector, from: number): vo
 }
 
 /**
- * Commits the log entries that a majority has, but only if the newest of them is from the current term (Raft paper
- * §5.4.2).
+ * Commits the log entries that a majority has. Entries from earlier terms are committed only together with an entry
+ * from the current term (Raft paper §5.4.2).
  */
 function advanceCommit(collector: EffectCollector): void {
   const { sid, config, log, hold, commitIndex: was, currentTerm: term } = collector.server;

@@ -31,16 +31,13 @@ export interface Config {
 export interface Progress {
   readonly match: number;
   readonly next: number;
-  /**
-   * True while the leader searches for the last entry that this follower shares with it. Meanwhile, the leader waits
-   * for each reply before sending more.
-   */
+  /** True while the leader searches for the last entry that this follower shares with it, one request at a time. */
   readonly probing: boolean;
 }
 
 /**
- * Log entries that only the servers in `reach` may receive, as requested by a scenario's `write` step. The other
- * servers get them in the next step.
+ * New log entries that the leader sends only to the servers in `reach`, because the scenario's `write` step says so.
+ * The other servers get these entries in the next step.
  */
 export interface HeldEntries {
   /** Index of the last log entry that all servers may receive. Later entries go only to the servers in `reach`. */
@@ -67,12 +64,12 @@ export interface Server {
   readonly commitIndex: number;
   /** Whether the server heard from its leader within the minimum election timeout. Used for pre-vote. */
   readonly leaderAlive: boolean;
-  /** The servers that voted for this candidate, including itself. `answered` lists all that replied, with yes or no. */
+  /** The servers that voted for this candidate, including itself. `answered` also includes the servers that refused. */
   readonly votes: readonly number[];
   readonly answered: readonly number[];
   /**
-   * Number of elections that this server has started in the current scenario step. `unanswered` counts its elections in
-   * a row in which no majority replied.
+   * Number of elections that this server has started in the current scenario step. `unanswered` counts how many times
+   * in a row it got replies from too few voters.
    */
   readonly tries: number;
   readonly unanswered: number;
@@ -81,15 +78,15 @@ export interface Server {
 }
 
 /**
- * The simulation stops waiting for a server that starts more than this many elections in one scenario step. If no
- * majority replies, `maxUnanswered` is the limit instead.
+ * A server counts as stuck after more than this many elections in one scenario step. If too few voters reply, the limit
+ * is `maxUnanswered`.
  */
 const maxTries = 10;
 const maxUnanswered = 2;
 
 /**
- * Whether the server keeps starting elections without progress. The simulation stops waiting for it, or a scenario step
- * without a majority would never end.
+ * Whether the server is stuck, starting one election after another. The simulation does not wait for a stuck server,
+ * because the scenario step might then never end.
  */
 export function isRetryingWithoutProgress({ tries, unanswered }: Server): boolean {
   return tries > maxTries || unanswered > maxUnanswered;

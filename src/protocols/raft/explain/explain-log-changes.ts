@@ -77,10 +77,7 @@ function appendFacts(step: Step, run: RaftRun): RaftStatement[] {
   });
 }
 
-/**
- * Finds the first scenario step after `step` in which a server commits the log entry. Returns the step's number (from
- * 1), if there is one.
- */
+/** Returns the number (from 1) of the later scenario step that commits a log entry, or undefined if none does. */
 function findLaterCommitStep(step: Step, { index, term }: End, { steps }: RaftRun): number | undefined {
   const later = steps.slice(steps.indexOf(step) + 1);
   const found = later.find((one) =>
@@ -124,7 +121,7 @@ function wipedBefore(step: Step, { steps }: RaftRun): number[] {
   return sortUnique(wiped);
 }
 
-/** Explains which servers were behind the leader's log before `step`, and caught up during it. */
+/** Reports the servers that lacked log entries before this scenario step, and caught up with the leader during it. */
 function catchUpFacts(step: Step, { voters, learners }: RaftRun): RaftStatement[] {
   const [leader] = step.leaders;
   const log = leader && step.after.get(leader.sid)?.log;

@@ -84,7 +84,7 @@ function answerOf({ header, events, result }: RaftTrace, run: RaftRun): RaftStat
 
 function leadsFact(candidacy: Candidacy, step: Step, run: RaftRun): RaftStatement {
   const { event, end, won, line, ballots } = candidacy;
-  // Find when the winner's election timeout expired. With pre-vote, that was before the real vote request.
+  // Find the moment at which the winner timed out. With pre-vote, that is the start of its trial election.
   const timeoutCandidacy = step.candidacies.findLast(
     (one) => one.event.sid === event.sid && one.event.cause === "timeout" && one.line <= line,
   );
@@ -172,8 +172,8 @@ function leaderLossFacts(step: Step, { voters }: RaftRun): RaftStatement[] {
 }
 
 /**
- * Reports each paused leader that resumed after it had been replaced. It keeps acting as leader until it sees a higher
- * term.
+ * Reports each leader that was replaced while it was paused. After resuming, such a leader keeps leading until it sees
+ * a higher term.
  */
 function resumedLeaderFacts({ from, to, before }: Step, { overlaps }: RaftRun): RaftStatement[] {
   return overlaps.flatMap(({ leaderships, began, ended }): RaftStatement[] => {

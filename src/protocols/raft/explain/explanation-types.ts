@@ -48,7 +48,7 @@ export type RaftFact =
        * The servers that asked for votes before the winner did, but were refused because their logs were out of date.
        */
       readonly behind: readonly number[];
-      /** Number of earlier terms that ended in a split vote. */
+      /** Number of earlier terms in which several candidates split the votes, so that none of them won. */
       readonly split: number;
     }
   /** Server `leader` won with votes that it had requested in an earlier scenario step. */
@@ -76,8 +76,8 @@ export type RaftFact =
       readonly of: number;
     }
   /**
-   * No server stayed leader. `won` counts the election winners that were later replaced. `slow` is set if the network
-   * is too slow for elections.
+   * The run ended without a leader. `won` counts the servers that won an election but then stepped down. `slow` is set
+   * if the network is too slow for elections.
    */
   | {
       readonly kind: "no-winner";
@@ -166,10 +166,7 @@ export type RaftFact =
       readonly term: number;
       readonly index: number;
       readonly commits: number | undefined;
-      /**
-       * The scenario step (from 1) in which the leader's no-op entry is committed. Set only if the commit is delayed to
-       * a later step.
-       */
+      /** The number (from 1) of the later scenario step that commits this empty log entry, if the commit is delayed. */
       readonly later?: number;
       readonly on: readonly number[];
       readonly of: number;
@@ -184,10 +181,7 @@ export type RaftFact =
       readonly need: number;
       /** Whether the entries were written and committed in the same scenario step. */
       readonly committed: boolean;
-      /**
-       * The scenario step (from 1) in which the entries are committed. Set only if the commit is delayed to a later
-       * step.
-       */
+      /** The number (from 1) of the later scenario step that commits the entries, if the commit is delayed. */
       readonly later?: number;
     }
   /** Clients wrote while there was no leader to accept the write. */
@@ -220,7 +214,7 @@ export type RaftFact =
       readonly beside: readonly number[];
       readonly ms: number;
     }
-  /** The server is not the leader because it is down. The explanation entry's `label` holds its sid. */
+  /** The server is not the leader because it is down. Its sid is in the sentence's `label`. */
   | { readonly kind: "down" }
   /** The server was down during the election, but is running now. */
   | { readonly kind: "not-up"; readonly leader: number }

@@ -63,8 +63,7 @@ function buildRun(trace: RaftTrace): RaftRun {
   const steps = view.segments.map(({ from, to, start, events }): Step => {
     const before = new Map(members);
     const placed = events.map((_, at) => view.occurrence(from + at));
-    // Each scenario step gets its own list of election attempts. A vote that arrives late must be reported in the step
-    // in which it arrives.
+    // Start a new list for each scenario step, so that a delayed vote is reported in the step in which it arrives.
     const candidacies: Candidacy[] = [];
     for (const one of placed) {
       recordCandidacyEvent(one, candidacies);
@@ -114,8 +113,8 @@ export function initialMembers({ header, events }: RaftTrace): Map<number, Membe
 }
 
 /**
- * Returns the initial leader's term. This is `term`, unless the trace's events show a lower one: traces from zk-elect
- * 0.1 may start in term 0.
+ * Returns the initial leader's term: `term`, or a lower one if the trace shows that. Traces from zk-elect 0.1 may start
+ * in term 0.
  */
 export function firstTerm(events: readonly Event[], term: number, up: readonly number[]): number {
   const first = events.find((event) => {
@@ -171,7 +170,7 @@ function apply(event: Event, members: Map<number, Member>): void {
   if (change) members.set(event.sid, { ...member, ...change });
 }
 
-/** Returns the fields of a server's state that an event changes, or undefined if it changes none. */
+/** Returns how a trace event changes a server's state, such as `{ term: 3 }`. Undefined if nothing changes. */
 export function memberChangeOf(event: TimedRaftEvent | RoleEvent, { log, term }: Member): Partial<Member> | undefined {
   switch (event.type) {
     case "state":
@@ -196,8 +195,8 @@ export function eventsOfType<T extends RaftEvent["type"]>(step: Step, type: T): 
 }
 
 /**
- * Lists the leaders with their terms, highest term first. The terms come from `members`, because no trace event has the
- * initial leader's term.
+ * Lists the leaders with their terms, highest term first. The trace does not record the initial leader's term, so the
+ * terms come from the servers' states (`members`).
  */
 function leadersIn(members: ReadonlyMap<number, Member>, leaderships: readonly Leadership[]): Step["leaders"] {
   const leaders = leaderships.map(({ sid }) => ({ sid, term: members.get(sid)?.term ?? 0 }));

@@ -13,7 +13,7 @@ import {
   wipeLogs,
 } from "./reconstruct-run-from-trace.ts";
 
-/** The last entries of a Raft log, from index `first` on, which are not committed yet. */
+/** The uncommitted entries at the end of a Raft log. They start at index `first`. */
 interface UncommittedEntries {
   readonly log: Log;
   readonly first: number;
@@ -28,8 +28,8 @@ interface CommittedLog {
 }
 
 /**
- * Finds out whether the writes that a leader left uncommitted were kept or lost. A later leader either commits or
- * overwrites them (Raft paper §5.4). The initial logs are checked only if the scenario starts with a leader.
+ * Finds out what happened to the writes that a leader had not committed when it was replaced. A later leader either
+ * commits them (kept) or overwrites them (lost). See the Raft paper, §5.4.
  */
 export function writeOutcomeOf(trace: RaftTrace): Summary["write"] {
   const initial = initialEntries(trace);
@@ -78,8 +78,8 @@ export function writeOutcomeOf(trace: RaftTrace): Summary["write"] {
 }
 
 /**
- * Splits the servers' initial log entries into uncommitted (`pending`) and committed (`decided`). That is known only if
- * the scenario starts with a leader; otherwise both are empty.
+ * Splits the servers' initial log entries into uncommitted (`pending`) and committed (`decided`). Both are empty if the
+ * scenario starts without a leader, because it is then unknown what was committed.
  */
 function initialEntries({ header, events }: RaftTrace): { pending: UncommittedEntries[]; decided: CommittedLog } {
   const { leader, servers } = header.cluster;
@@ -105,8 +105,10 @@ function isWipe(event: RaftTrace["events"][number]): boolean {
 }
 
 /**
- * Checks whether a later leader kept or overwrote uncommitted log entries. `decided` is the log committed so far.
- * `rest` returns the entries whose outcome is still open.
+ * Checks whether a later leader kept or overwrote some uncommitted log entries. Entries that are neither kept nor
+ * overwritten yet are returned in `rest`.
+ *
+ * @param decided the log committed so far
  */
 function classifyPending(
   { log, first, term }: UncommittedEntries,

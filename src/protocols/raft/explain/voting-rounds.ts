@@ -28,8 +28,10 @@ const maxFailedRounds = 4;
 const shownFailedRounds = 2;
 
 /**
- * Returns the voting rounds of a scenario step. If many rounds fail in a row, the middle ones are replaced by the
- * summary `likewise`. `shown` has the rounds before that summary, and `rest` those after it.
+ * Returns the voting rounds of a scenario step, shortened if many rounds fail in a row:
+ * - `shown`: the first rounds, or all rounds if few fail
+ * - `likewise`: a summary of the failed rounds that are left out
+ * - `rest`: the rounds after that summary
  */
 export function roundsOf(
   step: Step,

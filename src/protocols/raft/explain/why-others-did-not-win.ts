@@ -5,10 +5,7 @@ import { eventsOfType, type RaftRun, type RaftTrace, type Step } from "./reconst
 
 type Labelled = Statement<RaftFact> & { readonly label: string };
 
-/**
- * Explains, for every server except the final leader, why it does not lead. Returns nothing if there is no final
- * leader.
- */
+/** Explains why each losing server is not the leader. Returns an empty list if the run ends without a leader. */
 export function explainLosses({ result }: RaftTrace, run: RaftRun): Labelled[] {
   const last = run.steps.at(-1);
   const leader = result?.leader;
@@ -36,7 +33,7 @@ function explainLoss(
   if (!step) return statementOf({ kind: "follows", leader });
   const afterElection = step.after.get(sid);
   if (afterElection?.state === "LEADING") {
-    // This old leader missed the election and stepped down later. Find the moment at which it saw a higher term.
+    // This server is an old leader that missed the election. Find the event in which it later saw a higher term.
     const [termChange] = run.steps.flatMap((one) =>
       eventsOfType(one, "term").filter(({ event }) => event.sid === sid && event.was === afterElection.term),
     );

@@ -65,7 +65,7 @@ function stepBlocks(context: Context): Block[] {
   ];
 }
 
-/** The output about one event, with the event's trace line for sorting. */
+/** A piece of output, with the trace line of the event that it describes. The pieces are sorted by that line. */
 interface PositionedBlocks {
   readonly line: number;
   readonly blocks: readonly Block[];
@@ -146,7 +146,7 @@ function repeatedTermsBlock(
   return { kind: "line", text: texts.likewise(pre, first, last, candidates, unanswered, run.majority) };
 }
 
-/** Describes delayed vote requests, which were sent in an earlier scenario step, and the elections won with them. */
+/** Describes the vote requests that arrived late, from an earlier scenario step, and any election that they decided. */
 function lateLines({ step, run, texts }: Context): PositionedBlocks[] {
   const sentences = [
     ...findLateRequests(step).map(({ fact, lines }) => ({ text: texts.late(fact), lines })),

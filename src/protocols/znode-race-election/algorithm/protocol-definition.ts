@@ -62,7 +62,7 @@ export const znodeRace: Protocol<RaceState, RaceMessage, RaceEvent, RaceOptions>
     return sessionTimeout + 2 * pingIntervalMs(sessionTimeout);
   },
   outcome,
-  // Replicas act only on replies and watches. So if no session can begin or end, nothing more will happen.
+  // The replicas only react to ZooKeeper. So the simulation can stop early once no session can begin or expire.
   atRest(view, _, latencyMs) {
     const { states } = view;
     const service = states.get("zookeeper");
@@ -102,8 +102,8 @@ function withLeader(
 }
 
 /**
- * Returns the leader of partition 1: the server that owns its znode and acts as leader. A server that cannot reach
- * ZooKeeper does not count, because it will lose its session.
+ * Returns the result for partition 1. The server that owns its znode leads. That server must also reach ZooKeeper, or
+ * it will lose its session.
  */
 function outcome({ states, running, reachable }: ClusterView<RaceState>): Outcome {
   const service = states.get("zookeeper");

@@ -1,6 +1,6 @@
 /**
- * A replica that uses the naive election recipe. It watches one ephemeral znode per partition. When that znode is
- * deleted, all replicas try to create it. ZooKeeper's recipes warn against this as the "herd effect".
+ * A replica in the naive election. It watches one ephemeral znode per partition. When such a znode is deleted, all
+ * replicas try to create it at once. ZooKeeper's documentation warns against this "herd effect".
  */
 import type { Input } from "../../../simulation/protocol-runner/protocol-interface.ts";
 import { clientStep, clientWithLeader, type SessionChange } from "../../zookeeper-clients/algorithm/client-session.ts";
@@ -23,7 +23,7 @@ interface ReplicaStep {
 
 type Role = RaceRoleEvent["to"];
 
-/** Returns the server's role in partition 1. The trace uses only this partition for the server's state. */
+/** Returns the server's state in the trace, such as LEADING. It depends only on who leads partition 1. */
 export function roleOf({ up, sid, leaders }: Replica): Role | "DOWN" {
   if (!up) return "DOWN";
   const [first = null] = leaders;
@@ -80,8 +80,8 @@ function onReply(draft: Draft, reply: Reply): void {
       sendRequest(draft, readRequest(draft, partition));
       break;
     case "failed":
-      // A failed create means that the znode exists, so read it to find the leader. A failed read means that the znode
-      // was deleted, so try to create it.
+      // If creating the leader znode failed, it already exists: read it to find the leader. If reading it failed, it
+      // was deleted: try to create it.
       sendRequest(draft, reply.request === "create" ? readRequest(draft, partition) : createRequest(draft, partition));
       break;
     case "znode":

@@ -25,22 +25,18 @@ export interface Replica {
 export interface Service {
   readonly kind: "service";
   readonly store: Store;
-  /** The timeout of every session, in ms. */
   readonly timeoutMs: number;
 }
 
 export type RaceState = Replica | Service;
 
-/** A replica's belief about who leads a partition changed. Partitions are numbered from 1. */
+/** A replica has learned who leads a partition, or no longer knows a leader. Partitions are numbered from 1. */
 export interface ViewEvent {
   readonly type: "view";
   readonly sid: number;
   readonly partition: number;
   readonly leader: number | null;
-  /**
-   * What made the replica change its belief: it created or read the leader znode, its watch fired, or its session
-   * expired.
-   */
+  /** The cause: the replica created or read the leader znode, its watch fired, or its session expired. */
   readonly why: "created" | "read" | "watch" | "session-expired";
 }
 

@@ -85,7 +85,9 @@ function raceFacts(tally: StepStatistics): Statement<RaceFact>[] {
   });
 }
 
-/** Explains the case in which a server leads partition 1 because the znode from its earlier session still exists. */
+/**
+ * Reports a server that considers itself leader of partition 1 because it found its own znode from an earlier session.
+ */
 function ownZnodeFacts({ events, lineOf }: RaceStep): Statement<RaceFact>[] {
   return (events as readonly TracedRaceEvent[]).flatMap((event, at): Statement<RaceFact>[] => {
     if (event.type !== "view" || event.partition !== 1) return [];

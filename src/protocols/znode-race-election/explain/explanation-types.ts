@@ -62,7 +62,7 @@ export type RaceFact =
 
 /** Statistics for one scenario step of the znode race: the watches, the attempts to create znodes, and the messages. */
 export interface StepStatistics {
-  /** Number of watches that were set in ZooKeeper before the scenario step. `after` is the number at its end. */
+  /** Number of watches in ZooKeeper when the scenario step begins. `after` is the number when it ends. */
   readonly before: number;
   readonly after: number;
   readonly fired: number;
@@ -72,13 +72,10 @@ export interface StepStatistics {
   readonly refused: number;
   /** Maps each sid to the number of leader znodes that the server created in this scenario step. */
   readonly won: ReadonlyMap<number, number>;
-  /**
-   * The attempts to create the leader znode of partition 1, in order of arrival. Each deletion of the znode starts a
-   * new `Race`.
-   */
+  /** The races to create the leader znode of partition 1. A new race starts whenever that znode is deleted. */
   readonly races: readonly Race[];
   readonly messages: number;
-  /** For each partition with a new leader, the first and the last replica to learn of it. */
+  /** For each partition that got a new leader: the first and the last replica that found out who leads. */
   readonly views: ReadonlyMap<number, LeaderDiscovery>;
   /** The trace lines of the first and last watch that fired. Empty if none fired. */
   readonly firedLines: readonly number[];
@@ -150,9 +147,7 @@ export function collectStepStatistics({ events, lineOf }: Section<TracedRaceEven
   return { before, after, fired, woken: [...woken], tried, refused, won, races: run, messages, views, firedLines };
 }
 
-/**
- * Records when a replica learns who leads a partition. If the partition gets another leader, the record starts again.
- */
+/** Records that a replica has learned who leads a partition. Only the first and the last such replica are kept. */
 function recordView(
   views: Map<number, LeaderDiscovery>,
   { sid, partition, leader, t }: Traced<"view">,

@@ -11,8 +11,7 @@ import type { LossReason } from "./en/explain-short.ts";
 import { messagesOf } from "./translations.ts";
 
 /**
- * The short explanation of znode-race: whose request arrived first, and what it cost to notify all replicas (the "herd
- * effect").
+ * The short explanation of znode-race: who created the leader znode first, and how many watches and messages it took.
  */
 export const shortExplanation: NonNullable<Presenter<TracedRaceEvent, RaceFact>["short"]> = {
   words: (language) => messagesOf(language).short.facts,

@@ -15,7 +15,7 @@ const shape = objectSchema(["objectSuchAs", "{ partitions: 1000 }"], {
   sessionTimeout: optional(sessionTimeout, "Session timeout in ms; default 6000"),
 });
 
-/** The scenario options of znode-race. Any cluster is valid, because the race does not depend on a server's data. */
+/** The options that znode-race adds to the scenario format, and the scenario fields that it ignores. */
 export const znodeRaceExtension: ProtocolExtension<RaceOptions> = {
   schema: shape,
   options: (data) => ({ partitions: 1, sessionTimeout: 6000, ...(data as v.InferOutput<typeof shape> | undefined) }),

@@ -4,8 +4,8 @@ import { pingIntervalMs, readTimeoutMs } from "./sessions.ts";
 import type { Store } from "./zookeeper-service-state.ts";
 
 /**
- * Whether all ZooKeeper sessions will stay as they are. Each running server must have a session that it can keep alive,
- * and no other session may exist.
+ * Whether it is certain that no ZooKeeper session will begin or expire. Every running server must have a healthy
+ * session, and no old session may be left.
  *
  * @param latencyMs the maximum message latency
  */

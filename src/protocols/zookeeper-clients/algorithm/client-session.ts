@@ -1,6 +1,6 @@
 /**
  * The client side of a ZooKeeper session (ClientCnxn): it connects, pings, and notices when ZooKeeper stops answering.
- * An election protocol passes every input to `clientStep` first, and then reacts to the result.
+ * Protocols such as Curator pass each message and timer to `clientStep` before they handle it themselves.
  */
 import type { Effect, Input, Message } from "../../../simulation/protocol-runner/protocol-interface.ts";
 import type { Reply, Request } from "./messages.ts";
@@ -10,7 +10,7 @@ export interface Client {
   readonly timeoutMs: number;
   /** The session id, or null if the client has no session or knows that it has expired. */
   readonly session: number | null;
-  /** True after two thirds of the session timeout without a message from ZooKeeper. The session may still be alive. */
+  /** True if ZooKeeper has been silent for two thirds of the session timeout. The session may still be alive. */
   readonly suspended: boolean;
   /**
    * Replies that arrived while the client was `suspended`. They are held back until ZooKeeper confirms that the session
@@ -32,7 +32,7 @@ export interface ClientStep {
   readonly replies: readonly Reply[];
 }
 
-/** Creates a client that has no session, as for a process that is down. */
+/** Creates a client that has no session yet. */
 export function newClient(timeoutMs: number): Client {
   return { timeoutMs, session: null, suspended: false, late: [] };
 }

@@ -13,7 +13,7 @@ export type Znode = {
   readonly data: string;
   /** Number of changes to the data so far (Stat.version). */
   readonly version: number;
-  /** Number of the transaction that created the znode (Stat.czxid), starting at 1. */
+  /** The zxid of the transaction that created the znode (Stat.czxid). The simulation counts transactions from 1. */
   readonly czxid: number;
 };
 
@@ -54,7 +54,7 @@ export type Request =
 /** A reply or notification from the ZooKeeper service to a client. */
 export type Reply =
   | { readonly kind: "connected"; readonly session: number }
-  /** The reply to a ping. Like the ping, it counts as a heartbeat. */
+  /** The reply to a ping. Like pings, it does not appear in the trace. */
   | { readonly kind: "pong" }
   /** A znode was created. `asked` is the requested path, without the counter of a sequential znode. */
   | { readonly kind: "created"; readonly path: string; readonly asked: string; readonly znode: Znode }
@@ -65,8 +65,11 @@ export type Reply =
       readonly znode: Znode | null;
     }
   /**
-   * A request failed. `reason` is `exists` (NodeExists), `none` (NoNode or NoWatcher), `version` (BadVersion) or
-   * `children` (NotEmpty). `znode` is the existing znode, if any.
+   * A request failed. `znode` is the znode at `path`, if there is one. Each `reason` stands for a ZooKeeper error:
+   * - `exists`: NodeExists
+   * - `none`: NoNode or NoWatcher
+   * - `version`: BadVersion
+   * - `children`: NotEmpty
    */
   | {
       readonly kind: "failed";

@@ -1,4 +1,4 @@
-/** The trace events of the ZooKeeper service. `held` is always the number of watches after the event. */
+/** The trace events of the ZooKeeper service. Their field `held` is the total number of watches after the event. */
 import type { WatchEventType } from "./messages.ts";
 
 export type ZnodeEvent =

@@ -21,8 +21,8 @@ export function readTimeoutMs(timeoutMs: number): number {
 }
 
 /**
- * Returns the range of time, in ms, that is left on a timer when the scenario starts. The timer has been running since
- * the client's last ping, whose exact time is unknown.
+ * Returns the minimum and maximum ms left on a timer when the scenario starts. The client's last ping started the
+ * timer, up to one ping interval earlier.
  *
  * @param durationMs the timer's full duration in ms, which must be at least the ping interval
  */
@@ -31,8 +31,8 @@ export function remainingIntervalRange(durationMs: number, timeoutMs: number): r
 }
 
 /**
- * Returns a group name for all timers that a session's last ping started. The simulation picks one random start time
- * for the whole group.
+ * Returns a group name for a session's initial timers. The same ping started all of them, so they must get the same
+ * random start time.
  */
 export function pingTimerKey(session: number): string {
   return `ping of session ${session}`;
@@ -44,7 +44,7 @@ export function timerOf(session: number): string {
   return `${timerPrefix}${session}`;
 }
 
-/** Restarts a session's expiry timer, as every message from its client does (SessionTrackerImpl.touchSession). */
+/** Restarts a session's expiry timer. Called for every message from the client (SessionTrackerImpl.touchSession). */
 export function touchSession(number: number, { timeoutMs }: Session): StoreEffect {
   return { kind: "timer", name: timerOf(number), ms: timeoutMs };
 }

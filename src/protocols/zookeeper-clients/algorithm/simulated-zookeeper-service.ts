@@ -69,7 +69,7 @@ export function storeWithLeader(store: Store, leadership: InitialLeadership): St
   return finishDraft(draft);
 }
 
-/** Handles one input of the ZooKeeper service. Inputs that do not concern it leave the store unchanged. */
+/** Handles one input of the ZooKeeper service, such as a client's request or a session's timeout. */
 export function storeStep<M extends Message>(store: Store, input: Input<M>): StoreStep {
   // Fast path: most inputs are pings, which do not change the store.
   if (input.kind === "message" && input.message.kind === "ping") {

@@ -16,7 +16,7 @@ export interface Store {
   readonly childWatches: Watches;
   /** Total number of data and child watches. */
   readonly held: number;
-  /** Number of children ever created under each path. Sequential znodes are numbered from it (Stat.cversion). */
+  /** Number of children ever created under each path (Stat.cversion). It becomes the next sequential znode's suffix. */
   readonly cversions: ShardedMap<number>;
   readonly lastSession: number;
   readonly lastZxid: number;
@@ -33,8 +33,7 @@ export type StoreStep = Step<Store, Reply, ZnodeEvent>;
 export type Draft = { -readonly [K in keyof Store]: Store[K] } & { readonly effects: StoreEffect[] };
 
 /**
- * Creates a mutable copy of the ZooKeeper service's state. Listing every field is many times faster in V8 than a spread
- * or rest pattern.
+ * Creates a mutable copy of the service's state. It names every field, because `...store` is many times slower in V8.
  */
 export function draftOf(store: Store): Draft {
   const { sessions, znodes, dataWatches, childWatches, held, cversions, lastSession, lastZxid } = store;

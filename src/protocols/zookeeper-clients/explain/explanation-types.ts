@@ -14,8 +14,8 @@ export type Timed<E> = E & { readonly t: number };
 export type SessionFact =
   | { readonly kind: "step"; readonly number: number; readonly of: number; readonly action: StepAction }
   /**
-   * The session of server `sid` expired, `since` ms after the server crashed. Without a crash, `since` counts from the
-   * start of the scenario step.
+   * The session of server `sid` expired. `since` is the time in ms since the server crashed, or since the scenario step
+   * began if it did not crash.
    */
   | {
       readonly kind: "expired";
@@ -43,9 +43,9 @@ export type SessionFact =
       readonly cut: boolean;
       readonly until: number | null;
     }
-  /** A note on fencing: how other systems can reject an old leader that still believes that it leads. */
+  /** A note on "fencing": how other systems can reject writes from an old leader that does not know it was replaced. */
   | { readonly kind: "fence" }
-  /** No server considered itself leader for `ms`, until `next` took over. */
+  /** There was no leader for `ms` milliseconds, until server `next` took over. */
   | { readonly kind: "gap"; readonly ms: number; readonly next: number }
   | { readonly kind: "nothing" }
   | { readonly kind: "simulated" };
@@ -94,8 +94,8 @@ function findCrashIndex<E extends OwnEvent>(events: readonly ProtocolEvent<E>[],
 }
 
 /**
- * Explains which servers learned in this scenario step that their session had expired. In the trace, such a server
- * opens a new session without having been restarted.
+ * Reports the servers that learned in this scenario step that their session had expired. In the trace, they open a new
+ * session although they did not restart.
  */
 export function expiryNoticeFacts<E extends OwnEvent>(
   trace: ProtocolTrace<E>,
@@ -120,20 +120,17 @@ export function expiryNoticeFacts<E extends OwnEvent>(
   });
 }
 
-/**
- * Sorts an explanation's sentences by time. Sentences about two simultaneous leaders, and those that cite no trace
- * line, come last.
- */
+/** Sorts an explanation's sentences by time. Sentences that have no trace line, or report a split brain, come last. */
 export function sortFacts<F extends { readonly kind: string }>(statements: readonly Statement<F>[]): Statement<F>[] {
   const lineOf = ({ fact, lines }: Statement<F>) => {
-    // For an expired session, the first cited line may be the crash. Sort by the expiry, which is the last line.
+    // A sentence about an expired session may refer to two trace lines: the crash and the expiry. Use the expiry.
     const line = fact.kind === "expired" ? lines.at(-1) : lines[0];
     return fact.kind === "two" ? Number.POSITIVE_INFINITY : (line ?? Number.POSITIVE_INFINITY);
   };
   return [...statements].sort((a, b) => (lineOf(a) < lineOf(b) ? -1 : lineOf(a) > lineOf(b) ? 1 : 0));
 }
 
-/** Finds the periods with two simultaneous leaders that begin in this scenario step. */
+/** Reports each time that a second server becomes leader in this scenario step while the first still leads. */
 export function leaderOverlapFacts<E extends OwnEvent>(
   trace: ProtocolTrace<E>,
   step: Step<ProtocolEvent<E>>,
@@ -157,8 +154,8 @@ export function leaderOverlapFacts<E extends OwnEvent>(
 }
 
 /**
- * Explains the periods with two simultaneous leaders in this scenario step. Adds a note on how to guard against them
- * (fencing).
+ * Reports the times in this scenario step when two servers led at once. Adds a note on how applications can protect
+ * their data in that case ("fencing").
  */
 export function overlapAndFencingFacts<E extends OwnEvent>(
   trace: ProtocolTrace<E>,

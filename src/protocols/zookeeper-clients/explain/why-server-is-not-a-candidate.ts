@@ -7,8 +7,9 @@ import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
 export type Absence = "off" | "down" | "stopped" | "paused" | "cut-off";
 
 /**
- * Returns why a server is absent from the election, such as "down" or "paused". Uses its state just before trace event
- * `index`. Returns undefined if the server is running and can reach ZooKeeper.
+ * Returns why a server cannot take part in the election, such as "down" or "paused". Returns undefined if it can.
+ *
+ * @param index the server's state is taken from just before this trace event
  */
 export function absenceOf<E extends AnyEvent>(view: TraceView<E>, sid: number, index: number): Absence | undefined {
   const status = view.servers.of(sid, index);
@@ -19,8 +20,8 @@ export function absenceOf<E extends AnyEvent>(view: TraceView<E>, sid: number, i
 }
 
 /**
- * Whether a server can reach ZooKeeper. In a network partition, ZooKeeper is on the largest side. On a tie, it is on
- * the first of the largest sides.
+ * Whether a server can reach ZooKeeper. In a network partition, ZooKeeper stays with the largest group of servers. On a
+ * tie, it stays with the group that is listed first.
  */
 function reachesZooKeeper<E extends AnyEvent>(view: TraceView<E>, sid: number, index: number): boolean {
   const change = view.steps.findLast(({ from, step: { action } }) => from < index && (action.partition || action.heal));

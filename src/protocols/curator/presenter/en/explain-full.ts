@@ -17,7 +17,7 @@ export interface CuratorFullMessages {
   readonly table: {
     readonly head: readonly string[];
     readonly happens: (happening: CuratorTraceEvent) => string;
-    /** Formats an event with its time since the start of the step. */
+    /** Formats an event with its time in the scenario step, such as "120 ms: crashes". */
     readonly after: (ms: number, what: string) => string;
     readonly watches: (fired: number, held: string) => string;
     readonly turnsHead: readonly string[];
@@ -27,7 +27,6 @@ export interface CuratorFullMessages {
 
 const others = (n: number) => (n === 1 ? "The other server was" : `The other ${n} servers were`);
 
-/** The English messages of Curator's full explanation and tables. */
 export const en: CuratorFullMessages = {
   facts: {
     ...sessions,

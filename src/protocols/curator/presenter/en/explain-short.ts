@@ -6,8 +6,12 @@ import { en as sessions } from "../../../zookeeper-clients/presenter/en/explain-
 import type { CuratorFact } from "../../explain/explanation-types.ts";
 
 /**
- * Why a server is not the leader. `behind`: it is later in the queue. `back`: it led before and has queued again.
- * `waits`: it is waiting for its turn. `gone`: it has left the election. `outside`: it has no znode.
+ * Why a server is not the leader:
+ * - `behind`: it is further back in the queue
+ * - `back`: it was the leader, and has joined the queue again
+ * - `waits`: it is waiting for its turn (LeaderSelector)
+ * - `gone`: it has left the election
+ * - `outside`: it has no znode
  */
 export type LossReason = Absence | "behind" | "back" | "waits" | "gone" | "outside";
 
@@ -15,11 +19,10 @@ export type LossReason = Absence | "behind" | "back" | "waits" | "gone" | "outsi
 export interface CuratorShortMessages {
   readonly facts: ShortFactMessages<CuratorFact>;
   readonly why: (why: LossReason) => ServerGroupFact["text"];
-  /** Describes a `close` command as a clause. Returns undefined if the step has none. */
+  /** Describes a `close` command, such as "S3 closes its latch". Returns undefined for anything else. */
   readonly command: (command: unknown) => string | undefined;
 }
 
-/** The English messages of Curator's short explanation. */
 export const en: CuratorShortMessages = {
   command: closes,
   facts: {

@@ -2,7 +2,6 @@ import { servers, serversInOrder } from "../../../../locales/zh-CN/grammar.ts";
 import { zhCN as sessions } from "../../../zookeeper-clients/presenter/zh-CN/explain-full.ts";
 import type { CuratorFullMessages } from "../en/explain-full.ts";
 
-/** The simplified Chinese messages of Curator's full explanation and tables. */
 export const zhCN: CuratorFullMessages = {
   facts: {
     ...sessions,

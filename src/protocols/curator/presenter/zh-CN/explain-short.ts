@@ -3,7 +3,6 @@ import { servers, serversInOrder } from "../../../../locales/zh-CN/grammar.ts";
 import { zhCN as sessions } from "../../../zookeeper-clients/presenter/zh-CN/explain-short.ts";
 import type { CuratorShortMessages } from "../en/explain-short.ts";
 
-/** The simplified Chinese messages of Curator's short explanation. */
 export const zhCN: CuratorShortMessages = {
   command: closes,
   facts: {

@@ -11,8 +11,7 @@ import { messagesOf } from "../translations.ts";
 import { buildAttemptRows, describeChoice } from "./rows.ts";
 
 /**
- * Renders Elasticsearch's election table, with one row per election attempt. The reasons for the result follow below
- * it.
+ * Renders Elasticsearch's election table, with one row per election attempt, followed by the reasons for the result.
  */
 export function renderZenElectionTable(trace: ZenTrace, options: ElectionTableOptions): Block[] {
   const words = messagesOf(options.language).electionTable;

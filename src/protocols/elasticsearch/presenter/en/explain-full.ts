@@ -152,7 +152,7 @@ const facts: FactMessages<ZenFact> = {
     "Shards and their copies, which receive the writes, are not simulated. Real nodes refuse writes while there is no master (discovery.zen.no_master_block). A real master that shuts down cleanly notifies its nodes, so the election begins at once. In the simulation, a crash has the same effect. From version 1.4 until a fix in May 2018, two masters that met behaved differently. The master that received the pings stayed master, even if its cluster state was older. The simulation also makes two simplifications. It uses the sids as node ids, although real node ids are random strings. It uses the master's pings as a heartbeat, although real nodes also ping the master regularly.",
 };
 
-/** Short reasons for a failed attempt, for table cells. */
+/** Short texts for table cells that say why a node failed to join a master or to become master. */
 const failures: Record<Extract<ZenFact, { kind: "again" }>["why"], (chosen: number) => string> = {
   refused: () => "refused",
   "no-answer": () => "no answer",
@@ -177,7 +177,7 @@ export const en = {
     return why === "unreachable" ? `S${chosen}, no answer` : `S${chosen}`;
   },
   times: (count: number) => `${count} times`,
-  /** Describes what `count` nodes did after a ping round. `event` is undefined if nothing else happened in the step. */
+  /** Describes what `count` nodes did after a ping round, such as "follow S1". `event` is their next trace event. */
   came: (event: ZenEvent | undefined, count: number): string => {
     const verb = (stem: string) => (count === 1 ? `${stem}s` : stem);
     if (event === undefined) return `${verb("keep")} pinging`;

@@ -5,7 +5,6 @@ import type { ShortFactMessages } from "../../../api/protocol-output-interface.t
 import type { ZenFact } from "../../explain/explanation-types.ts";
 import { en as inTable } from "./election-table.ts";
 
-/** The English messages of Elasticsearch's short explanation. */
 export const en: ShortFactMessages<ZenFact> = {
   ...inTable.reasons,
   master({ sid, sees: visibleNodes, newest, alike, need, eligible }) {

@@ -15,7 +15,6 @@ export const steppedDown = {
   "told-to": () => "另一个 master 要求它退位",
 };
 
-/** The simplified Chinese messages of Elasticsearch's election table. */
 export const zhCN: ZenElectionTableMessages = {
   seen: "可见",
   count: (have, of, check) => `${have}/${of}${check === undefined ? "" : " 足够"}`,

@@ -145,7 +145,6 @@ const failures: Record<Extract<ZenFact, { kind: "again" }>["why"], (chosen: numb
   "failed-to-publish": () => "确认的节点不够",
 };
 
-/** The simplified Chinese messages of Elasticsearch's full explanation and tables. */
 export const zhCN: ZenFullMessages = {
   facts,
   decides: "集群状态最新的节点，相同则 id 最小者；在场节点须达到 minimum_master_nodes（5.0 到 6.8）",

@@ -5,7 +5,6 @@ import type { ShortFactMessages } from "../../../api/protocol-output-interface.t
 import type { ZenFact } from "../../explain/explanation-types.ts";
 import { zhCN as inTable } from "./election-table.ts";
 
-/** The simplified Chinese messages of Elasticsearch's short explanation. */
 export const zhCN: ShortFactMessages<ZenFact> = {
   ...inTable.reasons,
   master({ sid, sees, newest, alike, need, eligible }) {

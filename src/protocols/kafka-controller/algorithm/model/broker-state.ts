@@ -23,24 +23,20 @@ export interface Replica {
   readonly led: LeaderPartitionState | null;
 }
 
-/** The extra state that a partition's leader keeps. */
 export interface LeaderPartitionState {
   readonly replicas: readonly number[];
   readonly isr: readonly number[];
-  /**
-   * The new list of in-sync replicas while the leader is writing it to ZooKeeper, or else null. During the write, a
-   * commit needs every replica on either list, old or new.
-   */
+  /** The new list of in-sync replicas that the leader is writing to ZooKeeper. Null if no write is in progress. */
   readonly asked: readonly number[] | null;
   readonly controllerEpoch: number;
   readonly target: readonly number[] | null;
   /** Version of the partition's znode. */
   readonly version: number;
-  /** The log end offset at the time when this replica became leader. */
+  /** The length of this replica's log (log end offset) when it became leader. */
   readonly began: number;
   /**
-   * Each follower's progress: `end` is the offset that it last reported, and `sent` is how far the leader has sent
-   * records.
+   * Each follower's progress, by sid. The follower has confirmed the records up to offset `end`. The leader has sent it
+   * the records up to offset `sent`.
    */
   readonly followers: ReadonlyMap<number, { readonly end: number; readonly sent: number }>;
 }
@@ -57,14 +53,14 @@ export type Task =
   | { readonly kind: "back"; readonly brokers: ReadonlyMap<number, number> }
   | { readonly kind: "preferred"; readonly partitions: readonly string[] | null }
   | { readonly kind: "reassign"; readonly targets: Readonly<Record<string, readonly number[]>> }
-  /** The in-sync replicas of a partition changed during its reassignment. */
+  /** A partition is moving to other brokers. The controller must check whether the new replicas are in sync. */
   | { readonly kind: "moving"; readonly partition: string }
   | { readonly kind: "shut-down"; readonly broker: number };
 
 /** The task that the controller is working on, with its progress. */
 export interface ActiveTask {
   readonly task: Task;
-  /** The znode paths for which the controller is waiting for ZooKeeper's reply. */
+  /** The paths of the znodes whose reads or writes ZooKeeper has not answered yet. */
   readonly awaited: ShardedMap<true>;
   /** The brokers found under /brokers/ids so far. Maps each sid to the creation zxid of its znode. */
   readonly found: ReadonlyMap<number, number>;
@@ -89,7 +85,9 @@ export interface PendingStateWrite {
 
 export interface Controller {
   readonly epoch: number;
-  /** The live brokers. Maps each sid to the creation zxid of its znode (the broker epoch, since Kafka 2.2). */
+  /**
+   * The live brokers, by sid. The value is the zxid that created the broker's znode ("broker epoch" since Kafka 2.2).
+   */
   readonly live: ReadonlyMap<number, number>;
   readonly leaving: ReadonlySet<number>;
   /** Each partition's state as last read from or written to ZooKeeper. */
@@ -98,10 +96,7 @@ export interface Controller {
   readonly work: ActiveTask | null;
 }
 
-/**
- * Who wrote a partition's state to ZooKeeper: the controller, or the partition's leader. A number is that leader's
- * epoch.
- */
+/** Who wrote a partition's state: the controller, or the partition's leader (identified by its leader epoch). */
 export type Writer = "controller" | number;
 
 export interface ShutdownState {
@@ -126,15 +121,15 @@ export interface Broker {
   readonly epoch: number;
   readonly replicas: ReadonlyMap<string, Replica>;
   /**
-   * If not null, only these followers receive new records. A scenario's `write` step sets this limit, and the next step
-   * removes it.
+   * The only followers that may receive new records, or null for all followers. A scenario's `write` step can set this
+   * limit, which lasts until the next step.
    */
   readonly reach: readonly number[] | null;
   /** Followers that have not fetched for replicaLagMs. */
   readonly lagging: ReadonlySet<number>;
   /**
-   * The partition state writes that ZooKeeper has not answered yet, by path, oldest first. Each entry says whether this
-   * broker wrote as controller or as partition leader.
+   * For each partition's znode, the writes that ZooKeeper has not answered yet, oldest first. Each entry says whether
+   * this broker wrote as controller or as partition leader.
    */
   readonly writers: ShardedMap<readonly Writer[]>;
   readonly controller: Controller | null;
@@ -190,8 +185,8 @@ export function sendToZooKeeper(draft: Draft, make: (session: number) => KafkaMe
 }
 
 /**
- * Asks ZooKeeper to write a partition's state, if the znode still has `version`. Returns false if the broker has no
- * session.
+ * Asks ZooKeeper to write a partition's state. The write fails if the znode's version is no longer `version`. Returns
+ * false, without sending, if the broker has no session.
  */
 export function requestStateWrite(
   draft: Draft,
@@ -208,8 +203,8 @@ export function requestStateWrite(
 }
 
 /**
- * Removes the oldest pending write to `path`, which ZooKeeper has just answered. Returns who sent it: the controller or
- * the partition leader.
+ * Marks the oldest unanswered write to `path` as answered. Returns the role in which the broker sent that write:
+ * controller or partition leader.
  */
 export function takeWriter(draft: Draft, path: string): Writer | undefined {
   const [first, ...rest] = draft.writers.get(path) ?? [];

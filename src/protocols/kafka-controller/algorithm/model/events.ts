@@ -49,10 +49,11 @@ export type KafkaEvent =
       readonly type: "controller";
       readonly sid: number;
       /**
-       * What happened in the controller election:
-       * - `attempt`: the broker tries to create /controller
-       * - `resigned`: it stops being the controller
-       * - `resigned` with the reason `epoch-raised`: it failed to become the controller
+       * What happened to the broker in the controller election:
+       * - `attempt`: it tries to create /controller
+       * - `lost-race`: another broker created /controller first
+       * - `elected`: it became the controller
+       * - `resigned`: it gave up the role. With the reason `epoch-raised`, it gave up before its election was complete.
        */
       readonly change: "attempt" | "lost-race" | "elected" | "resigned";
       /** The broker's controller epoch, or null if it has none. */
@@ -84,8 +85,8 @@ export type KafkaEvent =
       /** The partition's leader epoch. */
       readonly epoch: number;
       /**
-       * The rule that chose the partition's leader (Kafka's PartitionLeaderSelector). Null if only the lists of
-       * replicas changed.
+       * The rule that chose the partition's leader (Kafka's PartitionLeaderSelector). Null if the replicas changed but
+       * no leader had to be chosen.
        */
       readonly selector: Selector | null;
       readonly reason: PartitionChangeReason;

@@ -21,7 +21,9 @@ export interface PartitionFetchRequest {
   readonly partition: string;
   /** The leader epoch that the follower knows. */
   readonly epoch: number;
-  /** The offset of the next record that the follower needs. `last` is the leader epoch of its newest record. */
+  /**
+   * The offset of the next record that the follower needs. `last` is the leader epoch of the follower's last record.
+   */
   readonly offset: number;
   readonly last: number;
 }
@@ -35,7 +37,6 @@ export interface PartitionFetchResponse {
   readonly diverging?: { readonly epoch: number; readonly end: number };
 }
 
-/** An RPC from the controller to a broker. */
 export type ControllerRpc =
   | {
       readonly kind: "LeaderAndIsr";
@@ -61,8 +62,7 @@ export type BrokerMessage =
   | { readonly kind: "ControlledShutdown" }
   | { readonly kind: "ControlledShutdownResponse"; readonly remaining: readonly string[] }
   /**
-   * A follower asks its leader for records, listing only the partitions that changed. An empty list serves as a
-   * heartbeat.
+   * A follower asks its leader for new records. With no partitions, the request only shows that the follower is alive.
    */
   | { readonly kind: "Fetch"; readonly partitions: readonly PartitionFetchRequest[] }
   | {
@@ -71,9 +71,7 @@ export type BrokerMessage =
       readonly refused: readonly string[];
     };
 
-/**
- * Why the controller writes a partition's state. It is attached to the write only for the trace; ZooKeeper ignores it.
- */
+/** Why the controller changed a partition's state. The reason travels with the write so that the trace can show it. */
 export interface StateWriteReason {
   readonly selector: Selector | null;
   readonly reason: PartitionChangeReason;

@@ -1,7 +1,8 @@
 /**
- * The five rules by which Kafka's controller picks a partition's leader (the PartitionLeaderSelectors of 0.8 to 1.0).
- * The code follows 1.0. Later versions have the same rules in PartitionLeaderElectionAlgorithms. Kafka 0.8.1 tries
- * replicas in the order of `isr` instead of `replicas`.
+ * The five rules by which Kafka's controller picks a partition's leader.
+ *
+ * The code follows the PartitionLeaderSelector classes of Kafka 1.0. Later versions have the same rules in
+ * PartitionLeaderElectionAlgorithms. Kafka 0.8.1 differs: it tries the replicas in the order of the in-sync list.
  */
 
 export interface PartitionState {
@@ -23,8 +24,9 @@ export type Choice<Why extends string> =
 type Live = ReadonlySet<number>;
 
 /**
- * Replaces a failed leader with the first replica that is live and in sync (OfflinePartitionLeaderSelector). If there
- * is none, `unclean` allows the first live replica to lead. The records that it lacks are then lost.
+ * Replaces a failed leader with the first replica that is live and in sync (OfflinePartitionLeaderSelector).
+ *
+ * @param unclean whether an out-of-sync replica may lead as a last resort, although records are then lost
  */
 export function selectOffline(
   { replicas, isr }: PartitionState,
@@ -40,8 +42,8 @@ export function selectOffline(
 }
 
 /**
- * Selects a leader for a partition that moves to `target`: the first of those brokers that is live and in sync
- * (ReassignedPartitionLeaderSelector).
+ * Selects a leader for a partition that is moving to the brokers in `target`. The first of them that is live and in
+ * sync wins (ReassignedPartitionLeaderSelector).
  */
 export function selectReassigned(
   { isr }: PartitionState,
@@ -80,17 +82,15 @@ export function selectControlledShutdown(
   return leader === undefined ? { none: "no-other-in-sync" } : { leader, isr: left };
 }
 
-/**
- * Leaves a partition's leader and in-sync replicas unchanged. This is Kafka's NoOpLeaderSelector, a default that Kafka
- * never uses for an election.
- */
+/** Leaves a partition's leader and in-sync replicas unchanged (Kafka's NoOpLeaderSelector). */
 export function selectNoOp({ leader, isr }: PartitionState): Choice<"offline"> {
   return leader === null ? { none: "offline" } : { leader, isr };
 }
 
 /**
- * Removes the dead brokers `gone` from a partition's in-sync replicas. A dead leader becomes null. The last in-sync
- * replica always stays, so that it can lead when it returns (ReplicaStateMachine.removeReplicasFromIsr, since 1.1).
+ * Removes the dead brokers `gone` from a partition's in-sync replicas. If the leader is dead, `leader` becomes null.
+ * The list is never emptied: its last replica stays, so that it can lead when it returns. See
+ * ReplicaStateMachine.removeReplicasFromIsr (since Kafka 1.1).
  */
 export function withoutReplicas<P extends PartitionState>(partition: P, gone: readonly number[]): P {
   if (gone.length === 0) return partition;

@@ -72,8 +72,8 @@ export function appendBatch(log: ReplicaLog, batch: Batch): ReplicaLog {
 }
 
 /**
- * Checks whether a follower's log conflicts with the leader's. Returns null if not. Otherwise returns where `epoch`, or
- * the nearest earlier epoch, ends in the leader's log.
+ * Checks whether a follower has records that conflict with the leader's log. Returns null if it has none. Otherwise
+ * returns the epoch and offset that tell the follower where to truncate its log.
  *
  * @param epoch the leader epoch of the follower's last record
  * @param end the follower's log end offset

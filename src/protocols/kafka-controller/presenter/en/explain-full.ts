@@ -9,7 +9,7 @@ const partitions = ({ count, names }: Alike) =>
   count <= names.length ? list(names) : `${count} partitions (${names.join(", ")} …)`;
 const who = (leader: number | null) => (leader === null ? "nobody" : `S${leader}`);
 
-/** The class name of each leader selector in Kafka 0.8 to 1.0. */
+/** For each rule that picks a partition's leader, the name of its class in Kafka 0.8 to 1.0. */
 export const classOf: Record<Selector, string> = {
   offline: "OfflinePartitionLeaderSelector",
   reassigned: "ReassignedPartitionLeaderSelector",
@@ -237,7 +237,6 @@ export const words: FactMessages<KafkaFact> = {
     "As in Kafka up to 2.0, a broker creates /controller, and then raises /controller_epoch with a version check. As in 0.11 and later, logs are truncated by leader epoch. As in 2.3 and later, a new controller removes failed replicas from the in-sync replicas. Before 2.3, each partition leader removed them after replica.lag.time.max.ms. In the simulation, a slow follower is out of sync after replica.lag.time.max.ms. Real Kafka checks only twice in that time, so it can take up to 50 % longer. The selector names are class names from Kafka 0.8 to 1.0. Since 1.1, the selectors are functions in PartitionLeaderElectionAlgorithms. A fifth selector, NoOpLeaderSelector, is a default that no election uses. A controller writes a partition's state only in the session that owns /controller, and only if the state's version has not changed since the controller read it. Transactions, quotas and client behaviour after a failed write are not simulated. Neither is min.insync.replicas, which makes a leader refuse acks=all writes if too few replicas are in sync.",
 };
 
-/** The English messages of Kafka's tables. */
 export const tableWords: KafkaTableMessages = {
   race: ["broker", "tries after", "outcome"],
   won: (epoch) => `creates the znode, controller epoch ${epoch}`,

@@ -9,8 +9,11 @@ import type { Alike, KafkaFact, ReplicaState } from "../../explain/explanation-t
 import { describeDataLoss, words } from "./explain-full.ts";
 
 /**
- * Why a broker is not the controller. `late`: it lost the race. `taken`: /controller already existed. `before`: it is a
- * former controller. `back`: it was down during the election.
+ * Why a broker is not the controller:
+ * - `late`: it lost the race to create /controller
+ * - `taken`: /controller already existed
+ * - `before`: it is a former controller
+ * - `back`: it was down during the election
  */
 export type LossReason = Away | "late" | "taken" | "before" | "back";
 
@@ -18,16 +21,14 @@ export type LossReason = Away | "late" | "taken" | "before" | "back";
 export interface KafkaShortMessages {
   readonly facts: ShortFactMessages<KafkaFact>;
   readonly why: (why: LossReason) => string;
-  /** Describes a step's command as a clause. Returns undefined if the step has no command. */
+  /** Describes a scenario step's command, such as "S2 shuts down cleanly". Undefined if the step has no command. */
   readonly command: (action: StepAction) => string | undefined;
   /**
-   * Returns the row label in the election table for a scenario step's command. Returns undefined if the step has no
-   * command.
+   * Returns a short form of a scenario step's command, to label its table row. Undefined if the step has no command.
    */
   readonly label: (action: StepAction) => string | undefined;
   /** The lines that state the election rule. They are printed above the election table. */
   readonly above: (withEpochs: boolean) => readonly string[];
-  /** Heading of the table of partition leaders. */
   readonly partitionLeaders: string;
   readonly partitionsLed: (count: number) => string;
   /** Cell text with a partition's leader and in-sync replicas. */
@@ -100,7 +101,6 @@ function commandText({ command }: StepAction): string | undefined {
   return list(moves.map(([name, sids]) => `partition ${name} is reassigned to ${list(sids.map((sid) => `S${sid}`))}`));
 }
 
-/** The English messages of Kafka's short explanation. */
 export const en: KafkaShortMessages = {
   command: commandText,
   label: (action) => {

@@ -13,7 +13,7 @@ export interface KafkaTableMessages {
   readonly nobody: string;
   readonly why: Readonly<Record<PartitionChangeReason, string>>;
   readonly selectors: Readonly<Record<Selector, string>>;
-  /** Formats the reason for a change together with the selector that was used. */
+  /** Formats the rule that picked a partition's leader, and the reason. Example: "preferred: first replica". */
   by(selector: Selector, why: string): string;
   /** Joins several reasons for one table cell. */
   reasons(texts: readonly string[]): string;
@@ -23,8 +23,8 @@ export interface KafkaTableMessages {
   more(count: number): string;
   readonly counts: readonly [broker: string, before: string, now: string];
   /**
-   * Reports how many watches on /controller were triggered. `ofController` is true if `held` includes the controller's
-   * watch on /brokers/ids.
+   * Reports how many watches fired when /controller was `deleted` and `created`, and how many remain (`held`).
+   * `ofController` adds a remark that one of them is the controller's watch on /brokers/ids.
    */
   watches(deleted: number, created: number, held: number, ofController: boolean): string;
   ended(sid: number, ms: number, controller: boolean): string;

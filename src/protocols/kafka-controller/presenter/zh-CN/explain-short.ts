@@ -56,7 +56,6 @@ function commandText({ command }: StepAction): string | undefined {
   return moves.map(([name, sids]) => `分区 ${name} 要迁移到 ${serversInOrder(sids)}`).join("，");
 }
 
-/** The simplified Chinese messages of Kafka's short explanation. */
 export const zhCN: KafkaShortMessages = {
   command: commandText,
   label: (action) => {

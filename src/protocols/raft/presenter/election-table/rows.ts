@@ -11,7 +11,7 @@ interface Context {
   readonly check: string;
 }
 
-/** If the terms without a winner need more table rows than this, all those rows except the first are merged. */
+/** Maximum number of table rows for failed terms. With more, the first row stays and the rest are merged into one. */
 const maxFailedRows = 3;
 
 /**
@@ -45,10 +45,7 @@ function labelOf(rounds: readonly Round[], words: RaftElectionTableMessages): st
   return rounds.every(({ pre }) => pre) ? words.before(last) : words.terms(first, last);
 }
 
-/**
- * Returns a string that describes how a voting round looks in the election table. Rounds with equal strings can share a
- * row.
- */
+/** Returns a key for merging table rows. Two voting rounds get the same key if their rows would look the same. */
 function rowKeyOf(round: Round, { run, words }: Context): string {
   const { cells, most, wins } = answersOf([round], run, words);
   const sorted = [...cells].sort(([a], [b]) => a - b).map(([sid, { text }]) => `${sid} ${text}`);
@@ -87,8 +84,8 @@ function answersOf(rounds: readonly Round[], { majority }: RaftRun, words: RaftE
 }
 
 /**
- * Writes each voter's answer into the `cells` of a table row. If a voter answered several candidates, a granted vote is
- * shown rather than a refusal.
+ * Writes each voter's answer into the `cells` of a table row. If a voter refused one candidate but voted for another,
+ * its cell shows the vote.
  */
 function addAnswerCells(
   { event, ballots }: Candidacy,

@@ -5,7 +5,7 @@ import type { Answer, Entries, RaftFact } from "../../explain/explanation-types.
 export const entries = ({ first, last }: Pick<Entries, "first" | "last">) =>
   first === last ? `entry ${first}` : `entries ${first} to ${last}`;
 
-/** Returns a sentence that compares the log of candidate `sid` with the newer logs of the voters that refused it. */
+/** Returns a sentence that says how candidate `sid`'s log is older than the logs of the voters that refused it. */
 export function describeOlderLog(sid: number, { sids, end, candidate }: Answer): string {
   const voters = shortServers(sids);
   if (candidate.index === 0)
@@ -34,7 +34,7 @@ export const en = {
   would: "would",
   waits: "waits",
 
-  /** The first line of the legend. `term` is the term of the first leader shown, and is used as the example. */
+  /** The first line above the table: how many votes are needed, and what a cell such as "LEADS t2" means. */
   needed: (voters: number, need: number, term: number) =>
     `${plural(voters, "server")}, so ${need} vote${pluralForm(need, " is", "s are")} needed. "LEADS t${term}" means leader in term ${term}.`,
   rule: "If a server hears from no leader within a random timeout, it becomes a candidate in a new term. Each server votes for the first candidate of a term, unless the candidate's log is older than its own.",

@@ -11,15 +11,15 @@ function range({ first, last }: Entries): string {
 }
 
 /**
- * Returns a sentence about `count` log entries that were not committed in the scenario step that wrote them. `later` is
- * the number of the step that committed them, if any.
+ * Returns a sentence such as "The entries are not committed until step 3." `later` is the scenario step that commits
+ * them, if any.
  */
 function unfinished(count: number, later: number | undefined): string {
   const subject = pluralForm(count, "The entry is", "The entries are");
   return later === undefined ? `${subject} not committed.` : `${subject} not committed until step ${later}.`;
 }
 
-/** Returns a clause that explains how a group of voters answered a candidate. */
+/** Describes how a group of voters answered a candidate, such as "S2 has already voted for S3". */
 function refusal({ sids, why, end, term, votedFor, leader, candidate }: Answer): string {
   const many = sids.length > 1;
   const [sid] = sids;
@@ -44,7 +44,7 @@ function refusal({ sids, why, end, term, votedFor, leader, candidate }: Answer):
 /** Returns one sentence per group of voters that refused a candidate. Each sentence starts with a space. */
 const refusals = (answers: readonly Answer[]) => answers.map((answer) => ` ${refusal(answer)}.`).join("");
 
-/** Describes the last entry of a server's log, spelling out what the notation (term, index) means. */
+/** Describes where a log ends, such as "ends at (term 2, index 5)". */
 const logEnd = (end: End) => (end.index === 0 ? "is empty" : `ends at (term ${end.term}, index ${end.index})`);
 
 /** Returns a sentence that compares the winner's log with the logs of the servers that voted for it. */

@@ -5,7 +5,6 @@ import type { ShortFactMessages } from "../../../api/protocol-output-interface.t
 import type { RaftFact } from "../../explain/explanation-types.ts";
 import { en as inTable } from "./election-table.ts";
 
-/** The English messages of Raft's short explanation. */
 export const en: ShortFactMessages<RaftFact> = {
   ...inTable.reasons,
   leads({ leader, term, votes, of: total, behind, split }) {

@@ -13,7 +13,6 @@ export function older({ sids, end, candidate }: Answer): string {
     : `它的最后条目属于 term ${candidate.term}，${servers(sids)} 的属于 term ${end.term}`;
 }
 
-/** The simplified Chinese messages of Raft's election table. */
 export const zhCN: RaftElectionTableMessages = {
   votes: "得票",
   count: (have, of, check) => `${have}/${of}${check === undefined ? "" : " 过半"}`,

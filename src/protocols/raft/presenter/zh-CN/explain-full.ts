@@ -11,10 +11,7 @@ function range({ first, last }: Entries): string {
   return first === last ? `条目 ${first}` : `条目 ${first} 到 ${last}`;
 }
 
-/**
- * Describes log entries that were not committed in the scenario step that wrote them. `later` is the number of the step
- * that committed them, if any.
- */
+/** Returns "not committed", or "not committed until step N" if the `later` scenario step commits the log entries. */
 function unfinished(later: number | undefined): string {
   return later === undefined ? "没有提交" : `到第 ${later} 步才提交`;
 }
@@ -154,7 +151,6 @@ export const words: FactMessages<RaftFact> = {
     "没有模拟的：快照和成员变更（§6、§7）；论文自己防止干扰 Leader 的办法，即在最短选举超时之内收到过 Leader 消息的服务器，不理会拉票请求及其 term（§6）；以及 Leader 收不到过半服务器的消息时自行退位（etcd 的 check quorum）。",
 };
 
-/** The simplified Chinese messages of Raft's tables. */
 export const tables: RaftTableMessages = {
   term: (term) => `term ${term}`,
   before: (term) => `term ${term} 之前的 pre-vote`,

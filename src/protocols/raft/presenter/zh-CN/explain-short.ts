@@ -5,7 +5,6 @@ import type { ShortFactMessages } from "../../../api/protocol-output-interface.t
 import type { RaftFact } from "../../explain/explanation-types.ts";
 import { zhCN as inTable } from "./election-table.ts";
 
-/** The simplified Chinese messages of Raft's short explanation. */
 export const zhCN: ShortFactMessages<RaftFact> = {
   ...inTable.reasons,
   leads({ leader, term, votes, of, behind, split }) {

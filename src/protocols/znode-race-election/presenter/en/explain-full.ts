@@ -3,12 +3,12 @@ import type { FactMessages } from "../../../api/protocol-output-interface.ts";
 import { en as sessions } from "../../../zookeeper-clients/presenter/en/explain-full.ts";
 import type { RaceFact } from "../../explain/explanation-types.ts";
 
-/** A row in the first partition's event table. Servers with the same event in the same millisecond share a row. */
+/** A row in the table of what happened to partition 1. Servers that do the same thing at the same time share a row. */
 export type Row =
   | { readonly kind: "crash" | "connects" | "fires" | "first" | "leads" | "learns" | "watches" }
   | { readonly kind: "late" | "reads"; readonly leader: number | null }
   | { readonly kind: "breaks"; readonly of: number; readonly dropped: number }
-  /** The session of server `of` expired, which deleted `znodes` znodes. */
+  /** The session of server `of` expired. `znodes` counts the znodes that were deleted with it. */
   | { readonly kind: "expires"; readonly of: number; readonly znodes: number };
 
 /** The messages that every language must provide for `explain --full` and the tables of the znode-race protocol. */
@@ -30,7 +30,6 @@ export interface RaceFullMessages {
 
 const watches = (n: number) => (n === 1 ? "1 watch" : `${n} watches`);
 
-/** The English messages for `explain --full` and the tables of the znode-race protocol. */
 export const en: RaceFullMessages = {
   facts: {
     ...sessions,

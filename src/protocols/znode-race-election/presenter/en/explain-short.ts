@@ -6,8 +6,10 @@ import { en as sessions } from "../../../zookeeper-clients/presenter/en/explain-
 import type { RaceFact } from "../../explain/explanation-types.ts";
 
 /**
- * Why a server is not the leader. `late`: it lost the race. `before`: it is a former leader. `taken`: the znode already
- * existed.
+ * Why a server is not the leader:
+ * - `late`: it lost the race to create the leader znode
+ * - `before`: it is a former leader
+ * - `taken`: the leader znode already existed
  */
 export type LossReason = Absence | "late" | "before" | "taken";
 
@@ -17,7 +19,6 @@ export interface RaceShortMessages {
   readonly why: (why: LossReason) => string;
 }
 
-/** The English messages for the short explanation of the znode-race protocol. */
 export const en: RaceShortMessages = {
   facts: {
     ...sessions.facts,

@@ -2,7 +2,6 @@ import { servers, serversInOrder } from "../../../../locales/zh-CN/grammar.ts";
 import { zhCN as sessions } from "../../../zookeeper-clients/presenter/zh-CN/explain-full.ts";
 import type { RaceFullMessages } from "../en/explain-full.ts";
 
-/** The simplified Chinese messages for `explain --full` and the tables of the znode-race protocol. */
 export const zhCN: RaceFullMessages = {
   facts: {
     ...sessions,

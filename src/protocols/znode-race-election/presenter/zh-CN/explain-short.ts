@@ -3,7 +3,6 @@ import { servers } from "../../../../locales/zh-CN/grammar.ts";
 import { zhCN as sessions } from "../../../zookeeper-clients/presenter/zh-CN/explain-short.ts";
 import type { RaceShortMessages } from "../en/explain-short.ts";
 
-/** The simplified Chinese messages for the short explanation of the znode-race protocol. */
 export const zhCN: RaceShortMessages = {
   facts: {
     ...sessions.facts,

@@ -43,7 +43,9 @@ export function ownerAt<E extends AnyEvent>(
   return last.event.change === "created" ? last.event.owner : null;
 }
 
-/** Builds a row of the election table for each deletion of the znode at `path`, and for each race to create it. */
+/**
+ * Builds election table rows about the znode at `path`: one when it is deleted, and one when servers race to create it.
+ */
 export function buildZnodeRows<E extends AnyEvent>(
   view: TraceView<E>,
   range: Range,

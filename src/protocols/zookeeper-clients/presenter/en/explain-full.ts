@@ -2,7 +2,7 @@ import { en as tables } from "../../../../locales/en/vote-tables.ts";
 import type { FactMessages } from "../../../api/protocol-output-interface.ts";
 import type { SessionFact } from "../../explain/explanation-types.ts";
 
-/** English messages about sessions and overlapping leaders, shared by the full explanations of the znode recipes. */
+/** English messages about sessions and split brain, for the full explanations of Curator and znode-race. */
 export const en: FactMessages<SessionFact> = {
   step: ({ number, of, action }) => tables.step(number, of, action),
   expired({ sid, crashed, since, timeout, znodes }) {

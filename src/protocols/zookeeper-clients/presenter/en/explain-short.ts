@@ -10,21 +10,18 @@ import type { Absence } from "../../explain/why-server-is-not-a-candidate.ts";
 /** The messages about ZooKeeper sessions that every language must provide for short explanations. */
 export interface SessionShortMessages {
   readonly facts: ShortFactMessages<SessionFact>;
-  /** Describes a step as a sentence. `command` is the clause that describes a protocol-specific command. */
+  /** Describes a scenario step as a sentence. For a command such as Curator's `close`, pass its text in `command`. */
   readonly step: (action: StepAction, command?: string) => string;
   /** Describes why a server could not take part in the election. */
   readonly away: (standing: Absence) => string;
 }
 
-/**
- * Describes a scenario step that partitions the network, in the same words as the election table. Returns undefined for
- * any other step.
- */
+/** Describes a scenario step that splits the network. Returns undefined for any other step. */
 export function describePartition({ partition }: StepAction, words: ElectionTableMessages): string | undefined {
   return Array.isArray(partition) ? words.sides(partition.map(parseSidList)) : undefined;
 }
 
-/** English messages about sessions, shared by the short explanations of the znode recipes. */
+/** English messages about sessions, for the short explanations of the protocols that use ZooKeeper. */
 export const en: SessionShortMessages = {
   step: (action, command) =>
     sentence(command ?? describePartition(action, electionTable) ?? electionTable.step(action, undefined)),

@@ -3,5 +3,5 @@ import { en as electionTable } from "./election-table.ts";
 
 export const texts = { electionTable };
 
-/** The shared znode messages that every language must provide. */
+/** The messages shared by the protocols that use ZooKeeper. Every language must provide them. */
 export type ZnodeMessages = typeof texts;

@@ -2,10 +2,6 @@ import { orderedLabel } from "../../../../locales/message-helpers/format-server-
 import { servers } from "../../../../locales/zh-CN/grammar.ts";
 import type { ZnodeElectionTableMessages } from "../en/election-table.ts";
 
-/**
- * Simplified Chinese messages of the election table, shared by the protocols whose servers are clients of a ZooKeeper
- * ensemble.
- */
 export const zhCN: ZnodeElectionTableMessages = {
   woken: "被唤醒",
   creates: "创建",

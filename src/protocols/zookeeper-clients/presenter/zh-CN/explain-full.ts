@@ -2,7 +2,7 @@ import { zhCN as tables } from "../../../../locales/zh-CN/vote-tables.ts";
 import type { FactMessages } from "../../../api/protocol-output-interface.ts";
 import type { SessionFact } from "../../explain/explanation-types.ts";
 
-/** Simplified Chinese messages about sessions, shared by the full explanations of the znode recipes. */
+/** Simplified Chinese messages about sessions, for the full explanations of Curator and znode-race. */
 export const zhCN: FactMessages<SessionFact> = {
   step: ({ number, of, action }) => tables.step(number, of, action),
   expired({ sid, crashed, since, timeout, znodes }) {

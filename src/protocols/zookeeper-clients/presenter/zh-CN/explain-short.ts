@@ -2,7 +2,6 @@ import { formatThousands } from "../../../../locales/message-helpers/format-numb
 import { zhCN as electionTable } from "../../../../locales/zh-CN/election-table.ts";
 import { describePartition, type SessionShortMessages } from "../en/explain-short.ts";
 
-/** Simplified Chinese messages about sessions, shared by the short explanations of the znode recipes. */
 export const zhCN: SessionShortMessages = {
   step: (action, command) =>
     `${command ?? describePartition(action, electionTable) ?? electionTable.step(action, undefined)}。`,
