@@ -38,7 +38,9 @@ export async function parseKubernetesObjects(text: string): Promise<KubernetesOb
   return found.flat();
 }
 
-/** Splits a text into YAML documents. Each is padded with empty lines, so that its lines keep their numbers. */
+/**
+ * Splits a text into YAML documents. Adds empty lines above each document, so that line numbers match the whole text.
+ */
 function splitDocuments(text: string): string[] {
   const lines = splitLines(text);
   const ends = lines.flatMap((line, at) => (/^---/.test(line) ? [at] : []));
@@ -51,8 +53,8 @@ export interface Container {
   /** Whether `command` or `args` changes how the image starts. */
   readonly isScripted: boolean;
   /**
-   * Whether the container may get variables, a configuration or a myid file from somewhere else: `envFrom`, an init
-   * container, a lifecycle hook or a volume.
+   * Whether the container may get settings or a myid file from `envFrom`, an init container, a lifecycle hook or a
+   * volume.
    */
   readonly isOpen: boolean;
 }
@@ -94,10 +96,7 @@ export function extractContainers(
   });
 }
 
-/**
- * Returns one "script" item if a start command, volume or similar may change the container's settings in an unknown
- * way.
- */
+/** Returns one entry if a start command or volume may change the container's settings, and otherwise none. */
 export function findOutsideSources(name: string, { isScripted, isOpen }: Container): Unevaluated[] {
   return isScripted || isOpen ? [{ kind: "script", name }] : [];
 }

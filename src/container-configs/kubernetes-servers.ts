@@ -1,6 +1,4 @@
-/**
- * Finds ZooKeeper servers in Kubernetes manifests. It covers servers that get their id from an environment variable.
- */
+/** Finds ZooKeeper servers in Kubernetes manifests, if they get their id from an environment variable. */
 
 import { fieldsOf } from "../parsers/object-type-guards.ts";
 import { buildContainerServer, serverIdVariables, serverListVariables } from "./docker-entrypoint-config.ts";
@@ -15,18 +13,15 @@ import { parseImageVersion, variablesOfImage } from "./look-up-docker-image.ts";
 import type { ComposeServer } from "./servers-from-compose-file.ts";
 
 /**
- * Returns the ZooKeeper servers in Kubernetes manifests that can be checked: those with a known id or without any
- * server list.
+ * Returns the ZooKeeper servers in Kubernetes manifests. Includes a server only if its id is known, or if it certainly
+ * has no server list.
  */
 export async function readManifest(text: string): Promise<ComposeServer[]> {
   const objects = await parseKubernetesObjects(text);
   return objects.flatMap((object) => serversOf(object, (one) => hasKnownId(one) || cannotGetServerList(one)));
 }
 
-/**
- * Returns the ZooKeeper servers with a known id among Kubernetes objects. The result is usually empty, because most
- * manifests set the id in a script.
- */
+/** Returns the ZooKeeper servers with a known id. Most manifests have none, because a script computes the id. */
 export function findKubernetesServers(objects: readonly KubernetesObject[]): ComposeServer[] {
   return objects.flatMap((object) => serversOf(object, hasKnownId));
 }
@@ -61,10 +56,7 @@ function cannotGetServerList({ image, variables, isScripted, isOpen }: Container
   );
 }
 
-/**
- * Returns whether a container's server id is known. It is known if a variable sets it to a number, or if nothing can
- * override the image's default id.
- */
+/** Returns whether a container's server id is known, from a numeric variable or from the image's default. */
 export function hasKnownId({ image, variables, isScripted, isOpen }: Container): boolean {
   const id = variables.get(...serverIdVariables);
   const isUsual = /zookeeper/i.test(image) && variables.get(...serverListVariables) !== undefined;

@@ -48,7 +48,6 @@ export interface Service {
   readonly name: string;
   readonly namespace: string | undefined;
   readonly isHeadless: boolean;
-  /** The labels by which the Service selects its pods. Undefined if it has no selector. */
   readonly selector: Labels | undefined;
   readonly line: number;
 }
@@ -153,8 +152,8 @@ function readWorkload(object: KubernetesObject): KubernetesWorkloads {
 }
 
 /**
- * Matches the pod fields whose value is never a number, such as `metadata.name`. Labels do not match, because a label
- * may hold the pod's ordinal.
+ * Matches the pod fields that are never a number, such as `metadata.name`. A label can be a number, so labels do not
+ * match.
  */
 const nonNumericFields = /^(?:metadata\.(?:name|namespace|uid)|status\.\w+|spec\.\w+)$/;
 
@@ -188,8 +187,8 @@ function nameOf(metadata: unknown): { readonly name: string; readonly namespace:
 }
 
 /**
- * Returns the zoo.cfg settings that a container's variables set. The image's defaults are left out, because a start
- * script may use others.
+ * Returns the zoo.cfg settings that come from a container's variables. Omits the image's default values, because a
+ * start script may replace them.
  */
 function settingsOf(server: ContainerServer): Property[] {
   const settings = selectCertainSettings(server);

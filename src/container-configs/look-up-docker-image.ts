@@ -20,8 +20,8 @@ export function findProfileByIdVariable(id: string | undefined): ImageProfile | 
 const settingsInFixes = ["tickTime", "initLimit", "syncLimit", "maxClientCnxns", "quorumListenOnAllIPs"];
 
 /**
- * Returns an image's environment variable for each setting that `diagnose` may suggest changing, such as ZOO_TICK_TIME
- * for `tickTime`.
+ * Maps the zoo.cfg settings in suggested fixes to an image's environment variables. Example: `tickTime` maps to
+ * ZOO_TICK_TIME.
  *
  * @param id the image's server id variable, such as ZOO_MY_ID
  */
@@ -37,7 +37,10 @@ export function imageSettingsFor(id: string): Readonly<Record<string, string>> |
 export interface Setup extends ImageVariables {
   readonly isIdSet: boolean;
   readonly isListSet: boolean;
-  /** Whether the server list has no ids, so that each server's id is its position in the list. */
+  /**
+   * Whether the server list is written without ids. The first entry is then server 1, the second is server 2, and so
+   * on.
+   */
   readonly isNumbered: boolean;
 }
 

@@ -15,8 +15,8 @@ export type ListProblem = "list-format" | "bare-addresses" | "client-port-suffix
 
 interface ServerList {
   /**
-   * The `server.N` settings that the user intended, even if the list has a wrong format. Empty if the list has unknown
-   * variables.
+   * The `server.N` settings that the user intended, even if the list has the wrong format. Empty if a placeholder such
+   * as `$SERVERS` hides part of the list.
    */
   readonly entries: readonly ListEntry[];
   readonly problem: ListProblem | undefined;
@@ -54,11 +54,12 @@ const namedEntry = /\bserver\.[^\s=:]+=/;
 
 function splitList(list: string, format: ImageProfile["listFormat"]): ListEntry[] {
   if (format === "semicolons") return splitAtSemicolons(list);
-  // The official image splits at whitespace only, so a list with commas becomes a single line.
+  // The official Docker image splits the list only at whitespace, so commas do not separate its entries.
   const namedSeparator = format?.startsWith("lines") ? /\s+/ : /[\s,]+/;
   const parts = list.split(namedEntry.test(list) ? namedSeparator : /[\s,;]+/).filter(Boolean);
   return parts.map((part, index) => {
-    // The official image copies every word to zoo.cfg, so the list may contain other settings too.
+    // The list may also contain other settings, such as `tickTime=2000`. The official Docker image copies them to
+    // zoo.cfg.
     const [, key, value = ""] = /^([\w.]+|server\.[^=]+)=(.*)$/.exec(part) ?? [];
     if (key !== undefined) return { key, value };
     const [, address = part, id = index + 1] = /^(.*?)(?:::(\d+))?$/.exec(part) ?? [];

@@ -26,11 +26,11 @@ const address = /^(\[[0-9a-fA-F:.%\w]+\]|[^\s:;|[\]]+):(\d+):(\d+)(?::(\w+))?$/;
 const client = /^(?:(\[[0-9a-fA-F:.%\w]+\]|[^\s:;|[\]]+):)?(\d+)$/;
 
 /**
- * Parses `host:2888:3888:observer;2181`, or returns undefined if the value is malformed. The default role is
- * participant. Several addresses of one server are separated by `|`, and must not name different roles.
+ * Parses a value such as `host:2888:3888:observer;2181`, or returns undefined if it is malformed. The default role is
+ * participant. A server may have several addresses, separated by `|`, but only one role.
  */
 export function parseServerAddress(value: string): ServerAddress | undefined {
-  // Split the value at ";". Trailing semicolons are removed first, because Java's `split` drops empty parts at the end.
+  // Ignore semicolons at the end of the value, as Java's `split` does.
   const [quorum = "", ...clients] = value
     .replace(/(?<!;);+$/, "")
     .split(";")
@@ -45,7 +45,6 @@ export function parseServerAddress(value: string): ServerAddress | undefined {
   return { role, endpoints, clientPort, ...(clientHost !== undefined && { clientHost }) };
 }
 
-/** Returns the role in a server line, or undefined if the value is malformed. */
 export function parseServerRole(value: string): "participant" | "observer" | undefined {
   return parseServerAddress(value)?.role;
 }

@@ -27,10 +27,7 @@ import { type ImageVersion, parseImageVersion, variablesOfImage } from "./look-u
 import { parsePortMappings, parsePublishedPorts } from "./port-mappings.ts";
 import { mayHoldConfig, suppliesConfig } from "./volume-mounts.ts";
 
-/**
- * The host names that a container can resolve. "untold" means that they are unknown, because the network may have
- * containers that are not in the input.
- */
+/** The host names that a container can resolve, or "untold" if the input does not show all of them. */
 export type Neighbours = readonly string[] | "untold";
 
 export interface ComposeServer extends ContainerServer {
@@ -49,9 +46,8 @@ export interface ComposeServer extends ContainerServer {
    * Set if something outside the input, such as a mounted file or a start command, may add to the container's settings.
    */
   readonly isOpen?: true;
-  /** The number of replicas of the container. A Swarm global service counts as 2. */
+  /** The number of replicas of the container. A Swarm global service, which runs on every node, counts as 2. */
   readonly copies: number;
-  /** The ZooKeeper version in the tag of the image. */
   readonly version: ImageVersion | undefined;
   /**
    * The line that defines the container. Set only if the container seems to belong to an ensemble but has no server
@@ -60,9 +56,12 @@ export interface ComposeServer extends ContainerServer {
   readonly unlisted?: number;
   /** Set if the container has several replicas. All of them then get the same server id. */
   readonly scaled?: Scaled;
-  /** Client settings that connect to this container by name, but wrongly use the port published on the host. */
+  /**
+   * Client settings that reach this container by name but use the wrong port: the host's port instead of the
+   * container's.
+   */
   readonly miscalled?: readonly HostPortConnection[];
-  /** The Compose profiles that start the container. It always starts if there are none. */
+  /** The Compose profiles that start the container. A container without profiles always starts. */
   readonly profiles?: readonly string[];
 }
 
@@ -139,7 +138,7 @@ function buildServer(service: ComposeService): ContainerServer {
   const label = task === undefined ? name : `${name}.${task}`;
   const server = buildContainerServer(label, imageOf(service), variables, findOutsideSources(service));
   const hasList = server.settings.some(({ key }) => key.startsWith("server."));
-  // An unknown shell variable supplies the server id or server list, so the settings cannot be checked.
+  // The settings cannot be checked if the server id or server list is a placeholder such as `$SERVERS`.
   const hasUnknownValue =
     !hasList && hasPlaceholder(variables.get(...serverListVariables, ...serverIdVariables)?.value ?? "");
   if (hasUnknownValue) return { ...server, settings: [], myid: undefined, ignored: [] };

@@ -29,7 +29,7 @@ export function parseEnvDumps(text: string): ComposeServer[] {
     const [, name, rest = ""] = variable.exec(line) ?? [];
     // Skip lines without a ZooKeeper variable, and values such as `$(hostname)`, whose output is not known.
     if (name === undefined || /^["']?(?:\$\(|`)/.test(rest)) continue;
-    // If a variable appears a second time, the variables of the next server begin here.
+    // A variable that appears a second time belongs to the next server.
     if (own.has(name)) end();
     own.set(name, { value: rest.replace(/^["']|["'],?\s*$|,\s*$|(?<!\s)\s+$/g, ""), line: at + 1 });
   }

@@ -3,7 +3,7 @@
 import { fieldsOf } from "../parsers/object-type-guards.ts";
 
 /**
- * Returns whether any volume may contain ZooKeeper's configuration, even one that the image generated at an earlier
+ * Returns whether any volume may contain ZooKeeper's configuration. This includes a zoo.cfg left over from an earlier
  * start.
  */
 export function mayHoldConfig(volumes: unknown): boolean {

@@ -13,8 +13,8 @@ export function isCutOffFromHealthyServers(
   facts: Facts,
   reported: readonly Finding[],
 ): boolean {
-  // A server accepts TCP connections even without a leader. So a missing leader cannot explain a wrong port or a
-  // connection timeout.
+  // A wrong port or a connection timeout is a fault even during an election, because a server without a leader still
+  // accepts TCP connections.
   const shouldConnect =
     findUnusedPorts(client, loggedClientPorts(facts)).length > 0 || client.trouble === "unreached" || isServed(facts);
   return areAllNotes(reported) && neverConnected(client, facts) && shouldConnect;
@@ -32,13 +32,12 @@ function neverConnected({ trouble, hadSession, evidence }: ClientLogFinding, { t
   const [line] = evidence;
   if (hadSession || !line || !/^(?:refused|unreached|silent)$/.test(trouble)) return false;
   const bound = tallies.of("client-port").map(({ last }) => last);
-  // Require that the client failed after the servers opened their ports. An earlier failure may have been temporary.
+  // Count the client's failure only if it came after the servers opened their ports. Before that, failures are normal.
   return bound.length > 0 && bound.every((one) => isAfter(line, one));
 }
 
 /**
- * Returns the servers' real client ports if the client was refused because it used a different port. Otherwise returns
- * an empty list.
+ * Detects a client that was refused because it used the wrong port. Returns the correct ports, or else an empty list.
  */
 export function findUnusedPorts(
   { servers, trouble }: ClientLogFinding,
@@ -64,8 +63,5 @@ function isAfter(line: Evidence, bound: Evidence): boolean {
   return !one || !other || one.yearless !== other.yearless || one.local >= other.local;
 }
 
-/**
- * The longest time that a healthy follower may lag behind its leader, in ms. A server that rejects a client for longer
- * is missing data that the client has seen.
- */
+/** A server rejects a client that has seen newer data. This is normal for up to this many ms, while it catches up. */
 export const maxLagMs = 60_000;

@@ -92,7 +92,7 @@ function findExternalAddresses(
       mayBeRefused(cause) && sids.includes(sid) ? (ipv4Of(address) ?? []) : [],
     ),
   );
-  // The peers may have tried an old IP address. Report the problem only if the host still has that address.
+  // The peers may have connected to an outdated IP address. Check that the address really belongs to this host.
   const hostHasAddresses = triedAddresses.every((address) => outer.includes(address));
   return hostHasAddresses && !triedAddresses.some((address) => listenAddresses.includes(address))
     ? [...new Set(triedAddresses)]
@@ -113,8 +113,8 @@ function rowsAt({ listeners }: PortListing, ports: readonly number[]): Evidence[
 }
 
 /**
- * Returns the host that listens on the quorum port, which only a leader does. Returns null if that host is not unique,
- * or the input has only one list of open ports.
+ * Finds the leader's host in output such as `netstat`: only a leader listens on the quorum port. Returns null unless
+ * the input has several port lists and exactly one host matches.
  */
 export function findLeaderByOpenPort(facts: Facts): string | null {
   const { listings } = facts.machines;

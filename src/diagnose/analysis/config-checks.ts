@@ -6,10 +6,7 @@ import { type ConfigFile, type ConfigLine, findConfigOwner, isWildcard } from ".
 import type { Finding } from "../model/finding.ts";
 import { isLoopbackHost } from "../parse/localhost-addresses.ts";
 
-/**
- * Calls `check` for each configuration file. Its `sids` argument holds the id of the file's server, or is empty if that
- * is unknown.
- */
+/** Calls `check` with each configuration file and the id of its server. `sids` is empty if the id is unknown. */
 export function checkEachConfig<F>(
   { configs, myids }: Facts,
   check: (config: ConfigFile, sids: readonly number[]) => readonly F[],
@@ -91,7 +88,7 @@ export function settingsByHost(key: string, { configs, myids }: Facts) {
     const owner = findConfigOwner(config, myids, configs);
     const host = owner === undefined ? onlyHost(config) : config.servers.get(owner)?.endpoints[0]?.host;
     const setting = config.settings.get(key);
-    // Skip `localhost` if the file also names other hosts. It then means a different machine in each server's file.
+    // In a list that also has real host names, `localhost` only means "this server". It does not identify a host.
     const isAmbiguousLoopback = host !== undefined && isLoopbackHost(host) && onlyHost(config) === undefined;
     if (host === undefined || isWildcard(host) || isAmbiguousLoopback || !setting) return [];
     return [{ owner, host, value: setting.value, evidence: setting.evidence, config }];

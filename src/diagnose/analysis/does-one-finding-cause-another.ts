@@ -11,8 +11,8 @@ export const leaderLossErrors: ReadonlySet<FollowCause> = new Set<FollowCause>([
 type WildcardFinding = FindingOf<"wildcard-address">;
 
 /**
- * Returns whether a `wildcard-address` finding is only a suspicion. The logs show that peers never connect back to the
- * server, but no configuration confirms that the server uses 0.0.0.0.
+ * Returns whether a finding only suspects that a server uses 0.0.0.0 as its address. The logs show the typical symptom,
+ * but no zoo.cfg confirms it.
  */
 export function isSuspectedWildcard(one: Finding): one is WildcardFinding {
   return one.kind === "wildcard-address" && one.peer !== null && !one.proven;
@@ -31,8 +31,7 @@ export function isBlockedByRefusedReconfig(sids: readonly number[], other: Findi
 }
 
 /**
- * Returns whether the finding `other` says that a zoo.cfg has wrong addresses for `peers`. The file may belong to the
- * servers in `sids`, or to the peers themselves.
+ * Returns whether `other` reports wrong addresses for `peers`, in their own zoo.cfg or in that of the servers `sids`.
  */
 export function hasWrongAddressFor(sids: readonly number[], peers: readonly number[], other: Finding): boolean {
   if (other.kind !== "members-differ" || other.how !== "address" || other.sids.length === 0) return false;
@@ -41,8 +40,8 @@ export function hasWrongAddressFor(sids: readonly number[], peers: readonly numb
 }
 
 /**
- * Returns whether, according to the finding `other`, each server in `sids` disagrees with its peers about its own
- * address.
+ * Returns whether the finding `other` says that each server in `sids` lists itself at a different address than its
+ * peers use.
  */
 export function disagreeOnOwnAddress(sids: readonly number[], other: Finding): boolean {
   if (other.kind !== "members-differ" || other.how !== "address") return false;
@@ -82,7 +81,10 @@ export function isLeftOut(silence: Finding, other: Finding): boolean {
   );
 }
 
-/** Returns whether a `no-quorum` finding already lists all the silent peers that a `one-way` finding reports. */
+/**
+ * Returns whether a `one-way` finding (votes from some peers never arrive) adds nothing, because a `no-quorum` finding
+ * names the same peers.
+ */
 export function isReportedWithElection(silence: Finding, election: Finding): boolean {
   if (silence.kind !== "one-way" || silence.mutual || election.kind !== "no-quorum") return false;
   const unheard = election.missing.flatMap(({ sid, why }) => (why === "unheard" ? [sid] : []));
@@ -95,7 +97,7 @@ export function isSameServer(one: Finding, other: Finding): boolean {
   return one.first !== null && one.first.file === other.first?.file;
 }
 
-/** Returns whether the finding `other` reports two leaders that a difference in the server lists can explain. */
+/** Returns whether `other` is a `two-leaders` finding that differing server lists can explain. */
 export function hasSecondMemberList({ sids }: FindingOf<"members-differ">, other: Finding): boolean {
   if (other.kind !== "two-leaders") return false;
   return sids.length === 0 || sids.some((sid) => other.leaders.includes(sid));

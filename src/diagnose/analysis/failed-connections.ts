@@ -26,8 +26,8 @@ export function connectionFindings(facts: Facts): Finding[] {
 }
 
 /**
- * Returns the failed election connections that lasted long enough to report. Leaves out peers that the `no-quorum`
- * finding already lists as missing.
+ * Returns the failed election connections that are worth reporting. Omits a stopped peer that the `no-quorum` finding
+ * already reports.
  */
 export function findLastingFailures(facts: Facts): FailedConnection[] {
   const missing = new Set(
@@ -37,8 +37,8 @@ export function findLastingFailures(facts: Facts): FailedConnection[] {
     [...log.unreachable].map(([peer, unreachable]): FailedConnection => ({ log, peer, ...unreachable })),
   );
   const lasting = failed.filter((one) => !isCertificateRefusal(one) && isWorthReporting(one, facts, missing));
-  // If a host name keeps failing to resolve, also report the servers where it failed only briefly. They have the same
-  // problem, but stopped retrying once they found a leader.
+  // If one server keeps failing to resolve a host name, report every server that failed on that name. Some fail only
+  // briefly, because they stop retrying once they find a leader.
   const hasSameBadName = (one: FailedConnection) =>
     one.cause === "unresolved" &&
     lasting.some(({ cause, peer, address }) => cause === "unresolved" && peer === one.peer && address === one.address);
@@ -120,8 +120,7 @@ function isCertificateRefusal({ log, peer, cause }: FailedConnection): boolean {
  * Groups similar connection failures, so that each group becomes one finding. Example: S1 and S2 both time out on S3.
  */
 function groupByCause(failed: readonly FailedConnection[], facts: Facts): [FailedConnection, ...FailedConnection[]][] {
-  // Returns a key that is equal for similar failures. A TLS error implies a running peer, so its key ignores whether
-  // the peer runs.
+  // Failures with the same key are reported together. A TLS error proves that the peer is running.
   const failureKey = ({ log, peer, cause, address, seen }: FailedConnection) =>
     `${isKeyStoreError(seen.first.text) ? "store" : cause} ${cause !== "tls" && isPeerRunning(log, peer, facts)} ${findChangedAddress(peer, address, facts)}`;
   const connectingSids = (peer: number) => sidsOf(failed.filter((one) => one.peer === peer).map(({ log }) => log));
@@ -134,8 +133,8 @@ function groupByCause(failed: readonly FailedConnection[], facts: Facts): [Faile
 const networkCauses: ReadonlySet<string> = new Set(["no-route", "timeout", "unresolved"]);
 
 /**
- * Returns whether a failed connection is worth reporting. Brief failures are normal at startup, so they count only in a
- * short pasted excerpt.
+ * Returns whether a failed connection is worth reporting. Most brief failures are not, because they are normal at
+ * startup.
  */
 function isWorthReporting(
   { log, peer, seen, cause }: FailedConnection,
@@ -144,21 +143,20 @@ function isWorthReporting(
 ): boolean {
   // Skip a peer that was removed from the ensemble.
   if (facts.lists.isNonMember(peer) && !facts.members.has(peer)) return false;
-  // The peer answers status commands now, so it only refused connections because it had not started yet.
+  // The peer now answers status commands, so it probably refused connections only while it was not running yet.
   if (mayBeRefused(cause) && currentResponses(facts).some(({ sid }) => sid === peer)) return false;
   const lasted = (seen.last.ms ?? 0) - firstAttemptMs({ seen, cause });
-  // The log has a later vote whose sender is unknown. It may be from the unreachable peer, which would then be back.
+  // A vote from an unknown sender arrived after the last failure, so the peer may be reachable again.
   const isUnsure = log.heardUnknownMs > (seen.last.ms ?? 0);
   const absenceMs = isUnsure ? 0 : (log.last.ms ?? 0) - (seen.first.ms ?? 0);
   if (cause === "tls") return true;
   const isBlocked = (one: ServerLog) => isFragment(one) && networkCauses.has(one.unreachable.get(log.sid)?.cause ?? "");
-  // A user who pastes a short excerpt probably wants to show this error. But "Connection refused" is normal at startup,
-  // so it counts only if all logs are excerpts without a leader.
+  // A user who pastes a short excerpt probably chose it to show this error. But "Connection refused" is normal at
+  // startup. It counts only if all logs are short and none shows a leader.
   const isChosenExcerpt = mayBeRefused(cause)
     ? facts.logs.every((one) => isFragment(one) && !Number.isFinite(one.leaderFoundMs))
     : isFragment(log);
-  // If the peer has a log too, the peer was running. Trust the excerpt then only if the peer's log shows a network
-  // failure as well.
+  // If the peer has a log too, report the excerpt only if both logs show a network failure.
   const trustsExcerpt =
     isChosenExcerpt && !facts.logs.some((one) => one.sid === peer && !(networkCauses.has(cause) && isBlocked(one)));
   // Report an unresolved host name if one of these is true:
@@ -167,7 +165,7 @@ function isWorthReporting(
   // - An election is stuck, and this peer is missing from it.
   if (cause === "unresolved") return trustsExcerpt || seen.count >= 3 || missing.has(peer);
   const peerIsRunning = isPeerRunning(log, peer, facts);
-  // The `no-quorum` finding already lists the missing peers that are not running.
+  // Skip a stopped peer that the `no-quorum` finding already reports.
   if (missing.has(peer) && !peerIsRunning) return false;
   if (peerIsRunning && lasted < graceMs) return false;
   // Skip a peer that was running again later, according to any of the logs.
@@ -214,8 +212,8 @@ function toConnectionFinding(group: readonly [FailedConnection, ...FailedConnect
   const standing = facts.members.standing(peers);
   if (cause === "unresolved") {
     const hosts = [...new Set(group.map((one) => hostNameOf(one.address)))];
-    // In a container network, a stopped container causes the same DNS error. So blame the DNS server only for full
-    // domain names outside Kubernetes.
+    // Detect a DNS server that does not answer. Skip container and Kubernetes names, because a stopped container causes
+    // the same error.
     const unanswered =
       hosts.every((host) => /\./.test(host) && !/\.svc\b/.test(host)) &&
       seen.every(({ last }) => dnsTimeout.test(last.text));
@@ -241,7 +239,7 @@ function toConnectionFinding(group: readonly [FailedConnection, ...FailedConnect
   const { have, need, guessed } = standing.support;
   const isShortRefusal = ({ log, seen }: FailedConnection) =>
     mayBeRefused(cause) && !log.roles.quorumLost && log.until - (seen.first.ms ?? 0) < graceMs;
-  // A few seconds of refused connections may be a normal startup. They are only a warning, unless a leader lost its
+  // A few seconds of "Connection refused" are normal at startup. They are only a warning, unless a leader lost its
   // quorum.
   const severity = (have < need && !guessed && !group.every(isShortRefusal)) || runs ? "error" : "warning";
   const moved = findChangedAddress(peer, address, facts);
@@ -267,8 +265,10 @@ function toConnectionFinding(group: readonly [FailedConnection, ...FailedConnect
 }
 
 /**
- * Reports the warnings of ZooKeeper 3.4 to 3.6 about unresolved host names. A warning counts if it occurs three times,
- * or is in a short excerpt or at the end of a log.
+ * Reports the warnings about unresolved host names that ZooKeeper 3.4 to 3.6 logs. One of these must be true:
+ * - The warning occurs at least three times.
+ * - The log is a short excerpt.
+ * - The log ends in LOOKING soon after the warning.
  */
 export function findUnresolvedHosts(facts: Facts, reported: readonly FailedConnection[]): FindingOf<"unresolved">[] {
   const { tallies, members, logs } = facts;

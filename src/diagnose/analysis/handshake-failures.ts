@@ -17,8 +17,8 @@ export function kerberosReason(cause: string): string | null {
 }
 
 /**
- * Reports errors about a packet's length as `too-long`. If the four length bytes are really the start of HTTP, TLS or
- * text, reports `other-protocol` instead.
+ * Reports errors about a packet's length. If the "length" is really the first four bytes of HTTP, TLS or text, the
+ * finding is `other-protocol`. Otherwise it is `too-long`.
  */
 export function classifyPacketLengths({ tallies }: Facts): Finding[] {
   const all = tallies.of("too-long", "len-error").map((tally) => {
@@ -34,8 +34,7 @@ export function classifyPacketLengths({ tallies }: Facts): Finding[] {
     ...groupBy(foreign, ({ speaks, tally }) => `${speaks} ${tally.signature}`).map((group) => {
       const tallies = group.map(({ tally }) => tally);
       const clients = [...new Set(tallies.flatMap(({ args }) => args["client"] ?? []))];
-      // A single packet that looks like text is only a note. It may be the rest of a client request that a leader
-      // change interrupted.
+      // A single packet of text gets only a note. It may be harmless: a leader change can cut a client request in two.
       const isStray = group[0].speaks === "text" && tallies.every(({ count }) => count === 1) && tallies.length === 1;
       return findingFromLogs(isStray ? "note" : "warning", sidsOf(tallies), tallies, {
         kind: "other-protocol",

@@ -22,7 +22,6 @@ export function findingFromResponses<D extends Detail>(
   return findingFromFiles(severity, respondingSids(responses), lines, detail);
 }
 
-/** Returns the hosts of the responses whose server id is unknown. */
 export function unidentifiedResponders(answers: readonly StatusResponse[]): string[] {
   return [...new Set(answers.flatMap(({ sid, host }) => (sid === undefined ? [host] : [])))];
 }

@@ -9,15 +9,17 @@ import type { Occurrence } from "../model/repeated-log-message.ts";
 import { isKnownSid } from "../model/unknown-server-id.ts";
 import { parseSyncedSids } from "../parse/java-errors.ts";
 
-/** Returns the number of servers in a quorum, or 0 if the ensemble uses weights whose values are unknown. */
+/** Returns the number of servers in a quorum, or 0 if the servers have voting weights that the input does not show. */
 export function quorumSize({ members }: Facts): number {
   const { need, guessed } = members.supportOf([]);
   return guessed === "weights" ? 0 : need;
 }
 
 /**
- * Reports leaders and followers that lost contact. A leader that kept some followers gives a `partition` finding. Other
- * cases give `leader-silent` and `quorum-lost`.
+ * Reports leaders and followers that lost contact, with these kinds of finding:
+ * - `partition`: the leader lost its quorum but kept some followers.
+ * - `leader-silent`: a follower timed out while waiting for its leader.
+ * - `quorum-lost`: a leader lost its quorum.
  */
 export function findLeaderLosses(facts: Facts): Finding[] {
   const need = quorumSize(facts);
@@ -78,8 +80,8 @@ function isNear({ last }: Occurrence, other: Occurrence): boolean {
 }
 
 /**
- * Guesses which leader a follower lost, if its log does not say. The guess is the only server that lost its quorum at
- * that time.
+ * Guesses which leader a follower lost, if its log does not say. If exactly one server lost its quorum at that time,
+ * that server was the leader.
  */
 function inferLeader(one: SilentLeader, lost: readonly LostQuorum[]): SilentLeader {
   const [only, ...others] = lost.filter(
@@ -110,11 +112,11 @@ function toLeaderSilentFinding(
     ...(lostAllFollowers && { alone: true as const }),
     ...(ticks !== undefined && ticks > 0 && ticks <= shortSyncLimit && { ticks }),
   });
-  // Every follower logs each loss of the leader, so use the highest count instead of the sum.
+  // All followers log the same outages, so adding their counts would count each outage several times.
   return [lostAllFollowers ? { ...finding, count: Math.max(...silent.map(({ count }) => count)) } : finding];
 }
 
-/** Returns the one leader that the items of `all` name. Returns null if they name none or several. */
+/** Returns the leader that the items agree on, or null if they name no leader or several leaders. */
 export function commonLeaderOf(all: readonly { readonly leader: number | null }[]): number | null {
   const leaders = new Set(all.flatMap(({ leader }) => leader ?? []));
   const [leader = null] = leaders;

@@ -27,8 +27,8 @@ export function findMisreadLines(facts: Facts): Finding[] {
 }
 
 /**
- * Returns whether the server reads an invalid boolean as false instead of rejecting it. Versions up to 3.6 do, except
- * for `standaloneEnabled` and `reconfigEnabled` (ZOOKEEPER-3721).
+ * Returns whether the server treats an invalid boolean, such as `yes`, as false. ZooKeeper does so up to 3.6
+ * (ZOOKEEPER-3721), except for `standaloneEnabled` and `reconfigEnabled`.
  */
 function isReadAsFalse(finding: Finding, config: ConfigFile, facts: Facts): finding is FindingOf<"misread-value"> {
   if (finding.kind !== "misread-value" || finding.want !== "switch") return false;
@@ -75,8 +75,7 @@ interface Mistake {
 /** Returns one finding per type of mistake, because the same mistake often occurs on several lines. */
 function groupMistakes(mistakes: readonly Mistake[]): Finding[] {
   return groupBy(mistakes, ({ what }) => `${what.kind} ${mistakeType(what)}`).map((group) => {
-    // Choose the mistake to show. Prefer any other mistake to a wrong path, because a wrong path does not stop the
-    // server.
+    // Show a wrong path only if there is no other mistake, because a wrong path does not stop the server.
     const { key, what } = group.find((one) => !("want" in one.what && one.what.want === "path")) ?? group[0];
     const keys = [...new Set(group.map((one) => one.key))];
     const evidence = group.map((one) => one.evidence);
@@ -96,7 +95,7 @@ function findMistake(line: ConfigLine, { settings }: ConfigFile): Mistake | unde
   const evidence = { ...line.evidence, text: raw };
   const meant = findIntendedKey(key) ?? misspeltServer(key, value);
   if (meant !== undefined) return { key: meant, evidence, what: { kind: "misread-key", read: decodeAsLatin1(key) } };
-  // Show invisible characters as the Latin-1 letters that Java reads. Keep any other value as the user typed it.
+  // Show invisible characters as Java reads them: as Latin-1 letters.
   const read = invisibleCharacters.test(value) ? decodeAsLatin1(value) : value;
   const comment = hasTrailingComment(value);
   const misread = (want: ExpectedValue): Mistake => ({
@@ -139,8 +138,8 @@ function findSpaceNextToPort(
 }
 
 /**
- * Returns whether a space next to a port in a `server.N` line is probably harmless. Any of these is enough, unless a
- * log shows a rejected address:
+ * Returns whether a space next to a port in a `server.N` line is probably harmless. It is never harmless if a log shows
+ * "Address unresolved". Otherwise it is harmless in these cases:
  * - The server is version 3.4.
  * - The file was copied from a terminal.
  * - Logs show that servers have run.

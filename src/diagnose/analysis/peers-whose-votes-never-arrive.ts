@@ -20,14 +20,14 @@ import type { FindingOf } from "../model/finding-accessors.ts";
 import type { Occurrence } from "../model/repeated-log-message.ts";
 
 /**
- * This many dropped election connections indicate a fault. A single drop is normal: a server closes its connection to a
- * peer with a higher id, and waits for that peer to connect back.
+ * Minimum number of closed election connections that indicates a fault. One is normal: a server closes its connection
+ * to a peer with a higher id, and waits for that peer to connect back.
  */
 export const minDropped = 3;
 
 /**
- * Returns whether a peer never connects back, judging by how often a server closed its connection to that peer. Three
- * times is enough, or twice if `graceMs` apart.
+ * Returns whether a server keeps closing its connection to a peer, which means that the peer never connects back. It
+ * must happen three times, or twice at least `graceMs` apart.
  */
 function isDroppedRepeatedly(dropped: Occurrence | undefined): dropped is Occurrence {
   if (!dropped) return false;
@@ -111,7 +111,7 @@ function findSilentPairs(facts: Facts): Silence[] {
       isHeard: isHeardBy(peer, log.sid, silence, facts),
       longestWaitMs: looking.longestWaitMs,
     } as const;
-    // Quote the last notification timeout, because it is the longest.
+    // Quote the last "Notification time out" line, because it shows the longest wait.
     return [{ ...findingFromLogs("error", sids, [seen], detail), evidence: [seen.last] }];
   });
 }
@@ -123,14 +123,14 @@ function findSilentPairs(facts: Facts): Silence[] {
 function findSilence(peer: number, log: ServerLog, looking: LookingPeriod, facts: Facts): TimeSpan | undefined {
   const silence = longestSilence(looking, peer);
   const { from, to } = silence;
-  // A server can only close a connection that was open. So repeated closing proves that the peer is running.
+  // The peer must be running if this server repeatedly connected to it and closed the connection again.
   const isDropped = isDroppedRepeatedly(looking.dropped.get(peer)) && !log.unreachable.has(peer);
   if (peer === log.sid || to - from < graceMs) return undefined;
   if (!isDropped && !wasRunningDuring(silence, peer, log, facts)) return undefined;
-  // A long wait for a peer's first vote is always a fault. Later gaps may be the peer's normal wait between votes.
+  // Waiting long for a peer's first vote is always a fault. A gap between two votes can be normal.
   const isBeforeFirstVote = (looking.heard.get(peer) ?? to) >= to;
-  // A peer that already has a leader only replies to votes. So it also stays silent while the LOOKING server waits to
-  // resend.
+  // The longest normal gap between the peer's votes. A peer that has a leader only replies to votes, so it is silent
+  // for as long as this server waits.
   const waitMs = Math.max(
     longestRetryMs(peer, facts),
     looking.peersThatHadLeader.has(peer) ? looking.longestWaitMs : 0,
@@ -144,8 +144,7 @@ function findSilence(peer: number, log: ServerLog, looking: LookingPeriod, facts
  */
 function longestRetryMs(sid: number, { logs }: Facts): number {
   const own = logs.filter((log) => log.sid === sid);
-  // The wait between votes doubles each time. If the log shows no wait, assume that it is as long as the LOOKING
-  // period.
+  // The wait between votes doubles after each timeout. If the log shows no timeout, use the whole time spent LOOKING.
   const waits = own.flatMap(({ longestLooking, looking }) =>
     [longestLooking, looking].map((one) =>
       one ? Math.max(longestSendGapMs(one), one.timeouts ? 2 * one.longestWaitMs : lookingDurationMs(one)) : 0,

@@ -111,8 +111,8 @@ function findLabelLine(manifest: ManifestFile, key: string, from: number): Evide
 }
 
 /**
- * Returns the manifest files with a StatefulSet whose Service is also in the input. Omits files that are already in
- * `configs`.
+ * Returns the names of the manifest files that can be checked: they have a StatefulSet, and its Service is also in the
+ * input. Omits files that are already in `configs`.
  */
 export function findCheckableManifests(objects: readonly ManifestFile[], configs: readonly ConfigFile[]): Set<string> {
   const services = objects.flatMap((one) => one.services);

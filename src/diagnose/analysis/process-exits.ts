@@ -39,20 +39,14 @@ export function classifyStackTraces(facts: Facts): Finding[] {
     .map(({ evidence }) => exitFindingFromException(evidence, evidence.text, facts));
 }
 
-/**
- * Returns the logs that show a known startup failure, such as a missing myid file. Each log is identified by its
- * `stream` number.
- */
+/** Returns the ids (`stream`) of the logs that show a known startup failure, such as a missing myid file. */
 function streamsWithStartupFinding({ tallies }: Facts): Set<number> {
   const byMain = tallies.of("aborted").filter((tally) => notInPeerList.test(fullTextOf(tally)));
   const known = tallies.of("myid-missing", "myid-not-number", "database", "not-in-list", "cannot-listen");
   return new Set([...byMain, ...known].map(({ stream }) => stream));
 }
 
-/**
- * Restarts at least this many ms apart suggest that a liveness probe or watchdog kills the server. Faster restarts
- * suggest crashes.
- */
+/** Restarts at least this many ms apart suggest a liveness probe or watchdog. A crashing server restarts faster. */
 const minProbeIntervalMs = 20_000;
 
 export const minExits = 3;
@@ -66,16 +60,16 @@ const bugExceptions =
 /** A script's error for a configuration file that it cannot find. */
 const missingConfig = /(?<![^\s'"‘])([^\s'"‘]+\.(?:cfg|properties))['"’]?: No such file or directory$/;
 
-/** The error messages with which a start script or server may exit if zoo.cfg is missing. */
+/** The kinds of exit that a missing zoo.cfg can cause. */
 const missingConfigExits: ReadonlySet<string> = new Set(["script-failed", "invalid-config"]);
 
-/** The exit messages that other rules always report, so this module skips them. */
+/** The kinds of exit that this module skips, because other rules report them. */
 const startupExits: ReadonlySet<string> = new Set(["database", "not-in-list", "listener-left"]);
 
-/** Exit messages that give no specific reason. They are not reported if the log also shows a known startup failure. */
+/** The kinds of exit whose message gives no reason. They are skipped if the same log shows a known startup failure. */
 const genericExits: ReadonlySet<string> = new Set(["invalid-config", "aborted", ""]);
 
-/** Exit messages whose reason is in the exception below the message. */
+/** The kinds of exit whose reason is not in the log message, but in the exception below it. */
 const exitsWithoutReason: ReadonlySet<string> = new Set(["cannot-go-on", "aborted"]);
 
 export function classifyExits(facts: Facts): Finding[] {
@@ -246,7 +240,7 @@ function isOutOfMemory(reason: string): boolean {
   return /OutOfMemoryError|insufficient memory|Could not reserve enough space|pthread_create failed/.test(reason);
 }
 
-/** Returns the likely reason for an unexplained exit: the first of the errors with which the log ends. */
+/** Guesses why a server exited without giving a reason. If its log ends with several errors, returns the first one. */
 function lastErrorOf(
   { stream }: Pick<ProcessTracker, "stream">,
   { logs }: Facts,
@@ -260,7 +254,6 @@ export function isRepeatedlyStopped({ restarts }: ProcessTracker): boolean {
   return startIntervals(restarts).filter((gap) => gap >= minProbeIntervalMs).length >= minExits;
 }
 
-/** Returns the time between consecutive starts, in ms. */
 function startIntervals(starts: readonly ProcessStart[]): number[] {
   return starts.slice(1).map(({ evidence }, at) => (evidence.ms ?? 0) - (starts[at]?.evidence.ms ?? 0));
 }

@@ -32,7 +32,8 @@ export function findCertificateRefusals({ sid, tls }: ServerLog): Refusal[] {
   return tls.all.flatMap(({ peer, address, exceptionText, seen, reason }): Refusal[] => {
     const problem = classifyTlsError(exceptionText);
     if (isKeyStoreError(exceptionText) || !isCertificateProblem(problem)) return [];
-    // A TLS "fatal alert" comes from the peer. It means that the peer rejected the certificate of the logging server.
+    // "fatal alert" means that the peer rejected this server's certificate. Any other error means that this server
+    // rejected the peer's.
     const [of, by] = /fatal alert/i.test(exceptionText) ? [sid, peer] : [peer, sid];
     const to = address === "" ? null : peer;
     const reasons = reason ? [singleOccurrence(reason)] : [];

@@ -6,7 +6,6 @@ import type { Finding } from "../model/finding.ts";
 import { type FindingOf, includesAll } from "../model/finding-accessors.ts";
 import { isSoonAfter, occurredOnce } from "./does-one-finding-cause-another.ts";
 
-/** Returns whether two findings have a server in common. */
 export function sharesServer(effect: Finding, cause: Finding, { involves }: CauseContext): boolean {
   return involves(cause, effect.sids);
 }

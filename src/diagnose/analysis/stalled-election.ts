@@ -38,7 +38,7 @@ const electionMs = 1000;
 /** Servers that start together find each other and agree within this time, in ms. */
 const startupElectionMs = 5000;
 
-/** Extra time, in ms, that a LOOKING server may go without logging, on top of its wait for votes. */
+/** How many ms a LOOKING server's next log line may be overdue before its log counts as ended. */
 const quietMs = 2000;
 
 /**
@@ -99,7 +99,7 @@ function isNewlyStarted({ start, until, round, heard, length = Number.POSITIVE_I
   return until - (start.ms ?? Number.NEGATIVE_INFINITY) < graceMs && length > maxFragmentLines;
 }
 
-/** Returns whether newly started servers will give the LOOKING servers a quorum. */
+/** Returns whether the LOOKING servers will have a quorum once the servers that have just started join the election. */
 function isCompletedByNewcomers(
   { looking }: NoQuorum,
   current: readonly ServerLog[],
@@ -111,7 +111,7 @@ function isCompletedByNewcomers(
   return have >= need && current.some((log) => isNew(log) && !looking.includes(log.sid));
 }
 
-/** Returns for how many ms enough servers for a quorum have been in the election. */
+/** Returns how long ago, in ms, the election first had enough servers for a quorum. */
 function quorumPresentMs(searching: readonly ServerLog[], sids: readonly number[], { members }: Facts): number {
   const joinedAtMs = (sid: number) =>
     searching.find((log) => log.sid === sid)?.looking?.since.ms ??
@@ -142,8 +142,8 @@ function toNoQuorumFinding(
   const looking = sids.length === 0 ? sortUnique(sidsOf(voters)) : sids;
   const missing = members.participants
     .filter((sid) => !sids.includes(sid))
-    // If several servers exchange votes, a `localhost` address may be correct: they may share a host or use a proxy. So
-    // blame such an address only if one server is alone.
+    // Blame a `localhost` address only if a single server is in the election. If several servers exchange votes, they
+    // may really share a host or use a proxy.
     .map((sid) => ({
       sid,
       why: sids.length === 1 && isRefusedAtLoopback(sid, voters) ? "local" : whyMissing(sid, voters, current),
@@ -169,16 +169,13 @@ function toNoQuorumFinding(
   const voteless = nonMembers.length === 0 ? {} : { voteless: { sids: nonMembers, isStatic } };
   const detail = { kind: "no-quorum", looking, missing, support, ms, perhaps, ...voteless } as const;
   const finding = findingFromLogs("error", looking, [...refused, ...waits, ...seen], detail);
-  // Quote only one log line about the servers that are missing from the member list.
+  // Quote only one of the log lines that say a server is not a member.
   const unlistedLines = unlisted.slice(0, 1).map(({ record }) => evidenceOf(record));
   const evidence = [...finding.evidence.slice(0, 2), ...unlistedLines, ...finding.evidence.slice(2)].slice(0, 4);
   return { ...finding, evidence, count: refused.reduce((sum, { count }) => sum + count, 0) || finding.count };
 }
 
-/**
- * Returns whether a server has no vote because the member list omits it. The list comes from the leader or from a
- * dynamic configuration file.
- */
+/** Returns whether the leader or a dynamic configuration file says that a server is not a member, so it cannot vote. */
 function isVoteless(sid: number, { members, lists, configs }: Facts): boolean {
   if (!isKnownSid(sid) || members.has(sid)) return false;
   return (
@@ -197,8 +194,8 @@ function reachesEnd({ until, looking }: ServerLog, endMs: number): boolean {
 }
 
 /**
- * Returns the log lines about failed or dropped connections to the missing servers. Each server's first line comes
- * before any second lines.
+ * Returns the log lines about failed or closed connections to the missing servers. The list starts with one line from
+ * each log, because a finding quotes only the first few.
  */
 function failedConnectionsTo(voters: readonly ServerLog[], missing: NoQuorum["missing"]): Occurrence[] {
   const all = voters.map(({ unreachable, looking }) =>
@@ -245,8 +242,8 @@ function whyMissing(sid: number, looking: readonly ServerLog[], logs: readonly S
 }
 
 /**
- * Returns whether votes seem to travel one way only: server `sid` received a vote, but the sender stayed LOOKING long
- * afterwards.
+ * Returns whether votes seem to travel one way only. Example: S1's vote reached server `sid`, but S1 stayed LOOKING, so
+ * it probably got no reply.
  */
 function hearsLookingServers(sid: number, looking: readonly ServerLog[], logs: readonly ServerLog[]): boolean {
   const own = logs.find((log) => log.sid === sid);
@@ -272,7 +269,7 @@ function toLeftOutFinding(log: ServerLog, leader: number | null, facts: Facts): 
   return findingFromLogs("error", [log.sid], seen, { kind: "left-out", leader, ms, why: why ?? null });
 }
 
-/** Returns whether a server considers itself elected but never got a quorum, while a different leader has a quorum. */
+/** Returns whether a server believes that it is the leader but has no quorum, while another server really leads. */
 function leadsWithoutQuorum({ sid, roles, leaderFoundMs, until, last }: ServerLog, facts: Facts): boolean {
   const { leader, isSeen } = determineLeadership(facts);
   if (roles.isSynchronised || !isSeen || leader === sid || !Number.isFinite(leaderFoundMs)) return false;
@@ -313,8 +310,8 @@ function explainByVotes(
 }
 
 /**
- * Detects a server that last sent its vote before the leader was elected. It has not joined only because it is waiting
- * to resend the vote.
+ * Detects a server that does not know about the new leader yet. It last sent its vote before the leader was elected,
+ * and is waiting to send it again.
  */
 function explainByWait(
   { looking }: ServerLog,
@@ -336,10 +333,10 @@ function explainByWait(
 const minTimeouts = 2;
 
 /**
- * Detects an election that is stuck because connections to one peer time out, although a quorum is running. Returns the
+ * Detects an election that one unreachable peer blocks, although enough servers for a quorum are running. Returns the
  * logs of the running servers.
  *
- * Up to 3.5.7 and in 3.6.0, a server sends no votes while it is connecting (ZOOKEEPER-2164).
+ * Up to 3.5.7 and in 3.6.0, a server sends no votes while it waits for a connection to open (ZOOKEEPER-2164).
  */
 function findServersStalledByPeer(current: readonly ServerLog[], facts: Facts): ServerLog[] {
   const { members } = facts;

@@ -14,8 +14,8 @@ import { decodeAsLatin1 } from "../parse/java-properties-quirks.ts";
 import { findDetachedDiskError, toDatabaseFinding, toDiskFinding } from "./storage-failures.ts";
 
 /**
- * Finds logs to which two processes with the same server id wrote at once. A clock change can look the same. So the log
- * must also show "port in use", or a long period without votes.
+ * Finds logs that two processes with the same server id wrote at the same time. Overlapping timestamps are not proof,
+ * because the clock may have changed. The log must also show a port in use, or a long period without votes.
  */
 export function findTwinsInOneLog({ lives, tallies, logs }: Facts): ProcessTracker[] {
   const taken = tallies.of("cannot-listen").filter(({ cause }) => classifyBindError(cause) === "in-use");
@@ -30,7 +30,10 @@ export function findTwinsInOneLog({ lives, tallies, logs }: Facts): ProcessTrack
 
 export const notInPeerList = /My id (-?\d+) not in the peer list/;
 
-/** Returns the container variables that configure these servers, as `{ setup }`, or `{}` if there are none. */
+/**
+ * Returns `{ setup }` with the environment variables of the Docker image that these servers run, or `{}` if the image
+ * is unknown.
+ */
 export function containerSetup(facts: Facts, sids: readonly number[]): { readonly setup?: Setup } {
   const setup = findCommonSetup(facts, sids);
   return setup ? { setup } : {};
@@ -66,10 +69,7 @@ export function checkMyids(facts: Facts): Finding[] {
   ];
 }
 
-/**
- * Returns whether an error about a missing myid file refers to a configured `dataDir`. Returns true if either folder is
- * unknown.
- */
+/** Returns whether a "No such file" error for myid is about `dataDir`. Returns true if either path is unknown. */
 function isOfDataDir(text: string, configs: Facts["configs"]): boolean {
   const folder = /(\/[^\s'"‘“]*)\/myid/.exec(text)?.[1];
   const folders = configs.flatMap(({ settings }) => settings.get("dataDir")?.value.replace(/\/+$/, "") ?? []);
@@ -93,8 +93,8 @@ function toMyidFinding(tally: FailureCount, facts: Facts): Finding {
     return findingFromLogs("error", [sid], [tally], {
       ...{ kind: "myid-missing", cut: pathWithoutBackslashes.test(fullTextOf(tally)) },
       ...(/^(?:\/var)?\/tmp\//.test(args["path"] ?? "") && { swept: true }),
-      // If the server looks for myid in an unusual folder, the Docker image wrote the file elsewhere. Mention the
-      // image's id variable then.
+      // Docker images write myid to a fixed folder. If the server looked elsewhere, the report mentions the image's id
+      // variable, such as ZOO_MY_ID.
       ...(args["path"] && !imageDataDirs.test(args["path"]) && idVariableOf(sid, facts)),
     });
   // For an empty myid file, the logged id is the string "null".
@@ -108,7 +108,7 @@ function toMyidFinding(tally: FailureCount, facts: Facts): Finding {
 
 export function findLoadFailures(facts: Facts): Finding[] {
   const { tallies } = facts;
-  // A gap in the transaction log needs no finding of its own if the server also failed to load its database.
+  // Skip a gap in the transaction log if the server also exited with an error, which is reported instead.
   const reported = new Set(tallies.of("database", "aborted", "cannot-go-on").map(({ stream }) => stream));
   const gaps = tallies.of("log-gap").filter(({ stream }) => !reported.has(stream));
   return [...tallies.of("database"), ...gaps].map((tally) => {

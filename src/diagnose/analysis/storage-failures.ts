@@ -8,8 +8,8 @@ import type { Occurrence } from "../model/repeated-log-message.ts";
 import { classifyDatabaseError, exceptionMessageOf } from "../parse/java-errors.ts";
 
 /**
- * Builds a `database` finding for data that cannot be loaded. `said` has the text of all exceptions, and `reason` is
- * the one to show.
+ * Builds a `database` finding for data that cannot be loaded. `said` is the full error text, and `reason` is the
+ * exception to show to the user.
  */
 export function toDatabaseFinding(
   { sid, stream }: { readonly sid: number; readonly stream: number },
@@ -44,8 +44,8 @@ export function toDiskFinding(
 }
 
 /**
- * Returns the first disk error anywhere in a log file, or null. If a user sorted the lines, an exception is no longer
- * below its message.
+ * Returns the first disk error anywhere in a log file, or null. This helps if the user sorted the log, which moves
+ * exceptions away from their messages.
  */
 export function findDetachedDiskError({ first: { file } }: Occurrence, { tallies }: Facts): string | null {
   return tallies.of("disk-error").find(({ first }) => first.file === file)?.first.text ?? null;

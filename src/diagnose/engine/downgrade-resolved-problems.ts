@@ -1,4 +1,4 @@
-/** Turns findings into notes if the input shows that the fault is over. Each function checks one kind of `Recovery`. */
+/** Turns errors and warnings into notes if the input shows that the fault is over, for example after a restart. */
 
 import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
 import type { Facts } from "../ensemble-state/ensemble-state.ts";
@@ -22,7 +22,8 @@ export function markRestarted(findings: readonly Finding[], facts: Facts, rules:
 const servingMode = /^(?:leader|follower|observer|standalone)$/;
 
 export function markByLaterStatus(findings: readonly Finding[], { answers }: Facts, rules: RuleSet): Finding[] {
-  // A status response without a host name may be from any server of an ensemble. Trust it only for a standalone server.
+  // Skip a status response without a host name, because it could be from any server. A standalone server is the
+  // exception.
   const serving = answers.filter(({ mode, host }) => servingMode.test(mode) && (host !== "" || mode === "standalone"));
   return findings.map((finding) => {
     if (finding.severity === "note" || !rules.recoversBy(finding, "later-status")) return finding;
@@ -47,7 +48,7 @@ export function markServingAtEnd(findings: readonly Finding[], facts: Facts, rul
   });
 }
 
-/** A fault that names no server counts as over once this many servers report a healthy status. */
+/** A fault on unknown servers counts as over once this many servers report a healthy status. */
 const smallestEnsemble = 3;
 
 export function markByClosingStatus(findings: readonly Finding[], facts: Facts, rules: RuleSet): Finding[] {
@@ -58,7 +59,7 @@ export function markByClosingStatus(findings: readonly Finding[], facts: Facts, 
     if (finding.severity === "note" || !rules.recoversBy(finding, "closing-status")) return finding;
     const affected = new Set([...rules.involved(finding), ...rules.absent(finding)]);
     const unanswered = [...affected].filter((sid) => !responses.some((response) => response.sid === sid)).length;
-    // A server that was not queried may still have the fault.
+    // The fault is not over until every affected server has reported its status.
     if (unanswered > unidentified || (affected.size === 0 && responses.length < smallestEnsemble)) return finding;
     return { ...finding, severity: "note", past: true };
   });

@@ -6,8 +6,8 @@ import type { Finding } from "../model/finding.ts";
 import type { RuleSet } from "./look-up-rules.ts";
 
 /**
- * Updates each finding's `standing`, which says whether a quorum remains. It now counts the missing servers of all
- * findings together.
+ * Works out whether a quorum remains if all reported servers are missing at once. Stores the result in each finding's
+ * `standing`.
  */
 export function addQuorumImpact(findings: readonly Finding[], facts: Facts, rules: RuleSet): Finding[] {
   const { leader, isSeen, following } = determineLeadership(facts);
@@ -25,7 +25,7 @@ export function addQuorumImpact(findings: readonly Finding[], facts: Facts, rule
   const withoutGone = stateWithout(absent.filter((sid) => !serves(sid)));
   const onlyServing = stateWithout(participants.filter((sid) => !serves(sid)));
   const reachesNoQuorum = withoutAbsent.elsewhere.length > 0 && withoutAbsent.support.have < withoutAbsent.support.need;
-  // If a server cannot reach peers that work normally, that server is the missing one.
+  // If S1 cannot reach S2 and S3, but those two work normally, then S1 is the missing server.
   const isIsolated = (finding: Finding) =>
     !reachesNoQuorum && finding.kind === "unreachable" && finding.peers.every(serves) && !finding.sids.some(serves);
   return findings.map((finding) => {

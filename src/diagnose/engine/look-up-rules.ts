@@ -5,13 +5,13 @@ import type { Kind } from "../model/finding-accessors.ts";
 import type { Rank, Recovery, Rule, Tag } from "./rule-interface.ts";
 
 /**
- * A rule for any kind of finding. The engine passes each rule only findings of that rule's kind, but the compiler
- * cannot verify this.
+ * A rule for any kind of finding. This type is less strict than `Rule`, because the compiler cannot see that each rule
+ * receives only its own findings.
  */
 export type AnyRule = Rule<Kind, Finding>;
 
 export class RuleSet {
-  /** All rules, in the order of `rules/index.ts`. That order breaks ties in the report. */
+  /** All rules, in the order of `rules/index.ts`. Findings that otherwise sort equally are reported in this order. */
   readonly all: readonly AnyRule[];
   readonly #byKind: Readonly<Record<Kind, AnyRule>>;
 

@@ -8,8 +8,8 @@ import { ofKind } from "../model/finding-accessors.ts";
 import type { RuleSet } from "./look-up-rules.ts";
 
 /**
- * Merges findings if a log and a file, such as zoo.cfg, show the same fault. Faults that are over are not merged,
- * because the file may have changed since.
+ * Merges findings if a log and a file, such as zoo.cfg, show the same fault. Skips a fault that is over, because the
+ * user may have edited the file since.
  */
 export function mergeLogsWithFiles(findings: readonly Finding[], rules: RuleSet): Finding[] {
   const inFiles = findings.filter(({ first, severity }) => first === null && severity === "error");
@@ -24,14 +24,18 @@ export function mergeLogsWithFiles(findings: readonly Finding[], rules: RuleSet)
     for (const one of same) absorbed.add(one);
     const sids = sortUnique(new Set([logged, ...same].flatMap((one) => one.sids)));
     const evidence = [...same.flatMap((one) => one.evidence).slice(0, 3), ...logged.evidence].slice(0, 4);
-    // Keep the fields that only the findings from files have, such as the names of empty transaction logs.
+    // Copy the fields of all merged findings. Some details, such as the names of empty transaction logs, come only from
+    // files.
     const parts: readonly object[] = [...same, logged, { sids, evidence }];
     return Object.assign({}, ...parts) as Finding;
   });
   return all.filter((one) => !absorbed.has(one));
 }
 
-/** Merges findings tagged "server-trait" that have the same kind, severity and servers, and joins their evidence. */
+/**
+ * Merges findings that report the same fault of the same servers, and keeps the evidence of each. Applies only to rules
+ * with the tag "server-trait".
+ */
 export function mergeServerTraits(findings: readonly Finding[], rules: RuleSet): Finding[] {
   const keyed = findings.map((finding, index) => {
     const { kind, severity, sids } = finding;
@@ -74,8 +78,8 @@ export function mergeRepeats(findings: readonly Finding[], rules: RuleSet): Find
 }
 
 /**
- * Returns a key that is equal for findings that should be merged. Findings from different log lines are merged only if
- * tagged "ensemble-wide".
+ * Returns a key that is equal for findings that should be merged. Findings from different log lines get different keys,
+ * unless their rule has the tag "ensemble-wide".
  */
 function repeatKey(finding: Finding, rules: RuleSet): string {
   const { sids, evidence, count, first, last, ...detail } = finding;

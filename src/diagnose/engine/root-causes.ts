@@ -1,19 +1,16 @@
 /**
- * Chooses which findings to report. A finding is omitted from the report only if a reported finding explains it,
- * directly or indirectly.
+ * Chooses which findings to report: the root causes. Every omitted finding is a direct or indirect result of a reported
+ * one.
  */
 
-/**
- * Returns whether any of the candidates causes `finding`. If `finding` is itself a candidate, the function must ignore
- * it.
- */
+/** Returns whether one of the `candidates` causes `finding`. A finding never counts as its own cause. */
 type FollowsFrom<T> = (finding: T, candidates: readonly T[]) => boolean;
 
 /**
- * Returns the findings that are not symptoms of others. If findings explain each other in a cycle, it returns one of
- * them.
+ * Returns the root causes: the findings that no other finding causes. If findings cause each other in a cycle, one of
+ * them is chosen.
  *
- * @param compare the order of the report, which decides which finding of a cycle is chosen
+ * @param compare the sort order that decides which finding of a cycle is chosen
  */
 export function findRootCauses<T>(
   findings: readonly T[],
@@ -38,7 +35,7 @@ export function findRootCauses<T>(
     roots.add(one);
     covered = withConsequences([...covered, one]);
   }
-  // Remove each root cause that turned out to be a symptom of a root cause chosen later.
+  // The loop above may have added a symptom before its cause. Remove such symptoms again.
   for (const one of added.slice(0, -1)) {
     roots.delete(one);
     if (withConsequences(roots).size < covered.size) roots.add(one);

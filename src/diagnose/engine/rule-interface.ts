@@ -1,4 +1,4 @@
-/** The interface that every rule implements. `pipeline.ts` shows when each part is used. */
+/** The interface that every diagnosis rule implements. `pipeline.ts` shows when each property is used. */
 
 import type { Facts } from "../ensemble-state/ensemble-state.ts";
 import type { Basis, Finding, Severity } from "../model/finding.ts";
@@ -67,8 +67,8 @@ export type Recovery =
   | "serving-at-end";
 
 /**
- * Decides the position of a finding in the report, from causes to symptoms. Errors ranked "first" or "urgent" come
- * before all others, because fixing anything else first can lose data.
+ * A finding's position in the report, which lists causes before symptoms. Errors ranked "first" or "urgent" go to the
+ * top, because the user could lose data by fixing other problems before them.
  */
 export type Rank = "first" | "urgent" | "host" | "server" | "link" | "symptom";
 
@@ -90,10 +90,12 @@ export interface CauseContext {
   readonly others: readonly Finding[];
   /** The leader at the end of the logs. */
   readonly leader: number | null;
-  /** The servers that other errors report as down, unreachable or silent. `no-quorum` errors are not counted. */
+  /**
+   * The servers that are down, are unreachable or send no votes, according to the other errors. `no-quorum` errors are
+   * ignored.
+   */
   readonly cutOff: ReadonlySet<number>;
   readonly hasTag: (finding: Finding, tag: Tag) => boolean;
-  /** Returns whether a finding is about any of these servers. */
   readonly involves: (finding: Finding, sids: readonly number[]) => boolean;
   readonly absent: (finding: Finding) => readonly number[];
   /** Returns whether the finding `other` is itself a symptom of some other finding. */
@@ -105,28 +107,25 @@ export interface CauseCondition<Effect, By> {
   readonly because: string;
   /** If set, only an error counts as a cause. A warning does not. */
   readonly errorsOnly?: true;
-  /**
-   * Returns whether the finding `cause` explains the finding `effect`. By default, any finding of the right kind does.
-   */
+  /** Returns whether `cause` explains `effect`. If omitted, every finding of the listed kinds counts as a cause. */
   readonly when?: (effect: Effect, cause: By, context: CauseContext) => boolean;
   /**
-   * Use this if `effect` is about several servers, each with its own cause. Returns those servers. `effect` is hidden
-   * only if all of them have a cause. By default, one cause is enough.
+   * Returns the servers that each need a cause. Example: a finding about S1 and S2 is left out of the report only if
+   * other findings explain both servers. If omitted, one cause is enough.
    */
   readonly forAll?: (effect: Effect) => readonly number[];
   /** Returns the servers whose problem `cause` explains. Used together with `forAll`. Default: `cause.sids`. */
   readonly covers?: (effect: Effect, cause: By, context: CauseContext) => readonly number[];
 }
 
-/**
- * A possible cause of a finding. It names the causing finding by its `kind`, or by a list of kinds and tags (`anyOf`).
- */
+/** Says which findings can cause a rule's finding: either one `kind`, or a list of kinds and tags in `anyOf`. */
 export type Cause<Effect> =
   | { [K in Kind]: { readonly kind: K } & CauseCondition<Effect, FindingOf<K>> }[Kind]
   | ({ readonly kind?: undefined; readonly anyOf: readonly (Kind | Tag)[] | "all" } & CauseCondition<Effect, Finding>);
 
 /**
- * Lists the kinds of finding that a rule's finding can cause. One such entry replaces a `causedBy` entry in many rules.
+ * Lists the kinds of finding that a rule's finding can cause. This is the reverse of `causedBy`, and saves repeating
+ * one cause in many rules.
  */
 export interface Consequence<By> {
   readonly kinds: readonly Kind[];
@@ -141,7 +140,7 @@ export interface Rule<K extends Kind = Kind, F = FindingOf<K>> {
   readonly summary: string;
   /** The severities that the finding can have while the fault lasts. */
   readonly severities: readonly Severity[];
-  /** The inputs in which the fault can show. Shown in docs/findings.md. */
+  /** The kinds of input that can reveal the fault. Shown in docs/findings.md. */
   readonly needs: readonly Source[];
   /**
    * Whether the input shows the fault directly (observed) or only suggests it (inferred). The message of an inferred
@@ -165,8 +164,8 @@ export interface Rule<K extends Kind = Kind, F = FindingOf<K>> {
    */
   readonly rank?: PerFinding<F, Rank>;
   /**
-   * Rules with the same `fileGroup` have their findings listed file by file instead of rule by rule. This only breaks
-   * ties in the report's order.
+   * Groups rules whose findings are listed file by file instead of rule by rule. Applies only to findings that
+   * otherwise sort equally.
    */
   readonly fileGroup?: "values" | "ensemble";
   readonly tags?: readonly Tag[];
@@ -192,11 +191,14 @@ export interface Rule<K extends Kind = Kind, F = FindingOf<K>> {
   /** Returns whether a finding from a log and one from a file describe one fault of the same server. */
   readonly isSameFault?: (logged: F, inFile: F) => boolean;
   /**
-   * Merges `finding` with other findings of the same kind. Returns the merged finding, or undefined if `finding` has
-   * become part of another one.
+   * Merges `finding` with other findings of the same kind. Returns undefined to drop `finding`, because another finding
+   * now includes it.
    */
   readonly merge?: (finding: F, ofSameKind: readonly F[], facts: Facts) => F | undefined;
-  /** Fields whose values differ from file to file. Findings that differ only in these fields are merged into one. */
+  /**
+   * The fields to ignore when findings from different files are compared. Findings that are equal in all other fields
+   * are merged.
+   */
   readonly perFileFields?: readonly string[];
   /**
    * Adds details to a finding, from the input or from other findings. Runs before symptoms are removed from the report.
@@ -204,12 +206,9 @@ export interface Rule<K extends Kind = Kind, F = FindingOf<K>> {
   readonly enrich?: (finding: F, facts: Facts, all: readonly Finding[]) => F;
   /** Returns true to prevent `other` from being treated as a cause of `finding`. */
   readonly ignoresAsCause?: (finding: F, other: Finding) => boolean;
-  /** Adds details to a finding from `explained`, the symptoms that were removed from the report. */
+  /** Adds details to a finding, using the symptoms that the report omits (`explained`). */
   readonly absorb?: (finding: F, explained: readonly Finding[], facts: Facts) => F;
-  /**
-   * Returns true if a fault that is over needs no mention at all. By default, its finding stays in the report as a
-   * note.
-   */
+  /** Returns true to drop the finding once its fault is over. By default, the finding stays in the report as a note. */
   readonly isNormalOnceOver?: (finding: F, facts: Facts) => boolean;
   /**
    * Returns true if other findings already say the same, so this finding is dropped. Called after all rules have run.

@@ -11,7 +11,6 @@ import type { Cause, CauseCondition, CauseContext } from "./rule-interface.ts";
 import { reportOrder } from "./sort-findings.ts";
 
 export interface LinkedFindings {
-  /** The findings to report. */
   readonly causes: readonly Finding[];
   /** The findings that are only symptoms of the reported ones. */
   readonly explained: readonly Finding[];

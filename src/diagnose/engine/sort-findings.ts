@@ -14,13 +14,16 @@ const severityOrder: readonly Severity[] = ["error", "warning", "note"];
  */
 const depths: Readonly<Record<Rank, number>> = { host: 0, first: 1, urgent: 1, server: 1, link: 2, symptom: 3 };
 
-/** Returns the comparator for the report: urgent errors first, then by severity, causes before symptoms, and by time. */
+/**
+ * Returns the comparator for the report. It sorts by urgency, then by severity, then causes before symptoms, then by
+ * time.
+ */
 export function reportOrder(findings: readonly Finding[], rules: RuleSet): (a: Finding, b: Finding) => number {
   const urgency = (finding: Finding) => {
     const rank = finding.severity === "error" ? rules.rank(finding) : undefined;
     return rank === "first" ? 0 : rank === "urgent" ? 1 : 2;
   };
-  // A refused reconfiguration is sorted like an error if a server is missing from the member list.
+  // If a server is missing from the member list, a refused reconfiguration may be the cause. Sort it with the errors.
   const hasOutsider = findings.some(({ kind }) => kind === "not-in-list" || kind === "members-disagree");
   const weight = ({ kind, severity }: Finding) =>
     severityOrder.indexOf(hasOutsider && kind === "reconfig-refused" ? "error" : severity);
@@ -47,8 +50,8 @@ export function putObservedCausesFirst(sorted: readonly Finding[], rules: RuleSe
 }
 
 /**
- * Returns a comparator that sorts findings in the order of `rules/index.ts`. Within a `fileGroup` of rules, it sorts by
- * configuration file first.
+ * Returns a comparator that sorts findings by their rule's position in `rules/index.ts`. Findings whose rules share a
+ * `fileGroup` are sorted by configuration file first.
  */
 export function registryOrder({ configs }: Facts, rules: RuleSet): (a: Finding, b: Finding) => number {
   const position = (finding: Finding) => rules.all.indexOf(rules.of(finding));

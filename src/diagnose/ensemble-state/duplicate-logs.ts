@@ -4,7 +4,7 @@ import { sortUnique } from "../../trace/cluster/sort-server-ids.ts";
 import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
 import { hasSubsecondPrecision } from "../parse/timestamp-precision.ts";
 
-/** Two consecutive logs of one server may overlap by this many ms without being reported as duplicates. */
+/** Two logs with the same server id may overlap by this many ms and still count as one server. */
 const overlapMs = 1000;
 
 /** Returns pairs of logs that claim the same server id at the same time. */
@@ -54,7 +54,8 @@ export function findDuplicateLogs(logs: readonly ServerLog[]): { copy: ServerLog
 function isCopy(one: ServerLog, other: ServerLog): boolean {
   if (one.sid !== other.sid) return false;
   if (areInterleaved(one, other)) return false;
-  // If timestamps have no milliseconds, two servers can log some identical lines. A copy must then match in all lines.
+  // Without milliseconds in the timestamps, lines from different servers can be identical by chance. So require all
+  // lines to match.
   if (!hasSubsecondPrecision(one.first.at ?? "")) return [...one.lines].every((line) => other.lines.has(line));
   if (one.first.at === other.first.at && one.first.text === other.first.text) return true;
   let common = 0;

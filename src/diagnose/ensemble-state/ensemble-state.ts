@@ -51,7 +51,6 @@ export interface Facts extends Observations {
   readonly formerMembers: ReadonlySet<number>;
   readonly myids: readonly MyidFile[];
   readonly containers: readonly Container[];
-  /** Kubernetes objects, per file. */
   readonly objects: readonly ManifestFile[];
   readonly elections: readonly ElectionSummary[];
   /** Responses to status commands, and the states of running pods, containers and services. */
@@ -97,14 +96,16 @@ export function hasNoServerEvidence({
 }
 
 /**
- * The maximum time, in ms, between the moments at which the two sides of a partition notice it. This is a generous
- * estimate of the `syncLimit` timeout.
+ * The two sides of a network partition notice it at most this many ms apart. This is a high estimate of the `syncLimit`
+ * timeout.
  */
 export const partitionWindowMs = 60_000;
-/** The time that starting servers may need to find each other, in ms. Shorter connection problems are normal. */
+/**
+ * How long servers may need to find each other at startup, in ms. A connection problem that ends within this time is
+ * normal.
+ */
 export const graceMs = 10_000;
 
-/** Maximum number of lines that a finding quotes. */
 const maxEvidenceLines = 4;
 
 /** Builds a finding from log messages, with when and how often they occurred. */

@@ -17,8 +17,7 @@ import { findServerAbsence, wasLookingWhileUnreachable } from "./find-down-serve
 const slackMs = 60_000;
 
 /**
- * After this many failed attempts to join a leader, the FOLLOWING state no longer proves that a server follows. It must
- * also have synchronized.
+ * After this many failed attempts to join a leader, a FOLLOWING server counts as a follower only once it is in sync.
  */
 const manyFailures = 2;
 
@@ -45,7 +44,7 @@ function isSecondProcess({ exit, lastErrors }: ServerLog): boolean {
  */
 export function isServerGone(sid: number, facts: Facts): boolean {
   const { logs } = facts;
-  // If no peer failed to connect to the server, check whether existing connections to the server broke.
+  // Look for broken connections only if no log shows a failed attempt to connect to the server.
   const gone = logs.some(({ unreachable }) => unreachable.has(sid)) ? undefined : findServerAbsence(sid, facts);
   if (gone?.since && !gone.until && (isLostByAll(sid, gone.since.ms ?? 0, facts) || hasLeft(sid, facts))) return true;
   const connectedLeaders = logs.filter(
@@ -57,8 +56,8 @@ export function isServerGone(sid: number, facts: Facts): boolean {
     const refused = log.unreachable.get(sid);
     // The server is not down if the leader still had a connection to it after the failed attempt.
     if (connectedLeaders.some(({ until }) => until >= (refused?.seen.last.ms ?? 0))) return false;
-    // A failed connection does not prove that the server is down if the network is partitioned, or if the address was
-    // outdated.
+    // The connection may have failed because of a network partition or an outdated address. The server may then still
+    // be running.
     if (refused && (isCutOff(log, sid, logs) || findChangedAddress(sid, refused.address, facts) !== null)) return false;
     // The server is down only if its own log does not show it running after the failed connection.
     return (
@@ -71,15 +70,15 @@ export function isServerGone(sid: number, facts: Facts): boolean {
   });
 }
 
-/**
- * Returns whether a log continues after a given line. If the times are equal, it compares line numbers in the same
- * file.
- */
+/** Returns whether a log continues after a given line. Compares timestamps first, then line numbers. */
 function continuesAfter({ until, last }: ServerLog, { ms, file, line }: Evidence): boolean {
   return until > (ms ?? 0) || (until === ms && last.file === file && last.line > line);
 }
 
-/** Returns whether every other server that still logs after `sinceMs` has lost its connection to the server `sid`. */
+/**
+ * Returns whether all other servers lost their connection to the server `sid`. Ignores servers whose logs end by
+ * `sinceMs`.
+ */
 function isLostByAll(sid: number, sinceMs: number, { logs }: Facts): boolean {
   return logs.every((log) => log.sid === sid || log.until <= sinceMs || log.broken.has(sid));
 }
@@ -101,10 +100,7 @@ function isCutOff(log: ServerLog, peer: number, logs: readonly ServerLog[]): boo
   return logs.some((own) => own.sid === peer && (isMutual(log, own) || wasPartitionedFrom(log, own, logs)));
 }
 
-/**
- * Returns whether the timeouts go both ways: the server of `own` also timed out when it connected to the running server
- * `sid`.
- */
+/** Returns whether a peer's connections to server `sid` timed out too. `own` is the peer's log. */
 function isMutual({ sid, first, until }: ServerLog, own: ServerLog): boolean {
   const back = own.unreachable.get(sid);
   const ms = back?.seen.last.ms ?? 0;
@@ -132,8 +128,7 @@ export function closingResponses({ logs, answers }: Pick<Facts, "logs" | "answer
   if (!first || logs.some(({ last }) => last.file !== first.last.file)) return [];
   const line = Math.max(...logs.map(({ last }) => last.line));
   const below = answers.filter(({ evidence }) => evidence.file === first.last.file && evidence.line > line);
-  // The logs and the status responses may be from different servers. In that case, "leader" alone is not enough: a
-  // follower must respond too.
+  // If the status responses may be from other servers than the logs, require both a leader and a follower.
   const isOwn = logs.every((log) => below.some(({ since }) => since !== undefined && log.first.line >= since));
   return showOneLeader(below) && (isOwn || below.some(({ mode }) => mode === "follower")) ? below : [];
 }
@@ -160,8 +155,8 @@ export function currentResponses(facts: Pick<Facts, "logs" | "answers" | "member
 }
 
 /**
- * Returns the status responses of working servers, in case the input has logs only from LOOKING servers. The list is
- * empty if the responses seem outdated.
+ * Returns the status responses of leaders, followers and observers, if every log in the input ends in LOOKING. Returns
+ * an empty list if the responses seem outdated.
  */
 export function responsesOfServingPeers(facts: Pick<Facts, "logs" | "answers" | "members">): readonly StatusResponse[] {
   const { logs, answers, members } = facts;
@@ -184,16 +179,16 @@ export function responsesOfServingPeers(facts: Pick<Facts, "logs" | "answers" | 
 }
 
 /**
- * Returns whether a server seems stuck in an election: its log ends in LOOKING. A short LOOKING period does not count
- * if the server has a status response.
+ * Returns whether a server's log ends in LOOKING. Ignores a short election if the server also answered a status
+ * command.
  */
 function isStuckLooking({ sid, looking }: ServerLog, answers: readonly StatusResponse[]): boolean {
   return looking !== undefined && (lookingDurationMs(looking) >= graceMs || !areAnswering([sid], answers));
 }
 
 /**
- * Returns whether a server cannot reach a peer that seems to be down: the peer voted earlier, or has no status
- * response. Other failed connections are normal during startup.
+ * Returns whether a server cannot reach a peer that seems to be down. Ignores a peer that has never voted but answers a
+ * status command, because it was probably just starting.
  */
 function hasLostPeers({ unreachable, heard }: ServerLog, answers: readonly StatusResponse[]): boolean {
   const gone = [...unreachable.keys()];
@@ -211,8 +206,8 @@ function hasFollowers({ sid, roles }: ServerLog, facts: Facts): boolean {
 }
 
 /**
- * Returns the other followers of the same leader, as one follower's log shows them. The list is empty unless that
- * follower has since served a client, which proves a quorum.
+ * Returns the peers that follow the same leader as this server, according to this server's log. The list is empty until
+ * this server has served a client, because only that proves a quorum.
  */
 function findFellowFollowers({ sid, roles, peersWithLeader, leaderFoundMs, lastSessionMs }: ServerLog): number[] {
   if (lastSessionMs <= leaderFoundMs || !roles.isSynchronised) return [];
@@ -249,8 +244,8 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
     .sort((a, b) => b.until - a.until)[0];
   // Ignore followers whose logs end before the current leader took over. Allow for clock differences.
   const sinceMs = (leading?.roles.terms.at(-1)?.from.ms ?? Number.NEGATIVE_INFINITY) - slackMs;
-  // A server counts as a follower once it has synchronized. If the leader is known to have a quorum, the FOLLOWING
-  // state is enough, unless the server keeps failing to join.
+  // A FOLLOWING server counts as a follower once it is in sync. It counts earlier if the leader has a quorum, unless it
+  // keeps failing to join.
   const followers = current.filter(
     ({ sid, state, roles, until }) =>
       (state === "FOLLOWING" || state === "OBSERVING") &&
@@ -269,8 +264,7 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
     (log) =>
       log.sid !== leaderSid && (leading ? !endsUnderEarlierLeader(log, leading) : log.roles.leader === leaderSid),
   );
-  // A server's log may end before the current leader took over. It still counts as a follower if the leader logged its
-  // connection.
+  // Find followers that only the leader's log shows, because their own logs end before this leader was elected.
   const beginsMs = leading?.roles.terms.at(-1)?.from.ms ?? Number.NEGATIVE_INFINITY;
   const seenByLeader = current
     .filter(
@@ -299,7 +293,8 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
   // If no follower's log confirms the leader, prefer the status responses, which are probably newer than the leader's
   // log.
   const isUnconfirmed = isShown && shown.length === 0 && responses.length > 0 && !isLosingQuorum(leading, facts);
-  // Use the status responses. The leader may stay null, because a host name does not always show the server id.
+  // Take the leader and followers from the status responses. The leader is null if its response does not reveal its
+  // server id.
   if ((!isShown || isUnconfirmed) && (reportedLeader !== null || (current.length > 0 && responses.length > 0))) {
     const others = responses.flatMap(({ sid, mode }) =>
       mode === "follower" || mode === "observer" ? (sid ?? []) : [],
@@ -322,7 +317,7 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
   return {
     leader: isShown ? leaderSid : null,
     elected: isShown ? null : findElectedServer(current, facts),
-    // The leader is confirmed if a follower is known, or if its log reports a quorum but names no followers.
+    // The leader is confirmed if it has a known follower. If its log names no followers, a logged quorum is enough.
     isSeen: isShown && (following.length > 0 || named.length === 0) && !isLosingQuorum(leading, facts),
     following,
     missing: isShown ? missing : [],
@@ -366,8 +361,8 @@ function isLosingQuorum(leading: ServerLog | undefined, facts: Facts): boolean {
 }
 
 /**
- * Returns whether the logs would show it if server `sid` had stopped. They would if a peer is connected to the server,
- * or the server's log is the last to end.
+ * Returns whether the logs would reveal that server `sid` has stopped. This is true if a peer is connected to the
+ * server, or if the server's log ends last.
  */
 function wouldExitBeNoticed(sid: number, current: readonly ServerLog[]): boolean {
   const others = current.filter((log) => log.sid !== sid);
@@ -380,8 +375,8 @@ function wouldExitBeNoticed(sid: number, current: readonly ServerLog[]): boolean
 }
 
 /**
- * Returns whether `follower` names a leader that no longer leads. The first argument is that leader's log, which then
- * shows FOLLOWING or a restart.
+ * Returns whether the leader that `follower` names has since restarted or become a follower itself. The first argument
+ * is that leader's log.
  */
 function contradictsFollower({ sid, state, start, isStarting, until }: ServerLog, follower: ServerLog): boolean {
   const startedMs = (isStarting ? until : start?.ms) ?? Number.NEGATIVE_INFINITY;
@@ -390,12 +385,12 @@ function contradictsFollower({ sid, state, start, isStarting, until }: ServerLog
 }
 
 /**
- * Returns whether a leader has been replaced: one of its followers timed out and then became the new leader. The old
- * leader's log may still end in LEADING after a pause or a partition.
+ * Returns whether a leader has been replaced: a follower stopped hearing from it, and then became leader itself. After
+ * a pause or a partition, the old leader's log may still end in LEADING.
  */
 export function isDeposed({ sid, leaderFoundMs }: ServerLog, logs: readonly ServerLog[]): boolean {
   return logs.some(({ roles: { leaderTimeouts, terms }, start }) => {
-    // A log that starts after the election does not name the leader. Assume that the lost leader was server `sid`.
+    // If the follower's log does not name the leader that it lost, assume that it was server `sid`.
     const leftMs =
       (leaderTimeouts && (leaderTimeouts.leader ?? sid) === sid && leaderTimeouts.last.ms) || Number.NEGATIVE_INFINITY;
     // Ignore a follower that restarted after it lost the leader. It may now lead a different ensemble.
@@ -425,8 +420,8 @@ function isJoining({ sid, state, roles, leaderFoundMs }: ServerLog, facts: Facts
 }
 
 /**
- * Returns whether a follower's log is outdated. It is if it ends under an earlier leader, or before the current leader
- * lost this follower.
+ * Returns whether a follower's log ends too early to show its current state. Either it ends under a previous leader, or
+ * the current leader lost this follower afterwards.
  */
 function endsUnderEarlierLeader({ sid, roles, until }: ServerLog, leading: ServerLog): boolean {
   const { connectedFollowers, terms, departed } = leading.roles;
@@ -456,8 +451,8 @@ function hasQuorum({ members }: Facts, sids: readonly number[]): boolean {
 }
 
 /**
- * Returns the servers in `sids` that may have formed their own quorum, or an empty list if they are too few. Servers
- * that are LOOKING or down do not count.
+ * Returns the servers in `sids` that may be running and may have formed their own quorum. Leaves out LOOKING and
+ * stopped servers, and returns an empty list if too few remain.
  */
 export function serversPossiblyServingElsewhere(sids: readonly number[], facts: Facts): number[] {
   const silent = sids.filter((sid) => !facts.logs.some((log) => log.sid === sid && (log.looking || log.exit)));

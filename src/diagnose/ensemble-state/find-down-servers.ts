@@ -9,11 +9,11 @@ import type { Facts } from "./ensemble-state.ts";
 const slackMs = 1000;
 
 export interface ServerAbsence {
-  /** The first line that shows the server missing, or undefined if the server never appears in the logs. */
+  /** The log line from which the server counts as down, or undefined if the server may never have started. */
   readonly since: Evidence | undefined;
   /**
-   * The last line that shows the server as missing. Set only if the logs are too sparse to show whether the server came
-   * back.
+   * The last log line that shows the server as down. Set only if the server may have come back without any log showing
+   * it.
    */
   readonly until: Evidence | undefined;
   readonly seen: readonly Occurrence[];
@@ -49,14 +49,14 @@ export function findServerAbsence(
     .sort((a, b) => a.last - b.last)
     .at(-1);
   const refused = others.flatMap(({ unreachable }) => unreachable.get(sid)?.seen ?? []);
-  // A log that stops when connections break suggests a crash, but only at level INFO. At level WARN, a running server
-  // may log nothing for hours.
+  // Broken connections suggest a crash if the server's own log stops at the same time. This needs log level INFO: at
+  // WARN, a running server may log nothing for hours.
   const broken = last?.hasInfoLines ? others.flatMap(({ broken: lost }) => lost.get(sid) ?? []) : [];
   // The last time at which the server was known to be running. Earlier failed connections are ignored.
   const upMs = Math.max(last?.leaderFoundMs ?? lastMs, lastMs - slackMs);
   const isOver = (one: Occurrence) => (one.last.ms ?? 0) < upMs;
-  // The leader also logs when a follower disconnects. That is the only evidence if the follower has no log, or a
-  // reconfiguration closed the election connections.
+  // Also use the leader's messages about disconnected followers. There may be no other evidence if the follower has no
+  // log, or after a reconfiguration.
   const departed = others.flatMap(({ roles, hasInfoLines }) =>
     (last?.hasInfoLines ?? hasInfoLines) ? (roles.departed.get(sid) ?? []) : [],
   );
@@ -70,12 +70,12 @@ export function findServerAbsence(
   if (endMs - fromMs < minSurvivalMs || seen.every((one) => (one.last.ms ?? 0) < (heard?.last ?? 0))) return undefined;
   const inOrder = seen.sort((a, b) => (a.first.ms ?? 0) - (b.first.ms ?? 0));
   const missed = latestOf(inOrder);
-  // Logs at level WARN do not show when a server comes back. So if the connection errors stop early, the server may be
-  // running again.
+  // At log level WARN, a server's return is not logged. If the connection errors stop well before the logs end, the
+  // server may be running again.
   const mayBeBack = !others.some(({ hasInfoLines }) => hasInfoLines) && endMs - (missed?.ms ?? 0) >= minSurvivalMs;
   const [first] = inOrder;
-  // If the server logged anything after the first failed connection, it was not yet down for good. Count from the last
-  // failed connection instead.
+  // The outage starts at the first failed connection. If the server was still logging after that, use the last failed
+  // connection.
   const missedFrom = first && (first.first.ms ?? 0) < lastMs ? first.last : first?.first;
   const since = last || heard || mayBeBack ? missedFrom : undefined;
   return { since, until: mayBeBack ? missed : undefined, seen: inOrder };

@@ -11,9 +11,8 @@ import { rolledLogStem } from "./join-rotated-logs.ts";
 type GroupKey = (file: string) => string;
 
 /**
- * Returns the log files of each ensemble, or undefined if there is only one ensemble. Any of these signs indicates
- * several ensembles:
- * - Several server ids are each used twice at the same time. (One repeated id is treated as a wrong myid.)
+ * Returns the log files of each ensemble, or undefined if there is only one ensemble. Signs of several ensembles:
+ * - At least two server ids are used twice at the same time. (A single duplicate id is treated as a wrong myid.)
  * - The same ids have different addresses.
  * - Two groups of servers never mention each other.
  */
@@ -31,14 +30,14 @@ export function groupLogsByEnsemble(logs: readonly ServerLog[]): string[][] | un
     const sets = groupBy(logs, nameOf);
     return clashes.length > 0 || haveOtherMembers(sets) ? [sets] : [];
   });
-  // Several ways of grouping the file names may work, so choose the one that gives the fewest ensembles.
+  // If the files can be grouped in several ways, choose the one with the fewest ensembles.
   const [fewest] = splits.sort((a, b) => a.length - b.length);
   return fewest?.map((set) => [...new Set(set.map(({ first }) => first.file))]);
 }
 
 /**
  * Splits logs into groups of servers that never mention each other. Returns undefined if a group has no leader, because
- * that may be one ensemble with a partition.
+ * the groups may then be two sides of a network partition.
  */
 function findUnconnectedGroups(logs: readonly ServerLog[]): string[][] | undefined {
   if (!logs.every(({ hasElectionStart }) => hasElectionStart)) return undefined;
@@ -84,8 +83,8 @@ export function ensembleKeyOf(file: string): string {
 }
 
 /**
- * Returns several functions that may tell ensembles apart by file name. Each uses one part of the path, or the name
- * without numbers.
+ * Returns possible ways to group log files into ensembles by their names. Each function groups by one part of the path,
+ * or by the name without its numbers.
  */
 function candidateGroupKeys(files: readonly string[]): GroupKey[] {
   const maxParts = Math.max(...files.map((file) => splitFileName(file).length));
@@ -125,7 +124,7 @@ function summarize(logs: readonly ServerLog[]): Summary {
 /** Returns whether any two groups of logs have a server id in common, but different members or addresses. */
 function haveOtherMembers(sets: readonly (readonly ServerLog[])[]): boolean {
   if (sets.length < 2) return false;
-  // Daily log files can give one group per day. Merge such groups first, so that there are fewer pairs to compare.
+  // Merge groups that have the same servers, such as the logs of different days. This leaves fewer pairs to compare.
   const alike = groupBy(sets.map(summarize), ({ sids, hosts, members }) => JSON.stringify([sids, [...hosts], members]));
   const kinds = alike.map((group) => ({
     ...group[0],
@@ -142,7 +141,10 @@ function areDifferentEnsembles(one: Summary, other: Summary): boolean {
   return known.length > 1 && known.every(([sid, host]) => other.hosts.get(sid) !== host);
 }
 
-/** A gap of more than this many ms separates two periods of logging. A shorter gap may just be a quiet server. */
+/**
+ * Two groups of logs count as separate in time if they are more than this many ms apart. A running server may log
+ * nothing for several minutes.
+ */
 const quietMs = 600_000;
 
 /** Returns whether two groups of logs have different members and do not overlap in time. */

@@ -30,8 +30,8 @@ export function continuesLog({ sid, first, last, until, exit }: ServerLog, recor
 }
 
 /**
- * Returns whether a record only repeats the server's state after a log rotation. The parser adds such a record at the
- * start of each file, based on the first votes.
+ * Returns whether a record only repeats the state in which the previous log file ended. The parser guesses a state at
+ * the start of every file, even if the server just kept running.
  */
 export function repeatsPreviousFile({ entry, file }: LogRecord, { state, first }: ServerLog): boolean {
   if (entry.kind === "state") return entry.isInferred === true && entry.state === state;

@@ -8,7 +8,7 @@ import { portOf, stripPort } from "../parse/socket-address.ts";
 import type { Facts } from "./ensemble-state.ts";
 import { determineLeadership } from "./final-leader-and-followers.ts";
 
-/** A host name such as "zk3" is assumed to contain the server id only if its number is at most this. */
+/** The largest number in a host name, such as the 3 in "zk3", that is assumed to be a server id. */
 const maxSidInName = 9;
 
 /** Returns the servers on a host, from configurations or logs, or else from the host's name. */
@@ -39,8 +39,8 @@ function isAt({ endpoints }: ConfigServer, host: string): boolean {
 }
 
 /**
- * Returns the election ports of the servers in `sids` (all servers if empty), taken from failed connections. Returns an
- * empty list if one of them is the default, 3888.
+ * Returns the election ports of the servers in `sids` (all servers if empty), as logged in failed connections. Returns
+ * an empty list if any server uses the default port, 3888.
  */
 function portsFromFailedConnections(sids: readonly number[], { logs }: Facts): number[] {
   const called = logs.flatMap(({ unreachable }) =>
@@ -100,7 +100,6 @@ export function isHostServing(host: string, sids: readonly number[], facts: Fact
   );
 }
 
-/** Returns the hosts whose server id is unknown. */
 export function unidentifiedHosts(
   all: readonly { readonly host: string; readonly sids: readonly number[] }[],
 ): string[] {

@@ -6,7 +6,7 @@ import { type ConfigFile, membersOf } from "../evidence/config/zoo-cfg.ts";
 import type { HostAddress } from "../evidence/hosts/ip-addr-output.ts";
 import type { StatusMode, StatusResponse } from "../evidence/status/status-response-type.ts";
 
-/** Maximum number of status responses for which host aliases are merged, which limits the work on a huge input. */
+/** With more status responses than this, duplicates are not merged, because that would be too slow. */
 const maxResponses = 1000;
 
 const roles: ReadonlySet<StatusMode> = new Set<StatusMode>([
@@ -28,8 +28,8 @@ function normalizeHost(host: string): string {
 }
 
 /**
- * The ways in which a status command can name its host; "here" means the local host. Two host names are two servers,
- * but a name and an address may be one.
+ * The ways in which a status command can identify its host ("here" is the local host). The user may have queried one
+ * server in two ways, such as by name and by address.
  */
 const namingStyles = ["name", "address", "container", "here"] as const;
 
@@ -86,8 +86,8 @@ export function mergeHostAliases(
       const [answer] = server;
       const twin = [...free].find((one) => {
         if (one.mode !== answer.mode || !isSameEpoch(one, answer)) return false;
-        // If the hosts cannot be compared, guess. Two "leader" responses are one server. Other responses match if the
-        // user seems to have queried the same servers twice, such as by name and by address.
+        // Without proof, guess. There is only one leader, so two "leader" responses are from one server. Also match
+        // them if queries by name and by address, for example, gave the same list of modes.
         return isSame(one, answer) ?? (hasSameModes || answer.mode === "leader");
       });
       if (!twin) continue;
@@ -132,8 +132,8 @@ function isSameEpoch({ zxid }: StatusResponse, other: StatusResponse): boolean {
 }
 
 /**
- * With `leaderServes=no`, the leader responds "not serving". Changes that response to "leader" if all other voters
- * respond as followers.
+ * Finds a leader that responds "not serving" because of `leaderServes=no`, and changes its response to "leader". All
+ * other voters must have responded "follower".
  */
 export function identifyNonServingLeader(
   answers: readonly StatusResponse[],
@@ -148,7 +148,7 @@ export function identifyNonServingLeader(
   const voters = membersOf(config).filter(({ role }) => role === "participant");
   const left = voters.filter(({ sid }) => !following.has(sid));
   const isLeft = following.size > 0 && left.length === 1 && left[0]?.sid === notServing.sid;
-  // Without ids or hosts, assume one response per server.
+  // If no response names its server, assume that each one is from a different server.
   const isNameless = answers.every(({ sid, host }) => sid === undefined && host === "");
   const isRest = isNameless && answers.filter(({ mode }) => mode === "follower").length === voters.length - 1;
   if (!isLeft && !(isRest && voters.length > 1)) return answers;

@@ -35,7 +35,7 @@ export class Members {
     return supportOf({ servers: this.#all }, sids);
   }
 
-  /** Returns the remaining voters and their votes if these servers are missing. */
+  /** Returns which voters remain without the given servers, and whether they have enough votes for a quorum. */
   standing(without: readonly number[]): QuorumState {
     const left = this.participants.filter((sid) => !without.includes(sid));
     return { without, left, support: this.supportOf(left), elsewhere: [], leader: null };
@@ -85,7 +85,8 @@ export function determineMembers(
     ...outsiders.map(({ sid }) => sid),
     ...logs.flatMap(({ uncontactedPeers }) => uncontactedPeers),
   ]);
-  // Keep observers even if no server tried to contact them, because servers only contact voters in an election.
+  // A server that nobody contacts in an election counts as removed. Observers are kept, because only voters are
+  // contacted.
   const seen = [...named].filter((sid) => !removed.has(sid) || lists.roleOf(sid) === "observer");
   // Trust the member list only if it has at least three servers and a log shows the start of an election.
   const isComplete = named.size > 2 && logs.some(({ hasElectionStart }) => hasElectionStart);

@@ -14,8 +14,8 @@ export function collectServerNames(facts: Facts): ServerName[] {
   const { assumed, logs, kills, answers, myids, quiet } = facts;
   const isAssumed = (file: string, sid: number) => assumed.some((one) => one.file === file && one.sid === sid);
   const confirmedLogs = logs.filter(({ first, sid }) => !isAssumed(first.file, sid));
-  // Learn how file names map to ids from the logs whose id is confirmed. For example, if log zk-1 is from server 1,
-  // then zk-2 is from server 2.
+  // Learn how the number in a file name relates to the server id. Example: if zk-1.log is known to be from server 1,
+  // then zk-2.log is from server 2.
   const numberings = new Set(confirmedLogs.map(({ first, sid }) => numberingOf(first.file, sid)));
   const shown = new Set([
     ...confirmedLogs.map(({ sid }) => sid),
@@ -36,8 +36,8 @@ export function collectServerNames(facts: Facts): ServerName[] {
 }
 
 /**
- * Returns a key for how a name relates to a server id. Example: "zk-0" for server 1 and "zk-1" for server 2 both give
- * "zk-# 1" (id = number + 1).
+ * Returns a key that is equal for names that are numbered in the same way. Example: "zk-0" for server 1 and "zk-1" for
+ * server 2 both give "zk-# 1", meaning "add 1 to get the id".
  */
 function numberingOf(name: string, sid: number): string {
   const number = sidFromName(name, false);

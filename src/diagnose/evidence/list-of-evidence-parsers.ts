@@ -1,6 +1,6 @@
 /**
- * Lists the readers: functions that extract data, such as open ports or killed processes, from text that a user pasted.
- * The diagnosis rules decide later whether the data shows a fault.
+ * Lists the functions ("readers") that extract data from pasted text, such as open ports or killed processes. The
+ * diagnosis rules decide later whether the data shows a fault.
  */
 import { readConnectStrings } from "./clients/connect-strings.ts";
 import { readLoadedConfigPaths } from "./config/config-path-in-startup-log.ts";
@@ -69,7 +69,10 @@ const readers = {
   lostSettings: { read: readEnvScriptErrors },
   /** Failures of containers other than ZooKeeper, such as Kafka in the output of Docker Compose. */
   neighbours: { read: readNeighbourFailures, seesLogLines: true },
-  /** Four-letter words that a monitoring tool reports as not whitelisted. */
+  /**
+   * Four-letter commands, such as `mntr`, that a monitoring tool could not run because they are not in the server's
+   * whitelist.
+   */
   refusedCommands: { read: readRefusedCommands },
   myidTimes: { read: readMyidTimes },
   replicas: { read: readReplicaCounts },
@@ -162,7 +165,10 @@ export function sourceFilesOf({ addresses, ...others }: HostObservations): Set<s
   );
 }
 
-/** Returns whether the input shows nothing about the hosts, apart from correct systemd or Supervisor unit files. */
+/**
+ * Returns whether the input has no command output from hosts, and any systemd or Supervisor unit files in it are
+ * correct.
+ */
 export function hasOnlyServiceUnits({ units, ...others }: HostObservations): boolean {
   return isEmpty(others) && units.every(({ exitsImmediately }) => !exitsImmediately);
 }

@@ -5,8 +5,8 @@
 import type { ClientTrouble } from "../../model/finding-types/client-problems.ts";
 
 /**
- * Matches a client's error about an oversized response (ClientCnxnSocket.readLength), and captures the length. If the
- * reply was HTTP or similar, that number is really its first four bytes.
+ * Matches a client's error about an oversized response, and captures the length (ClientCnxnSocket.readLength). If a web
+ * server replied, the "length" is really the four bytes "HTTP".
  */
 export const packetTooLongPattern = /Packet len ?(-?\d+) is out of range/;
 export const connectionSuspendedPattern = /State change: (?:SUSPENDED|LOST)/;

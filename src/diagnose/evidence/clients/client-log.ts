@@ -26,7 +26,6 @@ export interface ClientLog {
   readonly servers: readonly string[];
   /** The protocol of the reply, such as HTTP, if the client reached something other than ZooKeeper. Otherwise null. */
   readonly speaks: ForeignProtocol | null;
-  /** Whether the client had a session when the problem occurred. */
   readonly hadSession: boolean;
   /** How long the client was paused, in ms, or null if it was not. */
   readonly pausedMs: number | null;
@@ -61,7 +60,7 @@ const serverMarker =
 
 /** Returns whether a text is the log of a ZooKeeper server, even if it shows no election. */
 export function isServerLog(text: string): boolean {
-  // zkCli.sh uses the same log layout as a server.
+  // zkCli.sh logs `[myid:` too, so check for messages that only a client logs.
   const isOther = clientMarker.test(text) || /Client environment:|Initiating client connection/.test(text);
   return serverMarker.test(text) || (/\[myid[:=]/.test(text) && !isOther);
 }

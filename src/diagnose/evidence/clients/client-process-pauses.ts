@@ -1,15 +1,13 @@
 /** A period in which a client process was frozen, for example by laptop sleep or a long garbage collection. */
 
 export interface ClientPause {
-  /** The index of the line that shows the pause. */
   readonly at: number;
   readonly ms: number;
 }
 
 /**
- * Matches the Java client's timeout message, and captures how many ms the server was silent
- * (ClientCnxn.SendThread.run). A running client logs this after two thirds of the session timeout, so a much longer
- * silence means that the client was frozen.
+ * Matches the Java client's timeout message, and captures the wait in ms (ClientCnxn.SendThread.run). A client normally
+ * gives up after two thirds of the session timeout. A much longer wait means that the client itself was frozen.
  */
 const silenceMessage = /have not heard from server in (\d{1,12}) ?ms/;
 /** Matches the pause warnings of HBase's Sleeper, Hadoop's JvmPauseMonitor and the C client (zookeeper_interest). */
@@ -20,7 +18,9 @@ const negotiated = /negotiated timeout ?= ?(\d{1,9})/;
 const sessionLost =
   /have not heard from server|[Ss]ession ?[Ee]xpired|session has (?:been )?expired|State change: LOST/;
 
-/** The longest likely session timeout. Servers allow 20 ticks, which is 40 to 60 s, and HBase asks for 90 to 180 s. */
+/**
+ * The longest session timeout to expect, in ms. Servers allow 20 ticks (40 to 60 s), and HBase asks for 90 to 180 s.
+ */
 const maxSessionMs = 180_000;
 /** The session timeout to assume if the log does not show it, in ms. Most clients use this or less. */
 const usualSessionMs = 30_000;

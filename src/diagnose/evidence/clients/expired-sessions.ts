@@ -9,7 +9,6 @@ export interface ExpiredSession {
   readonly evidence: Evidence;
 }
 
-/** A client that lost its connection, with the ids of the affected sessions. */
 interface DisconnectedClient {
   readonly sessions: ReadonlySet<string>;
   readonly evidence: Evidence;
@@ -39,7 +38,8 @@ export function readExpiredSessions(file: string, { text, isWhole }: TailBuffer)
 }
 
 /**
- * Returns one of the client's sessions that the server expired. Prefers the session that the log line `evidence` names.
+ * Finds a session of this client that a server has expired. If there are several, prefers the one named in the client's
+ * error line.
  */
 export function matchExpiredSession(
   { sessions, evidence }: DisconnectedClient,

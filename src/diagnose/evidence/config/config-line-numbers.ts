@@ -22,8 +22,8 @@ export class SourceText {
   }
 
   /**
-   * Returns the file that contains `line`, the line number within that file, and the text with secrets masked. `line`
-   * counts through the main file and then the override file.
+   * Finds a line in the main file or the override file. Returns the file, the line number in that file, and the line's
+   * text with secrets masked.
    */
   locate(line: number): { readonly file: string; readonly line: number; readonly text: string } {
     const [main, override] = this.#parts;

@@ -6,7 +6,10 @@ import type { Document } from "../pasted-text/split-into-lines.ts";
 
 export interface LoadedConfigPath {
   readonly path: string;
-  /** If a known Docker image generated the configuration file, the environment variables that the image accepts. */
+  /**
+   * The environment variables of the Docker image that generated the configuration file, or undefined if no known image
+   * did.
+   */
   readonly image: ImageVariables | undefined;
   readonly evidence: Evidence;
 }

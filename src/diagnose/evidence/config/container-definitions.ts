@@ -14,7 +14,7 @@ export interface Container {
   /**
    * The container's type of network:
    * - "named": it can reach other containers by name.
-   * - "own": it is not on the host network, and no reachable names are known.
+   * - "own": it has its own network, but it is unknown which containers it can reach.
    * - undefined: it may use the host network.
    */
   readonly network: "own" | "named" | undefined;
@@ -24,8 +24,8 @@ export interface Container {
   readonly missingServerList: Evidence | undefined;
   readonly scaled: Scaled | undefined;
   /**
-   * Addresses with the wrong port, which other containers use to reach this one. They use the port published on the
-   * host instead of the container's internal `port`.
+   * Addresses at which other containers try to reach this one, but with the wrong port. They use the host's port
+   * instead of the container's `port`.
    */
   readonly wrongPortAddresses: readonly {
     readonly address: string;
@@ -63,7 +63,8 @@ export function containerOf(server: ComposeServer, source: SourceText, origin: s
 }
 
 /**
- * Returns `host:port:port` from each `server.N` line of a container. Returns an empty list unless N counts 1, 2, 3, ….
+ * Returns `host:port:port` from each `server.N` line of a container. Returns an empty list unless the ids are 1, 2, 3
+ * and so on, in order.
  */
 function listedAddresses({ settings }: ComposeServer): string[] {
   const lines = settings.filter(({ key }) => key.startsWith("server."));
@@ -74,8 +75,8 @@ function listedAddresses({ settings }: ComposeServer): string[] {
 }
 
 /**
- * Returns the environment variables of the Docker image that the servers `sids` run. If none of these servers is known,
- * looks at all containers instead. Returns undefined if the images differ or are unknown.
+ * Returns the environment variables of the Docker image that the servers `sids` run. Checks all containers if none has
+ * one of these ids. Returns undefined if the images differ or are unknown.
  */
 export function findCommonSetup(
   { myids, containers }: { readonly myids: readonly MyidFile[]; readonly containers: readonly Container[] },

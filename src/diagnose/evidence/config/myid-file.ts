@@ -9,12 +9,13 @@ export interface MyidFile {
   readonly id: number | undefined;
   readonly text: string;
   readonly evidence: Evidence;
-  /** If a Docker image generates this myid file, the environment variables that the image accepts. */
+  /** The environment variables of the Docker image that generates this myid file, if there is one. */
   readonly setup?: Setup | undefined;
   /** Set if the myid file belongs to a container that is scaled to several replicas. */
   readonly scaled?: Scaled | undefined;
   /**
-   * Set only if the file was printed in a terminal. Holds the host name, or "" if the terminal output names no host.
+   * The host on which a command such as `cat myid` printed the file, or "" if the host is not named. Set only for
+   * terminal output.
    */
   readonly host?: string;
 }

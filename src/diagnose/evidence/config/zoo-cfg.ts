@@ -14,7 +14,6 @@ import { SourceText } from "./config-line-numbers.ts";
 import type { MyidFile } from "./myid-file.ts";
 import { findCrlfLine, restoreLineEndings } from "./windows-line-endings.ts";
 
-/** A parsed `server.N` line of zoo.cfg. */
 export interface ConfigServer extends ServerAddress {
   readonly id: number;
   readonly evidence: Evidence;
@@ -27,7 +26,6 @@ interface ConfigGroup {
   readonly evidence: Evidence;
 }
 
-/** A line that cannot be parsed. */
 interface BadLine {
   readonly key: string;
   readonly value: string;
@@ -130,7 +128,7 @@ export function readConfigFile(file: string, original: string): ConfigFile {
   const text = restoreLineEndings(original);
   const config = parseConfig(file, new SourceText({ file, text }), readProperties(text, "java"));
   const isOnWindows = /^[A-Za-z]:|\\/.test(config.settings.get("dataDir")?.value ?? "");
-  // Kafka's start scripts do not parse the file, so line ends do not matter there.
+  // Windows line ends are harmless on Windows, and in Kafka's `.properties` files, which no shell script parses.
   return isOnWindows || file.endsWith(".properties") ? config : { ...config, crlfLine: findCrlfLine(file, text) };
 }
 
@@ -218,8 +216,8 @@ export function versionOf(config: Versioned): bigint {
 }
 
 /**
- * Drops all but the latest version of the dynamic configuration file, because a server uses only that version. The
- * setting `dynamicConfigFile` may name a latest version that is not in the input.
+ * Drops outdated versions of the dynamic configuration file, because a server uses only the latest one. A version also
+ * counts as outdated if the setting `dynamicConfigFile` names a newer file.
  */
 export function selectActiveConfigs<T extends Versioned>(configs: readonly T[]): T[] {
   const latestOn = (host: string | undefined) => {

@@ -7,7 +7,7 @@ import type { Document } from "../pasted-text/split-into-lines.ts";
 import type { DataFile } from "./snapshot-and-txn-log-files.ts";
 import { parseDataFileName } from "./snapshot-and-txn-log-files.ts";
 
-/** Rows of `ls -l` and `dir`. The groups are the size and the name. */
+/** Matches a file in the output of `ls -l` or `dir`, and captures its size and name. */
 const rows: readonly RegExp[] = [
   /^-[rwxsStT-]{9}\S?\s+\d+\s+\S+\s+\S+\s+(\d+)\s.*\s(\S+)$/,
   /^\d[\d/.-]+\s+\d+:\d\d(?:\s?[AP]M)?\s+(\d[\d,.]*)\s+(\S+)$/i,

@@ -68,7 +68,9 @@ export function readPings(document: Document): Ping[] {
 
 const mentionsHostLoad = /100% +\/|\breal=|\bstopped: |\bPause |ping statistics/;
 
-/** Calls `parse` on each line. Adds the line's host, and the line itself as evidence, to each result. */
+/**
+ * Calls `parse` on each line, and returns the results. Each result also gets the line and the host that it comes from.
+ */
 function parseLines<T>(document: Document, parse: (line: string) => T | undefined): (OnHost & T)[] {
   if (!mentionsHostLoad.test(document.text)) return [];
   let host = "";

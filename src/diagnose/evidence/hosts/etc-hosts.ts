@@ -41,11 +41,11 @@ export function readHostEntries(document: Document): HostEntry[] {
   });
 }
 
-/** A host whose own name resolves to a loopback address. */
+/** A host whose own name resolves to a loopback address, such as zk1 to 127.0.1.1. */
 export interface LocalHostName {
   readonly name: string;
   readonly address: string;
-  /** Whether the text also names a similar host, such as zk2 besides zk1. */
+  /** Whether the input also names a host that differs only in its number, such as zk2 for zk1. */
   readonly hasSimilarHosts: boolean;
   readonly evidence: Evidence;
 }

@@ -58,13 +58,13 @@ export function readFirewalls(document: Document): Firewall[] {
 }
 
 /**
- * Keeps only the latest status of each firewall on each host. A list of rules is still kept if a later status only says
- * "running".
+ * Keeps only the latest status of each firewall on each host. Exception: a status that only says "running" does not
+ * replace an earlier list of rules.
  */
 function keepLatest(found: readonly Firewall[]): Firewall[] {
   return found.filter((one, at) => {
     const later = found.slice(at + 1).filter(({ host, by }) => host === one.host && by === one.by);
-    // If the user switched a firewall off, keep its earlier "on" state instead. The firewall may have caused the fault.
+    // If the user switched a firewall off, report it as it was before, because it may have caused the fault.
     if (!one.isOn && one.wasStopped && found.some(({ host, isOn }) => host === one.host && isOn)) return false;
     return !later.some(({ isOn, wasStopped, isPortOpen: laterAdmits }) =>
       isOn ? laterAdmits !== unknown || one.isPortOpen === unknown : !wasStopped,
@@ -150,7 +150,6 @@ function parseFirewalldZone(
   return { ...on("firewalld", lets), evidence };
 }
 
-/** Maximum length of a line that is parsed as a ufw rule. */
 const maxRowLength = 300;
 
 /** Parses the rules below the status line of ufw, such as `2181/tcp  ALLOW  Anywhere`. */

@@ -11,7 +11,8 @@ interface Rule {
 
 export interface Chain {
   /**
-   * The action, such as ACCEPT or DROP, if no rule matches. Undefined if iptables then returns to the calling chain.
+   * The action, such as ACCEPT or DROP, for a packet that matches no rule. Undefined for a user-defined chain, which
+   * has no such default.
    */
   policy: string | undefined;
   readonly rules: Rule[];
@@ -38,8 +39,8 @@ const commonOptions =
   /\/\*.*?\*\/|\b(?:tcp )?dpts?:\S+|\bmultiport dports \S+|\b(?:ct)?state \S*NEW\S*|\breject-with \S+|\[goto\]|(?:^| )(?:-p|-m|-j|-g|--dports?|--(?:ct)?state|--reject-with|--comment) (?:"[^"]*"|\S+)/g;
 
 /**
- * Parses a line of `iptables -L` or `iptables -S`. Returns undefined if the line is not a rule. The result's `rule` is
- * null if the rule cannot affect a new TCP connection from another host.
+ * Parses a rule in the output of `iptables -L` or `iptables -S`, or returns undefined for any other line. `rule` is
+ * null if the rule has no effect on new TCP connections from other hosts.
  */
 export function parseIptablesRule(
   line: string,
@@ -95,8 +96,8 @@ function evaluateChain(port: number, chains: ReadonlyMap<string, Chain>, name: s
   if (!chain || depth > maxChainDepth) return /^(?:f2b|fail2ban)/i.test(name) ? undefined : "unsure";
   for (const [at, { target, ports, isPartial }] of chain.rules.entries()) {
     if (ports && !ports.some(([from, to]) => from <= port && port <= to)) continue;
-    // Skip a rule that seems to accept everything, unless it is the last rule. It normally covers only the loopback
-    // interface, which iptables shows only with `-v`.
+    // An "accept everything" rule before other rules is usually only for the loopback interface, so skip it. iptables
+    // shows the interface only with `-v`.
     if (target === "ACCEPT" && !ports && at + 1 < chain.rules.length && !isPartial) continue;
     if (target === "ACCEPT") return isPartial ? "unsure" : "open";
     if (target === "DROP" || target === "REJECT") {
@@ -104,7 +105,7 @@ function evaluateChain(port: number, chains: ReadonlyMap<string, Chain>, name: s
       return "shut";
     }
     if (target === "RETURN") {
-      // RETURN skips the rest of the chain. If it applies only to some hosts, the other servers may be among them.
+      // This RETURN rule applies only to some hosts. It is unknown whether they include the other ZooKeeper servers.
       if (isPartial) return "unsure";
       break;
     }

@@ -102,7 +102,7 @@ function coveredPorts(commandLine: string | undefined, listeners: readonly Liste
         );
   const kept = words.filter((word) => !/(?:^| )-v\b|LISTEN/i.test(word)).join(" ");
   const numbers: readonly string[] = kept.match(/\d+/g) ?? [];
-  // A port that is not listed may still be open. Only a command that lists all listening ports can prove it closed.
+  // A missing port proves nothing, unless the command lists all listening ports.
   const listsAllListeners =
     commandLine !== undefined && includesListeners.test(commandLine) && !filtersRows.test(commandLine);
   if (!listsAllListeners) return (port) => listeners.some((one) => one.port === port);

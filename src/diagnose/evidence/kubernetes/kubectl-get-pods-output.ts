@@ -10,8 +10,7 @@ export interface ListedPod {
   readonly namespace: string;
   readonly name: string;
   /**
-   * How many pods of this pod's ensemble are ready. Null if the `kubectl` output is filtered, or shows no other pod of
-   * the ensemble.
+   * How many pods in this pod's ensemble are ready. Null if the `kubectl` output is filtered or lists only this pod.
    */
   readonly ensemble: PodEnsemble | null;
 }
@@ -65,7 +64,7 @@ export function readPodLists(document: Document): Map<number, ListedPod> {
   const ensembles = groupBy(rows, (one) => `${one.namespace}/${workloadOf(one.name)}`);
   return new Map(
     ensembles.flatMap((group) => {
-      // If a pod is listed twice, its last row applies.
+      // If a pod is listed twice, use its last row.
       const last = new Map(group.map((one) => [one.name, one]));
       const ready = [...last.values()].filter((one) => one.isReady).length;
       const isKnown = last.size > 1 && group.every((one) => one.isWhole);

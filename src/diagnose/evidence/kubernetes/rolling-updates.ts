@@ -1,6 +1,6 @@
 /**
- * Finds rolling updates that go too fast: a pod is stopped before the pod restarted just before it has rejoined the
- * ensemble. Reads the output of `kubectl get pods -w`.
+ * Finds rolling updates that go too fast, in the output of `kubectl get pods -w`. Example: Kubernetes stops zk-1 before
+ * the restarted zk-2 has rejoined the ensemble.
  */
 
 import type { Evidence } from "../../model/finding.ts";
@@ -9,7 +9,7 @@ import type { Document } from "../pasted-text/split-into-lines.ts";
 import { parsePodRow } from "./parse-kubectl-pod-row.ts";
 
 export interface UnsafeRollingUpdate {
-  /** The pod that had only just restarted when Kubernetes stopped the pod `ended`. */
+  /** The pod that had just restarted when Kubernetes stopped the next pod (`ended`). */
   readonly started: { readonly name: string; readonly sid: number | undefined };
   readonly ended: { readonly name: string; readonly sid: number | undefined };
   /** The age of the restarted pod when Kubernetes reported it as ready, in seconds. */

@@ -80,8 +80,8 @@ export function workloadNamedInLine(line: string, isFromZero: boolean): Workload
 }
 
 /**
- * Returns the pod or container that the output below this line is about. The line may be "Name: zk-0" from `kubectl
- * describe pod`, or a `docker inspect` command.
+ * Parses a line that introduces the output for one pod or container. Examples are "Name: zk-0" from `kubectl describe
+ * pod`, and a `docker inspect` command.
  */
 export function parseWorkloadHeading(line: string, isFromZero: boolean): WorkloadName | undefined {
   const [, indent, described] = /^(\s*)Name: +(\S+)/.exec(line) ?? [];

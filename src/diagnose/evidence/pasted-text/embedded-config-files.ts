@@ -80,7 +80,7 @@ const loggedMember = /^(?:server\.\d+=\S+:(?:participant|observer)(?:;\S+)?|vers
 
 const nearLines = 3;
 
-/** Matches file names such as zoo.cfg. Below such a name, a single setting already counts as a configuration file. */
+/** Matches file names such as zoo.cfg. Below such a heading, one setting is enough to count as a configuration file. */
 const configName = /\.(?:cfg|conf|properties|dynamic(?:\.[\da-f]{1,16})?)$/;
 
 /** Finds blocks of consecutive zoo.cfg settings. A block may include comments and empty lines. */
@@ -91,7 +91,7 @@ function findConfigs(lines: readonly string[]): EmbeddedFile[] {
   let from = 0;
   const end = (to: number) => {
     const context = contexts[from];
-    // Settings that fill a whole code block below a host name are probably a zoo.cfg, even if there are only two.
+    // Two settings are enough for a zoo.cfg if they are alone in a code block and a host is named above it.
     const fillsCodeBlock =
       context !== undefined &&
       context.host !== "" &&
@@ -121,8 +121,8 @@ function findConfigs(lines: readonly string[]): EmbeddedFile[] {
 }
 
 /**
- * Returns whether the `server.N` lines between `from` and `to` are part of a log message rather than a zoo.cfg. The
- * message starts above them, or below them if the log is in reverse order.
+ * Returns whether the `server.N` lines between `from` and `to` are part of a multi-line log message, not of a zoo.cfg.
+ * Also handles logs in reverse order.
  */
 function belongsToMemberList(lines: readonly string[], from: number, to: number): boolean {
   // The log message may start a few lines up, because it may be wrapped or followed by empty lines.

@@ -34,13 +34,9 @@ const echoedHeading = /^[A-Za-z]+: +((?=[a-z])[\w.-]*[a-z][-_.]?\d{1,3})$/;
 /** Matches the port in a command, or in an error message of nc. */
 const portPattern = /\b(?:nc|ncat|telnet) (?:-\S+ (?:\d+ )?)*\S+ (\d+)|\bport (?:found: )?(\d+)|^\S+ \[[\d.]+\] (\d+)/;
 
-/**
- * Matches host names in shell prompts that identify no machine: "localhost", or the start of an IP address, as in
- * `[root@192 ~]#`.
- */
+/** Matches host names in a prompt that could be any machine: "localhost", or the "192" in `[root@192 ~]#`. */
 const genericHostName = /^(?:localhost(?:\.localdomain)?|\d{1,3})$/;
 
-/** Returns the host that a line refers to, or undefined if it refers to none. */
 export function commandTarget(line: string): CommandTarget | undefined {
   const [, ...hosts] = networkCommand.exec(line) ?? [];
   const host = hosts.find(Boolean);

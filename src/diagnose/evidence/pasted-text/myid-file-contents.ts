@@ -42,7 +42,7 @@ export function readPrintedMyids(document: Document): PrintedMyid[] {
     return own === undefined ? readIdsOfSeveralHosts(lines, below) : [{ line: (below[0] ?? 0) + 1, text: own, host }];
   });
   const isShownAgain = (one: PrintedMyid) => shown.some((later) => later.line > one.line && later.host === one.host);
-  // Keep one result per line. The same id can be found twice: as command output, and as the text below a heading.
+  // Remove duplicates. A line can be read twice: once as the output of a command, and once as the text below a heading.
   const once = [...new Map(shown.toReversed().map((one) => [one.line, one])).values()].toReversed();
   return once.filter((one) => !showsMissingMyid(one.text) || !isShownAgain(one));
 }
@@ -65,8 +65,8 @@ function parseId(line = ""): string | undefined {
 }
 
 /**
- * Returns the text that `cat myid` printed instead of a number. Returns undefined if the text has several lines, or is
- * a shell prompt or an error.
+ * Returns the content of an invalid myid file, such as "zk1", from the output of `cat myid`. Returns undefined if the
+ * output has several lines, or is a shell prompt or an error.
  */
 function parseNonNumericContent(lines: readonly string[], at: number): string | undefined {
   const content = lines[at]?.trim() ?? "";

@@ -13,8 +13,8 @@ export interface ShellLoop {
    */
   readonly iterations: readonly { readonly item: string; readonly commands: string }[];
   /**
-   * For each iteration, the line indexes of the heading that it echoes and of its output. Undefined if there are no
-   * headings.
+   * The loop's output, split by iteration, as line indexes. `heading` is the line that the iteration prints with
+   * `echo`. Undefined if the loop prints no such lines.
    */
   readonly outputByIteration: readonly { readonly heading: number; readonly below: readonly number[] }[] | undefined;
   /** The indexes of all lines of output. */
@@ -50,8 +50,8 @@ function splitOutput(
   for (const { commands } of turns) {
     const [, ...texts] = echo.exec(commands) ?? [];
     const heading = texts.find((text) => text !== undefined)?.trim();
-    // A loop may echo "1" as a heading and then print the myid "2". Skip a line, so that "2" is not taken for the next
-    // heading.
+    // If the headings are numbers, skip the line below each heading. Otherwise myid "2" below heading "1" would look
+    // like the next heading.
     const minDistance = /^\d+$/.test(heading ?? "") ? 2 : 1;
     const from = starts.length === 0 ? 0 : (starts.at(-1) as number) + minDistance;
     const start = heading ? all.findIndex((at, place) => place >= from && lines[at]?.trim() === heading) : -1;

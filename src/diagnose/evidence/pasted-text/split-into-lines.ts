@@ -7,8 +7,8 @@ import { evidenceAt } from "../../model/repeated-log-message.ts";
 import { type CommandTarget, commandTarget } from "./host-name-in-shell-command.ts";
 
 /**
- * A text that a user pasted, such as a terminal session. Its lines, and the host and file that each line comes from,
- * are computed on first use and cached. Line indexes start at 0.
+ * A text that a user pasted, such as a terminal session. It knows which host and file each line comes from, and
+ * computes this on first use. Line indexes start at 0.
  */
 export class Document {
   readonly file: string;
@@ -79,13 +79,10 @@ export class Document {
 export interface LineContext {
   /** The host, or "" if none is named. Unlike `Document.hostAt`, this also accepts headings such as "Server 2". */
   readonly host: string;
-  /** Whether `host` is the name of a Kubernetes pod. */
   readonly isPod: boolean;
   /** The file that a command or a heading names, or "" if there is none. */
   readonly path: string;
-  /**
-   * The index of the line that announces the file, such as `cat zoo.cfg`. All lines of one file have the same value.
-   */
+  /** The index of the command or heading above the file's content, such as `cat zoo.cfg`. */
   readonly from: number;
 }
 
@@ -156,8 +153,8 @@ function parseShownHost(line: string): CommandTarget | undefined {
 /** Strings that occur in ZooKeeper's log lines and in Java stack frames. */
 const logLineMarkers = [" - INFO  [", " - WARN  [", " - DEBUG [", " - TRACE [", "\tat "];
 /**
- * Matches a log line that starts a multi-line list of servers. The line must be kept: without it, the `server.N` lines
- * below would look like a zoo.cfg.
+ * Matches a log line that starts a multi-line list of servers. If this line were removed, the `server.N` lines below it
+ * would look like a zoo.cfg.
  */
 const memberList = /\bserver\.\d+=/;
 

@@ -1,4 +1,4 @@
-/** Finds servers that a user killed in a terminal session and did not restart, for example to free a port. */
+/** Finds servers that a user killed in a terminal session, for example to free a port, and did not restart. */
 
 import { sidFromName } from "../../../logs/identity/server-id-from-file-or-host-name.ts";
 import type { Evidence } from "../../model/finding.ts";
@@ -32,7 +32,6 @@ const serverStarted =
  * Maximum number of kill commands that are examined, counted from the end. This limits the work on a very long text.
  */
 const maxKills = 20;
-/** Maximum length of a line that is checked for a kill command. */
 const maxCommandLength = 400;
 
 /**
@@ -56,7 +55,7 @@ export function readManualKills(document: Document): ManualKill[] {
     const named = numbersIn(line).find((one) => servers.has(one));
     const isByPort = portLookup.test(line);
     const pid = named ?? (isByPort ? holders.find((one) => servers.has(one)) : undefined);
-    // Assume that the server was hit if the user killed all Java processes, or an unknown process on a default
+    // The command may have killed the server if it targets all Java processes, or whichever process uses a default
     // ZooKeeper port.
     const mayHitServer = killsAllJava.test(line) || (isByPort && holders.length === 0 && serverPorts.has(port ?? 0));
     if (
@@ -77,8 +76,8 @@ function numbersIn(line: string): readonly string[] {
 }
 
 /**
- * Finds a command such as `lsof -i:2181` that the user ran before killing a process. Returns the port, and all numbers
- * in the output, because they include the process ids.
+ * Finds a command such as `lsof -i:2181` that the user ran before killing a process. Returns the port and the possible
+ * process ids (all numbers in the output).
  */
 function findPortLookup(line: string, above: readonly string[]): { port: number | null; holders: readonly string[] } {
   const asked = portLookup.exec(line)?.[1];

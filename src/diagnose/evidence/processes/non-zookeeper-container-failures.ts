@@ -1,6 +1,6 @@
 /**
- * Finds failures of other containers, such as Kafka, in the output of Docker Compose or kubectl. JVM and shell errors
- * look the same for any program, so only the line prefix shows which container failed.
+ * Finds failures of containers other than ZooKeeper, such as Kafka, in the output of Docker Compose or kubectl. The
+ * container name at the start of a line shows whose error it is.
  */
 
 import { exitErrorPatterns } from "../../../logs/patterns/process-exit-errors.ts";
@@ -11,7 +11,6 @@ import type { Document } from "../pasted-text/split-into-lines.ts";
 export interface NeighbourFailure {
   /** The name of the container in the line prefix, such as "kafka_1". */
   readonly name: string;
-  /** Whether the failure ended the container. */
   readonly endedContainer: boolean;
   readonly evidence: Evidence;
 }
@@ -19,7 +18,7 @@ export interface NeighbourFailure {
 /** The line prefixes of Docker Compose and `kubectl logs --prefix`. */
 const prefix = /^(?:([\w.@-]+) +\| ?|\[pod\/([\w.-]+)\/[\w.-]+\] ?)(?=\S)/;
 const zooKeeperName = /zoo|zk/i;
-/** Failures that ZooKeeper cannot have caused in another container, such as running out of memory. */
+/** Failures of another container that cannot be ZooKeeper's fault, such as running out of memory. */
 const localFailures: ReadonlySet<string> = new Set([
   ...["no-jvm", "jvm-crashed", "script-failed", "out-of-memory", "disk-error", "thread-died"],
 ]);
@@ -31,8 +30,8 @@ export function readNeighbourFailures(document: Document): NeighbourFailure[] {
     return name === undefined ? [] : [{ name, at, said: line.slice(matched.length).replace(/^# /, "").trim() }];
   });
   const names = new Set(lines.map(({ name }) => name));
-  // Without a container named like "zoo" or "zk", there is no way to tell ZooKeeper from other programs, so report
-  // nothing.
+  // ZooKeeper's containers are recognised by "zoo" or "zk" in their names. Report nothing if there is no such
+  // container.
   if (names.size < 2 || ![...names].some((name) => zooKeeperName.test(name))) return [];
   return [...names].flatMap((name): NeighbourFailure[] => {
     if (zooKeeperName.test(name)) return [];
@@ -46,8 +45,7 @@ export function readNeighbourFailures(document: Document): NeighbourFailure[] {
       if (entry?.kind !== "failure" || !localFailures.has(entry.signature)) return [];
       const isFatal = entry.signature === "no-jvm" || entry.signature === "jvm-crashed";
       const evidence = document.evidenceAt(at, message);
-      // If the error mentions ZooKeeper, the container may have exited because of ZooKeeper. Confluent's `cub zk-ready`
-      // check is an example.
+      // Do not blame the container if its error mentions ZooKeeper, as Confluent's `cub zk-ready` check does.
       return [{ name, endedContainer: (ended || isFatal) && !zooKeeperName.test(message), evidence }];
     });
   });

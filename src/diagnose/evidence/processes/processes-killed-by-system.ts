@@ -28,7 +28,7 @@ export interface SystemKill {
   readonly name: string;
   /** The number of restarts, or null if it is not shown. */
   readonly restarts: number | null;
-  /** The exit code if it is one of `exitCodes`, which have a specific meaning. Otherwise null. */
+  /** The exit code if it has a known meaning (see `exitCodes`), and otherwise null. */
   readonly code: ExitCode | null;
   /** The name of the service, if systemd reports the exit. */
   readonly unit?: string;
@@ -126,16 +126,12 @@ const serverLogLine = / - (?:INFO|WARN|DEBUG|TRACE) +\[/;
 /** Maximum length of a line that is checked. System messages are shorter, and the patterns are slow on long lines. */
 const maxLineLength = 4000;
 
-/**
- * Minimum number of restarts for a container's last exit code to be reported. With fewer, the exit may be months old.
- */
+/** Report a container's last exit code only after this many restarts. With fewer, the exit may be months old. */
 const minRestartsToReport = 5;
 
 interface Line {
-  /** The index of the line, starting at 0. */
   readonly at: number;
   readonly line: string;
-  /** The number in a "Restart Count" line. */
   readonly restartCountText?: string | undefined;
 }
 
@@ -201,8 +197,8 @@ export function readSystemKills(document: Document): SystemKill[] {
     const inspected = parseDockerInspectName(line);
     const before = inspected && kills.get("");
     if (before) {
-      // `docker inspect` prints the exit status before the container's name. The exit was stored under "", so move it
-      // to that name.
+      // `docker inspect` prints the exit status before the container's name. Now that the name is known, add it to the
+      // stored exit.
       kills.delete("");
       if (inspected.sid !== undefined) kills.set(inspected.name, { ...before, ...inspected });
     }
@@ -215,8 +211,7 @@ export function readSystemKills(document: Document): SystemKill[] {
     if (code !== undefined) codes.set(place, code);
     const rank = exitReasonPatterns.findIndex(([, pattern]) => pattern.test(line));
     const by = exitReasonPatterns[rank]?.[0];
-    // A warning about CPU emulation is not an exit. Give it a separate key, so that both can be reported for one
-    // container.
+    // A container can have both an exit and a warning about CPU emulation, so store them under different keys.
     const key = by === "emulated" ? `${place} ${by}` : place;
     if (!by || rank >= (kills.get(key)?.rank ?? exitReasonPatterns.length)) continue;
     // Skip pods and containers that are not ZooKeeper servers.

@@ -46,8 +46,8 @@ function readRunningContainers(document: Document): HostProcesses[] {
 }
 
 /**
- * Translates a line of `ps | grep zookeeper` into the process name that `jps` would print. A server becomes
- * "QuorumPeerMain". The line for `grep` itself becomes "Jps", which marks the list as complete.
+ * Converts a line of `ps | grep zookeeper` to the name that `jps` would print, such as "QuorumPeerMain". The `grep`
+ * process itself becomes "Jps", which marks the output as complete.
  */
 function parsePsProgram(line: string): string | undefined {
   const running = /^\s*\S+\s+\d+\s.*?\s[\d-]{0,4}\d{1,4}:\d\d(?::\d\d)?\s+(?!\?|pts|tty)(\S.*)$/.exec(line)?.[1];
@@ -69,8 +69,7 @@ export function readHostProcesses(document: Document): HostProcesses[] {
   const endListing = () => {
     const own = rows.find(({ name }) => serverClass.test(name));
     const last = rows.at(-1);
-    // Complete `jps` output includes jps itself. It also names every process, because an unnamed one could be the
-    // server.
+    // Conclude that no server runs only from a complete list: it includes jps itself, and every process has a name.
     const isWhole = rows.some(({ name }) => name === "Jps") && rows.every(({ name }) => name !== "");
     if (own) found.set(host, { host, isRunning: true, evidence: own.evidence });
     else if (last && isWhole) found.set(host, { host, isRunning: false, evidence: last.evidence });

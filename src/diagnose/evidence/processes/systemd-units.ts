@@ -1,5 +1,5 @@
 /**
- * Reads how systemd and Supervisor start a server. Both assume that the server has stopped when its start command
+ * Reads how systemd and Supervisor start a server. By default, both treat the server as stopped once its start command
  * exits.
  */
 

@@ -8,7 +8,7 @@ export interface FailureCount extends Occurrence {
   readonly sid: number;
   /** The number that identifies the server log in which the messages occur. */
   readonly stream: number;
-  /** The values in the message's first occurrence, such as an address or a duration, by name. */
+  /** The values in the first occurrence of the message, by name. Examples are an address and a duration. */
   readonly args: Readonly<Record<string, string>>;
   readonly cause: string;
 }
@@ -33,7 +33,7 @@ export class FailureCounts {
     }
   }
 
-  /** Returns a copy of the counts that leaves out some server logs. `streams` holds the ids of those logs. */
+  /** Returns a copy without the counts from certain logs. `streams` holds the ids of the logs to leave out. */
   without(streams: ReadonlySet<number>): FailureCounts {
     const rest = new FailureCounts();
     for (const [key, tally] of this.#all) if (!streams.has(tally.stream)) rest.#all.set(key, tally);

@@ -14,7 +14,10 @@ const maxEntries = 1000;
 const remoteHostOf = memoize((address) => remoteIpv4Of(address) ?? null);
 
 export class LearnerAddresses {
-  /** The server id of each follower or observer, by the `address:port` in the name of its LearnerHandler thread. */
+  /**
+   * Maps the `address:port` of each follower or observer to its server id. The address comes from the name of the
+   * leader's LearnerHandler thread.
+   */
   readonly #connections = new Map<string, number>();
   /** Maps an IP address to the id of its server, or to null if several servers share the address. */
   readonly #hosts = new Map<string, number | null>();
@@ -40,7 +43,10 @@ export class LearnerAddresses {
     return this.#connections.has(handler);
   }
 
-  /** Returns the id of the learner at an address such as "zk2/10.0.0.2:45250", or undefined if it is unknown. */
+  /**
+   * Returns the id of the follower or observer at an address such as "zk2/10.0.0.2:45250", or undefined if it is
+   * unknown.
+   */
   sidAt(address: string): number | undefined {
     const place = address.replace(/^.*\//, "");
     return this.#connections.get(place) ?? this.#hosts.get(stripPort(place)) ?? undefined;

@@ -49,14 +49,13 @@ export class DroppedFollowers {
     return this.#hosts.get(host)?.address ?? host;
   }
 
-  /** The hosts whose connections timed out. */
   get timedOutHosts(): string[] {
     return [...this.#hosts].flatMap(([host, { hasTimedOut }]) => (hasTimedOut ? [host] : []));
   }
 
   /**
-   * The followers that the leader lost at about the same time, by host. Empty if any host keeps disconnecting, because
-   * that is probably a health check.
+   * The followers that the leader lost at about the same time, by host. Empty if one host disconnects again and again,
+   * because that suggests a health check.
    */
   get lostTogether(): ReadonlyMap<string, Occurrence> {
     const all = [...this.#hosts];

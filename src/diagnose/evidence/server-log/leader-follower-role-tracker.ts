@@ -21,18 +21,17 @@ interface RolePeriod {
    * 3.6).
    */
   isLoadingSnapshot: boolean;
-  /** Whether the failure that ended this period has been recorded, so that a second line about it is ignored. */
+  /** Whether the failure that ended this period is already recorded. ZooKeeper may log one failure twice. */
   isFailureRecorded: boolean;
 }
 
-/** Returns a new period of leading or following, or undefined if the state is LOOKING. */
 function newRolePeriod(state: PeerState | undefined, fromMs: number): RolePeriod | undefined {
   return state === "LOOKING"
     ? undefined
     : { fromMs, isSynchronised: false, isLoadingSnapshot: false, isFailureRecorded: false };
 }
 
-/** Maximum time between two short attempts to follow a leader that are reported together, in ms. */
+/** Short attempts to follow a leader are reported together if they are less than this many ms apart. */
 const maxBriefFollowGapMs = 600_000;
 
 /** An attempt to follow a leader counts as brief if it lasts less than this many ms. */
@@ -55,8 +54,8 @@ export interface BriefFollows {
 }
 
 /**
- * A follower's log may not name the leader that it lost. If the election connection to a peer broke within this many ms
- * of the loss, that peer is assumed to be the leader.
+ * Used to guess which leader a follower lost. If an election connection broke within this many ms of the loss, the peer
+ * at the other end was probably the leader.
  */
 const brokenConnectionWindowMs = 2000;
 /**
@@ -65,7 +64,7 @@ const brokenConnectionWindowMs = 2000;
  */
 const slowFollowerWindowMs = 30_000;
 
-/** A server's failed attempts to follow a leader, since its last successful attempt. */
+/** The failed attempts of a server to follow a leader. All of them have the same cause. */
 export interface FailedFollow {
   seen: Occurrence;
   reason: string;
@@ -77,7 +76,6 @@ export interface FailedFollow {
    * still arrived.
    */
   isBlocked: boolean;
-  /** The leader's address, or undefined if the log does not show it. */
   address: string | undefined;
 }
 
@@ -120,8 +118,8 @@ export class RoleTracker {
   /** Whether votes from the leader arrived while connections to its quorum port were failing. */
   #hasVotesFromLeader = false;
   /**
-   * Counts the elections that this server won without then getting a quorum of followers in sync. `came` lists the
-   * followers that connected after the last such election.
+   * Counts how often this server won an election but then got too few followers for a quorum. `came` lists the
+   * followers that did connect the last time.
    */
   neverSynchronised:
     | (Occurrence & { reason: string; came: readonly number[]; deserters: ReadonlyMap<number, number> })
@@ -133,7 +131,7 @@ export class RoleTracker {
   quorumLost: (Occurrence & { reason: string; late: boolean }) | undefined;
   leaderTimeouts: (Occurrence & { leader: number | null }) | undefined;
   /**
-   * Counts how often the leader closed its connection to this follower. Set only if the log lacks lines such as
+   * Counts how often the leader closed its connection to this follower. Used only for logs without state lines such as
    * "FOLLOWING".
    */
   leaderLost: (Occurrence & { leader: number | null }) | undefined;
@@ -145,7 +143,7 @@ export class RoleTracker {
   followerTimeouts:
     | (Occurrence & { followers: ReadonlySet<number>; loading: ReadonlySet<number>; late: boolean })
     | undefined;
-  /** Counts the connections to this leader's quorum port that ended before the caller sent a server id. */
+  /** Counts the connections to this leader's quorum port that ended before the other side sent its server id. */
   unidentifiedConnections: (Occurrence & { readonly areSure: boolean }) | undefined;
   pause: (Occurrence & { longestMs: number }) | undefined;
   slowDisk: (Occurrence & { longestMs: number }) | undefined;
@@ -168,13 +166,12 @@ export class RoleTracker {
   #hasStates = false;
   /** The followers that have connected since this server was elected. */
   readonly #connectedSinceElection = new Set<number>();
-  /** The followers that are still connected. */
   readonly connectedFollowers = new Set<number>();
   /** The followers that have disconnected while this server still leads. */
   readonly departed = new Map<number, Occurrence>();
   /** The followers that have acknowledged their synchronization since this server was elected. */
   readonly synchronised = new Set<number>();
-  /** The most recent connections of each follower. */
+  /** The log lines of each follower's most recent connections to this leader, by server id. */
   readonly #connects = new Map<number, Evidence[]>();
   /** The peer and the time of the last election connection that broke. */
   #broken: { readonly to: number; readonly ms: number } | undefined;
@@ -182,12 +179,11 @@ export class RoleTracker {
   #slowFollowerDroppedMs = Number.NEGATIVE_INFINITY;
   /** Whether a follower has timed out, and the log has not yet shown which follower. */
   #hasUnassignedTimeout = false;
-  /** The followers that this server lost while it was the leader. */
   readonly droppedFollowers = new DroppedFollowers();
   readonly #learners = new LearnerAddresses();
   /**
-   * The log line in which this follower refused its leader's data because transactions were missing. Reset when the
-   * follower disconnects.
+   * The log line in which this follower rejected the leader's data because some transactions were missing. Cleared when
+   * the follower disconnects.
    */
   #gap: Evidence | undefined;
   /** The last vote of each LOOKING peer. */
@@ -263,8 +259,8 @@ export class RoleTracker {
         this.#selfDeclaredLeader = null;
         break;
       case "state":
-        // If the log starts with a role that is only inferred from a vote, leave `#hasStates` false. The server may
-        // have had that role for a long time.
+        // The parser may guess a log's first role from a vote. That is not a real state line, and does not show when
+        // the role began.
         this.#hasStates ||= !entry.isInferred || entry.state === "LOOKING" || this.#vote !== null;
         this.#period = newRolePeriod(entry.state, ms);
         if (entry.state === "LEADING") {
@@ -292,8 +288,8 @@ export class RoleTracker {
         if (entry.phase === "broadcast") this.#markSynchronised();
         break;
       case "sync":
-        // Since 3.6, a "Peer state changed" line shows when a follower is in sync. Older logs have only this "sync"
-        // entry to go by.
+        // Before 3.6, only this record shows that a follower is in sync. Newer versions log "Peer state changed"
+        // instead.
         if (this.#hasPhases) break;
         if (entry.mode === "SNAP" && this.#period) this.#period.isSynchronised = this.#period.isLoadingSnapshot = true;
         else this.#markSynchronised();
@@ -331,13 +327,13 @@ export class RoleTracker {
   /**
    * Records that a connection to this leader's quorum port broke.
    *
-   * @param isUnnamed whether the stack trace shows that the caller had not sent its server id yet
+   * @param isUnnamed whether the stack trace shows that the other side had not sent its server id yet
    */
   #recordLostConnection(handler: string | undefined, isUnnamed: boolean, cause: string, evidence: Evidence): void {
     this.#identifyDropped(this.#learners.sidAt(handler ?? ""));
     if (!/EOFException|Connection reset/.test(cause)) return;
-    // Count only callers that never sent a server id. Check the thread name if there is one, because the stack trace is
-    // misleading up to ZooKeeper 3.4.3.
+    // Skip the connection if the other side sent its server id. Prefer the thread name for this check, because the
+    // stack trace is misleading up to ZooKeeper 3.4.3.
     if (handler === undefined ? !isUnnamed : this.#learners.hasSentId(handler)) return;
     const areSure = isUnnamed && (this.unidentifiedConnections?.areSure ?? true);
     this.unidentifiedConnections = { ...countOccurrence(this.unidentifiedConnections, evidence), areSure };
@@ -364,7 +360,6 @@ export class RoleTracker {
     this.#markSynchronised();
   }
 
-  /** Ends the current term as leader, if there is one. */
   endTerm(ms: number): void {
     const term = this.terms.at(-1);
     if (term) term.to ??= ms;
@@ -383,8 +378,8 @@ export class RoleTracker {
   }
 
   /**
-   * Records the exception text `cause` if it is a disk error. Such errors appear when a server starts to lead or
-   * follow, because it first writes its epoch to disk (Leader.getEpochToPropose, Learner.registerWithLeader).
+   * Records the exception `cause` if it is a disk error. A server writes its epoch to disk when it starts to lead or
+   * follow, so a bad disk often shows then (Leader.getEpochToPropose, Learner.registerWithLeader).
    */
   #recordDiskError(cause: string, evidence: Evidence): void {
     const disk = classifyDiskError(cause);
@@ -442,8 +437,7 @@ export class RoleTracker {
       const before = this.failedFollows.get(cause);
       const shown = gap ?? evidence;
       const seen = countOccurrence(before?.seen, shown);
-      // If the leader has changed since the last failure, quote this newer line, because the diagnosis names the latest
-      // leader.
+      // The diagnosis names the latest leader, so quote a log line about that leader and not about an earlier one.
       const isOther = before !== undefined && leaderHostOf(before.reason) !== leaderHostOf(reason);
       const leaders = new Set([...(before?.leaders ?? []), ...(leader === null ? [] : [leader])]);
       this.failedFollows.set(cause, {
