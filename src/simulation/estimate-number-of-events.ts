@@ -1,10 +1,10 @@
-/** Minimum number of events to observe before extrapolating their rate. With fewer, the rate is too random. */
+/** The event rate is estimated only after this many events. A smaller sample varies too much. */
 const minSample = 20_000;
 /** Allows for prediction error: a run is refused only if its predicted event count is 5% over the limit. */
 const safetyFactor = 1.05;
 /**
- * The length of the warm-up, in multiples of `quietMs`, before the event rate of a cluster that never settles is
- * measured. The measurement lasts at least as long.
+ * If a cluster never settles, its event rate is measured after a warm-up of this many times `quietMs`. The measurement
+ * lasts at least as long.
  */
 const quietPeriodsBeforeSampling = 50;
 
@@ -14,19 +14,19 @@ interface Sample {
 }
 
 /**
- * Predicts whether a long simulated wait will produce too many events. During a wait, events such as heartbeats repeat
- * at a steady rate, so a short sample is enough. Only virtual time is used, so every machine predicts the same.
+ * Predicts whether a long simulated wait will produce too many events. Heartbeats and similar events repeat at a steady
+ * rate, so a short sample is enough. The prediction does not depend on the machine's speed.
  */
 export class WaitForecast {
   readonly #endMs: number;
   readonly #quietMs: number;
   readonly #limit: number;
   readonly #warmUpEndMs: number;
-  /** The time and event count at the cluster's last state change. The event rate is measured from there. */
+  /** The time and event count at the cluster's last state change. The event rate is normally measured from there. */
   #sinceLastChange: Sample | undefined;
   /**
-   * The time and event count at the end of a fixed warm-up. The event rate is also measured from there, because some
-   * clusters never stop changing. An example is one that keeps losing its leader.
+   * The time and event count after a fixed warm-up. The event rate is measured from there too, in case the cluster
+   * never stops changing (for example, it keeps losing its leader).
    */
   #sinceWarmUp: Sample | undefined;
 
@@ -39,8 +39,9 @@ export class WaitForecast {
   }
 
   /**
-   * Records the event count at virtual time `nowMs`. Returns true if it will probably exceed the limit during the wait.
+   * Returns true if the number of events will probably exceed the limit before the wait ends.
    *
+   * @param count the number of events up to virtual time `nowMs`
    * @param lastChangeMs the time of the cluster's last state change; heartbeats do not count
    */
   exceedsLimit(nowMs: number, count: number, lastChangeMs: number): boolean {
@@ -58,7 +59,7 @@ export class WaitForecast {
     const spanMs = nowMs - sample.startMs;
     const counted = count - sample.startCount;
     if (spanMs < minSpanMs || counted < minSample) return false;
-    // A sample that ends just after a burst of events overstates the rate. Adding `quietMs` keeps the estimate low.
+    // Events come in bursts, so the measured rate can be too high. Add `quietMs` to the duration to lower it.
     const rate = counted / (spanMs + this.#quietMs);
     return count + rate * (this.#endMs - nowMs) > safetyFactor * this.#limit;
   }

@@ -18,7 +18,6 @@ export class Channel {
     this.#random = random;
   }
 
-  /** True if every message on this channel has the same latency. */
   get hasConstantLatency(): boolean {
     const { min, max } = this.#conditions.latency;
     return min === max;
@@ -62,7 +61,7 @@ export class Channel {
   }
 }
 
-/** Returns the latency and loss between two processes, for networks whose links differ. */
+/** Looks up the latency and loss rate of the network link from one process to another. */
 export type ChannelConditionsLookup<Process> = (from: Process, to: Process) => ChannelConditions;
 
 /** The channels between the processes of a simulation. Each is created on first use. */
@@ -70,7 +69,7 @@ export class Channels<Process> {
   readonly #conditionsOf: ChannelConditionsLookup<Process>;
   readonly #random: () => number;
   readonly #bySender = new Map<Process, Map<Process, Channel>>();
-  /** With constant latency and no loss, no message can overtake another, so all links share this one channel. */
+  /** One channel for all links, used if latency is constant and nothing is lost. Messages then stay in order anyway. */
   readonly #sharedChannel: Channel | undefined;
 
   /** @param conditionsOf per-link conditions; if omitted, all links are the same */
@@ -86,7 +85,6 @@ export class Channels<Process> {
     return new Channel(this.#conditionsOf(from, to), this.#random);
   }
 
-  /** Returns the channel from one process to another, creating it if necessary. */
   between(from: Process, to: Process): Channel {
     if (this.#sharedChannel) return this.#sharedChannel;
     const channels = this.#bySender.get(from) ?? new Map<Process, Channel>();

@@ -6,7 +6,7 @@ export const unicodeSpaces = /[\u00a0\u1680\u2000-\u200a\u202f\u205f\u3000]/g;
 /** Matches the `>` markers that quote a line in emails and issues. */
 const quoted = /^[^\S\n]*(?:>[^\S\n]?)+/gm;
 
-/** Matches text that does not start like JSON. This includes a log prefix such as `[pod/zk-0] `. */
+/** Matches text that does not start with JSON. A log prefix such as `[pod/zk-0] ` matches too, despite its bracket. */
 const nonJsonStart = /^\s*(?:[^\s{[]|\[[\w/.-]+\]\s)/;
 
 const fence = /^[^\S\n]*(?:```|~~~)/;
@@ -65,8 +65,7 @@ function stripLinePrefixes(coloured: string): string {
   if (lines.length > 0 && lines.every((line) => line.startsWith("+")))
     return mapLinesKeepingLength(text, (line) => line.slice(1));
   const begin = Number(numbered.exec(first)?.[1] ?? Number.NaN);
-  // A single line may just be a sentence that starts with a number. So require several lines, or a separator as in
-  // `1:`.
+  // A sentence can start with a number too. Accept line numbers only on several lines, or with a separator as in `1:`.
   const mayBeNumbered = lines.length > 1 || /^\s*\d+[:\t|│]/.test(first);
   const isNumbered = mayBeNumbered && lines.every((line, at) => Number(numbered.exec(line)?.[1]) >= begin + at);
   const isText = /^[^\S\n]*[\p{L}{["'#<-]/u.test(first.replace(numbered, ""));
@@ -92,8 +91,8 @@ function mapLinesKeepingLength(text: string, change: (line: string) => string): 
 }
 
 /**
- * Replaces the fence lines of a Markdown code block with spaces. The text outside the block is replaced too, unless it
- * looks like scenario data.
+ * Replaces the opening and closing lines of a Markdown code block with spaces. Also blanks the text around the block,
+ * unless that text looks like scenario data.
  */
 function stripCodeFence(text: string): string {
   if (!text.includes("```") && !text.includes("~~~")) return text;
@@ -106,7 +105,7 @@ function stripCodeFence(text: string): string {
   return lines.map((line, at) => (isMargin(at) ? blankOut(line) : line)).join("\n");
 }
 
-/** Matches the start of a line from a scenario, a configuration or a trace, but not of a sentence. */
+/** Matches a line that looks like data (JSON, YAML or `key=value`) and not like a sentence. */
 const hasContent = /^[^\S\n]*(?:[{["#-]|[a-z][\w.]*\s*[:=])/;
 
 function blankOut(found: string): string {

@@ -56,7 +56,7 @@ export function detectUtf16(bytes: Uint8Array): "utf-16le" | "utf-16be" | undefi
   const zeros = [0, 0];
   for (const [at, byte] of head.entries()) if (byte === 0) zeros[at % 2] = (zeros[at % 2] ?? 0) + 1;
   const [even = 0, odd = 0] = zeros;
-  // UTF-16 is recognised by its zero bytes. 1 byte in 20 is enough, because Chinese characters rarely contain one.
+  // In UTF-16, each ASCII character has a zero byte, but few Chinese characters do. So require only 5% zero bytes.
   const minZeros = Math.max(1, head.length / 20);
   if (odd >= minZeros && odd > 4 * even) return "utf-16le";
   return even >= minZeros && even > 4 * odd ? "utf-16be" : undefined;
@@ -70,8 +70,10 @@ export function detectChineseEncoding(bytes: Uint8Array): "gb18030" | "big5" | u
     if (lead < 0x81) continue;
     at++;
     pairs++;
-    // Count the byte pairs that are common characters in each encoding. In GBK, their first byte is 0xa1 to 0xa3
-    // (punctuation) or 0xb0 to 0xd7. In Big5, it is 0xa1 to 0xc6.
+    // Count the two-byte characters that are common in GBK, and those that are common in Big5. The ranges of the first
+    // byte are:
+    // - GBK: 0xa1 to 0xa3 (punctuation), and 0xb0 to 0xd7
+    // - Big5: 0xa1 to 0xc6
     if (trail >= 0xa1 && ((lead >= 0xb0 && lead <= 0xd7) || (lead >= 0xa1 && lead <= 0xa3))) gbk++;
     if ((trail >= 0xa1 || (trail >= 0x40 && trail < 0x7f)) && lead >= 0xa1 && lead <= 0xc6) big5++;
   }
@@ -79,7 +81,7 @@ export function detectChineseEncoding(bytes: Uint8Array): "gb18030" | "big5" | u
   return gbk >= big5 ? "gb18030" : "big5";
 }
 
-/** Returns the offset of an incomplete UTF-8 character at the end, or the length if there is none. */
+/** Returns where a cut-off UTF-8 character at the end of `bytes` starts, or `bytes.length` if there is none. */
 function incompleteCharOffset(bytes: Uint8Array): number {
   for (let at = bytes.length - 1; at >= Math.max(0, bytes.length - 3); at--) {
     const byte = bytes[at] as number;
@@ -93,8 +95,8 @@ function incompleteCharOffset(bytes: Uint8Array): number {
 }
 
 /**
- * Joins the first chunks of a stream until they have at least `count` bytes. It stops waiting if the stream ends, or
- * pauses (shown by an empty chunk).
+ * Passes a stream on, but joins its first chunks into one of at least `count` bytes. That chunk is shorter if the
+ * stream ends or pauses first. An empty chunk signals a pause.
  */
 export async function* withMinFirstChunk(chunks: AsyncIterable<Uint8Array>, count: number): AsyncGenerator<Uint8Array> {
   let head: Uint8Array | undefined = new Uint8Array(0);

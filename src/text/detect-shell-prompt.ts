@@ -37,7 +37,10 @@ export function containsTypedCommand(line: string): boolean {
  */
 const fileCommand = /^(?:sudo )?(cat|cd|du|find|grep|head|less|ls|more|tail)\b/;
 
-/** Returns true if `line` is an error from a command such as `cat` or `ls`, and `before` shows the user typing it. */
+/**
+ * Returns true if `line` is an error from a command such as `cat`, which the user typed on the previous line
+ * (`before`).
+ */
 export function isShellErrorReply(before: string | undefined, line: string): boolean {
   const [, command] = fileCommand.exec(parsePromptCommand(before ?? "") ?? "") ?? [];
   return command !== undefined && new RegExp(`^(?:-?\\w*sh: )?${command}: `).test(line);

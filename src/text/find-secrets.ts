@@ -28,10 +28,7 @@ const lookBehind = 80;
 
 const separator = /(?:\\?["'])?[ \t]*[=:：][ \t]*/y;
 const spaces = /[ \t]+(?![ \t-])/y;
-/**
- * Matches the text between the name and the value in a pair such as `name: DB_PASSWORD, value: x`. Kubernetes uses this
- * form for environment variables.
- */
+/** Matches `, value: ` in `name: DB_PASSWORD, value: x`. Kubernetes writes environment variables this way. */
 const pairedValue = /(?:\\?["'])?[\s,]+(?:\\?["'])?value(?:\\?["'])?[ \t]*:[ \t]*/y;
 const xmlValue = /(?:<\/name>\s*<value)?>/y;
 /** Matches the text after `value` in `value: x, name: DB_PASSWORD`. Captures the value and the name. */
@@ -52,12 +49,12 @@ const lineEnd = /[\r\n]/g;
 const wordEnd = /(?<!\\)[ \t]|[\r\n]/g;
 const nextSetting = /[ \t](?:--?[A-Za-z]|[\w.-]{1,80}=)|[\r\n]/g;
 /**
- * Matches where an unquoted value ends in `{ password: a, sid: 1 }`: at the next field or a line break. Use it only
- * inside braces, because elsewhere a password may contain a comma.
+ * Matches the end of an unquoted value inside braces: a line break, or `, sid: ` in `{ password: a, sid: 1 }`. Outside
+ * braces, a comma may be part of the password.
  */
 const nextField = /, ["']?[\w.-]{1,80}["']?: |[\r\n]/g;
 const closingQuotes: Readonly<Record<string, RegExp>> = {
-  // Matches the closing quote of a value. A quote followed directly by more text does not end the value: 'it''s', "a"b.
+  // Each pattern matches a closing quote. A quote inside a word, as in 'it''s' or "a"b, does not count.
   '"': /(?<!\\)"(?![^\s,;)\]}\\"])|[\r\n]/g,
   "'": /(?<![\\'])'(?![^\s,;)\]}"])|[\r\n]/g,
   '\\"': /(?<!\\)\\"|[\r\n]/g,
@@ -93,8 +90,8 @@ function secretAfter(text: string, word: string, start: number): Span | undefine
   const [from, to] = found?.indices?.[1] ?? [];
   if (from === undefined || to === undefined) return undefined;
   if (word !== "value") return { from, to };
-  // In `value: x, name: DB_PASSWORD`, the name might belong to the next list item. So trust it only if `value` is the
-  // first field of its item.
+  // In `value: x, name: DB_PASSWORD`, the name could belong to the next list item. Accept it only if `value` starts its
+  // item, right after `- ` or `{`.
   return /(?:- |\{\s*)["']?$/.test(textBefore(text, start)) && isSecretKey(found?.[2] ?? "") ? { from, to } : undefined;
 }
 
@@ -164,13 +161,13 @@ function textBefore(text: string, offset: number): string {
   return text.slice(Math.max(0, offset - lookBehind), offset);
 }
 
-/** Runs a sticky pattern at an offset. */
+/** Runs a regular expression from `offset`. It must have the `y` or `g` flag. */
 function matchAt(pattern: RegExp, text: string, offset: number): RegExpExecArray | null {
   pattern.lastIndex = offset;
   return pattern.exec(text);
 }
 
-/** Returns the offset of the next match of a global pattern, or the end of the text. */
+/** Returns the offset of the next match, or `text.length` if there is none. `pattern` needs the `g` flag. */
 function search(pattern: RegExp, text: string, offset: number): number {
   return matchAt(pattern, text, offset)?.index ?? text.length;
 }

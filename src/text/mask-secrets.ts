@@ -1,6 +1,6 @@
 /**
- * Replaces passwords and other secrets with `***` before input is quoted in the output. Always mask a text before
- * shortening or escaping it: a password is not detected once `password=` is cut off.
+ * Replaces passwords and other secrets with `***` before the user's input is printed. Always mask a text before
+ * shortening or escaping it: without `password=` in front, a password is not detected.
  */
 import { findSecrets, type Span } from "./find-secrets.ts";
 
@@ -25,8 +25,8 @@ export function maskSecretsIn<T>(data: T, maskText: (text: string) => string = m
 }
 
 /**
- * Returns a function that masks the secrets in an excerpt of `source`, or undefined if `source` has none. It works even
- * if `password=` lies outside the excerpt. `offset` is the excerpt's approximate position in `source`.
+ * Returns a function that masks secrets in excerpts of `source`, even if an excerpt starts after `password=`. Its
+ * `offset` says roughly where the excerpt is in `source`. Returns undefined if `source` has no secrets.
  */
 export function createExcerptMasker(source: string): ((excerpt: string, offset: number) => string) | undefined {
   const secrets = findSecrets(source);

@@ -8,7 +8,7 @@ export function formatShellCommand(words: readonly string[]): string {
 /**
  * Formats the `explain --what-if` command that reruns a scenario with changes.
  *
- * @param input the arguments that select the scenario, or the scenario's text, which the command pipes in
+ * @param input the scenario, either as command-line arguments or as text for standard input
  * @param changes the value for `--what-if`
  */
 export function formatWhatIfCommand(input: readonly string[] | string, changes: string): string {

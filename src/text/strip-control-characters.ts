@@ -12,7 +12,7 @@ export function stripControlCharacters(text: string): string {
   return stripColours(text).replace(/(?![\u200c\u200d])[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, "");
 }
 
-/** Removes whole terminal colour sequences. Dropping only their escape character would leave the rest visible. */
+/** Removes terminal colour codes such as `ESC[31m`. Removing only the ESC character would leave `[31m` visible. */
 export function stripColours(text: string): string {
   return text.replace(/(?!\s)\p{Cc}\[[0-9;:?]*[ -/]*[@-~]/gu, "");
 }

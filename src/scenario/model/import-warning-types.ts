@@ -5,7 +5,7 @@
 import type { NamedServer } from "./server-names.ts";
 
 export type ImportNotice =
-  /** Shows how a scenario written in sentences was understood, as command-line arguments. */
+  /** Shows a scenario that the user wrote in sentences as the equivalent command-line arguments. */
   | { readonly kind: "read-as"; readonly args: readonly string[] }
   /** Tells the user how a vote with three unlabelled numbers was read, for example as (epoch, zxid, sid). */
   | { readonly kind: "assumed-vote-order"; readonly vote: string; readonly order: string }
@@ -27,12 +27,11 @@ export function findNotice<Kind extends ImportNotice["kind"]>(notices: readonly 
   return notices.find((notice): notice is Extract<ImportNotice, { kind: Kind }> => notice.kind === kind);
 }
 
-/** Returns a note that names the skipped columns or fields. The list is empty if none were skipped. */
 export function unreadFieldNotices(names: readonly string[]): ImportNotice[] {
   return names.length > 0 ? [{ kind: "unread-fields", names }] : [];
 }
 
-/** Returns a note that gives the sids of servers named A, B and so on. The list is empty if there are none. */
+/** Returns a note that lists the sids given to servers named A, B, …, or `[]` if there are no such servers. */
 export function renamedServerNotices(servers: readonly NamedServer[]): ImportNotice[] {
   return servers.length > 0 ? [{ kind: "renamed-servers", servers }] : [];
 }

@@ -1,6 +1,6 @@
-/** Upper limits for the numbers in a scenario, chosen so that their sums and products stay exact in a double. */
+/** Upper limits for the numbers in a scenario. They keep sums and products within JavaScript's safe integers. */
 
-/** Maximum number of servers. Real ensembles have fewer than ten, and an election takes quadratic time. */
+/** Maximum number of servers. An election among n servers takes O(n²) time, and real ensembles have fewer than ten. */
 export const maxServers = 2_000;
 export const maxSteps = 10_000;
 /** Maximum number of entries in a list of slow or cut links. */
@@ -11,19 +11,17 @@ export const maxLogEntries = 10_000;
 export const maxSid = Number.MAX_SAFE_INTEGER;
 /** Maximum for one duration, in ms: about 24 days of virtual time. */
 export const maxMs = 2 ** 31 - 1;
-/** Maximum for `initLimit` and `syncLimit`. It is lower than `maxMs` because they are multiplied by `tickTime`. */
+/** Maximum for `initLimit` and `syncLimit`, in ticks. It is small enough to be multiplied by `tickTime` safely. */
 export const maxTicks = 1_000_000;
 export const maxSeed = 2 ** 32 - 1;
-/** Maximum for a weight, for the transactions of one `write` step, and for `commitLogCount`. */
+/** Maximum for three scenario values: a server's `weight`, the size of a `write` step, and `commitLogCount`. */
 export const maxCount = 2 ** 31 - 1;
 
 /**
- * Maximum length of a scenario file, in UTF-16 code units. A scenario with 2,000 fully specified servers needs about a
- * twentieth of this.
+ * Maximum length of a scenario file, in UTF-16 code units. Even 2,000 servers with all fields need only about 5% of it.
  */
 export const maxLength = 5_000_000;
 
-/** Returns whether an unvalidated scenario lists more than `maxSteps` steps. */
 export function hasTooManySteps<T extends object>(data: T): data is T & { readonly steps: readonly unknown[] } {
   return "steps" in data && Array.isArray(data.steps) && data.steps.length > maxSteps;
 }

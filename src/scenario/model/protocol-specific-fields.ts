@@ -1,6 +1,6 @@
 /**
- * Defines how a protocol such as Raft adds its own options and steps to the scenario format. The scenario code gets
- * these additions as arguments, so it does not depend on any protocol.
+ * Defines how a protocol such as Raft adds its own options and steps to the scenario format. Callers pass these
+ * additions in, so the scenario code imports no protocol.
  */
 import type { GenericSchema } from "valibot";
 import type { Action, Cluster, Network, Server, Timing } from "./cluster.ts";
@@ -19,7 +19,7 @@ export interface ProtocolExtension<Options> {
    * @throws {InputError} if the protocol does not support this cluster; the error has the path of the offending field
    */
   options(written: unknown, cluster: Cluster): Options;
-  /** The protocol's own step commands, by name. A step invokes one as `command: { name: argument }`. */
+  /** The protocol's extra commands, by name. A scenario step runs one with `command: { name: argument }`. */
   readonly commands?: Readonly<Record<string, StepCommand>>;
   /**
    * The scenario fields and step kinds that have no effect under this protocol. The user is warned if a scenario uses
@@ -33,7 +33,7 @@ export type ProtocolExtensions = Readonly<Record<string, ProtocolExtension<unkno
 
 export interface StepCommand {
   readonly argument: GenericSchema;
-  /** Set if the command stops the servers in its argument. Validation then treats them as down in later steps. */
+  /** Set if the command shuts down the servers that it names. Later steps are validated with those servers down. */
   readonly stopsServers?: true;
 }
 
@@ -67,12 +67,10 @@ export const zookeeperOnlyFields: readonly IgnorableField[] = [
   "maxNotificationInterval",
 ];
 
-/** Returns the step commands of all protocols, keyed by command name. */
 export function collectStepCommands(extensions: ProtocolExtensions): Readonly<Record<string, StepCommand>> {
   return Object.assign({}, ...Object.values(extensions).map(({ commands }) => commands));
 }
 
-/** Returns the valid values of a scenario's `protocol` field. */
 export function protocolNames(extensions: ProtocolExtensions): string[] {
   return ["zookeeper", ...Object.keys(extensions)];
 }

@@ -4,9 +4,7 @@ export interface ReportedStatus {
   readonly role?: "leader" | "participant" | "observer";
   /** Whether the server is down. Undefined if the input does not say. */
   readonly isDown?: boolean;
-  /**
-   * True if the input says that the server is LOOKING. If the scenario has a leader, the server starts and joins it.
-   */
+  /** True if the input lists the server as LOOKING. Such a server starts late and joins the leader, if there is one. */
   readonly isLooking?: boolean;
 }
 
@@ -26,10 +24,7 @@ const words: readonly (readonly [RegExp, ReportedStatus])[] = [
   ],
 ];
 
-/**
- * The values for yes and no in a table's "leader" or "observer" column. 1 and 0 are left out, because they could be
- * sids.
- */
+/** Patterns for yes and no in a table's "leader" or "observer" column. They reject 1 and 0, which could be sids. */
 const markAnswers = { yes: /^(?:yes|y|true|x|✓|✔|√|是)$/, no: /^(?:|no|n|false|-|✗|✘|×|否|不是)$/ };
 const booleanAnswers = { yes: /^(?:yes|y|true|1|✓|✔|√|是|有)$/, no: /^(?:|no|n|false|0|✗|✘|×|否|无|無|没有)$/ };
 const answers = {
@@ -45,7 +40,7 @@ const statusByAnswer: Readonly<Record<keyof typeof answers, Readonly<Record<"yes
   isUp: { yes: { isDown: false }, no: { isDown: true } },
 };
 
-/** The status words that error messages list as valid. */
+/** The server statuses that an error message suggests when the user wrote an unknown one. */
 export const statusWords = ["participant", "observer", "leader", "follower", "up", "down"] as const;
 
 /** Matches filler words, which are ignored when a server's status is parsed ("is now down"). */
@@ -53,7 +48,7 @@ const filler = /^(?:is|are|the|and|but|now|has|have|goes|went|是|为|為|已|�
 
 const wasLeader = /\bwas\s+(?:the\s+)?lead|(?:原来|原本|之前|此前|曾经?)是?\s*(?:leader|领导|領導|主)/;
 
-/** Matches "former" or "old" before "leader". A former leader is accepted only if it is also marked as down. */
+/** Matches words such as "former" or "old" before "leader". "Former leader" is valid only together with "down". */
 const formerPrefix = /(?:\b(?:was|old|former|previous)\s+(?:the\s+)?|\bex-|原|旧|舊|前)(?=lead|领导|領導|主)/;
 
 /** Matches word boundaries: whitespace, or a change between Latin and Chinese script. */
@@ -73,10 +68,7 @@ export function parseStatusWords(cell: string): ReportedStatus | undefined {
   return formerPrefix.test(text) && !status.isDown ? undefined : status;
 }
 
-/**
- * Appends ", down" to a server status such as "was the leader". A former leader is assumed to have crashed, because
- * otherwise there would be no new election.
- */
+/** Turns the status "was the leader" into "was the leader, down". It assumes that a crash caused the new election. */
 export function markFormerLeaderDown(words: string): string {
   return wasLeader.test(words.toLowerCase()) && !parseStatusWords(words) ? `${words}, down` : words;
 }

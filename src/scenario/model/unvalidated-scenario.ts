@@ -10,7 +10,7 @@ export interface ValidationIssue {
   path: Path;
   fault: ErrorCode;
   /**
-   * The field's name, if the name itself is wrong (a typo, for example). `path` then points to the enclosing object.
+   * The name of an unknown field, such as a typo. If it is set, `path` points to the object that contains the field.
    */
   key?: string;
 }
@@ -43,8 +43,8 @@ export interface Description {
   /** The line numbers of the table in the input, if there is one. All other lines are text around the table. */
   readonly tableLines?: ReadonlySet<number>;
   /**
-   * Returns where the value at `path` is in the user's input, or where the field name `key` is. For a missing value,
-   * returns the location of the enclosing object or list.
+   * Finds where the user wrote the value at `path`, for an error message. With `key`, finds that field name instead. If
+   * the value is missing, finds the object or list that should contain it.
    */
   place(path: Path, key?: string): InputLocation;
 }

@@ -18,7 +18,7 @@ export type Change =
    * down for the whole scenario.
    */
   | { readonly field: "up" | "down"; readonly sid: number }
-  /** Sets the start order, as in `--what-if start=1,2+3`. `order` has one list of sids per `start` step. */
+  /** Sets the start order. Example: `--what-if start=1,2+3` starts S1, then S2 and S3 together: `[[1], [2, 3]]`. */
   | { readonly field: "start"; readonly order: readonly (readonly number[])[] };
 
 /** Formats a change in `--what-if` syntax. The result needs no shell quoting. */
@@ -36,12 +36,11 @@ export function formatChange(change: Change): string {
   }
 }
 
-/** Formats changes in `--what-if` syntax, separated by spaces. */
 export function formatChanges(changes: readonly Change[]): string {
   return changes.map(formatChange).join(" ");
 }
 
-/** Returns what a `--what-if` change sets, such as `4.zxid`. It is used to detect a value that is set twice. */
+/** Returns what a `--what-if` change sets: `4.zxid` for `4.zxid=9`. The user may set each target only once. */
 export function targetOf(change: Change): string {
   if (change.field === "start") return "start";
   return `${change.sid}.${change.field === "down" ? "up" : change.field}`;

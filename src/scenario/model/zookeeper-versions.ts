@@ -1,8 +1,8 @@
 import type { Release } from "./cluster.ts";
 
 /**
- * Says which release is simulated for which ZooKeeper versions. For example, `[[4, 1], "3.8.0"]` means that versions up
- * to 3.8.4 and 3.9.1 are simulated as 3.8.0.
+ * Groups the ZooKeeper versions that are simulated alike. Example: `[[4, 1], "3.8.0"]` means that 3.8.x up to 3.8.4,
+ * and 3.9.x up to 3.9.1, are simulated as 3.8.0.
  */
 const releaseRanges: readonly (readonly [upTo: readonly [eight: number, nine: number], first: Release])[] = [
   [[4, 1], "3.8.0"],

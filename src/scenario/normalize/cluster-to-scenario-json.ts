@@ -173,7 +173,6 @@ function slowJson({ latency, ...others }: SlowLink) {
   return { ...others, ...(latency && { latency: latencyJson(latency) }) };
 }
 
-/** Returns the fields of `values` that differ from `defaults`. */
 function differing<Values extends object>(values: Values, defaults: Values): Partial<Values> {
   const keys = Object.keys(values) as (keyof Values)[];
   const changed = keys.filter((key) => values[key] !== defaults[key]);

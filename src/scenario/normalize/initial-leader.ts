@@ -1,4 +1,4 @@
-/** Determines which servers are running before the first step, and validates the initial and the expected leader. */
+/** Works out which servers run when a scenario begins. Also validates the `leader` and `expect.leader` fields. */
 
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import type { MessagePart } from "../../errors/expected-and-found-value-types.ts";
@@ -29,17 +29,17 @@ export interface InitialSetup {
 }
 
 /**
- * Returns true if a `start` step must be generated, because the scenario has no leader and no `start` step. Steps that
- * start only servers from the `down` list do not count.
+ * Returns true if the servers must be started automatically, because the scenario has no leader and no `start` step. A
+ * `start` step for servers in the `down` list is ignored here.
  */
 function startsImplicitly({ leader, down, steps }: InitialSetup): boolean {
   return leader === null && [...firstStartSteps(steps).keys()].every((sid) => down.includes(sid));
 }
 
 /**
- * Returns the generated step, if any, that runs before the user's steps:
- * - with an initial leader, it crashes the servers in `down`
- * - without one, it starts the servers that are not in `down`, unless the user's steps do the starting
+ * Returns the step to insert before the user's steps, if one is needed:
+ * - If the scenario has a leader, the step crashes the servers in `down`.
+ * - If it has no leader and no `start` step, the step starts all servers except those in `down`.
  */
 export function implicitFirstSteps(setup: InitialSetup): Step[] {
   const { leader, down, servers } = setup;

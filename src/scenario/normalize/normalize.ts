@@ -61,7 +61,7 @@ export function normalizeForAnyProtocol(description: Description, parts: Protoco
   const { data, broken, findings } = checkShape(description.data, parts);
   const report = (finding: ValidationIssue) => findings.push(finding);
 
-  // Skip checks that depend on a malformed field. They would report duplicate or misleading errors.
+  // A check runs only if its fields passed the schema. Otherwise it would add duplicate or misleading errors.
   const areValid = (...fields: string[]) => !fields.some((field) => broken.has(field));
   const describePath = (path: Path) => describeLocation(description.place(path));
   const servers = areValid("servers") ? normalizeServers(data, describePath, report) : [];
@@ -108,7 +108,7 @@ export function normalizeForAnyProtocol(description: Description, parts: Protoco
 export const maxReportedErrors = 100;
 
 function throwIfInvalid(description: Description, findings: readonly ValidationIssue[]): void {
-  // Prefer errors in fields that the user wrote. An error in a generated field is usually just a consequence.
+  // Prefer errors in fields that the user wrote. Errors in generated fields are usually caused by them.
   const written = findings.filter(({ path }) => !description.implied?.some((field) => field === path[0]));
   const relevant = written.length > 0 ? written : findings;
   const reported = relevant.slice(0, maxReportedErrors).map((finding) => located(finding, description));
@@ -142,9 +142,7 @@ function located({ path, key, fault }: ValidationIssue, description: Description
   return { ...description.place(path, key), fault };
 }
 
-/**
- * Removes duplicate errors and sorts by line and column. Errors without a position, such as those of flags, come first.
- */
+/** Removes duplicate errors and sorts the rest by line and column. Errors without a line come first. */
 function sortErrors(faults: readonly LocatedError[]): LocatedError[] {
   const distinct = new Map(faults.map((fault) => [JSON.stringify(fault), fault]));
   return [...distinct.values()].sort((a, b) => (a.line ?? 0) - (b.line ?? 0) || (a.column ?? 0) - (b.column ?? 0));

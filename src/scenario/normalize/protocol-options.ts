@@ -50,10 +50,7 @@ export function resolveProtocolOptions(cluster: Cluster, parts: ProtocolExtensio
   return protocol === undefined ? undefined : parts[protocol]?.options(cluster.parts?.[protocol], cluster);
 }
 
-/**
- * Returns the cluster with a different protocol. The fields `expect` and `source` are dropped, because they describe
- * the result under the original protocol.
- */
+/** Switches the cluster to the protocol `name`. Drops `expect` and `source`, which apply only to the old protocol. */
 export function switchProtocol(cluster: Cluster, name: string): Cluster {
   const { protocol = "zookeeper", expect, source, ...others } = cluster;
   if (protocol === name) return cluster;

@@ -1,15 +1,14 @@
-/** Rewrites errors about flags such as `--restart`, so that their advice names flags and not scenario fields. */
+/** Adapts scenario errors for users of command-line flags, so that the advice says `--restart` and not `restart:`. */
 import type { LocatedError } from "../../errors/input-error.ts";
 
 /**
- * Errors that a missing flag causes: `--restart` of a running server needs a `--fail` before it. Each entry has the
- * error code to report and the flag to suggest.
+ * Errors that the user can fix by adding a flag, as `[new error code, flag to add]`. Example: `--restart` of a running
+ * server needs `--fail` first.
  */
 const fixedByEarlierStep = { isUp: ["failFirst", "--fail"], isNotPaused: ["pauseFirst", "--pause"] } as const;
 
 /**
- * Errors that a wrong flag causes, with the flag to suggest. For example, a paused server needs `--resume`, not
- * `--restart`.
+ * Maps an error to the flag that the user should have used. Example: a paused server needs `--resume`, not `--restart`.
  */
 const fixedByOtherFlag = {
   startInstead: "--start",

@@ -15,12 +15,12 @@ function listServers(servers: ClusterData["servers"]): ServerData[] {
 }
 
 /**
- * Returns the validated servers with their defaults applied, sorted by sid. The defaults are:
+ * Validates the servers, fills in their defaults, and sorts them by sid. The defaults are:
  * - `epoch`: the scenario's `epoch`, or else the upper 32 bits of the zxid
  * - `electionEpoch`: 0 (FastLeaderElection.logicalclock)
  *
- * A server that runs under an initial leader has already seen one election. Its `electionEpoch` therefore defaults to
- * 1, and an epoch taken from its zxid is raised to the leader's.
+ * If the scenario begins with a leader, the running servers have already held one election. Their `electionEpoch` then
+ * defaults to 1. An epoch that comes from a zxid is at least the leader's epoch.
  *
  * @param describePath describes a path in the scenario, for use in an error message
  */
@@ -56,7 +56,7 @@ export function normalizeServers(
 
 interface Defaults {
   epoch: number | undefined;
-  /** A default epoch that is taken from the server's zxid is raised to at least this value. */
+  /** The lowest default epoch. It applies when a server's epoch is taken from its zxid. */
   minEpoch: number;
   electionEpoch: number;
   /** The default weight of a server that is in a group. */
@@ -106,8 +106,10 @@ function checkSids(
 }
 
 /**
- * Validates the servers' groups and weights, and returns true if groups are used (a hierarchical quorum). As in
- * QuorumHierarchical.parse, weights require groups, and either all participants have a group or none does.
+ * Validates the servers' groups and weights. Returns true if there are groups (a hierarchical quorum).
+ *
+ * The rules come from QuorumHierarchical.parse. A server with a weight needs a group. If one participant has a group,
+ * all need one.
  */
 function checkGroups(list: readonly ServerData[], report: (finding: ValidationIssue) => void): boolean {
   const hierarchical = list.some((server) => isVoter(server) && server.group !== undefined);

@@ -1,4 +1,4 @@
-/** Tracks which servers are up, paused or down from step to step, without simulating, and reports impossible steps. */
+/** Finds impossible scenario steps before the simulation runs, by tracking which servers are up, paused or down. */
 
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import type { Path } from "../../errors/path-to-invalid-field.ts";
@@ -18,7 +18,7 @@ const conditionAfterStep: Record<Change, ServerCondition | undefined> = {
   wipe: undefined,
 };
 
-/** The error codes for impossible steps. Each takes a sid as its argument. */
+/** The error codes for an impossible scenario step, such as "alreadyDown". Each error names one server. */
 type Reason = Extract<
   ErrorCode[0],
   | `already${"Up" | "Down" | "Paused"}`
@@ -26,10 +26,7 @@ type Reason = Extract<
   | ("startInstead" | "resumeInstead" | "restartCrashed" | "restartDown")
 >;
 
-/**
- * The error code for each step that is impossible in a server's state. For example, `fail` on a server that is down
- * gives "alreadyDown".
- */
+/** Error codes by kind of step and server state. Example: `fail` on a server that is down gives "alreadyDown". */
 const impossibleSteps: Record<Change, Partial<Record<ServerCondition, Reason>>> = {
   start: { up: "alreadyUp", paused: "alreadyUp", down: "restartCrashed" },
   fail: { absent: "notStarted", down: "alreadyDown" },
@@ -40,8 +37,8 @@ const impossibleSteps: Record<Change, Partial<Record<ServerCondition, Reason>>> 
 };
 
 /**
- * Reports impossible steps, such as restarting a running server. Such a step still takes effect, so that it causes no
- * further errors.
+ * Reports impossible steps, such as restarting a running server. After an error, it continues as if the step had
+ * worked, so that one mistake gives one error.
  *
  * @param before each server's initial state; not modified
  * @returns each server's state after the last step
@@ -70,8 +67,8 @@ export function checkStepPreconditions(
         conditions.set(sid, conditionAfterStep[action.kind] ?? condition);
       }
     } else if (action.kind === "command" && commands[action.name]?.stopsServers) {
-      // The command stops these servers, so mark them as down. If the protocol ignores the command, the simulation
-      // stops them just before their restart.
+      // This command shuts servers down, so later steps may restart them. That works even if the protocol ignores the
+      // command: the simulation then crashes each server just before its restart.
       for (const sid of action.argument as number[]) if (conditions.get(sid) === "up") conditions.set(sid, "down");
     }
   }

@@ -8,7 +8,10 @@ import type { ValidationIssue } from "../model/unvalidated-scenario.ts";
 import type { StepData } from "../schema/step-schema.ts";
 import { checkLinks, expandLinkDirections } from "./network-links.ts";
 
-/** Puts the servers that a `partition` step does not mention into one extra group of that partition. */
+/**
+ * Adds the unlisted servers to each `partition` step as one more group.
+ * Example with 5 servers: `[[1, 2]]` becomes `[[1, 2], [3, 4, 5]]`.
+ */
 export function completePartitions(steps: readonly Step[], servers: readonly Server[]): Step[] {
   return steps.map((step) => {
     const { action } = step;
@@ -51,8 +54,8 @@ function toWrite(written: Extract<StepData, { write: unknown }>["write"]): Actio
 }
 
 /**
- * Checks that the `reach` list of each `write` step contains no observer. A leader sends proposals only to participants
- * (Leader.sendPacket).
+ * Reports observers in the `reach` list (the receivers) of a `write` step. A leader sends proposals only to
+ * participants (Leader.sendPacket).
  */
 export function checkWriteTargets(
   steps: readonly Step[],
@@ -71,8 +74,8 @@ export function checkWriteTargets(
 }
 
 /**
- * Checks that a `fail` step with `at` names only one server. `at` is a point in a server's sync with its leader, and
- * two servers would reach it at different times.
+ * Checks that a step such as `{ fail: [2], at: "epoch-written" }` names only one server. Two servers would reach that
+ * point of their synchronization at different times.
  */
 export function checkCrashPoints(steps: readonly Step[], report: (finding: ValidationIssue) => void): void {
   for (const [index, { action }] of steps.entries()) {
@@ -92,7 +95,7 @@ export function checkCuts(
   }
 }
 
-/** Returns the argument and the path of every step of the form `command: { name: argument }` with this name. */
+/** Finds the scenario steps that run the command `name`, and returns each one's argument and path. */
 export function findStepCommands(steps: readonly Step[], name: string): { argument: unknown; path: Path }[] {
   return steps.flatMap(({ action }, index) =>
     action.kind === "command" && action.name === name
@@ -101,7 +104,7 @@ export function findStepCommands(steps: readonly Step[], name: string): { argume
   );
 }
 
-/** Returns an error for each sid in the list at `path` that belongs to no server. */
+/** Returns an error for each sid that is not one of the `servers`. `path` locates the list in the scenario. */
 export function findUnknownSids(path: Path, sids: readonly number[], servers: readonly Server[]): LocatedError[] {
   const known = servers.map(({ sid }) => sid);
   return sids.flatMap((sid, at): LocatedError[] =>

@@ -51,8 +51,8 @@ function checkSnapshot(snapshot: bigint, { zxid, log }: Server, path: Path, repo
     return;
   }
   const first = log?.[0];
-  // The log must continue where the snapshot ends. This cannot be checked if the log starts a new epoch, because the
-  // previous zxid is then unknown.
+  // Report a gap between the snapshot and the log. Skip a log that begins a new epoch, because the zxid before it is
+  // unknown.
   if (first === undefined || counterOf(first) <= 1 || snapshot >= first - 1n) return;
   report({ path, fault: ["snapshotGap", shortZxid(first - 1n), shortZxid(first), shortZxid(snapshot)] });
 }

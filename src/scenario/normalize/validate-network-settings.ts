@@ -63,7 +63,6 @@ export function normalizeTiming(data: ClusterData["timing"] = {}, report: Report
   return timing;
 }
 
-/** Returns the cluster with a different random seed. */
 export function withSeed(cluster: Cluster, seed: number): Cluster {
   return seed === cluster.network.seed ? cluster : { ...cluster, network: { ...cluster.network, seed } };
 }

@@ -29,7 +29,7 @@ export function isStatusColumn(column: Column | undefined): column is StatusColu
   return statusColumns.some((statusColumn) => statusColumn === column);
 }
 
-/** Builds a server from its fields. Unrecognized values are left unchanged for the schema to reject. */
+/** Builds a server from its fields. An invalid value is copied as it is, so that the schema check reports it later. */
 export function buildServerFromFields(fields: readonly ServerField[]): ParsedServer {
   const server: Record<string, unknown> = {};
   let counter: unknown;
@@ -68,7 +68,7 @@ export function serversToDescription(
   const written = convertZxidPairs(parsed.map(({ server }) => server));
   const servers = parsed.map((one, at) => {
     const { role } = one.status;
-    // "leader" is not a valid scenario role. Replace it only for the first leader, so that a second one is an error.
+    // The first leader becomes a "participant". A second one keeps the invalid role "leader", to cause an error.
     if (role === "leader") return { ...written[at], role: one === leader ? "participant" : role };
     return { ...written[at], ...(role && { role }) };
   });
@@ -77,7 +77,7 @@ export function serversToDescription(
   const [down, up] = [sids(true), sids(false)];
   const voters = parsed.filter(({ status }) => status.role !== "observer");
   const looking = voters.filter(({ status }) => status.isLooking && !status.isDown);
-  // LOOKING servers start later and join the leader. This works only if the leader can have a majority without them.
+  // Let the LOOKING servers start late and join the leader, but only if the other voters form a majority.
   const hasLeader = hasLeaderElsewhere || leader !== undefined;
   const canJoinLater = hasLeader && (voters.length - looking.length) * 2 > voters.length;
   const steps = [

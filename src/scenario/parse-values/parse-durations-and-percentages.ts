@@ -38,7 +38,7 @@ const readers: Readonly<Record<Kind, (text: string) => unknown>> = {
   count: plainNumber,
 };
 
-/** Returns the number in a string such as "2" or "0.1", and any other string unchanged. */
+/** Converts a string such as "2" or "0.1" to a number. Returns any other string unchanged. */
 function plainNumber(text: string): number | string {
   return /^\d{1,15}(?:\.\d+)?$/.test(text.trim()) ? Number(text) : text;
 }

@@ -8,10 +8,10 @@ import { parseCellValue } from "./table-column-names.ts";
 const pair = /^[(<⟨]\s*(\d+)\s*[,:]\s*(\d+)\s*[)>⟩]$/;
 
 /**
- * Converts zxids in brackets to plain zxids:
- * - `(1, 3)` normally means epoch 1, counter 3
- * - it means (sid, zxid) if every server's pair starts with its own sid
- * - three numbers are a vote, which also gives the server's epoch
+ * Converts the servers' zxids from bracket notation to plain zxids:
+ * - `(1, 3)` normally means epoch 1, counter 3.
+ * - If S1 has `(1, …)`, S2 has `(2, …)` and so on, the pairs mean (sid, zxid).
+ * - Three numbers, such as `(1, 8, 3)`, are a vote with an epoch, a zxid and a sid.
  */
 export function convertZxidPairs<Server extends Readonly<Record<string, unknown>>>(
   servers: readonly Server[],

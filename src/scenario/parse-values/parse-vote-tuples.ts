@@ -38,7 +38,7 @@ export function parseTupleHeading(text: string): readonly Column[] | undefined {
   return undefined;
 }
 
-/** The field orders that articles use for votes. */
+/** The orders in which articles about ZooKeeper write the numbers of a vote, such as (sid, zxid). */
 const commonOrders: readonly (readonly Column[])[] = [
   ["sid", "zxid"],
   ["zxid", "sid"],
@@ -47,10 +47,9 @@ const commonOrders: readonly (readonly Column[])[] = [
 ];
 
 /**
- * Works out which number in votes such as `(1, 8)` is the sid, the zxid or the epoch. Returns undefined if that is
- * unclear.
+ * Works out what each number in votes such as `(1, 8)` means: sid, zxid or epoch. Returns undefined if that is unclear.
  *
- * @param sids the sid that each vote must contain, if known; otherwise each vote must have a different sid
+ * @param sids each vote's sid, if known; otherwise the sid is a number that differs in every vote
  * @param heading the order given in the input, such as `(sid, zxid)`; by default, the common orders are tried
  */
 export function detectTupleOrder(
@@ -65,10 +64,10 @@ export function detectTupleOrder(
     return at !== -1 && new Set(votes.map((vote) => vote[at])).size === votes.length;
   });
   const [first, second] = fitting;
-  // If the sids are known, all matching orders give the same servers, so take the first.
+  // Take the first order that fits. With known sids, any other order that fits would give the same servers.
   if (sids || !second) return first;
   if (first?.length !== 2 || first[0] !== "sid") return undefined;
-  // The votes could be (sid, zxid) or (zxid, sid). Prefer the order that gives sids 1 to n, and otherwise (sid, zxid).
+  // Both (sid, zxid) and (zxid, sid) fit. Choose the order in which the sids are 1, 2, 3, …. Default to (sid, zxid).
   const orderWithSidsOneToN = fitting.find((order) => {
     const own = votes.map((vote) => Number(vote[order.indexOf("sid")]));
     return own.every((sid) => sid >= 1 && sid <= own.length);
@@ -98,8 +97,8 @@ interface Columns {
 }
 
 /**
- * Splits a table column of votes such as `(1, 8)` into one column per number. Fields that already have their own column
- * are skipped.
+ * Splits a table column of votes such as `(1, 8)` into one column per number. It adds only the columns that the table
+ * lacks.
  */
 export function expandVoteColumns<Table extends Columns>(table: Table, sidAt: number): Table {
   const { header, rows } = table;

@@ -24,8 +24,8 @@ export type Column = Field | "counter" | StatusColumn;
 const columns: readonly Column[] = [...fields, "counter", ...statusColumns];
 
 /**
- * The aliases for each table column, such as "myid" for `sid`, in lower case and without spaces or punctuation. If a
- * table uses two aliases of one field, the earlier alias in this list wins.
+ * Other names for each table column, such as "myid" for `sid`. They are in lower case, without spaces or punctuation.
+ * Order matters: if a table has both "myid" and "id", "myid" is used.
  */
 const columnAliases: Readonly<Partial<Record<Column, readonly string[]>>> = {
   sid: `myid id serverid nodeid 服务器id 伺服器id 节点id 節點id 编号 編號 服务器编号 server node 服务器 伺服器 节点 節點 机器 機器 machine`.split(

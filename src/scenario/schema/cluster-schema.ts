@@ -76,8 +76,8 @@ const lastZxid = either(
 );
 
 /**
- * Builds the error for an invalid `role`. For an unknown word, it also suggests words such as "leader" and "down",
- * which the importers accept.
+ * Builds the error for an invalid `role`. If the word is unknown, the error lists all status words, including "leader"
+ * and "down".
  */
 const invalidRoleMessage = issueMessage(({ input }: { input: unknown }) => {
   const isKnown = typeof input !== "string" || parseStatusWords(input) !== undefined;
@@ -181,7 +181,7 @@ function protocolSchema(names: readonly string[]) {
   );
 }
 
-/** Builds the schema of a whole scenario. The field order is the order in the generated JSON Schema. */
+/** Builds the schema of a whole scenario. The generated JSON Schema lists the fields in the order below. */
 function clusterSchema(extensions: ProtocolExtensions, step: ReturnType<typeof stepSchema>["step"]) {
   const protocolFields = Object.entries(extensions).map(([name, { schema }]) => [
     name,

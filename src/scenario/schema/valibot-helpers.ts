@@ -1,6 +1,6 @@
 /**
- * Helpers for building the scenario schema with valibot. A value often has two schemas: a union for the exported JSON
- * Schema, and one for validation that gives clearer errors.
+ * Helpers for building the scenario schema with the valibot library. Many values have two schemas: one to export as
+ * JSON Schema, and one that gives clearer validation errors.
  */
 import * as v from "valibot";
 import type { ErrorCode } from "../../errors/error-codes.ts";
@@ -12,15 +12,17 @@ import { maxMs, maxSid } from "../model/limits.ts";
 type Schema = v.GenericSchema;
 
 /**
- * Combines two schemas for one value. `documented` is exported as JSON Schema. For validation, `choose` looks at the
- * input and returns the schema to check it against.
+ * Gives a value two schemas: one for the exported JSON Schema, and one for validation.
+ *
+ * @param documented the schema to export
+ * @param choose picks the schema to validate an input against
  */
 export function either<Documented extends Schema>(documented: Documented, choose: (input: unknown) => Schema) {
-  // Only the JSON Schema converter passes undefined. Real JSON or YAML input never contains it.
+  // `input` is undefined only while the JSON Schema is generated. JSON and YAML have no undefined.
   return v.lazy<Documented>((input) => (input === undefined ? documented : (choose(input) as Documented)));
 }
 
-/** Returns a valibot message function that encodes an error code as JSON, because valibot messages must be strings. */
+/** Builds a valibot error message from an error code. The code is stored as JSON, because messages must be strings. */
 export function issueMessage<Issue>(fault: (issue: Issue) => ErrorCode): (issue: Issue) => string {
   return (issue) => JSON.stringify(fault(issue));
 }
@@ -53,8 +55,8 @@ export function objectSchema<Entries extends v.ObjectEntries>(
   entries: Entries,
   required: Partial<Record<keyof Entries, MessagePart>> = {},
 ) {
-  // Reject every unknown field; valibot's strictObject would report only the first. The message lists the valid names,
-  // and `validate-against-schema.ts` turns it into the real error.
+  // Reject all unknown fields (valibot's strictObject reports only the first). The message is just the list of valid
+  // names, from which `validate-against-schema.ts` builds the error.
   const unknownField = v.never(
     Object.keys(entries)
       .filter((name) => !name.startsWith("$"))
@@ -92,12 +94,10 @@ export function listSchema<Item extends Schema>(item: Item, what: MessagePart, m
   );
 }
 
-/** Adds a description to the schema of a mandatory field. */
 export function required<S extends Schema>(schema: S, description: string) {
   return v.pipe(schema, v.description(description));
 }
 
-/** Makes a field optional and adds its description. */
 export function optional<S extends Schema>(schema: S, description: string) {
   return v.exactOptional(v.pipe(schema, v.description(description)));
 }

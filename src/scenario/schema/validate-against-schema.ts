@@ -45,8 +45,9 @@ export function checkShape(data: unknown, extensions: ProtocolExtensions): Shape
 }
 
 /**
- * Removes redundant schema errors. A misspelt field is reported as unknown, and not also as missing. If all fields are
- * unknown, the only error says that the input is not a scenario.
+ * Reduces the schema errors to the useful ones:
+ * - A misspelt field is reported as unknown, but not as missing too.
+ * - If all fields are unknown, a single error says that the input is not a scenario.
  */
 function mergeRelatedIssues(
   findings: readonly ValidationIssue[],

@@ -3,8 +3,8 @@ import type { Cluster } from "../model/cluster.ts";
 import type { Description } from "../model/unvalidated-scenario.ts";
 
 /**
- * Detects `--fail` without `--leader`, for servers with different zxids. The user probably means that these servers are
- * already down. Instead, they first take part in an election and sync their data, which can change the winner.
+ * Detects a likely mistake: `--fail` without `--leader`. The user probably thinks that the failed servers never vote.
+ * In fact, all servers first elect a leader and synchronize. If their zxids differ, that can change the winner.
  *
  * @returns the sids of the servers that fail
  */
@@ -14,7 +14,7 @@ export function findFailWithoutLeader({ data, place }: Description, cluster: Clu
   if (cluster.steps.length === written || start?.kind !== "start" || fail?.kind !== "fail") return undefined;
   // Warn only about the `--fail` flag. Do not warn with `until: elected`, because the servers then never synchronize.
   if (place(["steps", 0]).path !== "--fail" || cluster.until === "elected") return undefined;
-  // Do not warn a user who also uses `down`, and so knows how it differs from `--fail`.
+  // Skip the warning if the scenario also lists servers as `down`. Its author knows that `--fail` is different.
   if (start.sids.length < cluster.servers.length) return undefined;
   return new Set(cluster.servers.map(({ zxid }) => zxid)).size > 1 ? fail.sids : undefined;
 }

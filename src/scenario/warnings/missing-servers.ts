@@ -26,6 +26,6 @@ export function findMissingServers(
   if (!isTable || leader !== null || !startsAllServers || sids.length < 2) return undefined;
   const [lowestSid = 0, highestSid = 0] = [sids[0], sids.at(-1)];
   const of = highestSid % 2 === 0 ? highestSid + 1 : highestSid;
-  // The guess assumes that sids start at 1. Warn only if the listed servers would still be a majority.
+  // Warn only if the listed servers are a majority of the guessed size. The guess needs sids that count from 1, not 0.
   return lowestSid > 0 && of > sids.length && sids.length * 2 > of ? { sids, of } : undefined;
 }

@@ -8,10 +8,10 @@ import type { Cluster } from "../model/cluster.ts";
 import type { Description } from "../model/unvalidated-scenario.ts";
 
 /**
- * Returns the sids if the scenario's first step starts all servers together.
+ * Returns the sids to warn about if the first step starts all servers together.
  *
- * Skips a scenario with a `title`, which was probably written with care. Also skips one with `expect`, which would
- * catch the mistake.
+ * A scenario with a `title` gets no warning, because it was probably written with care. Neither does one with `expect`,
+ * which already reports a wrong result.
  */
 export function findRedundantStart(
   { data, implied = [], place }: Description,

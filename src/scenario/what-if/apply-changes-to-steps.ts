@@ -28,7 +28,8 @@ export function applyChangesToSteps(cluster: Cluster, changes: readonly Change[]
 }
 
 /**
- * Gives each `start` step the next group of sids from `order`. Extra groups become new steps after the last `start`.
+ * Applies a new start order: the first `start` step gets `order[0]`, the second gets `order[1]`, and so on. If `order`
+ * is longer, more `start` steps are added.
  */
 function reorder(steps: readonly Step[], order: readonly (readonly number[])[], leader: number | null): Step[] {
   const last = steps.findLastIndex(({ action }) => action.kind === "start");
@@ -73,8 +74,8 @@ function removeServerFromSteps(steps: readonly Step[], sid: number, kinds: reado
 }
 
 /**
- * Handles a step whose last server `--what-if` has removed. The step is usually dropped. It becomes a `wait` if it or
- * the previous step has a time limit, so that time still passes.
+ * Replaces a step that has no servers left after `--what-if`. Usually the step is just dropped. If this step or the
+ * step before it has a time limit (`for`), a `wait` step keeps the timing.
  */
 function replaceEmptyStep({ forMs }: Step, previous: Step | undefined): Step[] {
   if (forMs !== undefined) return [{ action: { kind: "wait", ms: forMs }, forMs }];

@@ -52,8 +52,9 @@ function changeServer(server: Server, changes: readonly Change[]): Server {
 }
 
 /**
- * Keeps a server consistent after `--what-if` has changed it. A new zxid removes `log` and `snapshot`. `acceptedEpoch`
- * changes along with `epoch` if the two were equal, and is never lower than `epoch`.
+ * Keeps a server consistent after `--what-if` has changed it:
+ * - A new zxid removes `log` and `snapshot`.
+ * - If `acceptedEpoch` was equal to `epoch`, it stays equal. Otherwise it is raised to at least `epoch`.
  */
 function updateDependentFields(changed: Server, before: Server): Server {
   const { log, snapshot, ...others } = changed;
@@ -62,9 +63,7 @@ function updateDependentFields(changed: Server, before: Server): Server {
   return { ...(changed.zxid === before.zxid ? changed : others), acceptedEpoch };
 }
 
-/**
- * Returns the change that set a server's field, such as "--what-if: 4.zxid=9", for use in an error about that field.
- */
+/** Finds the change that caused an error in a server's field, and formats it: "--what-if: 4.zxid=9". */
 function describeChangeAt(
   [list, index, field]: Path,
   servers: readonly Server[],

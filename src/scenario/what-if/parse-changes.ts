@@ -20,7 +20,7 @@ type Field = (typeof fields)[number];
  * not split.
  */
 const changeSeparator = /\s*;\s*|(?:\s*,\s*|\s+)(?=\d+\.|[a-z])/i;
-/** Matches the parts of a `--what-if` value that may be server names: before `.field`, and after `start=`. */
+/** Matches the server names in a `--what-if` value, such as `S4` in `S4.zxid=9` and `A,B` in `start=A,B`. */
 const namesOfServers = /[\p{L}\p{N}_-]+(?=\.[a-z])|(?<=\bstart=)[\p{L}\p{N}+,_-]+/giu;
 const example = "4.zxid=9";
 

@@ -2,8 +2,8 @@ import type { Cluster } from "../../scenario/model/cluster.ts";
 import { Links } from "../network-links.ts";
 
 /**
- * Returns how many servers take part in the election that the scenario's first step causes. It is used to refuse a huge
- * run in advance. Returns 0 if there is no election, or if it might not run to its end.
+ * Counts the voters in the election that a scenario's first step causes, so that a huge run can be refused early.
+ * Returns 0 if the step causes no election, or if the election might not finish.
  *
  * @param up the servers that are up before the first step
  */

@@ -6,8 +6,7 @@
  */
 export function interleave<T>(queues: readonly (readonly T[])[], random: () => number): T[] {
   const count = queues.length;
-  // A Fenwick tree, used to find the nth non-empty queue quickly. Entry i (1-based) counts the non-empty queues from i
-  // - (i & -i) + 1 to i.
+  // A Fenwick tree (binary indexed tree) that counts the non-empty queues. It finds the nth one in O(log n) time.
   const unfinished = [0];
   const taken: number[] = [];
   for (let i = 1; i <= count; i++) {

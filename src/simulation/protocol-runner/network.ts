@@ -11,14 +11,11 @@ export interface Envelope<M> {
   readonly from: Address;
   readonly to: Address;
   readonly message: M;
-  /**
-   * True if the message is a heartbeat. The simulation does not wait for it, and drops it if the receiver is
-   * unreachable.
-   */
+  /** Heartbeats do not keep a scenario step running, and are dropped if the receiver is unreachable. */
   readonly heartbeat: boolean;
   /**
-   * True if the message changes nothing, so the simulation does not wait for it. Unlike a heartbeat, it is traced, and
-   * is kept for later if the receiver is unreachable.
+   * True if the message changes nothing, so a scenario step can end before it arrives. It still appears in the trace,
+   * and is delivered later if the receiver is unreachable.
    */
   readonly redundant: boolean;
 }
@@ -56,7 +53,7 @@ export class Network<M> {
     if (due !== undefined) this.#add(due, envelope);
   }
 
-  /** Schedules messages for delivery now, after they waited for a paused or unreachable receiver. */
+  /** Delivers messages that were held back because their receiver was paused or unreachable. They arrive at `now`. */
   redeliver(now: number, envelopes: readonly Envelope<M>[]): void {
     for (const envelope of envelopes) this.#add(now, envelope);
   }
@@ -80,7 +77,7 @@ export class Network<M> {
     return this.#inFlight.next();
   }
 
-  /** Removes and returns the messages that arrive next. Their order is random, except within one connection. */
+  /** Removes and returns the messages that arrive next, shuffled. Messages on the same connection stay in order. */
   take(): Envelope<M>[] {
     const envelopes = this.#inFlight.take();
     for (const envelope of envelopes) if (isAwaited(envelope)) this.#awaited--;

@@ -13,7 +13,7 @@ export interface Message {
   readonly kind: string;
 }
 
-/** A trace event without its time, which the simulation adds. */
+/** A trace event as a protocol creates it. The simulation adds the timestamp later. */
 export interface UntimedEvent {
   readonly type: string;
 }
@@ -37,7 +37,7 @@ export type Input<M> =
   | { readonly kind: "write"; readonly count: number; readonly reach?: readonly number[] }
   /** A protocol-specific command from a scenario step. It is sent to every running process. */
   | { readonly kind: "command"; readonly name: string; readonly argument: unknown }
-  /** A new scenario step has begun. A leader that sent writes to only some servers now sends them to the others too. */
+  /** A new scenario step has begun. If a leader held back writes from some servers (`reach`), it sends them now. */
   | { readonly kind: "release" };
 
 /**
@@ -45,9 +45,9 @@ export type Input<M> =
  */
 export type Effect<M, E> =
   /**
-   * Sends a message. The simulation does not wait for two kinds of message:
-   * - `heartbeat`: not counted or traced, and dropped if the receiver is unreachable
-   * - `redundant`: counted and traced, but changes nothing
+   * Sends a message. Two flags let the scenario step end before the message arrives:
+   * - `heartbeat`: the message is not counted or traced, and is dropped if the receiver is unreachable
+   * - `redundant`: the message changes nothing, but is counted and traced
    */
   | {
       readonly kind: "send";
@@ -59,8 +59,8 @@ export type Effect<M, E> =
   /**
    * Sets a named timer, replacing any running timer of that name. If `ms` is a range, the delay is chosen at random.
    *
-   * With `awaited`, the cluster is not settled until the timer fires. The flag is ignored if nothing had changed for
-   * `quietMs` when the timer was set.
+   * `awaited` keeps the scenario step running until the timer fires. It has no effect if the cluster has already been
+   * unchanged for `quietMs`.
    */
   | {
       readonly kind: "timer";
@@ -68,8 +68,8 @@ export type Effect<M, E> =
       readonly ms: number | readonly [min: number, max: number];
       readonly awaited?: true;
       /**
-       * Timers with the same `together` name use the same random number to choose their delays. This applies only to
-       * timers that are already running when the simulation starts.
+       * A group name. Timers in one group share one random number, so equal `ms` ranges give equal delays. This applies
+       * only to timers that already run when the simulation starts.
        */
       readonly together?: string;
     }
@@ -85,7 +85,6 @@ export interface Step<S, M, E> {
   readonly effects: readonly Effect<M, E>[];
 }
 
-/** A server as configured in the scenario. */
 export interface ConfiguredServer {
   readonly sid: number;
   readonly zxid: bigint;
@@ -94,7 +93,6 @@ export interface ConfiguredServer {
   readonly log?: readonly bigint[];
 }
 
-/** The cluster configuration that a protocol receives. */
 export interface Ensemble<O> {
   /** The servers, in sid order. */
   readonly servers: readonly ConfiguredServer[];
@@ -142,23 +140,23 @@ export interface Protocol<S, M extends Message, E extends UntimedEvent, O> {
   crash(state: S): S;
   /** Returns a stopped server's state after its disk is erased. Omit it if the protocol stores nothing on disk. */
   wipe?(state: S): S;
-  /** Returns a server's role and the leader it knows of. Any extra fields are copied into its entry in the result. */
+  /** Returns a server's role and its current leader. Extra fields are copied into the trace's result line. */
   status(state: S): { readonly state: ActorState; readonly leader: number | null; readonly [field: string]: unknown };
   /** Returns true if a process accepts client writes. By default, every LEADING server does. */
   takesWrites?(state: S): boolean;
   /** Returns how long the cluster must stay unchanged, in ms, before it counts as settled. */
   quietMs(ensemble: Ensemble<O>): number;
   /**
-   * Returns the minimum number of messages and timeouts in one election among this many servers. Assume a healthy
-   * network, and servers that have just started or just lost their leader.
+   * Returns a lower bound for the number of messages and timeouts in one election among this many servers. Assume a
+   * healthy network, and servers that have just started or just lost their leader.
    *
-   * Never overestimate: a run is refused in advance if this number exceeds the simulation's limit.
+   * Never overestimate: if the number exceeds `maxInputs`, the simulation refuses to start.
    */
   minElectionInputs?(servers: number): number;
   outcome(view: ClusterView<S>, ensemble: Ensemble<O>): Outcome;
   /**
-   * Returns true if the cluster will not change before the next scenario step, so the simulation can stop early.
-   * Returning false is always safe. It is called only when the messages in flight are all heartbeats or redundant.
+   * Returns true if nothing more will change in this scenario step, so that the simulation can stop early. Returning
+   * false is always safe. The simulation asks only when no message in flight can change anything.
    *
    * @param latencyMs the maximum message delay; no messages are lost
    */

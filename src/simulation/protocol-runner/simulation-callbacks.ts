@@ -1,4 +1,4 @@
-/** Options and callbacks for callers that need more from a run than its trace. */
+/** Options for a simulation, and callbacks that report details which are not in the trace. */
 export interface RunListener {
   /** If false, the simulation counts the servers' messages but emits no `message` trace events. */
   readonly messages?: boolean;

@@ -24,20 +24,23 @@ import { Timers } from "./timers.ts";
 import { Backlog } from "./undelivered-messages.ts";
 import { ProcessAvailability } from "./which-processes-are-up.ts";
 
-/** XORed into the scenario's seed, so that timers get a random sequence that is independent of the network's. */
+/** Timers and the network need independent random numbers. The timers' seed is the scenario's seed XOR this value. */
 const seedOfTimers = 0x7135;
 /**
  * Maximum number of messages, timer expiries and other inputs in one simulation. It stops a protocol that never ends.
  */
 export const maxInputs = 5_000_000;
-/** Maximum number of trace lines from `wait` steps and `for` durations, if the caller keeps the trace in memory. */
+/**
+ * Maximum number of trace lines that a scenario may produce while it waits (`wait`, `for`). It applies only if the
+ * trace is kept in memory.
+ */
 export const maxKeptWaitLines = 500_000;
 
 /**
  * The delay in ms before a resumed server handles the messages and timers that it missed.
  *
- * Real threads resume in no fixed order, so an old leader can answer clients before it learns that it was replaced
- * (Curator's Tech Note 10). 1 ms is the smallest delay possible here; a busy machine takes longer.
+ * During this delay, an old leader can answer clients without knowing that it was replaced. Real servers do that too,
+ * because their threads resume in any order (Curator's Tech Note 10). 1 ms is the minimum; a busy machine takes longer.
  */
 const catchUpMs = 1;
 
@@ -54,7 +57,9 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   readonly #network: Network<M>;
   readonly #random: () => number;
   readonly #backlog = new Backlog<M>();
-  /** The servers that have just resumed, queued by the time at which they handle their missed messages and timers. */
+  /**
+   * The sids of resumed servers, each scheduled for the time when it handles the messages and timers that it missed.
+   */
   readonly #catchingUp = new Timeline<number>();
   /** True if the scenario sets conditions for individual links. */
   readonly #hasLinks: boolean;
@@ -107,11 +112,13 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   }
 
   /**
-   * Performs a scenario step's action, such as a crash. If the previous step sent writes to only some servers
-   * (`reach`), the leader now sends them to the rest. A crash or partition is applied first, so that it can block them.
+   * Performs a scenario step's action, such as a crash.
+   *
+   * It also tells the leader to send any writes that the previous step held back (`reach`). A crash or partition
+   * happens first, so it can stop those writes.
    */
   #begin(action: Action): void {
-    // Before a leader is paused, let it send the writes that so far went to only some servers (`reach`).
+    // A paused leader cannot send. So before the pause, let it send any writes that the previous step held back.
     if (action.kind === "pause") {
       for (const sid of action.sids) if (this.#availability.runs(sid)) this.#dispatch(sid, { kind: "release" });
     }
@@ -210,10 +217,7 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
     if (from !== "DOWN") this.#report.crash(this.#now, sid, from);
   }
 
-  /**
-   * Notifies every process connected to the crashed server `crashed` that the connection broke. A paused process is
-   * notified when it resumes.
-   */
+  /** Tells the processes connected to a crashed server that the connection broke. Paused ones are told on resuming. */
   #disconnect(crashed: number): void {
     for (const address of this.#states.keys()) {
       if (!this.#availability.isUp(address) || !this.#availability.reachable(address, crashed)) continue;
@@ -313,8 +317,7 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   /**
    * Schedules a process's timer.
    *
-   * @param fraction chooses the delay if `ms` is a range: 0 for its minimum, just under 1 for its maximum; random by
-   * default
+   * @param fraction picks the delay if `ms` is a range: 0 is the minimum, 0.5 the middle; random by default
    */
   #setTimer(address: Address, { name, ms, awaited }: TimerEffect<M, E>, fraction?: number): void {
     const delay = typeof ms === "number" ? ms : ms[0] + Math.floor((fraction ?? this.#random()) * (ms[1] - ms[0] + 1));
@@ -340,8 +343,8 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
       const linesBefore = this.#report.lines;
       this.#now = next;
       this.#runDueEvents();
-      // Do not count trace lines during the first `quietMs`, because the step may cause an election then. The limit is
-      // meant for idle waiting, and one election of 1,001 servers has millions of lines.
+      // Count trace lines only while the cluster idles, that is, after the first `quietMs`. Before that, the step may
+      // cause an election, and an election of 1,001 servers has millions of lines.
       if (next > begin + quietMs) this.#waitLines += this.#report.lines - linesBefore;
       if (inputs.exceedsLimit(next, this.#inputs, this.#lastChangeMs)) {
         throw new InputError([{ fault: ["waitTooLong", index + 1, ms, maxInputs] }]);

@@ -4,9 +4,7 @@ interface Timer {
   readonly address: Address;
   readonly name: string;
   readonly due: number;
-  /**
-   * The virtual time at which the timer was set. Undefined if the scenario step can end without waiting for the timer.
-   */
+  /** When the timer was set, in virtual ms. Defined only if the scenario step must wait for the timer to fire. */
   readonly awaitedSince: number | undefined;
   /** A sequence number. Timers that are due at the same time fire in the order they were set. */
   readonly sequence: number;
@@ -75,7 +73,7 @@ export class Timers {
   }
 
   /**
-   * Returns true if a timer marked `awaited` was set before `time` and has yet to fire. Paused processes are ignored.
+   * Returns true if the scenario step must still wait for a timer that was set before `time`. Ignores paused processes.
    */
   awaited(time: number): boolean {
     for (const { address, awaitedSince } of this.#timers) {

@@ -9,9 +9,9 @@ export class Backlog<M> {
    */
   readonly #broken = new Map<Address, number[]>();
 
-  /** Buffers a message that cannot be read yet. Heartbeats are dropped. */
+  /** Keeps a message until it can be delivered. Heartbeats are dropped instead. */
   add(envelope: Envelope<M>): void {
-    // A `redundant` message may change something if it arrives late, so clear the flag.
+    // Clear `redundant`: a message that arrives late may change something after all.
     if (!envelope.heartbeat) this.#envelopes.push({ ...envelope, redundant: false });
   }
 
@@ -22,7 +22,7 @@ export class Backlog<M> {
     return readable;
   }
 
-  /** Records that the paused process at `address` must later be told that server `crashed` has crashed. */
+  /** Remembers a server's crash, so that the paused process at `address` can be told when it resumes. */
   addBroken(address: Address, crashed: number): void {
     this.#broken.set(address, [...(this.#broken.get(address) ?? []), crashed]);
   }

@@ -59,7 +59,6 @@ export class ProcessAvailability {
     this.#up.add(sid);
   }
 
-  /** Marks a server as down. */
   end(sid: number): void {
     this.#up.delete(sid);
     this.#paused.delete(sid);
@@ -76,9 +75,7 @@ export class ProcessAvailability {
     this.#paused.delete(sid);
   }
 
-  /**
-   * Lets a resumed server handle messages and timers again. Returns false if it has meanwhile crashed or been paused.
-   */
+  /** Lets a resumed server handle messages and timers again. Returns false if it is now down or paused again. */
   catchUp(sid: number): boolean {
     return !this.#paused.has(sid) && this.#stalled.delete(sid);
   }

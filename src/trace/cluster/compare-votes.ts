@@ -19,7 +19,7 @@ export function isBetterVote(a: Vote, b: Vote): boolean {
   return (a.leader ?? -1) > (b.leader ?? -1);
 }
 
-/** Returns whether two votes propose the same server with the same zxid and epoch. `null` equals only `null`. */
+/** Returns whether two votes have the same leader, zxid and peerEpoch, or are both null. */
 export function sameVote(a: Vote | null, b: Vote | null): boolean {
   if (a === null || b === null) return a === b;
   return a.leader === b.leader && a.zxid === b.zxid && a.peerEpoch === b.peerEpoch;

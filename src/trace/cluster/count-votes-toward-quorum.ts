@@ -16,7 +16,7 @@ export interface Support {
   readonly guessed?: "members" | "weights";
 }
 
-/** The support within one group of a hierarchical quorum. */
+/** The votes for a server within one group of a hierarchical quorum, counted by weight. */
 export interface GroupSupport {
   readonly group: number;
   /** The total weight of this group's supporters. `need` is the weight required, and `of` is the group's weight. */

@@ -1,4 +1,4 @@
-/** Reads the settings of single network links, such as latency, from a trace. The input may be invalid. */
+/** Reads per-link network settings, such as latency, from a trace's header. Invalid entries are skipped. */
 import type { TraceCluster } from "../format/events.ts";
 
 /** A one-way network link between two sids. If `from` or `to` is omitted, it stands for any server. */
@@ -15,7 +15,7 @@ export function parseLinks(value: unknown): Link[] {
   });
 }
 
-/** Returns the links that never work: the scenario's `network` settings cut them, or give them 100% loss. */
+/** Returns the links that are broken for the whole run: those in `network.cut`, and those with 100% loss. */
 export function initiallyCutLinks(cluster: TraceCluster): Link[] {
   const { cut, slow } = networkOf(cluster);
   return [...parseLinks(cut), ...parseLinks(objectsIn(slow).filter(({ loss }) => loss === 1))];

@@ -1,4 +1,3 @@
-/** Returns the numbers in ascending order, without duplicates. */
 export function sortUnique(numbers: Iterable<number>): number[] {
   return [...new Set(numbers)].sort((a, b) => a - b);
 }

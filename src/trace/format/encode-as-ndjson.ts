@@ -6,7 +6,7 @@ import type { AnyLine } from "./non-zookeeper-event-types.ts";
 /** Encodes a trace line of any protocol as NDJSON, including the line break. */
 export function encodeLine(line: TraceLine | AnyLine): string {
   const json = JSON.stringify(toJson(line));
-  // Escape terminal control characters where untrusted text can occur: in the header and in events from real logs.
+  // The header and events from real logs can contain untrusted text, so escape their terminal control characters.
   return `${line.type === "trace" || "log" in line ? escapeJsonForTerminal(json) : json}\n`;
 }
 

@@ -59,7 +59,7 @@ export type StateReason =
   | "sync-timeout"
   /** The leader is out of date: this server has newer data, or has already accepted a higher epoch. */
   | "leader-behind"
-  /** The server exited at startup, because its last zxid belongs to a newer epoch than its currentEpoch. */
+  /** The server exited at startup, because the epoch in its last zxid is higher than its currentEpoch. */
   | "epoch-behind"
   /** The leader used up the zxid counter and needs a new epoch. */
   | "zxid-rollover"
@@ -76,8 +76,8 @@ export type StateReason =
   /** Logs only: the process logged its exit. */
   | "exited"
   /**
-   * Logs only: the server's state is known, but no change to it was logged. It is the state at the start of the
-   * server's log. If that log is missing, it is the state in the server's notifications.
+   * Logs only: the server was already in this state when its log began. If the server has no log, the state comes from
+   * the notifications that it sent.
    */
   | "heard";
 
@@ -126,10 +126,11 @@ export interface Header {
   readonly protocol: string;
   readonly cluster: TraceCluster;
   /**
-   * Set if the trace is a counterexample from `zk-elect check`. Simulating `cluster` does not reproduce such a trace.
+   * Set if `zk-elect check` wrote this trace to show that a property can be violated. Simulating `cluster` does not
+   * reproduce it.
    * `property`: the violated property.
    * `line`: the trace line of the violation; the header is line 1.
-   * `step`: the first scenario step in which the check chose the message delays.
+   * `step`: from this scenario step on, `check` chose the message delays.
    */
   readonly check?: { readonly property: string; readonly step: number; readonly line: number };
   /**
@@ -205,8 +206,8 @@ export interface ReceiveEvent extends OfServer {
   readonly outcome: "adopted" | "kept" | "ignored" | "replied" | "joined";
   readonly by: Reason;
   /**
-   * The rule that decided between the sender's vote and the receiver's initial vote. Set only if the notification is
-   * from a newer election.
+   * The rule that decided between the sender's vote and the receiver's initial vote. These two are compared only if the
+   * notification is from a newer election.
    */
   readonly rule?: Rule;
   /** Set if two processes used the same sid at the same time, and the second one received this notification. */
@@ -285,8 +286,8 @@ export interface PhaseEvent extends OfServer {
     /** The zxid ranges of the transactions that the learner drops while synchronizing with the leader, in order. */
     readonly discarded?: readonly ZxidRange[];
     /**
-     * Transactions that stay in the learner's data tree although TRUNC removed them from its log. The learner's
-     * snapshot still contains them (ZOOKEEPER-1549). In a trace from logs, this field is on the `broadcast` event.
+     * Transactions that TRUNC removed from the learner's log, but not from its data tree, because its snapshot contains
+     * them (ZOOKEEPER-1549). In a trace from logs, this field is on the `broadcast` event.
      */
     readonly inTree?: readonly ZxidRange[];
     readonly received?: readonly ZxidRange[];
@@ -322,7 +323,9 @@ export interface ProposeEvent extends OfServer {
   readonly count: number;
   /** The zxid of the last proposed transaction. */
   readonly zxid: bigint;
-  /** The only followers that get the proposals before the next scenario step. Set if the `write` step names them. */
+  /**
+   * Set if the `write` step limits the receivers. Only these followers get the proposals before the next scenario step.
+   */
   readonly reach?: readonly number[];
 }
 
@@ -348,9 +351,7 @@ export interface CommitEvent extends OfServer {
 export interface SettledEvent extends At {
   readonly type: "settled";
   readonly leader: number | null;
-  /**
-   * Set if the cluster never becomes stable, because the same events keep repeating: the length of one cycle, in ms.
-   */
+  /** Set if the cluster never becomes stable: the same events repeat every `repeats` ms. */
   readonly repeats?: number;
 }
 

@@ -1,4 +1,4 @@
-/** Finds the periods in which each server led, in which several led at once, and in which none did. */
+/** Finds who led when in a trace, including the periods with several leaders or none. */
 
 import type { AnyEvent, RoleEvent } from "../format/non-zookeeper-event-types.ts";
 import { LeadershipTracker } from "../trackers/leadership-tracker.ts";
@@ -22,7 +22,7 @@ export interface Leadership extends Span {
   readonly term: number | undefined;
 }
 
-/** A period of at least 1 ms in which the same two or more servers lead at once. */
+/** A period of at least 1 ms with two or more leaders at once. It ends when the set of leaders changes. */
 export interface Overlap extends Span {
   /** The leadership periods that overlap, one per leader, oldest first. */
   readonly leaderships: readonly Leadership[];
@@ -37,7 +37,7 @@ export interface Leaderships {
 }
 
 /**
- * Finds in a trace the periods in which each server led, in which several led at once, and in which none did.
+ * Finds who led when in a trace, including the periods with several leaders or none.
  *
  * @param initial the leaders before the first event
  * @param occurrence returns the event at an index, with its position

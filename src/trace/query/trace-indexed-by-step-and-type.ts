@@ -1,9 +1,8 @@
 /**
- * A view of a whole trace of any protocol, for looking up steps, leaders, events and server statuses. Each lookup table
- * is built on first use.
+ * Looks up steps, leaders, events and server statuses in a trace of any protocol. Each lookup table is built on first
+ * use.
  *
- * Methods take a point in time as an event index, meaning "just before that event". `events.length` means the end of
- * the trace.
+ * An `index` parameter means the moment just before `events[index]`. Pass `events.length` for the end of the trace.
  */
 
 import { applyMembershipToCluster } from "../cluster/apply-membership-change.ts";
@@ -44,7 +43,7 @@ export interface Segment<E extends AnyEvent = AnyEvent> extends Range {
   readonly start: number;
   readonly end: number;
   /**
-   * The event that reports that the cluster became stable after the scenario step. Undefined if the step ran for a
+   * The `settled` event, which says that the cluster became stable after the step. Undefined if the step ran for a
    * fixed time or the trace is truncated.
    */
   readonly settled: Occurrence<SettledEvent> | undefined;
@@ -57,7 +56,7 @@ export interface Step<E extends AnyEvent = AnyEvent> extends Segment<E> {
 
 type EventOf<E extends AnyEvent, T extends string> = Extract<E, { readonly type: T }>;
 
-/** Returns the line number of the event at `index`. The index after the last event gives the result line. */
+/** Converts an event's index to its line number in the trace file. `events.length` gives the result line. */
 export function lineOf(index: number): number {
   return index + 2;
 }

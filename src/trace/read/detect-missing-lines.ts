@@ -44,7 +44,8 @@ export class GapFinder {
       this.#states = initialServerStates(line.cluster);
       this.#isSimulation = line.source === "simulation";
       this.#isZooKeeper = line.protocol === "zookeeper";
-      // Skip observers in other protocols. Some treat them like ordinary servers, so their initial state is unknown.
+      // Do not check an observer's initial state in other protocols, because some of them treat it as an ordinary
+      // server.
       for (const { sid, role } of line.cluster.servers)
         if (!this.#isZooKeeper && role === "observer") this.#states.delete(sid);
     } else if (isResult(line)) {

@@ -8,8 +8,8 @@ import { zxidTransform } from "../format/common-field-schemas.ts";
 import type { LineSchema } from "../format/schema.ts";
 
 /**
- * Validates a parsed JSON value and converts its zxids. Returns undefined if the valibot library must check the value.
- * May modify the value in either case.
+ * Validates a parsed trace value and returns it with its zxids as bigints. Returns undefined if the slower valibot
+ * library must decide. It may modify its argument, even when it returns undefined.
  */
 export type FastValidator = (value: unknown) => unknown;
 
@@ -18,7 +18,8 @@ const deferToValibot: FastValidator = () => undefined;
 export function createFastValidator(schema: LineSchema): FastValidator {
   const json = toJsonSchema(schema, {
     target: "draft-2020-12",
-    // JSON Schema cannot express conversions, so mark zxid fields with a custom format. Any other conversion throws.
+    // JSON Schema cannot say "convert to bigint", so tag zxid fields with `format: "zxid"`. Other conversions make
+    // `toJsonSchema` throw.
     overrideAction: ({ valibotAction, jsonSchema }) =>
       valibotAction === zxidTransform ? { ...jsonSchema, format: "zxid" } : undefined,
   });
@@ -56,7 +57,7 @@ function buildValidator(schema: JsonSchema): FastValidator {
 }
 
 function anyOf(schemas: readonly JsonSchema[]): FastValidator {
-  // Leave a union of several object or array types to valibot. Trying the first type could modify the value.
+  // Trying several object or array types in turn is unsafe, because a failed check may modify the value. Use valibot.
   if (schemas.filter(({ type }) => type === "object" || type === "array").length > 1) return deferToValibot;
   const checks = schemas.map(buildValidator);
   return (value) => {

@@ -23,7 +23,7 @@ const fastValidationThreshold = 5000;
 export interface NumberedTraceLine<Line extends AnyLine = TraceLine> {
   readonly line: Line;
   /**
-   * The 1-based line number in the input. If several trace lines share one input line, they are numbered consecutively.
+   * The 1-based line number in the input. If several JSON objects are on one line, each counts as a line of its own.
    */
   readonly place: number;
 }
@@ -182,7 +182,7 @@ async function* splitIntoFragments(chunks: AsyncIterable<string> | Iterable<stri
 
 /** The maximum length of other text before a pasted trace, in UTF-16 units. */
 const maxPreambleLength = 4096;
-/** The first line shows whether the input is NDJSON. Wait for at most this many UTF-16 units of it. */
+/** The first line shows whether the input is NDJSON. Stop waiting for its end after this many UTF-16 units. */
 const maxFirstLineLength = 1 << 16;
 
 function stripByteOrderMark(begin: string): string {
@@ -196,8 +196,7 @@ function splitterOf(begin: string): Splitter {
 }
 
 function plainSplitterOf(begin: string): Splitter {
-  // Fail early if the input does not start like JSON. Reading on is unsafe, because the input may be endless or have no
-  // line breaks.
+  // Fail at once if the input does not start like JSON. It may be endless or have no line breaks, so do not read more.
   if (!/^\s*[{[]/.test(begin)) throw notATrace(1);
   if (begin.trimStart().startsWith("[")) return arraySplitter();
   return isCompleteJson(begin.trimStart().split("\n", 1)[0] ?? "") ? new LineSplitter() : objectSplitter();

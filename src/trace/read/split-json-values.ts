@@ -91,7 +91,7 @@ export const pastedTextSplitter = (splitterOf: (text: string) => Splitter): Spli
     return [...splitter.take(text), ...splitter.end()].flat();
   });
 
-/** Removes line breaks, which JSON never needs. A terminal may have wrapped a line in the middle of a word. */
+/** Removes the line breaks from JSON text, because a terminal may have inserted one in the middle of a word. */
 function removeLineBreaks(text: string): string {
   return text.replace(/\r?\n/g, "");
 }
@@ -104,7 +104,7 @@ function splitObjects(text: string): JsonFragment[] {
   let beginLine = 1;
   // Only brackets, strings and line breaks are needed to find the end of an object.
   for (const { 0: token, index } of text.matchAll(/"(?:[^"\\]|\\.)*"?|[{}[\]\n]|[^\s"{}[\]]+/gs)) {
-    // Skip commas, because the objects may come from a list that has lost its brackets.
+    // Skip commas between objects, as in `{…}, {…}` copied from a JSON array.
     if (begin < 0 && token !== "\n" && token !== ",") [begin, beginLine] = [index, line];
     if (token === "{" || token === "[") depth++;
     else if (token === "}" || token === "]") depth--;

@@ -2,16 +2,16 @@ import type { StepEvent } from "../format/events.ts";
 import type { AnyEvent } from "../format/non-zookeeper-event-types.ts";
 
 /**
- * Measures the "active time" of a trace: the elapsed time without the idle period at the end of each scenario step.
+ * Measures the elapsed time of a trace, without idle periods.
  *
- * In that period, the simulation only confirms that the cluster is stable, and each protocol needs a different time for
- * that. The time of a `wait` step does count.
+ * After each scenario step, the simulation idles to confirm that the cluster is stable. That takes longer for some
+ * protocols than for others, so it is left out. The time of a `wait` step does count.
  */
 export class ActiveTimeClock {
   #now = 0;
   /** The latest trace timestamp that the clock has advanced to, in ms. */
   #lastTimestamp = 0;
-  /** The trace timestamp at which the current `wait` step ends. Idle time is counted until then. */
+  /** The trace timestamp at which the current `wait` step ends. Up to then, the clock runs even if nothing happens. */
   #waitUntil = 0;
 
   /** The elapsed time so far in ms, without the idle period at the end of each scenario step. */

@@ -2,8 +2,8 @@ import type { StepEvent } from "../format/events.ts";
 import type { AnyEvent, RoleEvent } from "../format/non-zookeeper-event-types.ts";
 
 /**
- * Tracks which servers lead, in a trace of any protocol. A server counts as a leader while it is LEADING and not
- * paused. A resumed leader therefore counts again, until it learns that it was replaced.
+ * Tracks which servers lead, in a trace of any protocol. A leader is a server that is LEADING and not paused. After a
+ * pause, an old leader counts as a leader until it learns that it was replaced.
  */
 export class LeadershipTracker {
   /** The servers whose last state is LEADING, including paused ones. */

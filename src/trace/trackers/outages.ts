@@ -18,8 +18,8 @@ import { Reachability } from "./reachability.ts";
 /**
  * A period in which no write could be committed, from a failure until a leader serves clients again.
  *
- * Durations are in ms and exclude the idle time at the end of each scenario step. The `…Ms` fields are consecutive
- * phases. They add up to `revival.ms` if it is set, and otherwise to `ms`.
+ * The fields from `noticedMs` to `servingMs` are its phases, in order. Their sum is `ms`, or `revival.ms` if that is
+ * set. Durations leave out the idle time at the end of each scenario step.
  */
 export interface Outage {
   /** The leader that serves clients after the outage. */
@@ -36,11 +36,10 @@ export interface Outage {
    */
   readonly endedBy: number | null;
   /**
-   * Set if a scenario step, such as a restart, was needed to end the outage. Holds that step and the recovery time
-   * after it.
+   * The scenario step that ended the outage, such as a restart, and the ms from that step until recovery.
    *
-   * A scenario does not say how soon such a step comes, so the outage's full length is unknown. The field is absent if
-   * a `wait` step gives that time.
+   * A scenario does not say when such a step happens, so only this part of the outage can be measured. The field is
+   * absent if the cluster recovered by itself, or if a `wait` step ran during the outage.
    */
   readonly revival?: Revival;
   /** The first phase of the outage: the ms until some server noticed the failure and started an election. */
@@ -52,8 +51,8 @@ export interface Outage {
   /** The ms wasted on leaders that were elected but never served clients. */
   readonly vainMs: number;
   /**
-   * The ms that the new leader needed to collect a quorum of votes. `waitMs` then lasts until it decides, and
-   * `servingMs` until it serves clients.
+   * The ms until the new leader had a quorum of votes. The next phases last until it ended its election (`waitMs`) and
+   * until it served clients (`servingMs`).
    */
   readonly votesMs: number;
   readonly waitMs: number;
@@ -65,7 +64,7 @@ export interface Revival {
   readonly ms: number;
 }
 
-/** When a server reached a quorum and when it decided, in its latest election. */
+/** Two moments in a server's latest election: when its vote got a quorum, and when it became the leader. */
 interface ElectionProgress {
   /** When the server's vote reached a quorum, in ms without idle periods (see `ActiveTimeClock`). */
   readonly quorum?: number;
@@ -87,7 +86,7 @@ export class OutageTracker {
   readonly #following = new Map<number, number>();
   readonly #serving = new Set<number>();
   readonly #candidacies = new Map<number, ElectionProgress>();
-  /** Maps each sid to the leader that it elected during the outage. Example: "3 5" is server 3 in electionEpoch 5. */
+  /** The leader that each server chose during the outage, by sid. "3 5" means S3, chosen in electionEpoch 5. */
   readonly #choices = new Map<number, string>();
   readonly #failedChoices = new Set<string>();
   /** The times at which newly elected leaders failed before serving clients, during the current outage. */
@@ -191,14 +190,14 @@ export class OutageTracker {
     this.#following.delete(sid);
     this.#serving.delete(sid);
     this.#candidacies.delete(sid);
-    // "quorum-never" means that this leader never had a quorum. If a log began with it, it only seemed to serve.
+    // A leader can seem to be serving when a log begins. If it then gives up with "quorum-never", it never served.
     if (reason === "quorum-never" && sid === this.#servingLeader) this.#servingLeader = undefined;
     const { now } = this.#clock;
     if (to === "LOOKING") this.#noticed ??= { at: now, reason };
     const choice = this.#choices.get(sid);
     if (choice === undefined) return;
     this.#choices.delete(sid);
-    // Record a failed leader only once, even if several servers give up on it. Also record the leader's own timeout
+    // Several servers may give up on the same leader; record only the first. The exception is the leader's own timeout
     // ("quorum-never"), which can come much later.
     if (this.#failedChoices.has(choice) && reason !== "quorum-never") return;
     this.#failedChoices.add(choice);

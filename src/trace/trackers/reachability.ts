@@ -23,8 +23,8 @@ export class Reachability {
   }
 
   /**
-   * Marks a server as unreachable until its next state change. Real logs need this: they have no `pause` or `partition`
-   * steps.
+   * Marks a server as unreachable until its next state change. It is for real logs, where no scenario step announces a
+   * pause or partition.
    */
   silence(sid: number): void {
     this.#silent.add(sid);

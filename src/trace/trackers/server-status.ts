@@ -27,7 +27,7 @@ export interface ServerStatus {
    * The sorted sids on this server's side of a network partition, including its own. Absent if there is no partition.
    */
   readonly reaches?: readonly number[];
-  /** True if this server can reach too few servers for a quorum, even if all of those are up. */
+  /** True if the network connects this server to too few servers for a quorum, even if all of them were up. */
   readonly isCutOff: boolean;
   /** Logs only: true if the server seems frozen or cut off, because other servers receive nothing from it. */
   readonly isUnheard?: true;
@@ -50,8 +50,8 @@ export function trackServerStatuses(
   const silences = findSilentServers(header, events, states, end);
   const now = new Map(
     [...states].map(([sid, state]): [number, ServerStatus] => {
-      // A log may begin with two leaders, if the old one has not noticed the new one. Treat the old one as frozen or
-      // cut off.
+      // A log may begin with two LEADING servers, if the old leader does not know that it was replaced. Treat the old
+      // leader as frozen or cut off.
       const isReplacedLeader =
         header.source === "log" && state === "LEADING" && cluster.leader != null && sid !== cluster.leader;
       const presence = state === "DOWN" ? "off" : "up";
@@ -92,7 +92,10 @@ export function trackServerStatuses(
   return timeline;
 }
 
-/** Returns each server's initial state from the header, or DOWN if its first state change is from DOWN. */
+/**
+ * Returns each server's initial state, as the header gives it. A server whose first `state` event has `from: "DOWN"`
+ * starts as DOWN instead.
+ */
 function findInitialStates(cluster: TraceCluster, events: readonly AnyEvent[]): Map<number, ServerState> {
   const states = initialServerStates(cluster);
   const seenSids = new Set<number>();
@@ -130,7 +133,7 @@ function createReachLookup(
   cluster: TraceCluster,
 ): (sid: number) => Pick<ServerStatus, "reaches" | "isCutOff"> {
   if (split.isWhole) return () => ({ isCutOff: false });
-  // Cache `isCutOff` for each side of the partition. Servers on one side share the array that is used as the key.
+  // Compute `isCutOff` once per side of the partition. The key is the side's array of sids, which its servers share.
   const known = new Map<readonly number[], boolean>();
   return (sid) => {
     const [reaches, reached] = [split.sideOf(sid), split.reachedBy(sid)];

@@ -4,8 +4,8 @@ import type { StepAction, TraceCluster } from "../format/events.ts";
 import { parseSidList } from "./leadership-tracker.ts";
 
 /**
- * Some protocols use an external ZooKeeper. Returns the side of a network partition that can still reach it: the
- * largest side, or the first on a tie.
+ * Returns the side of a network partition that can reach the external ZooKeeper, which some protocols use. It is the
+ * largest side, or the first one on a tie.
  */
 export function findZooKeeperSide(groups: readonly (readonly number[])[]): readonly number[] {
   return groups.reduce((best, group) => (group.length > best.length ? group : best), groups[0] ?? []);

@@ -27,7 +27,7 @@ export async function buildExplanation(source: Source, options: { readonly conde
   return explainer.finish(end.result, end.line);
 }
 
-/** Returns how an election ended, and a view of its trace without notifications and timeouts. */
+/** Returns how an election ended, and its trace without the `send`, `receive` and `timeout` events. */
 export async function buildConclusionWithView(
   source: Source,
 ): Promise<{ conclusion: Conclusion; view: ZooKeeperView }> {
@@ -60,8 +60,8 @@ export function simulateAndExplain(cluster: Cluster): ExplainedRun {
 }
 
 /**
- * Returns the scenario behind the input, so that it can be simulated again. Real logs have no scenario, so for them it
- * returns the explanation instead.
+ * Returns the input's scenario, so that it can be simulated again. Real logs have no scenario; for logs, it returns
+ * their explanation.
  */
 export async function clusterOf(
   source: Source,
@@ -111,7 +111,8 @@ interface TraceEnd {
 }
 
 /**
- * Simulates a scenario or reads a trace, and passes each event to the consumer that `start` creates from the header.
+ * Simulates a scenario or reads a trace. Calls `start` with the header, then passes every event to the object that
+ * `start` returned.
  */
 async function feed(source: Source, start: (header: Header) => EventSink): Promise<TraceEnd> {
   if (source.kind === "trace") return feedTrace(source, start);
@@ -145,9 +146,9 @@ async function feedTrace(
       }
     }
   } catch (error) {
-    // Rethrow every error except a truncated trace, which can still be explained up to where it ends.
+    // A truncated trace can still be explained up to its end. Rethrow any other error.
     if (!(sink && error instanceof TraceError && error.cut)) throw addFileToError(source.name, error);
-    // Find the last complete line. A "cutLine" error points to the incomplete line after it.
+    // Find the last complete line. A "cutLine" error reports the incomplete line, so go back by one.
     last = Math.max(last, error.fault[0] === "cutLine" ? error.line - 1 : error.line);
   }
   return { result, line: last };

@@ -5,7 +5,7 @@ import { javaReferencesOf } from "../explain/zookeeper-source-references.ts";
 import type { Explanation, Fact, Part } from "../explanation-types/explanation.ts";
 import type { WhatIfData, WhyNotData } from "../what-if/json-output.ts";
 
-/** The options that select what a JSON explanation contains. `source` adds the ZooKeeper Java methods to each entry. */
+/** The options for a JSON explanation. With `source`, each entry names the related ZooKeeper Java methods. */
 interface Asked extends FactFilter {
   readonly source?: boolean;
 }

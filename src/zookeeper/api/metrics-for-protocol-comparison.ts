@@ -57,7 +57,7 @@ export class ZooKeeperSummary {
   }
 
   #writeOutcome(leader: number | null): Summary["write"] {
-    // Report what happened to writes only if a leader was lost. Writes that a joining server discards do not count.
+    // Only writes affected by a leader failure count. Writes that a joining server discards do not.
     if (!this.#lostLeader) return "none";
     if (this.#history.committedLosses.length > 0) return "committed-lost";
     const known = this.#history.batches().filter(({ proposed }) => proposed !== undefined || this.#knowsInitialCommits);
@@ -71,7 +71,7 @@ export class ZooKeeperSummary {
   }
 }
 
-/** Checks whether these transactions stayed uncommitted until a new leader started serving and committed them. */
+/** Checks whether a new leader committed these transactions when it started to serve clients. */
 function isCommittedByNewLeader({ committed }: Batch): boolean {
   return committed?.type === "phase";
 }
@@ -85,12 +85,12 @@ interface LookingPeriod {
 }
 
 /**
- * Counts the voting rounds of a run, by adding up the highest round of each election. An election without a winner
- * counts, but joining an existing leader does not.
+ * Counts the voting rounds of all elections in a run, including elections without a winner. A server that only joins an
+ * existing leader adds no rounds.
  */
 class RoundCounter {
   readonly #lookingPeriods = new Map<number, LookingPeriod>();
-  /** The number of voting rounds of each election. The key is the number of leaders elected before that election. */
+  /** The number of voting rounds in each election, keyed by how many leaders had been elected before it. */
   readonly #roundsByElection = new Map<number, number>();
   #elected = 0;
 

@@ -33,11 +33,7 @@ export async function createDiagramPrinter(options: TableOptions, style: () => S
   );
 }
 
-/**
- * Converts the command's options into options for the default election table.
- *
- * @throws InputError if `--step` names a step that the trace does not have
- */
+/** @throws InputError if `--step` names a step that the trace does not have */
 function toElectionTableOptions(
   view: ZooKeeperView,
   { format, full, step }: TableOptions,

@@ -22,8 +22,7 @@ type Result = StepResult<ServerState>;
 const rules: readonly Rule[] = ["peerEpoch", "zxid", "sid", "weight", "equal"];
 const broadcast: ElectionEffect = Object.freeze({ kind: "broadcast" });
 const poll: ElectionEffect = Object.freeze({ kind: "poll" });
-// A server usually keeps its vote or adopts the sender's. Build these results once, to avoid an allocation per
-// notification.
+// A server usually keeps its vote or adopts the sender's. For speed, the effects of both cases are built once.
 const kept = effectsByRule((by) => [handled("kept", by), poll]);
 const adopted = effectsByRule((by) => [handled("adopted", by), { kind: "vote", by }, broadcast, poll]);
 
@@ -82,8 +81,8 @@ function withPeerEpoch(server: ServerState, epoch: number): ServerState {
 }
 
 /**
- * Doubles the timeout of a server that has no quorum yet. The server also resends its vote, if its earlier messages
- * reached at least one voter (`delivered`).
+ * Handles a timeout while the server has no quorum, and doubles the next timeout. If the server's earlier messages
+ * reached a voter (`delivered`), it also resends its vote.
  */
 function handleTimeout(server: ServerState, delivered: boolean): Result {
   assertState(server, server.peerState === "LOOKING", "time out");
@@ -105,10 +104,9 @@ function becomeDecided(server: ServerState): Result {
 }
 
 /**
- * Handles an incoming notification, and replies if ZooKeeper's receiver thread (WorkerReceiver) would reply.
+ * Handles an incoming notification, and replies to it as ZooKeeper's receiver thread (WorkerReceiver) does.
  *
- * One difference is deliberate: an observer never replies to a voter. In ZooKeeper, the two would keep replying to each
- * other forever.
+ * Unlike in ZooKeeper, an observer never replies to a voter. Otherwise the two would reply to each other forever.
  */
 function receive(server: ServerState, n: Notification): Result {
   const sender = server.self.verifier.indexOf(n.from);
@@ -169,8 +167,8 @@ function adopt(server: ServerState, sender: number, leader: number, n: Notificat
 }
 
 /**
- * Joins the sender's newer election. The server discards its received votes, then proposes the sender's vote or its own
- * initial vote, whichever is better.
+ * Handles a vote from a newer election than the server's own. The server joins that election and forgets the votes that
+ * it has received. It then votes for the better of the sender's vote and its own initial vote.
  */
 function joinNewerElection(
   server: ServerState,
@@ -224,8 +222,8 @@ function countVote(
 }
 
 /**
- * Handles a notification from a FOLLOWING or LEADING server. The receiver joins the reported leader once a quorum
- * reports the same leader and the leader itself reports LEADING.
+ * Handles a notification from a FOLLOWING or LEADING server, which names that server's leader. The receiver joins this
+ * leader when a quorum has named it and the leader has confirmed that it is LEADING.
  */
 function handleDecidedVote(server: ServerState, sender: number, leader: number, n: Notification): Result {
   const { verifier, reports: rules = reportRules["3.6.0"] } = server.self;

@@ -80,7 +80,7 @@ export class QuorumVerifier {
   }
 }
 
-/** Adds up the voting weights of two disjoint sets of voters, group by group for a hierarchical quorum. */
+/** Adds two vote totals that share no voter. For a hierarchical quorum, it adds them group by group. */
 export function sumSupport(a: Support, b: Support): Support {
   if (typeof a === "number" || typeof b === "number") return Number(a) + Number(b);
   return a.map((weight, group) => weight + (b[group] ?? 0));

@@ -8,7 +8,6 @@ import { VoteSet } from "./vote-set.ts";
 export interface ServerConfig {
   readonly sid: number;
   readonly verifier: QuorumVerifier;
-  /** True if the server can vote, and false if it is an observer. */
   readonly canVote: boolean;
   /**
    * The first timeout, in ms, after which a LOOKING server resends its vote
@@ -36,12 +35,10 @@ export interface ServerState {
   /** The server's vote for itself in this election (getInitId, getInitLastLoggedZxid, getPeerEpoch). */
   readonly initial: Vote;
   readonly proposal: Vote;
-  /**
-   * The round of the server's current vote: 1 for an initial vote, 2 for a vote caused by an initial vote, and so on.
-   */
+  /** The voting round: 1 for the server's initial vote, and n + 1 for a vote caused by a received vote of round n. */
   readonly round: number;
   /**
-   * The vote that the server last decided on, or its vote for itself if it has never decided (QuorumPeer.currentVote).
+   * The vote that the server last decided on (QuorumPeer.currentVote). Before any decision, it is a vote for itself.
    */
   readonly current: CurrentVote;
   /** The votes received in this election, by voter. */
@@ -106,8 +103,8 @@ export function decisionNotification(server: ServerState): Notification {
 }
 
 /**
- * Builds a server's reply to an observer (WorkerReceiver). The reply has the current electionEpoch and the last decided
- * vote, even if the server is LOOKING again.
+ * Builds a server's reply to an observer (WorkerReceiver). Even while the server is LOOKING, the reply has its last
+ * decided vote (`current`), but with the latest electionEpoch.
  */
 export function observerReply(server: ServerState): Notification {
   return { ...decisionNotification(server), electionEpoch: server.logicalClock };

@@ -14,7 +14,7 @@ export type ElectionInput =
    */
   | { readonly kind: "timeout"; readonly delivered: boolean }
   /**
-   * The leader has established a new epoch. It replaces the peerEpoch in this server's vote
+   * The leader has established `epoch`, which becomes the peerEpoch of this server's vote
    * (QuorumPeer.updateElectionVote).
    */
   | { readonly kind: "established"; readonly epoch: number };
@@ -47,8 +47,8 @@ export type OutcomeReason =
   | "established";
 
 /**
- * An output of `stepElection`: an action for the caller to perform, or an event to report. For speed, most effects are
- * constants without details. The caller reads the new vote, for example, from the returned state.
+ * An output of `stepElection`: an action for the caller to perform, or an event to report. For speed, most effects
+ * carry no data. The caller finds details such as the new vote in the returned state.
  */
 export type ElectionEffect =
   /** Send the server's current vote (`proposalNotification`) to every voter, including the server itself. */
@@ -61,8 +61,8 @@ export type ElectionEffect =
       readonly outcome: NotificationOutcome;
       readonly by: OutcomeReason;
       /**
-       * The rule that decided between the sender's vote and the receiver's initial vote. Set only if the notification
-       * is from a newer election.
+       * The rule that decided between the sender's vote and the receiver's initial vote. These two are compared only if
+       * the notification is from a newer election.
        */
       readonly rule?: Rule;
     }

@@ -6,7 +6,10 @@ export interface ReportRules {
   readonly recvset: VoteEquality;
   /** Which fields must match for two votes from any election (outofelection) to count as the same. */
   readonly outofelection: VoteEquality;
-  /** Where checkLeader looks for the leader's own LEADING notification, once the leader has a quorum in recvset. */
+  /**
+   * The vote set in which checkLeader looks for the leader's own LEADING notification. It applies when the quorum for
+   * that leader was found in recvset.
+   */
   readonly leaderIn: "recvset" | "outofelection";
 }
 
@@ -16,11 +19,11 @@ export type ReportRelease = "3.4.0" | "3.4.6" | "3.6.0";
 /**
  * How each ZooKeeper release counts notifications from FOLLOWING and LEADING servers.
  *
- * Since 3.4.6, outofelection compares only the leader and peerEpoch. Followers of one leader can differ in zxid and
- * electionEpoch (ZOOKEEPER-1732, ZOOKEEPER-1805).
+ * Since 3.4.6, two votes in outofelection match if their leader and peerEpoch match. The reason is that followers of
+ * one leader can differ in zxid and electionEpoch (ZOOKEEPER-1732, ZOOKEEPER-1805).
  *
- * Since 3.6, recvset compares only the leader. Its votes now store the sender's state, but not the message version.
- * Vote.equals treats the missing version as a rolling upgrade, and skips the peerEpoch.
+ * Since 3.6, two votes in recvset match if their leader matches. These votes are stored with the sender's state but
+ * without a message version. Vote.equals therefore assumes a rolling upgrade, and ignores peerEpoch.
  */
 export const reportRules: Readonly<Record<ReportRelease, ReportRules>> = {
   "3.4.0": { recvset: "all", outofelection: "all", leaderIn: "outofelection" },

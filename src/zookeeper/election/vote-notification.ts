@@ -11,8 +11,8 @@ export interface Notification {
   readonly electionEpoch: number;
   readonly state: PeerState;
   /**
-   * 1 for an initial vote, 2 for a vote caused by an initial vote, and so on. Only for display; ZooKeeper does not send
-   * it.
+   * The voting round, for display only; ZooKeeper does not send it. It is 1 for an initial vote, and n + 1 for a vote
+   * caused by a vote of round n.
    */
   readonly round: number;
 }

@@ -3,9 +3,10 @@ import { sameVote, type Vote } from "./vote.ts";
 import type { Notification } from "./vote-notification.ts";
 
 /**
- * The fields that must match for the votes of two decided servers to count as the same (Vote.equals).
- * `all`: leader, zxid, peerEpoch and electionEpoch. `peerEpoch`: leader and peerEpoch. `leader`: only the leader.
- * Votes of LOOKING servers must always match in all four fields.
+ * Which fields must match when the votes of FOLLOWING or LEADING servers are compared (Vote.equals):
+ * - `all`: leader, zxid, peerEpoch and electionEpoch, as always for LOOKING servers
+ * - `peerEpoch`: leader and peerEpoch
+ * - `leader`: only the leader
  */
 export type VoteEquality = "all" | "peerEpoch" | "leader";
 
@@ -18,11 +19,14 @@ interface VoteTotal {
   readonly electionEpoch: number;
   readonly looking: Support;
   readonly decided: Support;
-  /** Links to the total for another vote that proposes the same leader, but with a different zxid or epoch. */
+  /** The next total in a linked list. Its vote has the same leader, but a different zxid or epoch. */
   readonly next: VoteTotal | undefined;
 }
 
-/** Storage for up to 32 voters. Each voter has two slots: its last notification, and the totals of the votes for it. */
+/**
+ * Storage for up to 32 voters, with two array elements each: the voter's last notification, and the votes that it got
+ * as a candidate.
+ */
 type Chunk = readonly (Notification | VoteTotal | undefined)[];
 
 const chunkBits = 5;
@@ -131,8 +135,8 @@ export class VoteSet {
   }
 
   /**
-   * Returns the total weight of the voters that agree with the vote of a FOLLOWING or LEADING server. For voters that
-   * have decided, only the fields named by `equality` must match.
+   * Returns the total weight of the voters that agree with a FOLLOWING or LEADING server's vote. A LOOKING voter must
+   * match in all fields, and other voters only in the fields that `equality` names.
    */
   supportOfReport(leader: number, vote: Vote, electionEpoch: number, equality: VoteEquality): Support {
     let support = this.#verifier.none;
@@ -168,7 +172,10 @@ function isTotalFor(count: VoteTotal, vote: Vote, electionEpoch: number): boolea
   return count.electionEpoch === electionEpoch && sameVote(count.vote, vote);
 }
 
-/** Checks whether two different votes still count as the same, because `equality` ignores the fields that differ. */
+/**
+ * Checks whether two votes match in the fields that `equality` names. Returns false for "all"; callers test exact
+ * matches themselves.
+ */
 function reportsMatch(a: Vote, b: Vote, equality: VoteEquality): boolean {
   if (equality === "all" || a.leader !== b.leader) return false;
   return equality === "leader" || a.peerEpoch === b.peerEpoch;

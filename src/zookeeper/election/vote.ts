@@ -55,7 +55,6 @@ export function compareVotes(candidate: Vote, held: Vote, candidateWeight: numbe
   return bySid[candidate.leader > held.leader ? 1 : 0];
 }
 
-/** Checks whether two votes have the same leader, peerEpoch and zxid. */
 export function sameVote(a: Vote, b: Vote): boolean {
   return a === b || (a.leader === b.leader && a.peerEpoch === b.peerEpoch && a.zxid === b.zxid);
 }

@@ -20,7 +20,7 @@ export class ConclusionTracker {
   readonly #heardFrom = new Set<number>();
   #hasSends = false;
   #hasReceives = false;
-  /** The sid of the previous event. If the next event has the same sid, `seen` needs no update. */
+  /** The sid that was last added to `seen`. For speed, the same sid is not added twice in a row. */
   #lastSid = -1;
 
   constructor(header: Header) {
@@ -33,7 +33,7 @@ export class ConclusionTracker {
     if (event.type === "receive") {
       // `claimed` means that a second process with the same sid received this notification. Skip it.
       if (event.claimed) return;
-      // Used to detect missing `send` events. Ignore a server's vote to itself, which never has a `send` event.
+      // Note whether any vote came from another server. If so, the trace should have `send` events too.
       if (event.from !== event.sid) this.#hasReceives = true;
       if (this.seen.size < this.#header.cluster.servers.length) this.#heardFrom.add(event.from);
     } else if (event.type === "send") {

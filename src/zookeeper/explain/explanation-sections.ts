@@ -14,7 +14,7 @@ import type { EventIndex } from "./trackers/events-by-server.ts";
 import type { TransactionTracker } from "./trackers/transaction-tracker.ts";
 import { canWin } from "./why-leader-won.ts";
 
-/** Trace-wide data that is needed to build each section of an explanation. */
+/** The data about the whole trace that `buildPart` needs to explain one scenario step or election. */
 export interface PartContext {
   readonly header: Header;
   readonly eventIndex: EventIndex;
@@ -162,7 +162,8 @@ function buildEpochAndCommitFacts(section: Section, { eventIndex, seen }: PartCo
     const { leader, epoch } = detail;
     if (epoch === undefined) return [];
     const sids = sidsOf(phases);
-    // Skip servers that only joined an existing epoch: the trace has events of their leader, but it is not in `sids`.
+    // If the leader is not in `sids`, the servers only joined an existing epoch, so skip it. But keep it if the trace
+    // has no events of that leader.
     if (!sids.includes(leader) && seen.has(leader)) return [];
     return [
       { kind: "established", sid: leader, t, epoch, sids, events: phases.map((phase) => eventIndex.lineOf(phase)) },

@@ -12,7 +12,7 @@ export interface FactFilter {
   readonly step?: number | undefined;
 }
 
-/** Returns the 1-based scenario step of each section of an explanation, or 0 for a section before the first step. */
+/** Returns the scenario step number (from 1) for each section of an explanation, or 0 before the first step. */
 export function stepNumbers(parts: readonly Pick<Part, "step">[]): number[] {
   let number = 0;
   return parts.map(({ step }) => {

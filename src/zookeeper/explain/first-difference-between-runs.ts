@@ -25,7 +25,7 @@ export type ServerAction =
 export type FirstDivergence =
   | {
       readonly kind: "server";
-      /** For each run, the `parts[].number` of the explanation section that differs, or null if the run lacks it. */
+      /** For each run, the explanation section with the difference (`parts[].number`), or null if the run lacks it. */
       readonly parts: readonly [number | null, number | null];
       /** The election round of the first vote that differs between the two runs; null if only the decisions differ. */
       readonly round: number | null;
@@ -47,7 +47,7 @@ export function finalLeaderOf({ answer }: Explanation): number | null {
  * 2. a vote that changed by a different rule;
  * 3. a vote with a different epoch or zxid.
  *
- * Among several of one kind, it returns the earliest, then the one with the lowest sid.
+ * If several servers differ, it reports the earliest. On a tie, it reports the lowest sid.
  */
 export function findFirstDivergence(one: Explanation, other: Explanation): FirstDivergence | null {
   const votes = [createVoteLister(observersOf(one)), createVoteLister(observersOf(other))] as const;
@@ -78,7 +78,7 @@ interface Pair {
 }
 
 /**
- * Pairs up the sections of two explanations that describe the same scenario step. An extra section is paired with
+ * Aligns the explanations of two runs, scenario step by scenario step. A step that only one run has is paired with
  * undefined.
  */
 function pairParts(ones: readonly Part[], others: readonly Part[]): Pair[] {
@@ -100,7 +100,7 @@ function downAfter(part: Part | undefined, before: Part | undefined): readonly n
   return (part ?? before)?.down ?? [];
 }
 
-/** Returns which of two explanations has an extra section at this point, or undefined if that is unclear. */
+/** Compares the next scenario steps of two runs. Returns which run has an extra step, or undefined if unclear. */
 function findExtraPart(
   [one, nextOne]: readonly Part[],
   [other, nextOther]: readonly Part[],
@@ -151,8 +151,8 @@ type Acts = ReadonlyMap<number, readonly Act[]>;
 type ActsOf = (part: Part) => Acts;
 
 /**
- * Returns a function that lists each server's votes in one scenario step or election. Of several vote changes in one
- * round, only the last is listed.
+ * Returns a function that lists each server's votes in one scenario step or election. If a server changes its vote
+ * twice in a round, only the last change is listed.
  */
 function createVoteLister(observers: ReadonlySet<number>): ActsOf {
   return ({ facts }) => {
