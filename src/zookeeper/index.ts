@@ -5,8 +5,8 @@ import { createTracePrinter } from "./api/trace-printer.ts";
 import { simulate } from "./simulation/simulate.ts";
 
 /**
- * The service for ZooKeeper's own protocol: FastLeaderElection followed by Zab. Code that only some commands need is
- * loaded on demand.
+ * Connects the commands to ZooKeeper's protocol (FastLeaderElection, then Zab). The code for `explain` is loaded on
+ * demand.
  */
 export const zookeeper: ProtocolService = {
   name: "zookeeper",

@@ -51,7 +51,7 @@ export function buildAnswer(elections: ElectionTracker): Answer {
     vote: event.vote,
     supporters: event.supporters,
     support: supportOf(won.cluster, event.supporters),
-    // The winner was not the only candidate if another electable server supported it, even for a short time.
+    // Report "only candidate" only if the winner had no other electable supporter, not even briefly.
     by: by === "only" && candidates.some((sid) => sid !== leader) ? null : by,
     field,
     inOffice: result?.event.leader === leader || isFollowedByQuorum(elections, leader),
@@ -80,7 +80,7 @@ function compareInitialVotes({ decide, standings }: WonElection, servers: readon
     if (sid === leader) return vote;
     if (sameVote(holds?.event.vote ?? null, vote)) return own;
     if (decision && sameVote(decision.event.vote, vote) && decision.event.electionEpoch === electionEpoch) return own;
-    // The server may already have started a newer election, so also check how it voted in its previous election.
+    // The server may have voted for the winner and then started another election, so check its earlier vote too.
     const held = before?.vote?.event;
     return held && sameVote(held.vote, vote) && held.electionEpoch === electionEpoch ? ownVote(before.initial) : null;
   };

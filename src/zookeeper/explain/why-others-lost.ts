@@ -33,7 +33,7 @@ function isLookingAtEnd({ sid }: TraceServer, { header, standings }: ElectionTra
   return header.source === "log" && standings.get(sid)?.state === "LOOKING";
 }
 
-/** Why a server lost, without the final reason (`criterion`): only its vote, compared with the winner's. */
+/** A losing server's vote and the winner's vote, before the reason for the loss (`criterion`) is known. */
 type LossWithoutReason = Omit<Loss, "criterion">;
 
 /**
@@ -64,7 +64,7 @@ function explainLossToLeader(
   const { vote: winner, leader, supporters, t } = decide.event;
   const standing = standings.get(sid);
   const { decision, state } = standing ?? {};
-  // A server that crashed loses as "down". A server that only started after the election loses as "late".
+  // Tell a crash apart from a late start. A crashed server gets the reason "down", and a late one gets "late".
   const crashed = state === "DOWN" && standing?.changed !== undefined && !(isBack && later.has(sid));
   // Ignore a vote from a different election, because it never competed with the winner's vote.
   const { electionEpoch } = decide.event;
@@ -107,14 +107,11 @@ function lostBy(own: Vote, winner: Vote): Criterion {
 
 interface Cut {
   readonly how: NonNullable<Loss["how"]>;
-  /** The trace line that shows the server being cut off. */
+  /** The trace line that shows why the server could not reach the leader. */
   readonly line: number;
 }
 
-/**
- * Checks whether the vote of a server that was cut off from the leader still took part in the election. Example: a
- * third server could pass the vote on.
- */
+/** A server could not reach the leader. Checks whether its vote arrived anyway, for example through a third server. */
 function didVoteArrive(
   sid: number,
   { how, line }: Cut,
@@ -161,7 +158,7 @@ function findCut(
   return lostTo === undefined ? undefined : { how: "loss", line: lost.get(lostTo) ?? 0 };
 }
 
-/** Explains why a server is not the leader, if the trace has no leader or does not show the leader's election. */
+/** Explains why a server is not the leader, if the trace does not show anyone winning an election. */
 function lossWithoutWinner(server: TraceServer, elections: ElectionTracker, answer: Answer): Loss {
   const { sid } = server;
   const standing = elections.standings.get(sid);
@@ -173,7 +170,7 @@ function lossWithoutWinner(server: TraceServer, elections: ElectionTracker, answ
   const lines = [...(own && standing?.initial ? [standing.initial.line] : []), ...(best ? [best.line] : [])];
   const partialLoss = { sid, own, winner, comparison: comparisonOf(own, winner), events: sortLines(...lines) };
   const logsShowLeader = elections.header.source === "log" && answer.kind !== "none";
-  // If the server stopped only after the last election in the logs, it did not lose by being down.
+  // A server that stopped after the last election did not lose because it was down.
   const stoppedAfterElection =
     logsShowLeader && (standing?.changed?.line ?? 0) > elections.lastDecision && elections.lastDecision > 0;
   const disqualification = findDisqualification(
@@ -190,7 +187,7 @@ function lossWithoutWinner(server: TraceServer, elections: ElectionTracker, answ
   if (answer.kind !== "none") return { ...partialLoss, criterion: "unknown" };
   if (!winner || own?.leader === winner.leader) return { ...partialLoss, criterion: "short" };
   const cut = standing && findCut(standing, winner.leader ?? sid, best?.supporters ?? [], elections.reach);
-  // Report that the server had a worse vote, unless a partition or a cut link kept the votes from being compared.
+  // Report that the server's vote was worse. Skip this if a partition or cut link separated it from the best candidate.
   if (own && !isBetterVote(own, winner) && cut?.how !== "partition" && cut?.how !== "link")
     return { ...partialLoss, criterion: lostBy(own, winner) };
   if (cut) return { ...partialLoss, criterion: "cut-off", how: cut.how, events: sortLines(...lines, cut.line) };

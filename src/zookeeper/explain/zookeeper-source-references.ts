@@ -18,7 +18,7 @@ const methodsBeforeLooking: Partial<Record<StateReason, readonly string[]>> = {
 };
 
 /**
- * Returns the ZooKeeper 3.8 Java methods that correspond to an explanation entry, in execution order.
+ * Returns the Java methods that ZooKeeper 3.8 runs for an event such as a vote change, in execution order.
  *
  * @param unit whether this ensemble counts quorums in votes or in groups
  */
@@ -39,7 +39,7 @@ function precedingMethods(fact: Fact): readonly string[] {
 }
 
 const methodsOf: Record<Fact["kind"], readonly string[]> = {
-  // In this method, the other servers notice that their election connection to a crashed server has closed.
+  // This method is where a running server notices that its connection to the crashed server has closed.
   crashed: ["QuorumCnxManager.RecvWorker.run"],
   looking: ["QuorumPeer.run", "FastLeaderElection.lookForLeader"],
   "still-looking": ["FastLeaderElection.lookForLeader"],

@@ -7,7 +7,7 @@ import type { ZabFact } from "./zab-phase-types.ts";
 
 /** A comparison of two votes, field by field. In each pair, the first value is from the received vote. */
 export interface Comparison {
-  /** The rule that decided the comparison. */
+  /** What decided the comparison, such as "zxid" or "sid". */
   readonly rule: Rule;
   readonly peerEpoch: readonly [number, number];
   readonly zxid: readonly [bigint, bigint];
@@ -45,7 +45,7 @@ export interface CrashedFact extends OfServer {
 
 interface InRound extends OfServer {
   readonly t: number;
-  /** The voting round of this entry, as numbered in the `--messages` tables. */
+  /** The round of voting in which this happened, as numbered in the `--messages` tables. */
   readonly round: number;
 }
 
@@ -135,8 +135,10 @@ export interface ReportedFact extends InRound {
   /** Whether the receiver joined the reported leader because of this notification. */
   readonly joined: boolean;
   /**
-   * Why the receiver has not joined the reported leader yet. `quorum`: too few servers report this leader. `leader`:
-   * the leader itself has not confirmed that it leads. Other values are copied from the trace.
+   * Why the receiver has not joined the reported leader yet:
+   * `quorum`: too few servers report this leader.
+   * `leader`: the leader itself has not confirmed that it leads.
+   * Other values are copied from the trace.
    */
   readonly reason: Reason;
 }
@@ -178,11 +180,11 @@ export interface DecidedFact extends OfServer {
    * with each vote that arrives. Absent if the trace does not show the wait.
    */
   readonly waited: number | undefined;
-  /** The state of the chosen leader. It is normally LEADING. Example: it is DOWN if that server had already crashed. */
+  /** The state of the server that was chosen as leader: normally LEADING, but DOWN if it had already crashed. */
   readonly leaderState: ServerState;
 }
 
-/** The server joined an existing leader. A quorum of servers, including the leader itself, had reported that leader. */
+/** The server joined an existing leader, after a quorum told it who leads. That quorum included the leader. */
 export interface JoinedFact extends OfServer {
   readonly kind: "joined";
   readonly t: number;
@@ -225,16 +227,16 @@ export interface CommittedFact extends OfServer {
   readonly sids: readonly number[];
 }
 
-/** Some servers share a vote, but still have no leader when a scenario step or election ends. */
+/** At the end of a scenario step or election, some servers have the same vote but are still LOOKING. */
 export interface ShortFact extends Proven {
   readonly kind: "short";
   /** The LOOKING servers that hold this vote. */
   readonly sids: readonly number[];
   readonly vote: Vote;
-  /** The supporters that these servers have counted for the vote. If their counts differ, the largest is used. */
+  /** The servers known to support this vote. Each LOOKING server counts separately, and this is the longest list. */
   readonly supporters: readonly number[];
   readonly support: Support;
-  /** For hierarchical quorums: the weight that supports the vote in each group, and the weight that the group needs. */
+  /** For hierarchical quorums: how much weight the vote has in each group, and how much it needs. */
   readonly groups?: readonly GroupSupport[];
   /** True if the vote has a quorum, and the servers are only waiting for finalizeWait to end. */
   readonly pending: boolean;

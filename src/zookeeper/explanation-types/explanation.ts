@@ -14,7 +14,7 @@ export type * from "./election-event-types.ts";
 export type * from "./references-to-trace-lines.ts";
 export type * from "./zab-phase-types.ts";
 
-/** One section of an explanation. It covers one scenario step with its election, or an election outside any step. */
+/** One section of an explanation: a scenario step and the election that it causes, or an election by itself. */
 export interface Part {
   /** The position of this section in the explanation, starting at 1. */
   readonly number: number;
@@ -25,13 +25,13 @@ export interface Part {
   readonly end: number;
   /** The timestamp of the first log line that this section explains. Present only in a trace from logs. */
   readonly at?: string;
-  /** The length of one cycle, in ms, if the same events repeat forever in this scenario step. Otherwise absent. */
+  /** Present if this scenario step repeats the same events forever: the length of one repetition, in ms. */
   readonly repeats?: number;
   /** The servers that are DOWN at the end of this scenario step or election, in sid order. */
   readonly down: readonly number[];
   /**
-   * What happened in this scenario step or election, in narrative order: the cause, the voting rounds, the decisions,
-   * and their results.
+   * What happened in this scenario step or election: why servers became LOOKING, how they voted, and what they decided,
+   * followed by the results.
    */
   readonly facts: readonly Fact[];
 }
@@ -41,8 +41,8 @@ export interface Field {
   /** The servers that ended up voting for the winner, in sid order. */
   readonly sids: readonly number[];
   /**
-   * The servers whose initial votes had the highest peerEpoch. `highestZxid` lists those among them with the highest
-   * zxid.
+   * The servers whose initial votes had the highest peerEpoch. Those with the highest zxid among them are in
+   * `highestZxid`.
    */
   readonly highestEpoch: readonly number[];
   readonly highestZxid: readonly number[];
@@ -61,14 +61,15 @@ export type Answer =
       readonly t: number;
       readonly vote: Vote;
       /**
-       * The servers whose votes the leader had counted when it decided. `field.sids` also includes later supporters.
+       * The servers whose votes the leader had counted when it decided. More may have voted for it later: see
+       * `field.sids`.
        */
       readonly supporters: readonly number[];
       /** How many votes the leader had when it decided, and how many a quorum needs. */
       readonly support: Support;
       /**
-       * The vote field that made the leader win. `only`: there was no other candidate. Null: votes are missing from the
-       * trace.
+       * The vote field that made the leader win. "only" if there was no other candidate, and null if the trace lacks
+       * votes.
        */
       readonly by: "peerEpoch" | "zxid" | "sid" | "only" | null;
       readonly field: Field;
@@ -76,10 +77,7 @@ export type Answer =
       readonly inOffice: boolean;
     })
   | (Proven & {
-      /**
-       * The leader became LOOKING, for example after a restart, and its followers told it that it is still their
-       * leader.
-       */
+      /** The leader became LOOKING, for example after a restart. Its followers still followed it, so it leads again. */
       readonly kind: "reported";
       readonly leader: number;
       readonly told: readonly number[];
@@ -89,8 +87,8 @@ export type Answer =
       readonly kind: "in-office";
       readonly leader: number;
       /**
-       * True if the trace comes from real logs. They show neither this leader's election nor whether a quorum follows
-       * it.
+       * True if the trace comes from real logs. It is then unknown how the leader was elected, and whether it has a
+       * quorum.
        */
       readonly ofLog?: boolean;
     })
@@ -121,7 +119,8 @@ export type Answer =
     });
 
 /**
- * Why a server did not win. If several reasons apply, `member` comes first, and the rest follow in the order listed.
+ * Why a server did not win. If several reasons apply, the first one listed is used, except that `member` beats all
+ * others.
  */
 export type Criterion =
   | "down"
@@ -136,7 +135,7 @@ export type Criterion =
   | "late"
   /** The server's vote did not reach the other servers, because of a partition, a pause or lost messages. */
   | "cut-off"
-  /** There is no leader. This server's vote did not reach a quorum, but no other vote is known to have beaten it. */
+  /** No server won. This server lacked a quorum, although it did not lose to any known vote. */
   | "short"
   /** There was no election in this trace. */
   | "no-election"
@@ -156,8 +155,8 @@ export interface Loss extends OfServer {
   readonly began?: number;
   readonly decided?: number;
   /**
-   * The time at which the winner became LOOKING, in ms. Present only if this server lost ("late") by voting too early.
-   * The other servers still had a leader and ignored that vote, which was resent only after a timeout.
+   * When the winner became LOOKING, in ms. Present only if the losing server had voted before that time. The other
+   * servers still had a leader then, so they ignored its vote. `criterion` is "late" in this case.
    */
   readonly leaderBegan?: number;
   /**
@@ -189,7 +188,7 @@ export interface Explanation {
   readonly source: "simulation" | "log";
   /** The configured servers, in sid order. */
   readonly servers: readonly TraceServer[];
-  /** The quorum size of this ensemble. `need` is the number required, `of` is the total, and `have` is always 0. */
+  /** The quorum size of this ensemble. Example: for 3 of 5, `need` is 3 and `of` is 5. `have` is always 0. */
   readonly quorum: Support;
   /** The leader at the start of the trace; null if there was none. */
   readonly leader: number | null;

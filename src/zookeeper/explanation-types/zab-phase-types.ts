@@ -12,7 +12,7 @@ export interface DiscoveredFact extends OfServer {
   readonly kind: "discovered";
   readonly t: number;
   readonly epoch: number;
-  /** The acceptedEpochs that the leader collected from the first quorum of servers, including the leader itself. */
+  /** The acceptedEpoch of each server in the first quorum that answered the leader. Includes the leader's own. */
   readonly heard: readonly { readonly sid: number; readonly epoch: number }[];
   /** The servers that reported the highest acceptedEpoch to the leader. */
   readonly highest: readonly number[];
@@ -80,7 +80,7 @@ export interface LoggedFact extends OfServer {
   readonly support: Support;
 }
 
-/** Fields shared by the entries that explain whether transactions survived a leader change. */
+/** The fields that describe whether some transactions survived a leader change. */
 interface Settled extends OfServer {
   /** When the new leader started serving clients, in ms since the trace's first event. */
   readonly t: number;
@@ -101,13 +101,13 @@ export interface SurvivedFact extends Settled {
 export interface LostFact extends Settled {
   readonly kind: "lost";
   readonly range: ZxidRange;
-  /** Set if these writes may have been committed before the trace began. Names the evidence, such as "quorum". */
+  /** Why these writes may have been committed before the trace began, if so. Example: "quorum" if a quorum had them. */
   readonly mayBeConfirmed?: PossibleConfirmation;
 }
 
 /**
- * Committed transactions that were lost in a leader change. A server that lacked them had a newer epoch, and votes
- * compare the epoch before the zxid.
+ * Committed transactions that were lost in a leader change. The new leader lacked them, but won because it had a newer
+ * epoch.
  */
 export interface UndoneFact extends Settled {
   readonly kind: "undone";
@@ -134,8 +134,8 @@ export interface CommittedLostFact extends OfServer {
 }
 
 /**
- * A server votes with a zxid such as `0x200000000`, which starts an epoch and is not a transaction. The zxid came with
- * a snapshot from a leader.
+ * A server votes with a zxid such as `0x200000000`, which only marks a new epoch. It got this zxid with a leader's
+ * snapshot.
  */
 export interface SnapshotVoteFact extends OfServer {
   readonly kind: "snapshot-vote";
@@ -183,7 +183,7 @@ export type Fate = Readonly<{
   left: readonly number[];
   /** Every server that ever had the transactions, in sid order. Present only if `kind` is "lost". */
   had?: readonly number[];
-  /** Set if lost writes may have been committed before the trace began. Names the evidence, such as "quorum". */
+  /** Why lost writes may have been committed before the trace began, if so. Example: "quorum" if a quorum had them. */
   mayBeConfirmed?: PossibleConfirmation;
   /** The servers that removed the transactions from their log but keep them in their data tree; absent if none. */
   inTree?: readonly number[];

@@ -22,12 +22,10 @@ export class ReplayCounters implements ElectionListener {
   unknown = 0;
   readonly #wanted: (election: ElectionSummary) => boolean;
   readonly #onElection: (election: ElectionSummary) => void;
-  /** True once all existing lines of live logs have been read. From then on, each election is reported as it ends. */
+  /** True once new log lines are being read as servers write them. Each election is then reported as it ends. */
   #isLive = false;
   #lastReported = 0;
-  /**
-   * The servers whose latest choice of leader cannot be checked against the algorithm, and is therefore not counted.
-   */
+  /** The servers whose latest choice of leader cannot be verified from their logs. These choices are not counted. */
   readonly #uncheckable = new Set<number>();
   #current = { notifications: 0, votes: 0, decisions: 0, divergences: [] as Divergence[] };
 

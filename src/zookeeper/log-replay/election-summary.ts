@@ -22,7 +22,7 @@ export class ElectionSummarizer {
   readonly #joined: DecideEvent[] = [];
   #handedOver: { readonly leader: number; readonly point: LogPoint } | undefined;
 
-  /** @param before the leader before this election, if any */
+  /** @param before the sid of the previous leader, if any */
   constructor(before?: number) {
     this.#previousLeader = before;
   }
@@ -82,7 +82,7 @@ export class ElectionSummarizer {
     };
   }
 
-  /** Records that a server chose a leader. The leader's own decision takes precedence over those of other servers. */
+  /** Records that a server chose a leader. The leader's own log is preferred to a follower's. */
   #decide(event: DecideEvent, point: LogPoint): void {
     this.#electionEpoch = Math.max(this.#electionEpoch, event.electionEpoch);
     if (event.via === "joined") this.#joined.push(event);
@@ -95,7 +95,7 @@ export class ElectionSummarizer {
   #outcome(): ElectionSummary["outcome"] {
     const elected = this.#elected;
     if (elected && elected.sid !== elected.leader && elected.leader === this.#previousLeader) {
-      // A slow server can reach a quorum with old votes for the current leader. That is a join, not a new election.
+      // A slow server can "elect" the current leader again from old votes. Report this as joining the leader.
       const sids = [elected, ...this.#joined].map(({ sid }) => sid);
       return { kind: "joined", leader: elected.leader, sids: sortUnique(sids) };
     }

@@ -30,7 +30,10 @@ export interface EnsembleInfo extends Ensemble {
   readonly timing: Readonly<Record<string, number>>;
 }
 
-/** Removes servers that play no part from both snapshots: non-members that are down and have no events. */
+/**
+ * Removes irrelevant servers from both snapshots. A server is irrelevant if it is not a member, is down, and has no
+ * events.
+ */
 export function dropIdleNonMembers(
   before: Snapshot,
   after: Snapshot,
@@ -80,7 +83,7 @@ function server(
   const isStateKnown = isKnown(member.sid) && !(isUnseen && (ownEvents.length > 0 || !wasRefused(member.sid)));
   const guessedFields = [
     ...(inferred ? ["role"] : []),
-    // A weight counts only within a group, and logs do not show groups. Without a group, mark the weight as a guess.
+    // ZooKeeper uses weights only together with groups. If the group is unknown, mark the weight as a guess.
     ...(member.weight !== undefined && member.group === undefined ? ["weight"] : []),
     ...(unknown ? ["zxid", "epoch", "electionEpoch"] : []),
     ...(isStateKnown ? [] : ["state"]),
@@ -96,7 +99,7 @@ function server(
     ...(member.group !== undefined && { group: member.group }),
     ...(member.member === false && { member: false as const }),
     state: previous?.state ?? "DOWN",
-    // The list of guessed fields is written even if it is empty, because other programs read it.
+    // Write this list even if it is empty, because other programs read it.
     inferred: guessedFields,
   };
 }
@@ -123,7 +126,7 @@ export function buildLogTraceResult(known: EnsembleInfo, after: Snapshot, events
   };
 }
 
-/** The totals that go into a trace's result line. */
+/** The totals for the last line of a trace. */
 export interface EventCounts {
   notifications: number;
   /** The number of vote exchange rounds in each election, by electionEpoch. */

@@ -12,7 +12,7 @@ import { type AnnotatedRecord, Segmenter, type SegmentSink } from "./segments/sp
 import type { Divergence } from "./server/mismatch-between-log-and-algorithm.ts";
 import type { ElectionTimeouts } from "./server/state-shared-by-all-servers.ts";
 
-/** Receives the events found in real logs, one segment at a time. A segment is a period with at most one election. */
+/** Receives the events found in real logs, one election at a time. */
 export interface ElectionListener {
   /** Called before the events of each election, with the state of every server. */
   begin(before: Snapshot): void;
@@ -22,7 +22,7 @@ export interface ElectionListener {
   end(summary: ElectionSummary | undefined, after: Snapshot): void;
   divergence(divergence: Divergence): void;
   /**
-   * Called when live logs have no new lines and no election is in progress. `summary` describes the latest election.
+   * Called while waiting for new log lines, unless an election is in progress. `summary` describes the latest election.
    */
   pause?(summary: ElectionSummary | undefined): void;
 }

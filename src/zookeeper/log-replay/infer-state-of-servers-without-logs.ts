@@ -36,7 +36,7 @@ export class InferredServers {
     const { electionEpoch, vote } = ballot;
     const from = this.#context.states.get(sid) ?? "DOWN";
     const isNewElection = state === "LOOKING" && last !== undefined && electionEpoch > last.electionEpoch;
-    // Ignore a late LOOKING vote: it was sent before the server decided, but arrived after the decision was known.
+    // Ignore an outdated vote: the server sent it while LOOKING, but is known to have chosen a leader since.
     if (state === "LOOKING" && from !== "LOOKING" && from !== "DOWN" && !isNewElection) return;
     this.#last.set(sid, ballot);
     this.#joins.forget(sid);
@@ -48,7 +48,7 @@ export class InferredServers {
   }
 
   /**
-   * Handles a server with a missing log that is LOOKING while the others already have a leader.
+   * Handles a vote from a server that is looking for the existing leader. That server's own log is missing.
    *
    * @param leaderBallot the reply that the server gets: a vote for the existing leader
    */
@@ -63,7 +63,7 @@ export class InferredServers {
     if (vote.leader !== null) this.#cast(sid, ballot, was, t, record);
   }
 
-  /** Emits a join for each server with a missing log that has stopped sending LOOKING votes by `now`. */
+  /** Assumes that servers with missing logs have joined the leader if their votes have stopped by `now`. */
   settle(now: number): void {
     this.#joins.emitCompletedJoins(now);
   }
@@ -96,8 +96,7 @@ export class InferredServers {
   }
 
   /**
-   * Emits an inferred `state` event. The old and new state may be equal, for example if a LOOKING server starts a new
-   * election.
+   * Emits a `state` event for a server whose log is missing. LOOKING to LOOKING is allowed: it means a new election.
    */
   #enter(sid: number, to: ServerState, electionEpoch: number, t: number, record: LogRecord): void {
     const from = this.#context.states.get(sid) ?? "DOWN";

@@ -4,7 +4,7 @@ import type { Ballot, ReplayContext } from "./server/state-shared-by-all-servers
 /** A LOOKING server is assumed to join an existing leader within this many ms. */
 const joinsWithinMs = 1000;
 
-/** A server with a missing log is trying to join the existing leader. This holds what other servers logged about it. */
+/** A server's attempt to join the existing leader, as seen in other servers' logs. Its own log is missing. */
 interface JoinAttempt {
   readonly ballot: Ballot;
   /** The vote for the existing leader, which the LOOKING server gets as a reply. */
@@ -16,7 +16,7 @@ interface JoinAttempt {
   readonly record: LogRecord;
 }
 
-/** Infers when a server with a missing log joined the leader: at that time, its LOOKING votes stop arriving. */
+/** Guesses when a server with a missing log joined the leader: when its votes stopped arriving. */
 export class InferredJoins {
   readonly #context: ReplayContext;
   readonly #attempts = new Map<number, JoinAttempt>();
@@ -41,8 +41,8 @@ export class InferredJoins {
   }
 
   /**
-   * Assumes that a server has joined the leader once it stops sending LOOKING votes. The gap between resent votes
-   * doubles each time, so a longer silence means that the server has stopped.
+   * Assumes that a server has joined the leader once its votes stop. The wait between resent votes doubles, so a
+   * shorter silence proves nothing.
    */
   emitCompletedJoins(now: number): void {
     for (const [sid, look] of this.#attempts) {

@@ -16,8 +16,7 @@ import { Replica } from "./server/replay-one-server-log.ts";
 import { CastVoteRegistry, type ElectionTimeouts, type ReplayContext } from "./server/state-shared-by-all-servers.ts";
 
 /**
- * The largest clock difference between servers that the replay corrects, in ms. Such a difference can make a vote seem
- * to arrive before it was sent.
+ * If server clocks differ, a vote can seem to arrive before it was sent. Errors of up to this many ms are corrected.
  */
 const maxReorderMs = 1000;
 
@@ -30,9 +29,7 @@ function clampElectionEpoch(event: TraceEvent): TraceEvent {
   return event.type === "receive" || event.type === "send" ? event : { ...event, electionEpoch: 0 };
 }
 
-/**
- * Receives the events reconstructed from real logs, and the points where the logs disagree with the election algorithm.
- */
+/** Receives the trace events made from real logs, and any mismatch between a log and the election algorithm. */
 export interface ReplayListener {
   /** Called for each event with the log record that it comes from. `event.t` is in ms since 1970. */
   readonly event: (event: TraceEvent, record: LogRecord) => void;
@@ -40,7 +37,7 @@ export interface ReplayListener {
 }
 
 /**
- * Converts log records into trace events, by running each server's logged inputs through the election algorithm. Events
+ * Converts log records into trace events, by feeding each server's received votes into the election algorithm. Events
  * are ordered so that causes come before effects.
  */
 export class Replay {
@@ -51,13 +48,13 @@ export class Replay {
   readonly #departures: ReadonlyMap<LogRecord, number>;
   readonly #context: ReplayContext;
   readonly #inferred: InferredServers;
-  /** The replay of each server process, by sid. If two processes both claim sid 3, the second has the key "3 1". */
+  /** Replays each server process, by sid. A second process that also uses sid 3 gets the key "3 1". */
   readonly #replicas = new Map<number | string, Replica>();
   readonly #logged: ReadonlySet<number>;
   readonly #listener: ReplayListener;
   /** Events that are waiting to be sorted by time and emitted. */
   #events: { readonly t: number; readonly event: TraceEvent; readonly record: LogRecord }[] = [];
-  /** The log records in which a server says that it is LEADING, among the records now being replayed. */
+  /** The records in the current batch in which a server logs that it is LEADING. */
   #leadingRecords: readonly AnnotatedRecord[] = [];
   /** The time of the last emitted event. Later events are never given an earlier time. */
   #lastEmittedMs = Number.NEGATIVE_INFINITY;
@@ -133,8 +130,8 @@ export class Replay {
   }
 
   /**
-   * Returns a log record's time, moved later if needed. A server's time must not go backwards, and a vote must not
-   * arrive before it was cast.
+   * Returns a log record's time, corrected for clock errors. Time must not go backwards, and a vote must not arrive
+   * before it was cast.
    */
   #timeOf({ record: { sid, entry }, ms }: TimedRecord, replica: Replica): number {
     const last = Math.max(ms, this.#lastEmittedMs, this.#lastRecordMs.get(replica) ?? ms);
@@ -142,7 +139,7 @@ export class Replay {
     return Math.max(last, this.#context.casts.timeOf(entry.from, ballotOf(entry), entry.state) ?? last);
   }
 
-  /** Sorts the buffered events by time and emits them. Servers are replayed separately, so they can be out of order. */
+  /** Sorts the buffered events by time and emits them. Events of different servers may have been added out of order. */
   #flushEvents(): void {
     const events = this.#events;
     this.#events = [];
@@ -168,10 +165,7 @@ export class Replay {
     for (const replica of this.#replicas.values()) if (replica.sid !== leader) replica.follow(leader);
   }
 
-  /**
-   * Returns the leader at about time `ms`, ignoring server `sid`. A server that logs LEADING up to 1 s later also
-   * counts.
-   */
+  /** Returns which server, other than `sid`, leads at time `ms`. Looks up to 1 s ahead in the logs. */
   #leaderBesides(sid: number, ms: number): number | undefined {
     const leadingRecord = this.#leadingRecords.findLast(
       ({ record, ms: at }) => record.sid !== sid && at <= ms + maxReorderMs,
@@ -240,8 +234,8 @@ export class Replay {
   }
 
   /**
-   * Picks the server whose next log record is the earliest. If possible, skips a server that is about to receive a vote
-   * that has not been cast yet.
+   * Picks the server to replay next: the one with the earliest log record. A server waits if it is about to receive a
+   * vote that nobody has cast yet.
    */
   #pickNextServer<T extends { replica: Replica; ahead: Lookahead }>(all: readonly T[]): T | undefined {
     const first = earliest(all);
@@ -249,7 +243,7 @@ export class Replay {
     return earliest(all.filter(({ ahead: { head } }) => head && this.#isReady(head, all))) ?? first;
   }
 
-  /** Returns false if the log record shows a vote arriving that its sender has not cast yet in the replay. */
+  /** Checks whether a log record can be replayed now. A received vote must wait until its sender has cast it. */
   #isReady(
     { record: { sid, entry }, ms }: TimedRecord,
     all: readonly { replica: Replica; ahead: Lookahead }[],
@@ -261,13 +255,12 @@ export class Replay {
     const ballot = ballotOf(entry);
     const { casts, verifier } = this.#context;
     if (entry.state === "LOOKING") {
-      // A reply to an observer carries the sender's last decided vote, even if the sender is LOOKING again
+      // A server tells an observer which leader it last chose, even if it is LOOKING again
       // (FastLeaderElection.WorkerReceiver.run).
       const answer = verifier.indexOf(sid) === undefined && casts.hasDecidedOn(entry.from, ballot.vote.leader);
       return answer || casts.hasCast(entry.from, ballot);
     }
-    // A FOLLOWING or LEADING notification can be replayed once its sender has chosen a leader. The sender may be
-    // LOOKING again by now.
+    // The sender claims to have a leader. Wait until the sender's own log has been replayed up to that choice.
     return this.states.get(entry.from) !== "LOOKING" || casts.hasDecided(entry.from, ballot);
   }
 

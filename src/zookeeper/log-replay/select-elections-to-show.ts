@@ -17,10 +17,9 @@ import type { Divergence } from "./server/mismatch-between-log-and-algorithm.ts"
 /** Decides which of the elections in the logs are shown. Null means the latest elections. */
 export type ElectionFilter = ((election: ElectionSummary) => boolean) | null;
 
-/** The maximum number of elections shown by default. A server that joins the existing leader counts as an election. */
+/** The maximum number of elections shown by default. Joining the existing leader also counts as one election. */
 const maxSegments = 50;
 
-/** An event and the log record that it comes from. */
 interface SourcedEvent {
   readonly event: TraceEvent;
   readonly record: LogRecord;
@@ -42,7 +41,7 @@ export class SelectedElections implements ElectionListener {
   readonly #wanted: ElectionFilter;
   readonly #diverged: (divergence: Divergence) => void;
   #kept: Segment[] = [];
-  /** The last period of the logs, with at most one election. It is shown if no election is selected. */
+  /** The most recent election, or the most recent events without one. Shown if the user's filter matches nothing. */
   #last: Segment | undefined;
   #before: Snapshot = emptySnapshot;
   #events: SourcedEvent[] = [];
@@ -52,7 +51,6 @@ export class SelectedElections implements ElectionListener {
     this.#diverged = diverged;
   }
 
-  /** The number of selected elections. */
   get shown(): number {
     return this.#kept.length;
   }

@@ -7,8 +7,7 @@ import { AllElections, SelectedElections } from "./select-elections-to-show.ts";
 import type { Divergence } from "./server/mismatch-between-log-and-algorithm.ts";
 
 /**
- * Writes a trace of the latest elections in the logs. With live logs, it starts writing after reading the existing
- * lines, then streams new events.
+ * Writes a trace of the latest elections in the logs. If the logs are still growing, it then keeps adding new events.
  */
 export class LiveElections implements ElectionListener {
   readonly #ensemble: EnsembleInfo;

@@ -25,8 +25,8 @@ export interface CheckSettings {
   /** Limits when a server's election timer may expire. The default, `any`, allows it at any time. */
   readonly wait?: WaitRule | undefined;
   /**
-   * How many connections may delay their messages. By default there is no limit. With five or more voters, the default
-   * is 2, unless `wait` or `walks` is set.
+   * How many connections may delay their messages. The default is no limit. With five or more voters it is 2, unless
+   * `wait` or `walks` is set.
    */
   readonly slow?: number | undefined;
   /** The maximum number of lost messages, resend timeouts and crashes in one run. Each defaults to 0. */

@@ -55,8 +55,8 @@ export function buildCounterexample(
 }
 
 /**
- * Returns the default network, plus this network's broken links. The configured latency and loss are dropped, because
- * the model checker chooses them in a counterexample.
+ * Returns a default network in which only the broken links of the given network remain. Latency and loss are reset,
+ * because the model checker decides when each message arrives.
  */
 function keepOnlyCuts({ cut = [], slow = [] }: Network): Network {
   const dead = [...cut, ...slow.filter(({ loss }) => loss === 1).map(({ latency, loss, ...ends }) => ends)];

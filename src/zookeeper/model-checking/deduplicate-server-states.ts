@@ -26,14 +26,14 @@ export interface Transition {
   readonly sends: readonly { readonly to: number | undefined; readonly message: number }[];
 }
 
-/** The message id that means "no message". Delivering this id to a server makes the server's timer expire. */
+/** A special message id that means "no message". Delivering it to a server simulates a timeout. */
 export const noMessage = 0;
 /** The id that stands for the state of a crashed server. */
 export const down = 0;
 
 /**
- * Gives each server state and each message a numeric id, and caches the results of `stepElection`. The cache nearly
- * always hits: millions of cluster states contain only thousands of different server states.
+ * Gives each server state and each message a numeric id, and caches the results of `stepElection`. Caching pays off
+ * because millions of cluster states share a few thousand server states.
  */
 export class ServerTable {
   readonly #servers = new IdTable<ServerEntry | undefined>();
@@ -102,14 +102,15 @@ export class ServerTable {
 const timeout: ElectionInput = { kind: "timeout", delivered: true };
 
 /**
- * Returns a key for merging server states that other voters cannot tell apart. The key ignores round numbers, the
- * timeout length and, after a decision, the received votes.
+ * Returns a key that is the same for server states that behave alike, so that the search can merge them.
+ *
+ * The key ignores round numbers and the timeout length. Once the server has decided, it also ignores received votes.
  */
 export function serverKey(server: ServerState): string {
   const { self, peerState, logicalClock, current } = server;
   const common = `${self.sid} ${peerState} ${logicalClock}`;
   if (peerState !== "LOOKING") return `${common} ${voteKey(current.vote)} ${current.electionEpoch}`;
-  // A VoteSet has only private fields, so its votes must be listed one by one.
+  // A VoteSet cannot be turned into a string directly, so list its votes one by one.
   const votes = [server.recvset, server.outofelection].map((set) =>
     self.verifier.voters.map((_, voter) => messageKey(set.get(voter))),
   );

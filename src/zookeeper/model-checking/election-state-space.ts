@@ -18,7 +18,7 @@ interface Queue {
 interface Budget {
   readonly faults: CheckBounds["faults"];
   readonly slow: readonly number[];
-  /** Caches the id of the limits that remain after one more fault or slow connection. */
+  /** A cache: the id of the `Budget` that is left after one more fault or slow connection. */
   readonly next: Map<FaultKind | number, number>;
 }
 
@@ -33,7 +33,7 @@ interface IndexedAction {
 }
 
 const emptyQueue = 0;
-/** Returned if an action would exceed the limit on faults or on slow connections. */
+/** Used instead of a `Budget` id if an action would need too many faults or slow connections. */
 const exceeded = -1;
 
 /**
@@ -139,7 +139,8 @@ export class ElectionModel implements Model {
   }
 
   /**
-   * Marks the connections that had to wait for this action as slow, and returns the id of the remaining limits.
+   * Marks connections as slow if this action happens before their messages arrive. Returns the id of the `Budget` that
+   * is left.
    *
    * Normally, connections deliver in index order, and timers expire last. Example: if connection 2 delivers while
    * connection 0 still holds a message, 0 becomes slow. A slow connection may deliver at any time.
@@ -157,7 +158,7 @@ export class ElectionModel implements Model {
     return after;
   }
 
-  /** Counts one more fault or slow connection. Returns the id of the remaining limits, or `exceeded`. */
+  /** Counts one more fault or slow connection. Returns the id of the `Budget` that is left, or `exceeded`. */
   #spend(budget: number, on: FaultKind | number): number {
     const { faults, slow, next } = this.#budgets.get(budget);
     let after = next.get(on);
@@ -200,8 +201,8 @@ export class ElectionModel implements Model {
   }
 
   /**
-   * A connection's last message is resent only if its receiver restarts. Forgets that message once no restart is
-   * possible, so that the search can merge more states.
+   * Forgets the messages that were kept for resending after a restart, once no restart is possible. More states then
+   * become equal, which shortens the search.
    */
   #forgetLastSent(state: Uint16Array): void {
     if (this.#budgets.get(state[this.#budgetAt]).faults.crash > 0) return;
@@ -237,7 +238,8 @@ export class ElectionModel implements Model {
 }
 
 /**
- * Lists all actions that the model checker can try. Deliveries come first, so counterexamples deliver messages early.
+ * Lists all actions that the model checker can try. Message deliveries come first, so that the search prefers them to
+ * faults and timeouts.
  */
 function listActions({ servers, connections }: ElectionStart, { faults }: CheckBounds): IndexedAction[] {
   const perConnection = (kind: "deliver" | "loss") =>

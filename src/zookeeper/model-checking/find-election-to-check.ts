@@ -70,7 +70,7 @@ export function findElectionStart(cluster: Cluster): ElectionStart {
 }
 
 /**
- * Finds the start of a scenario's last election: the moment when the last participant becomes LOOKING.
+ * Finds the start of a scenario's last election: the moment when all servers that take part have become LOOKING.
  *
  * An election counts even if it ends without a leader. Joining an existing leader does not count.
  */
@@ -91,7 +91,6 @@ function findLastElection(cluster: Cluster): ElectionPosition {
   throw new InputError([{ fault: ["nothingToCheck"] }]);
 }
 
-/** Returns whether a server is LEADING after these events. */
 function isAnyLeading({ leader }: Cluster, events: readonly TraceEvent[]): boolean {
   const isLeading = new Map(leader === null ? [] : [[leader, true]]);
   for (const event of events) if (event.type === "state") isLeading.set(event.sid, event.to === "LEADING");

@@ -4,13 +4,15 @@ export const propertyNames = ["agreement", "one-leader", "best-vote"] as const;
 /**
  * `agreement`: all servers that decide choose the same leader.
  * `one-leader`: no two servers are LEADING at the same time.
- * `best-vote`: a new leader's data (epoch, then zxid) is at least as new as that of a quorum of servers.
+ * `best-vote`: a new leader is at least as up to date (by epoch, then zxid) as a quorum of servers.
  */
 export type PropertyName = (typeof propertyNames)[number];
 
 export const waitRules = ["any", "own", "all"] as const;
 /**
- * When a server's election timer may expire. `any`: at any time. `own`: when no message is in flight to that server.
+ * When a server's election timer may expire:
+ * `any`: at any time.
+ * `own`: when no message is in flight to that server.
  * `all`: when no message is in flight to any server.
  */
 export type WaitRule = (typeof waitRules)[number];
@@ -39,7 +41,10 @@ export type CheckAction =
 
 export interface CheckViolation {
   readonly property: PropertyName;
-  /** The number of entries in `actions`. After a full search, no shorter run violates the property. */
+  /**
+   * The number of entries in `actions`. If the search was complete, this is the shortest run that violates the
+   * property.
+   */
   readonly steps: number;
   readonly actions: readonly CheckAction[];
   /** The servers that have decided after these actions, with the leader that each has chosen. */
@@ -64,7 +69,7 @@ export interface CheckDocument {
   readonly seed?: number;
   /** The number of state transitions that the check tried. */
   readonly edges: number;
-  /** How far the check got from the initial state, as a number of actions. */
+  /** The depth that the search reached: the number of actions from the initial state. */
   readonly depth: number;
   /** True if every state within the bounds was visited. If false, the check may have missed violations. */
   readonly complete: boolean;

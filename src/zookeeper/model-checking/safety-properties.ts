@@ -2,12 +2,12 @@ import type { ServerData, ServerEntry } from "./deduplicate-server-states.ts";
 import type { ElectionStart } from "./find-election-to-check.ts";
 import { type PropertyName, propertyNames } from "./result-types.ts";
 
-/** Returns the bit flag that marks a state as violating this property. */
+/** Returns the bit flag that means "this property is violated". */
 export function violationLabel(property: PropertyName): number {
   return 1 << propertyNames.indexOf(property);
 }
 
-/** Returns the bit flag that marks a state in which the server with this index is LEADING. */
+/** Returns the bit flag that means "the server with this index is LEADING". */
 export function winnerLabel(server: number): number {
   return 1 << (propertyNames.length + server);
 }
@@ -15,9 +15,10 @@ export function winnerLabel(server: number): number {
 const [disagreement, twoLeaders, staleLeader] = propertyNames.map(violationLabel) as [number, number, number];
 
 /**
- * Creates a function that returns a state's "labels": bit flags for its LEADING servers and its violated properties.
+ * Creates a function that inspects a cluster state. It returns bit flags that say who is LEADING and which properties
+ * are violated.
  *
- * A leader from an earlier election is ignored. The function shares no code with the election that it checks.
+ * A leader from an earlier election is ignored. To be an independent check, it does not use the election's own code.
  */
 export function createLabeller(
   { servers, absent, isQuorum }: ElectionStart,
@@ -30,8 +31,8 @@ export function createLabeller(
     }));
     return isQuorum([...running, ...absent].filter(({ data }) => !isNewer(data, leader)).map(({ sid }) => sid));
   };
-  // Find the servers whose data on disk is already at least as new as a quorum's. They can never violate `best-vote`,
-  // because a restart never makes another server's data newer.
+  // Shortcut: if a server's disk is at least as up to date as a quorum, it can never violate `best-vote`. No server
+  // gets newer data during the election.
   const atStart = [...servers.map(({ state, data }) => ({ sid: state.self.sid, data })), ...absent];
   const alwaysPasses = servers.map(({ dataOnDisk }) =>
     isQuorum(atStart.filter(({ data }) => !isNewer(data, dataOnDisk)).map(({ sid }) => sid)),

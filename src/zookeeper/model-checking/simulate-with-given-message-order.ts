@@ -22,9 +22,9 @@ interface Message {
 }
 
 /**
- * Simulates a scenario up to an election, then lets the `schedule` callback deliver messages and fire timers.
- * Afterwards, the simulation runs normally until the cluster is stable. Later scenario steps are skipped, apart from
- * some `start` steps.
+ * Simulates a scenario, but lets the `schedule` callback control the messages and timers of one election. The
+ * simulation then runs normally until the cluster is stable. Of the later scenario steps, only `start` steps may still
+ * run.
  *
  * @returns the trace, the steps that were performed, and the value that `schedule` returned
  */
@@ -45,7 +45,8 @@ export function runWithManualElection<Value>(
     values.push(schedule(election));
     election.deliverRemaining();
   };
-  // Keep the later `start` steps. In a scenario with an initial leader, their servers would otherwise be up at once.
+  // Keep the later `start` steps. In a scenario with an initial leader, a server without a `start` step runs from the
+  // beginning.
   const lateStarts = cluster.steps
     .slice(position.step + 1)
     .flatMap(({ action }) => (action.kind === "start" && cluster.leader !== null ? [{ action }] : []));

@@ -36,11 +36,10 @@ export class RoundLogBuilder {
   readonly #progress = new Map<number, ServerProgress>();
   readonly #sections: Section[] = [];
   /**
-   * The output section (a scenario step or election) that shows each server's Zab events, by sid. The events stay in
-   * the section where discovery began, even if another election starts meanwhile.
+   * The election under which each server's Zab phases are shown, by sid. It stays the same even if another election
+   * starts meanwhile.
    */
   readonly #homes = new Map<number, NumberedSection>();
-  /** The sids of the leaders that are serving. */
   readonly #served = new Set<number>();
   #opened = 0;
   #section: Section;
@@ -112,7 +111,7 @@ export class RoundLogBuilder {
         if (line.repeats !== undefined) this.#section.repeats = line.repeats;
         break;
     }
-    // Track transactions last: if this event begins a new scenario step or election, its changes belong there.
+    // Do this last: if this event starts a new scenario step or election, its transactions belong to the new one.
     this.#history.add(line);
   }
 
@@ -151,8 +150,8 @@ export class RoundLogBuilder {
   }
 
   /**
-   * Decides under which election a server's Zab events are shown: normally under its leader's election. If the leader
-   * already serves, they are shown under the current one.
+   * Chooses under which election to show a server's Zab phases. Normally this is its leader's election. For a server
+   * that joins a serving leader, it is the current election.
    */
   #begin(sid: number, leader: number): void {
     const leaderSection = sid === leader || this.#served.has(leader) ? undefined : this.#homes.get(leader);
@@ -160,8 +159,8 @@ export class RoundLogBuilder {
   }
 
   /**
-   * If the leader's Zab events are shown under a later election than this server's, shows the server's next events
-   * there too.
+   * Keeps a follower next to its leader in the output. If the leader is shown under a later election, the follower
+   * moves there.
    */
   #follow(sid: number, leader: number): void {
     const [own, leaderSection] = [this.#homes.get(sid), this.#homes.get(leader)];
@@ -208,15 +207,17 @@ export class RoundLogBuilder {
   }
 
   /**
-   * Checks whether a server is LOOKING again after deciding in the current election. Only for real logs, where
-   * elections can overlap.
+   * Checks whether a server has already decided in the current election, and is now starting another. Always false for
+   * a simulation.
    */
   #looksAgain({ sid }: StateEvent): boolean {
     if (this.#header.source !== "log") return false;
     return this.#section.decisions.some((decision) => decision.sid === sid);
   }
 
-  /** Starts a new section of the output at a leader's crash. Other servers that crashed just before move to it too. */
+  /**
+   * Starts a new section of the output when a leader crashes. Crashes just before it are moved into the new section.
+   */
   #openCrash(event: StateEvent): void {
     const { crashed, decisions } = this.#section;
     const since = Math.max(event.t - simultaneousCrashMs, ...decisions.map(({ t }) => t));

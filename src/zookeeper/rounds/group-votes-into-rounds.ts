@@ -1,6 +1,6 @@
 import type { Round, Row } from "./voting-round-types.ts";
 
-/** Groups the servers' vote table rows by round. The final rounds, in which no vote changes, are merged into one. */
+/** Groups table rows (one per server and round) by round. All rounds after the last vote change are merged into one. */
 export function groupIntoRounds(rows: Row[]): Round[] {
   const lastCast = Math.max(0, ...rows.filter((row) => row.cast).map((row) => row.round));
   const rounds = new Map<number, Row[]>();
@@ -19,7 +19,7 @@ export function groupIntoRounds(rows: Row[]): Round[] {
     }));
 }
 
-/** Merges each server's vote table rows into a single new row. The rows must be in time order. */
+/** Merges the table rows of several rounds into one new row per server. The rows must be in time order. */
 export function mergeRows(rows: readonly Row[]): Row[] {
   const merged: Row[] = [];
   for (const { castBefore, heard, reached, ...row } of rows) {

@@ -4,8 +4,8 @@ import { compareZxids, firstOfEpoch } from "../../zxid.ts";
 import { ZxidSet } from "./set-of-transaction-ids.ts";
 
 /**
- * Returns the zxids on each server's disk when the trace begins. By default, that is everything up to its last zxid. If
- * the scenario lists its `log`, it is that log and the snapshot before it.
+ * Returns the zxids on each server's disk when the trace begins. A server has everything up to its last zxid, unless
+ * the scenario gives it a `log`. Then it has that log and its snapshot.
  */
 export function buildInitialDisks({ servers }: TraceCluster): Map<number, ZxidSet> {
   return new Map(servers.map((server) => [server.sid, initialDisk(server)]));
@@ -39,8 +39,8 @@ export function findInitialUncommitted(cluster: TraceCluster, disks: ReadonlyMap
 }
 
 /**
- * Splits all zxids into ranges that each server has either completely or not at all. Example: disks with 1-5 and 1-8
- * give 1-5 and 6-8.
+ * Splits the zxids into ranges, so that no server has only part of a range. Example: disks with 1-5 and 1-8 give 1-5
+ * and 6-8.
  */
 function splitIntoSharedRanges(disks: ReadonlyMap<number, ZxidSet>): ZxidRange[] {
   const ranges = [...disks.values()].flatMap((disk) => disk.ranges);
@@ -74,10 +74,10 @@ export function findInitialCommitPoint(
 }
 
 /**
- * A write made before the trace began may have been committed, although the trace shows no commit. The evidence:
- * - `quorum`: a quorum had the write
- * - `observer`: an observer had the write, and observers receive only committed writes
- * - `members`: a quorum of the non-empty servers had the write; the empty ones may have been added later
+ * Why a write may have been committed before the trace began:
+ * - `quorum`: a quorum had the write.
+ * - `observer`: an observer had the write, and observers receive only committed writes.
+ * - `members`: a quorum had the write, if empty servers are ignored. They may have been added later.
  */
 export type PossibleConfirmation = "quorum" | "observer" | "members";
 

@@ -1,10 +1,10 @@
 import type { ReceiveEvent, ServerState, TallyEvent, Vote, VoteEvent } from "../../trace/format/events.ts";
 import type { Proposal, Row } from "./voting-round-types.ts";
 
-/** Called for each vote or notification that is dropped to keep the vote tables of a large ensemble small. */
+/** Called for each vote or notification that is dropped to save memory in a large ensemble. */
 export type OnDiscard = (event: VoteEvent | ReceiveEvent) => void;
 
-/** Tracks one server's election state while a trace is read, and builds its rows of the vote tables, one per round. */
+/** Follows one server through a trace, and builds one table row for each round of voting. */
 export class ServerProgress {
   readonly sid: number;
   state: ServerState;
@@ -18,7 +18,7 @@ export class ServerProgress {
   #rows: Row[] = [];
   /** The voting rounds in which the server has voted during the current scenario step or election. */
   readonly #castRounds = new Set<number>();
-  /** The round of the vote table that shows the server's latest vote. */
+  /** The round in which the server's latest vote is shown. */
   #castIn = 1;
 
   readonly #onDiscard: OnDiscard | undefined;
@@ -33,7 +33,7 @@ export class ServerProgress {
     return { sid: this.sid, electionEpoch: this.#electionEpoch, vote: this.#vote, tally: this.#tally };
   }
 
-  /** Returns the server's vote table rows and clears them, ready for the next scenario step or election. */
+  /** Returns this server's table rows, one per round, and starts afresh for the next scenario step or election. */
   takeRows(): Row[] {
     const rows = this.#rows;
     this.#rows = [];
@@ -91,10 +91,10 @@ export class ServerProgress {
   }
 
   /**
-   * Records a notification from another server in this server's vote table row.
+   * Adds a received notification to this server's table row for the right round.
    *
    * @param ofThisSection true if the sender cast the vote during the current scenario step or election
-   * @param keepsAll if false, the notification is only counted, unless it made the server change its vote or join a leader
+   * @param keepsAll false to store only a notification that made the server change its vote or join a leader
    */
   hear(event: ReceiveEvent, ofThisSection: boolean, keepsAll: boolean): void {
     const row = this.#row(this.#roundOf(event, ofThisSection));
@@ -108,10 +108,10 @@ export class ServerProgress {
   }
 
   /**
-   * Returns the round of the vote table that shows a received notification:
-   * - normally, the round after the sender cast the vote
-   * - round 2, if the vote was cast in an earlier scenario step
-   * - the round after the receiver's latest vote, if the sender has already decided
+   * Returns the round in which to show a received notification. A vote cast in round n is normally shown in round n +
+   * 1.
+   * - A vote from an earlier scenario step is shown in round 2.
+   * - A reply from a server that has decided is shown one round after the receiver's latest vote.
    */
   #roundOf(event: ReceiveEvent, ofThisSection: boolean): number {
     const casts = event.outcome === "adopted" || (event.by === "electionEpoch" && event.rule !== undefined);
@@ -121,8 +121,8 @@ export class ServerProgress {
   }
 
   /**
-   * Returns the server's vote table row for a round, creating it if needed. If the server is past that round, returns
-   * its latest row.
+   * Returns this server's table row for a round, creating it if needed. For an earlier round, returns the latest row
+   * instead.
    */
   #row(round: number): Row {
     const last = this.#rows.at(-1);

@@ -56,7 +56,7 @@ export function toValidRanges(ranges: readonly ZxidRange[] = []): ZxidRange[] {
   return ranges.filter(([first, last]) => first !== undefined && last !== undefined && first <= last);
 }
 
-/** Returns the last `count` zxids up to `last`, as a range. The range never reaches into an earlier epoch. */
+/** Returns the range of `count` zxids that ends at `last`. It is shorter if the epoch has fewer zxids. */
 export function rangeOf(last: bigint, count: number): ZxidRange {
   const least = firstOfEpoch(last);
   const first = last - BigInt(count) + 1n;

@@ -15,8 +15,8 @@ interface Entry {
 type Holders = (range: ZxidRange) => number[];
 
 /**
- * Tracks what happens to each batch of transactions (a zxid range proposed together), in zxid order. A batch is split
- * when an event affects only some of its transactions.
+ * Tracks whether transactions are committed or lost. Transactions that were proposed together are stored as one batch.
+ * A batch is split if only part of it changes.
  */
 export class Batches {
   readonly #entries: Entry[] = [];
@@ -76,8 +76,8 @@ export class Batches {
   }
 
   /**
-   * Decides the fate of uncommitted transactions when a leader starts serving. Those that the leader has are committed.
-   * The rest are lost if they are from an earlier epoch.
+   * Called when a new leader starts serving. Commits the uncommitted transactions that the leader has. Those that it
+   * lacks are lost, if they are from an earlier epoch.
    */
   settle(event: PhaseEvent, epoch: number, has: (range: ZxidRange) => boolean): void {
     for (const entry of this.#open) {
@@ -88,8 +88,8 @@ export class Batches {
   }
 
   /**
-   * Marks committed transactions as lost if the new leader lacks them. Searches backwards and stops at the first one
-   * that the leader has, since it then has all older ones.
+   * Marks committed transactions as lost if the new leader lacks them. Searches from newest to oldest, and stops at the
+   * first one that the leader has.
    */
   #undo(event: PhaseEvent, epoch: number, has: (range: ZxidRange) => boolean): void {
     for (let at = this.#entries.length - 1; at >= 0; at--) {

@@ -7,16 +7,19 @@ export interface Batch {
    * The proposal event. Undefined if the transactions predate the trace, or if the trace does not show their proposal.
    */
   readonly proposed: ProposeEvent | undefined;
-  /** The sids of the servers that currently have the batch in their log, in ascending order. */
+  /** The sids of the servers that currently have these transactions in their log, in ascending order. */
   readonly servers: readonly number[];
   /**
    * The sids of the servers that have these transactions in their data tree but not in their log. This happens if a
    * TRUNC removes transactions that a snapshot already contains.
    */
   readonly inTree: readonly number[];
-  /** The synchronization events in which a server discarded the batch. */
+  /** The synchronization events in which a server discarded these transactions. */
   readonly dropped: readonly PhaseEvent[];
-  /** The event that committed the batch: a quorum logged it, or a leader that had it began to serve. */
+  /**
+   * The event that committed these transactions. Either a quorum logged them, or a new leader started serving with
+   * them.
+   */
   readonly committed: CommitEvent | PhaseEvent | undefined;
   /**
    * The event in which these transactions were lost: a newer leader started serving without them. Even committed

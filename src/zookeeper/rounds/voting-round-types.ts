@@ -24,8 +24,8 @@ import type { LogPosition } from "./zxid-and-epoch-tracker.ts";
 export interface ReceivedVote {
   readonly event: ReceiveEvent;
   /**
-   * The receiver's vote that the notification had to beat. This is its current vote, or its initial vote if the
-   * notification had a newer electionEpoch.
+   * The receiver's vote that the notification had to beat. Normally its current vote, but its initial vote if the
+   * sender is in a newer election.
    */
   readonly against: Vote | null;
 }
@@ -46,8 +46,8 @@ export interface Row {
   /** The votes that the server cast in this round before its last one. Empty for a large ensemble. */
   readonly castBefore: VoteEvent[];
   /**
-   * The notifications that the server handled in this round, in order. For a large ensemble, only the last one that
-   * changed its vote or made it join a leader.
+   * The notifications that the server handled in this round, in order. To save memory, a large ensemble keeps only the
+   * last one that the server acted on.
    */
   readonly heard: ReceivedVote[];
   /** The number of notifications from other servers that the server handled. */
@@ -63,7 +63,7 @@ export interface Round {
   readonly round: number;
   /** What each server did in this round of the election, sorted by sid. */
   readonly rows: Row[];
-  /** True if any server cast a vote in this round. In the last round, votes are only counted. */
+  /** True if any server cast a vote in this round. False if the servers only counted the votes of earlier rounds. */
   readonly casts: boolean;
 }
 
@@ -93,7 +93,7 @@ export interface Section {
   /** The timestamp of the first log line of this election, as written in the log. Only in traces made from logs. */
   at: string | undefined;
   end: number;
-  /** The length of one cycle, in ms, if the same events repeat forever in this scenario step. */
+  /** Set if this scenario step repeats the same events forever: the length of one repetition, in ms. */
   repeats?: number;
   /** The events in which servers became LOOKING, in order. */
   readonly looking: StateEvent[];
@@ -132,5 +132,8 @@ export interface RoundLog {
   readonly result: ResultEvent;
 }
 
-/** In logs, crashes within this many ms count as simultaneous, because other servers notice them at different times. */
+/**
+ * In real logs, crashes within this many ms count as simultaneous. Crashes that happen together may be noticed at
+ * different times.
+ */
 export const simultaneousCrashMs = 1000;

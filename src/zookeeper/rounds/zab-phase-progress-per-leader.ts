@@ -9,15 +9,12 @@ export interface AttemptMember {
   accepted: EpochEvent | undefined;
   refused: RefuseEvent | undefined;
   synchronization: PhaseEvent | undefined;
-  /** The event in which the server wrote the new epoch to currentEpoch, which acknowledges NEWLEADER. */
+  /** The event in which the server wrote the new epoch to currentEpoch and acknowledged NEWLEADER. */
   acknowledged: EpochEvent | undefined;
   broadcast: PhaseEvent | undefined;
 }
 
-/**
- * An elected leader's attempt to synchronize its followers and start serving. Also used for followers that join a
- * leader that already serves.
- */
+/** One attempt by a leader to synchronize its followers, either after its election or when they join later. */
 export interface LeaderAttempt {
   readonly leader: number;
   /** The servers that took part in the leader's attempt to establish its epoch, sorted by sid. */
@@ -43,9 +40,9 @@ export function findLeaderAttempts({ phases, epochs, refusals }: Section): Leade
 }
 
 /**
- * Returns a server's progress through the Zab phases under this leader, creating the entry if needed.
+ * Finds or creates the record of a server's Zab phases under this leader.
  *
- * @param begins true if the server is entering discovery; doing so a second time starts a new attempt
+ * @param begins true if the server is entering discovery; a second discovery starts a new attempt
  */
 function memberOf(attempts: LeaderAttempt[], leader: number, sid: number, begins: boolean): AttemptMember {
   const known = attempts.findLast((attempt) => attempt.leader === leader && (begins || has(attempt, sid)));
@@ -56,7 +53,8 @@ function memberOf(attempts: LeaderAttempt[], leader: number, sid: number, begins
 }
 
 /**
- * Returns a server's progress through the Zab phases, in the attempt to join this leader that was running at time `t`.
+ * Returns the record of a server's Zab phases under this leader. If it tried to join several times, picks the attempt
+ * at time `t`.
  */
 function memberAt(attempts: LeaderAttempt[], leader: number, sid: number, t: number): AttemptMember {
   const members = attempts

@@ -20,10 +20,7 @@ import type { Batch } from "./transactions-proposed-together.ts";
 
 /** A server's last zxid, acceptedEpoch and currentEpoch at some point in a trace. */
 export interface LogPosition {
-  /**
-   * The server's last zxid. After an election, it can be the start of the new epoch, such as 0x200000000. That happens
-   * on the leader and after a SNAP.
-   */
+  /** The server's last zxid. On a new leader or after a SNAP, it can be the start of an epoch, such as 0x200000000. */
   readonly lastZxid: bigint;
   readonly acceptedEpoch: number;
   readonly currentEpoch: number;
@@ -52,7 +49,7 @@ export class HistoryTracker {
   readonly #batches: Batches;
   /** The synchronization event of each learner that has not yet written the leader's data to disk, by sid. */
   readonly #pending = new Map<number, PhaseEvent>();
-  /** The event in which the leader with the highest epoch so far began to serve. */
+  /** The event in which the newest leader (by epoch) began to serve. */
   #latest: PhaseEvent | undefined = undefined;
   /** The zxid up to which all transactions are committed. */
   #committedUpTo: bigint;
@@ -154,8 +151,7 @@ export class HistoryTracker {
   /** Cancels a server's pending synchronization when it crashes or starts a new election. */
   #cancelSync({ sid, to, zxid }: StateEvent): void {
     if (to !== "LOOKING" && to !== "DOWN") return;
-    // A zxid in the event means that the server crashed while synchronizing. It had saved the leader's data up to that
-    // zxid.
+    // If the event has a zxid, the server crashed while synchronizing. It had saved the leader's data up to that zxid.
     if (zxid !== undefined) {
       this.#completeSync(sid);
       this.#disks.set(sid, this.#disk(sid).upTo(zxid));
@@ -173,7 +169,8 @@ export class HistoryTracker {
 
   #wroteEpoch({ sid, file, epoch }: EpochEvent): void {
     this.#note(sid, { [file]: epoch });
-    // A learner writes its log before its currentEpoch (Learner.syncWithLeader, NEWLEADER).
+    // A learner writes currentEpoch only after saving the leader's data, so that data is now on disk
+    // (Learner.syncWithLeader, NEWLEADER).
     if (file === "currentEpoch") this.#completeSync(sid);
   }
 
@@ -272,7 +269,7 @@ export class HistoryTracker {
       const first = epochOf(own) === epochOf(last) ? own + 1n : firstOfEpoch(last);
       const wiped = this.#wiped.filter((sid) => !this.#disk(sid).has([last, last]));
       if (wiped.length > 0) this.#losses.push({ event, range: [first, last], wiped: sortUnique(wiped) });
-      // `Batches` already records lost transactions that were committed during the trace. Record only older ones here.
+      // Record the loss only if the commit came before the trace began. `#batches` handles later commits.
       else if (last <= this.#committedAtFirst) this.#losses.push({ event, range: [first, last], wiped: [] });
     }
     this.#committedUpTo = own;
@@ -305,8 +302,7 @@ export class HistoryTracker {
     if (range[0] > range[1]) return;
     const shown = this.#batches.commit(range, event);
     if (shown) return;
-    // The trace shows the commit but not the proposal. Add the transactions to the logs of the servers that
-    // acknowledged.
+    // The trace shows the commit but not the proposal. The servers that acknowledged must have logged the transactions.
     this.#batches.propose(range, undefined, undefined);
     this.#batches.commit(range, event);
     for (const sid of event.servers) {

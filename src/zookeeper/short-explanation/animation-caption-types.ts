@@ -47,5 +47,5 @@ export type CaptionClaim =
       readonly rivals: readonly number[];
     };
 
-/** A caption and the trace lines that prove it. It describes the moment after the last of those lines. */
+/** A caption and the trace lines that prove it. The caption describes the state after the last of these lines. */
 export type CaptionStatement = CaptionClaim & Proven;

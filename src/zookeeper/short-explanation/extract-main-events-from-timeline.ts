@@ -1,6 +1,4 @@
-/**
- * Turns a trace's timeline into the items of the short explanation's "What happened" list, in the order of the events.
- */
+/** Builds the short explanation's "What happened" list from the events of a trace. */
 
 import { isBetterVote } from "../../trace/cluster/compare-votes.ts";
 import { supportOf } from "../../trace/cluster/count-votes-toward-quorum.ts";
@@ -31,16 +29,16 @@ class StepNarrator {
   readonly #timeline: Timeline;
   readonly #view: ZooKeeperView;
   readonly #changes: VoteChanges;
-  /**
-   * Each leader's period of leadership, stored under two event indexes: when it became LEADING and when it began
-   * serving.
-   */
+  /** The periods of leadership. Each is stored under two event indexes: becoming LEADING, and starting to serve. */
   readonly #terms = new Map<number, LeaderTerm>();
   readonly #overlaps: ReadonlyMap<number, LeaderOverlap>;
   /** Each server's latest count of supporters for its current vote, by sid. */
   readonly #tallies = new Map<number, Occurrence<TallyEvent>>();
   readonly #quorums = new Map<number, Occurrence<TallyEvent>>();
-  /** The "S1 is LOOKING" item of each server that has not voted yet, by sid. Its first vote is added to that item. */
+  /**
+   * The line "S1 is LOOKING" for each server that has not voted yet, by sid. The server's first vote is added to it
+   * later.
+   */
   readonly #looking = new Map<number, DraftItem<"looking">>();
   /** The servers that change their state anywhere in the trace. */
   readonly #sidsWithStateEvents: ReadonlySet<number>;
@@ -97,7 +95,7 @@ class StepNarrator {
     }
   }
 
-  /** Adds an item to the "What happened" list, after any vote changes that are still waiting to be listed. */
+  /** Adds an item to the "What happened" list. Earlier vote changes are listed first. */
   #addItem<Claim extends StepClaim>(claim: Claim, first: Occurrence, lines?: readonly number[]) {
     this.#changes.flush(this.#list);
     return this.#list.add(claim, first, lines);
@@ -209,7 +207,7 @@ class StepNarrator {
   #decide(occurrence: Occurrence<DecideEvent>, segment: ZooKeeperSegment): void {
     const { sid, leader, via } = occurrence.event;
     if (sid === leader) return;
-    // Check whether the server became an observer. Its `state` event is at index + 1, so read the state at index + 2.
+    // Check whether the server became an observer. The next event is its state change, so look just after that event.
     const observes = this.#timeline.stateAt(sid, occurrence.index + 2) === "OBSERVING";
     if (via === "joined") {
       this.#addOrMergeItem({ kind: "joins", sids: [sid], leader, observes }, occurrence);
@@ -224,23 +222,22 @@ class StepNarrator {
   }
 
   /**
-   * Checks whether a follower's chosen leader becomes LEADING within 100 ms. The follower is then listed with that
-   * election instead of separately.
+   * Checks whether the leader that a follower chose becomes LEADING within 100 ms. If so, the explanation describes
+   * both in one line.
    */
   #isAboutToLead({ event: { sid, leader, t }, index }: Occurrence<DecideEvent>, { to }: ZooKeeperSegment): boolean {
     const term = this.#timeline.terms.find((one) => one.sid === leader && one.began && one.began.index > index);
     if (!term?.began || term.began.index >= to || term.began.event.t - t > mergeWindowMs) return false;
     const isFollowing = this.#timeline.leaderOf(sid, term.began.index) === leader;
     if (!isFollowing || !findElectingDecision(term, this.#timeline)) return false;
-    // List the buffered vote changes now, because the follower's state change would discard its own. In a large
-    // ensemble, do this only for the first follower.
+    // List the pending vote changes now, before the follower's state change discards its vote. In a large ensemble, do
+    // this only for the first follower.
     if (!this.#isLarge || this.#list.statements.at(-1)?.kind !== "vote-changed") this.#changes.flush(this.#list);
     return true;
   }
 
   /**
-   * If the "What happened" list ends with the election of this follower's leader, adds the follower there and returns
-   * true.
+   * Adds a follower to the latest "What happened" item, if that item is its leader's election. Returns true if it did.
    */
   #addFollower({ event, line }: Occurrence<DecideEvent>): boolean {
     if (this.#isLarge) this.#changes.reset(event.sid);
@@ -278,8 +275,7 @@ class StepNarrator {
   #finish(segment: ZooKeeperSegment): void {
     const { to, end, settled, events } = segment;
     const isLast = to === this.#timeline.end;
-    // An outage may end exactly at the boundary between two scenario steps. List it under this step only if an event of
-    // this step ended it.
+    // An outage may end exactly when the next scenario step begins. List it under the step whose event ended it.
     const lastT = events.findLast(({ type }) => type === "phase" || type === "decide")?.t;
     this.#endOutages(to, segment, (ended) => isLast || ended < end || ended === lastT);
     this.#changes.flush(this.#list);

@@ -11,8 +11,8 @@ import type { StepClaim } from "./main-event-types.ts";
 const sameElectionMs = 1000;
 
 /**
- * Returns the `decide` event in which a leader won, or undefined if the trace shows no votes for it. If the leader's
- * log is missing, uses a follower's event instead.
+ * Returns the `decide` event in which a leader won. If the leader's log is missing, uses a follower's event. Undefined
+ * if the trace shows no votes.
  */
 export function findElectingDecision(term: LeaderTerm, { view }: Timeline): Occurrence<DecideEvent> | undefined {
   const { sid, began, decision } = term;
@@ -26,7 +26,7 @@ export function findElectingDecision(term: LeaderTerm, { view }: Timeline): Occu
 /**
  * Describes how a leader was elected: its voters, its quorum and its followers.
  *
- * @param moment the index of the trace event before which the followers are counted
+ * @param moment an event index; the followers are listed as they were just before that event
  */
 export function describeElection(
   decision: Occurrence<DecideEvent>,

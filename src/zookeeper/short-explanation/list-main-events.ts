@@ -3,7 +3,7 @@ import type { Timeline } from "../timeline/build-election-timeline.ts";
 import { narrateSteps } from "./extract-main-events-from-timeline.ts";
 import type { StepStatement } from "./main-event-types.ts";
 
-/** Returns the items of the short explanation's "What happened" list, in order, without endless repetitions. */
+/** Returns the short explanation's "What happened" list. Events that repeat forever are listed only once. */
 export function describeWhatHappened(timeline: Timeline): StepStatement[] {
   return addQuorumSize(dropRepetitions(narrateSteps(timeline)), timeline);
 }
@@ -60,7 +60,7 @@ function dropRepetitions(statements: readonly StepStatement[]): StepStatement[] 
   });
 }
 
-/** Inserts an item that gives the quorum size into the "What happened" list, after the first votes. */
+/** Inserts a line such as "A quorum is 3 of 5 votes" into the "What happened" list, after the first votes. */
 function addQuorumSize(statements: StepStatement[], { view }: Timeline): StepStatement[] {
   const first = statements.findIndex((one) => one.kind === "looking" && one.votes.length > 0);
   const statement = statements[first];

@@ -8,8 +8,8 @@ import type { Outage } from "../../trace/trackers/outages.ts";
 import type { Proven } from "../explanation-types/references-to-trace-lines.ts";
 
 /**
- * Why a server changed its vote: the field in which the new vote is better. "restart" means that a new election made
- * the server go back to a worse vote.
+ * Why a server changed its vote. Example: "zxid" if the new vote has a higher zxid. "restart" means that it joined a
+ * new election and went back to a worse vote.
  */
 export type VoteRule = "peerEpoch" | "zxid" | "sid" | "restart";
 
@@ -31,18 +31,16 @@ export type StepClaim =
       readonly silent: readonly number[];
     }
   | { readonly kind: "quorum-size"; readonly support: Support }
-  /** Servers have changed their vote to `vote`. Intermediate votes are left out. */
+  /** Servers changed their vote to `vote`. If a server changed it several times, only the last change is listed. */
   | {
       readonly kind: "vote-changed";
       readonly sids: readonly number[];
       readonly vote: Vote;
-      /** The servers' previous votes, as last mentioned in the explanation. Empty if none was mentioned. */
+      /** The votes that these servers had when the explanation last mentioned them. Empty if it never did. */
       readonly was: readonly Vote[];
       /** Why the new vote replaced the previous one. Undefined for a first or unchanged vote. */
       readonly rule: VoteRule | undefined;
-      /**
-       * Set if the servers changed their vote because they joined a newer election: the electionEpoch of that election.
-       */
+      /** The electionEpoch of the newer election that these servers joined, if they joined one. */
       readonly newerElection: number | undefined;
     }
   /** A summary of vote changes that are too many to list. */
@@ -61,7 +59,7 @@ export type StepClaim =
       readonly via: "quorum" | "joined";
       readonly voters: readonly number[];
       readonly support: Support;
-      /** The servers that had already changed their vote when their old vote for the leader was counted. */
+      /** The servers that the leader counted as supporters, although they had already changed their vote. */
       readonly outdated: readonly number[];
       readonly followers: readonly number[];
     }
@@ -88,14 +86,14 @@ export type StepClaim =
    * Servers are still LOOKING at the end of a scenario step. `support` is the highest vote count that any of them has.
    */
   | { readonly kind: "no-quorum"; readonly sids: readonly number[]; readonly support: Support }
-  /** Servers go down, other than by a `fail` step of the scenario. */
+  /** Servers go down. Not used for a `fail` step of the scenario, which is already listed. */
   | {
       readonly kind: "down";
       readonly sids: readonly number[];
       readonly reason: StateReason;
       readonly wasLeading: boolean;
     }
-  /** The logs show servers in a state, but not how they reached it. */
+  /** The logs show that servers are, for example, FOLLOWING, but not how they got there. */
   | { readonly kind: "seen"; readonly sids: readonly number[]; readonly state: PeerState }
   | { readonly kind: "members"; readonly sids: readonly number[] }
   /** A server becomes the leader through a reconfiguration. */
@@ -104,8 +102,8 @@ export type StepClaim =
   | { readonly kind: "repeats"; readonly ms: number };
 
 /**
- * Several servers are LEADING at the same time, for `ms` milliseconds. `isOver` is false if they still are when the
- * trace ends.
+ * Several servers are LEADING at the same time, for `ms` milliseconds. `isOver` is false if this lasts until the trace
+ * ends.
  */
 export interface TwoLeadersClaim {
   readonly kind: "two-leaders";

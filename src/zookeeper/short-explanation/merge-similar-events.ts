@@ -35,8 +35,8 @@ export class StatementList {
   }
 
   /**
-   * Finds a recent item of the "What happened" list that this server's event can be merged into. Never looks back past
-   * an item of another kind or about this server.
+   * Finds a recent "What happened" item that says the same about other servers, so that this server can be added. To
+   * keep events in order, it never looks past a different kind of item, or one that names this server.
    */
   findMergeTarget<Kind extends StepClaim["kind"]>(
     kind: Kind,

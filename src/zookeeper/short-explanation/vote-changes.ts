@@ -12,7 +12,7 @@ const maxGroups = 5;
 /** Buffers vote changes for the "What happened" list, so that only each server's latest vote is listed. */
 export class VoteChanges {
   readonly #view: ZooKeeperView;
-  /** The event index of each server's latest vote that has not been listed yet, by sid. */
+  /** Each server's latest vote that is still waiting to be listed, as an event index, by sid. */
   readonly #pending = new Map<number, number>();
   /** Each server's vote as last shown in the "What happened" list, by sid. */
   readonly #lastListed = new Map<number, Vote>();
@@ -29,7 +29,7 @@ export class VoteChanges {
   }
 
   /**
-   * Discards a server's buffered vote change.
+   * Discards a server's vote change that is waiting to be listed.
    *
    * @param vote the server's vote that was just listed; omit it if the server no longer has a vote
    */

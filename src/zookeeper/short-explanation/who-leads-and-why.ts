@@ -21,7 +21,8 @@ export type AnswerClaim =
       readonly isContested: boolean;
     }
   /**
-   * Why the leader won. `by` is the vote field that decided. `tied` lists the servers with the winner's epoch and zxid.
+   * Why the leader won. `by` is the deciding vote field. `tied` lists the servers with the same epoch and zxid as the
+   * winner.
    */
   | {
       readonly kind: "won-by";
@@ -70,8 +71,8 @@ export type AnswerStatement = AnswerClaim & Proven;
 const overdueMs = 2000;
 
 /**
- * Returns the opening lines of the short explanation: who leads and why, or why no server does. Also reports two
- * leaders at once, and puts that first if both still lead.
+ * Returns the opening lines of the short explanation: who leads and why, or why no server does. Adds a note if two
+ * servers were LEADING at once.
  */
 export function describeAnswer(answer: Answer, timeline: Timeline): AnswerStatement[] {
   const { events } = answer;
@@ -83,7 +84,8 @@ export function describeAnswer(answer: Answer, timeline: Timeline): AnswerStatem
 }
 
 /**
- * Reports past periods in which several servers were LEADING at once. Names only the servers that overlapped longest.
+ * Reports that several servers were once LEADING together. If different groups did so, names the group with the longest
+ * total time.
  */
 function summarizeEndedOverlaps({ overlaps }: Timeline): AnswerStatement[] {
   const totals = new Map<string, TwoLeadersClaim & Proven>();
@@ -136,7 +138,7 @@ function describeNoLeader(
   const { view, outcome, end } = timeline;
   const { header, result } = view.trace;
   if (!result) return [{ kind: "leader-unknown", why: "cut" }];
-  // Check whether the logs contain no votes, apart from observers' votes, which name no leader.
+  // Check whether the logs contain no real votes. An observer's vote names no leader, so it does not count.
   if (header.source === "log" && view.ofType("vote").every(({ event }) => event.vote.leader === null)) {
     return [{ kind: "leader-unknown", why: "no-votes" }, ...describeLastStates(timeline)];
   }

@@ -29,7 +29,7 @@ export interface LossReason {
     /** The server is still LOOKING at the end of the trace. */
     | "looking";
   /**
-   * A vote field in which this server beat the winner, yet still lost. Example: it has a higher sid but an older zxid.
+   * A vote field in which the loser was better than the winner. Example: "sid" if it had a higher sid but a lower zxid.
    */
   readonly ahead: "zxid" | "sid" | undefined;
   /** The field in which the server's vote was better than the winner's. Set only if the vote arrived too late. */
@@ -39,7 +39,7 @@ export interface LossReason {
    * late.
    */
   readonly latency: Loss["latency"] | undefined;
-  /** True if the server's vote came too late, although it was cast before the winner became LOOKING. */
+  /** True if the server lost because it voted too early, before the winner became LOOKING. */
   readonly isEarly: boolean;
   /**
    * The number of voters on the server's side of a partition, and the number needed. Set only if that side has no
@@ -126,8 +126,8 @@ function findCriterion(
 
 function findBetterField(own: Vote, winner: Vote): LossReason["better"] {
   const field = firstDifference(own, winner);
-  // If the server's zxid is from a later epoch than the winning vote, the server got those writes from the winner. They
-  // do not make its vote better.
+  // A zxid from a later epoch does not count as better. The server got those writes from the winner, after the
+  // election.
   const isFromLaterEpoch = field === "zxid" && epochOf(winner.zxid) < epochOf(own.zxid);
   return field === "equal" || isFromLaterEpoch || !isBetterVote(own, winner) ? undefined : field;
 }

@@ -25,7 +25,7 @@ export interface ConnectionToLeader extends ConnectionSide {
 
 /** The connection state of a server that has decided to lead or to follow. */
 export interface RoleConnections {
-  /** When the server decided to lead or follow, in virtual ms. A leader resets it at each new Zab stage. */
+  /** When the server decided to lead or follow, in virtual ms. For a leader, when its current Zab stage began. */
   since: number;
   /** If this server is a learner, its end of the connection to the leader. Null until it has connected. */
   leader: ConnectionToLeader | null;

@@ -10,7 +10,7 @@ const never = Number.POSITIVE_INFINITY;
 
 /**
  * Computes the timeouts between a leader and its learners: initLimit ticks while they synchronize, then syncLimit
- * ticks. Without Zab, only syncLimit applies.
+ * ticks. If Zab's phases are not simulated, only syncLimit applies.
  */
 export class ConnectionTimeouts {
   readonly #tickMs: number;
@@ -35,8 +35,8 @@ export class ConnectionTimeouts {
   }
 
   /**
-   * Returns how long a serving learner tolerates silence from its leader, in ms. Infinity while it still synchronizes:
-   * see `syncUntil`.
+   * Returns how long a learner tolerates silence from its leader, in ms. Returns Infinity during synchronization, where
+   * `syncUntil` applies instead.
    */
   maxLeaderSilenceMs(learner: Node): number {
     return servesAlready(learner) ? this.#syncMs : never;
@@ -71,8 +71,8 @@ export class ConnectionTimeouts {
   }
 
   /**
-   * Returns when the leader will disconnect a learner that does not acknowledge a proposal sent now, in virtual ms. The
-   * leader checks for syncLimit at each ping, twice per tick (LearnerHandler.ping, SyncLimitCheck).
+   * Returns the deadline for acknowledging a proposal that is sent now, in virtual ms. This is syncLimit ticks later,
+   * rounded up to the leader's next ping (LearnerHandler.ping, SyncLimitCheck). Pings come twice per tick.
    */
   ackUntil({ since }: RoleConnections, now: number): number {
     const pingMs = this.#tickMs / 2;

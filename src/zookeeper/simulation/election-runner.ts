@@ -10,8 +10,8 @@ import type { Network } from "./network-for-election-messages.ts";
 import { killProcess, type Node } from "./simulated-server.ts";
 
 /**
- * One scenario step may handle this many notifications and timeouts, plus `inputsPerPair` per pair of servers. The
- * limit is high to allow long waits.
+ * The limit on notifications and timeouts in one scenario step, high enough for long waits. Each pair of servers adds
+ * `inputsPerPair`.
  */
 export const inputsPerStep = 2_000_000;
 export const inputsPerPair = 50;
@@ -41,11 +41,11 @@ export class ElectionRunner {
   lastProgressMs = 0;
   #inputs = 0;
   /**
-   * Counts the state changes that could affect an election. If all LOOKING servers resend their votes and the count
-   * stays the same, nothing more will happen.
+   * Counts server state changes, to detect a stuck election. It is stuck if all LOOKING servers resend their votes and
+   * nothing changes.
    */
   #changes = 0;
-  /** The number of state changes (`#changes`) at each server's last timeout, by server index. */
+  /** The value of `#changes` when each server last timed out, by server index. */
   readonly #changesAtLastTimeout: number[];
   /** The last notification that each server received from each sender. Recorded only on a lossy network. */
   readonly #lastReceived = new Map<Node, Map<number, Notification>>();
@@ -68,7 +68,10 @@ export class ElectionRunner {
     this.#changesAtLastTimeout = new Array(nodes.length).fill(-1);
   }
 
-  /** Resets the input count for a new scenario step. `changes` is true if the step's action can affect an election. */
+  /**
+   * Restarts the count of notifications and timeouts for a new scenario step. `changes` is true if the step can affect
+   * an election.
+   */
   beginStep(changes: boolean): void {
     this.#inputs = 0;
     if (changes) this.#changes++;
@@ -161,8 +164,10 @@ export class ElectionRunner {
   }
 
   /**
-   * Checks whether the server's resend timeout has grown to its maximum. It must then fire before a message that
-   * arrives in the same ms. Otherwise two servers could keep resetting each other's timers forever.
+   * Checks whether the server's resend timeout has reached its maximum.
+   *
+   * Such a timeout must fire before a message that arrives in the same ms. Otherwise two servers could reset each
+   * other's timers forever.
    */
   #hasMaxTimeout({ fle }: Node): boolean {
     return fle !== null && !fle.finalizing && fle.notTimeout === fle.self.maxNotificationInterval;
@@ -240,8 +245,8 @@ export class ElectionRunner {
   }
 
   /**
-   * Fires a server's election timeout. If it has no quorum and `delivered` says that a send queue is empty, it resends
-   * its vote.
+   * Fires a server's election timeout. A server without a quorum resends its vote if `delivered` is true
+   * (QuorumCnxManager.haveDelivered).
    */
   timeOut(node: Node, delivered = this.#network.haveDelivered(node.index)): void {
     node.pollUntil = Number.POSITIVE_INFINITY;
@@ -267,8 +272,8 @@ export class ElectionRunner {
   }
 
   /**
-   * Checks whether the election can make no more progress, so that servers would only resend their votes. Assumes that
-   * no notification is in flight.
+   * Checks whether the election is over or stuck, so that resending votes changes nothing. Assumes that no notification
+   * is in flight.
    */
   settled(): boolean {
     return isSettled(

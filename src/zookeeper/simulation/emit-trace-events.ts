@@ -110,7 +110,7 @@ export class TraceReporter {
     this.#emit({ type: "decide", t, sid: node.sid, electionEpoch, leader, via, vote, round, supporters });
   }
 
-  /** Emits the supporters of a LOOKING server's vote if they have changed. Called before virtual time advances. */
+  /** Emits a LOOKING server's vote count if it has changed. Called before virtual time advances. */
   tally(t: number, node: ReportedServer): void {
     const { fle } = node;
     if (fle?.peerState !== "LOOKING" || fle.proposal.leader === null) return;
@@ -126,7 +126,7 @@ export class TraceReporter {
     this.#emit({ type: "tally", t, sid: node.sid, electionEpoch, vote, supporters, quorum });
   }
 
-  /** Forgets the vote count last written to the trace for a server. Called when the server starts a new election. */
+  /** Forgets the server's last reported vote count. Called when the server starts a new election. */
   forget(node: ReportedServer): void {
     this.#lastTallies.delete(node);
   }

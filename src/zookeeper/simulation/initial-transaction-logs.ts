@@ -4,8 +4,8 @@ import { type History, loadDatabase } from "../zab/transaction-history.ts";
 import { appendToLog, emptyLog, logAfter, logUpTo, type TransactionLog, type ZxidRun } from "../zab/transaction-log.ts";
 
 /**
- * Builds each server's initial transactions and epochs, by sid. All servers share one history, each up to its own zxid.
- * The scenario can give a server extra transactions in its `log` field.
+ * Builds each server's initial transactions and epochs, by sid. Each server has the same transactions, up to its own
+ * last zxid. The scenario's `log` field can add others.
  */
 export function buildInitialHistories({ servers, commitLogCount }: Cluster): Map<number, History> {
   const common = commonHistory(servers);
@@ -23,7 +23,7 @@ function historyOf(server: Disk, common: TransactionLog, commitLogCount: number)
   const { zxid, epoch, acceptedEpoch } = server;
   const snapshot = server.snapshot ?? impliedSnapshot(server);
   const log = server.log ? appendToLog(logUpTo(common, beforeLog(server)), runsOf(server.log)) : logUpTo(common, zxid);
-  // A server takes a snapshot when a log file is full, so the next file starts after the snapshot.
+  // A snapshot starts a new log file. Find the first transaction after the snapshot.
   const [newest] = logAfter(log, snapshot);
   const [oldest] = log;
   const begins = [oldest, newest].flatMap((run) => run?.first ?? []);
@@ -44,9 +44,9 @@ function historyOf(server: Disk, common: TransactionLog, commitLogCount: number)
 
 /**
  * Guesses the zxid of a server's last snapshot, if the scenario gives none:
- * - just before the server's `log`, if the scenario lists one
- * - the server's last zxid, if its counter is 0
- * - otherwise 0
+ * - If the server has a `log`, the snapshot ends just before it.
+ * - If its last zxid starts an epoch (counter 0), the snapshot ends there.
+ * - Otherwise the zxid is 0.
  */
 function impliedSnapshot(server: Disk): bigint {
   if (server.log) return beforeLog(server);

@@ -5,8 +5,7 @@ import type { Network } from "./network-for-election-messages.ts";
 import type { Node } from "./simulated-server.ts";
 
 /**
- * Checks whether the election can make no more progress. Assumes that no notification is in flight. All of these must
- * hold:
+ * Checks whether the election is over or stuck. Assumes that no notification is in flight. All of these must hold:
  * - No server is about to decide.
  * - Every LOOKING server has resent its vote since the last state change.
  * - On a lossy network, every LOOKING server has exchanged its latest vote with all servers that it can reach.

@@ -20,7 +20,7 @@ import { ZabRunner } from "./zab-runner.ts";
 export interface LeaderConnectionEvents {
   /** Called when the server has lost its leader or its quorum, and must start a new election. */
   look(node: Node, reason: StateReason): void;
-  /** Called when a server must stop because the scenario crashes it at this point of synchronization. */
+  /** Called when the scenario makes a server crash in the middle of synchronization. */
   stops(node: Node): void;
   /** Called when the server starts serving clients in `epoch`. */
   serves(node: Node, epoch: number): void;
@@ -82,7 +82,6 @@ export class LeaderConnections {
     });
   }
 
-  /** Records that the server has decided to lead or to follow. */
   decided(node: Node): void {
     this.#leaderships.set(node, newRoleConnections(this.#clock.now));
     if (this.#simulatesZab) this.#zab.begin(node, node.fle?.current.vote.leader ?? -1);
@@ -109,7 +108,7 @@ export class LeaderConnections {
   /** Opens and closes connections until nothing more changes at the current time. */
   update(): void {
     this.#links.unblock(this.#clock.now);
-    // Return if delayed packets are due, so that they are delivered before any server can time out waiting for them.
+    // If packets are due now, let them be delivered first. Otherwise a server could time out waiting for them.
     if (this.nextArrival() <= this.#clock.now) return;
     let changed = true;
     while (changed) {
@@ -171,8 +170,8 @@ export class LeaderConnections {
   }
 
   /**
-   * Returns when a leader will next disconnect a learner for not acknowledging a proposal, in virtual ms. Only
-   * acknowledgements that the scenario holds back can be late. The scenario step does not wait for this timeout.
+   * Returns when a leader will next disconnect a learner for a missing acknowledgement, in virtual ms. This happens
+   * only if the scenario blocks acknowledgements. A scenario step can end before this time.
    */
   nextAckTimeout(): number {
     let next = Number.POSITIVE_INFINITY;
@@ -198,7 +197,8 @@ export class LeaderConnections {
   }
 
   /**
-   * Sends `count` client writes to the leader. If no leader has a quorum, uses one that still believes that it has.
+   * Sends `count` client writes to the leader. If no leader has a quorum, sends them to a server that still believes
+   * that it leads.
    *
    * @param reach the servers that receive the proposals before the next step; by default, all reachable ones
    */
@@ -223,8 +223,8 @@ export class LeaderConnections {
   }
 
   /**
-   * Simulates a write that reaches only the servers in `reach`, by holding back packets from zxid `from` onwards.
-   * Learners that are still synchronizing get the write too. The leader gets no acknowledgements.
+   * Simulates a write that reaches only the servers in `reach`, and any that are still synchronizing. Other servers get
+   * nothing from zxid `from` onwards. The leader gets no acknowledgements.
    */
   #hold(leader: Node, from: bigint, reach: readonly number[]): void {
     this.#heldFrom = from;
@@ -235,9 +235,7 @@ export class LeaderConnections {
     }
   }
 
-  /**
-   * Releases the proposals and acknowledgements that were held back to simulate a write that reaches only some servers.
-   */
+  /** Ends a write that reached only some servers: the blocked proposals and acknowledgements can now be delivered. */
   release(): void {
     if (this.#heldFrom === null) return;
     this.#heldFrom = null;
@@ -357,8 +355,8 @@ export class LeaderConnections {
   }
 
   /**
-   * Checks whether a learner can reach its chosen leader. If so, a failed connection is refused at once instead of
-   * timing out.
+   * Checks whether a learner can reach its chosen leader. If so, a failed attempt to connect is refused at once and
+   * does not time out.
    */
   #isRefused(node: Node): boolean {
     const leader = this.#chosenLeader(node);

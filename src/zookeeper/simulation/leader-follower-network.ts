@@ -13,7 +13,7 @@ interface Stream {
   readonly channel: Channel;
   /** Packets that the receiver has not read yet because it is paused or unreachable. */
   readonly waiting: Packet[];
-  /** If set, delivery stops at the first packet about this zxid or a later one, until the next scenario step. */
+  /** If set, packets for this zxid and later ones are blocked until the next scenario step. */
   heldFrom: bigint | null;
 }
 
@@ -33,7 +33,7 @@ interface Transit {
   readonly packet: Packet;
 }
 
-/** XORed into the scenario's seed, so that Zab has its own random numbers and does not change the election's. */
+/** Mixed into the scenario's seed, so that Zab packets get separate random numbers and cannot affect the election. */
 const seedOfQuorumNetwork = 0x5ab;
 
 /** Simulates the connections between leaders and learners, and the packets in flight on them. */

@@ -2,7 +2,7 @@ interface HasLine {
   readonly line: number;
 }
 
-/** Counts the items before a line, using binary search. The items must be sorted by line. */
+/** Counts the items whose line number is below `line`. The items must be sorted by line number. */
 export function countBeforeLine(items: readonly HasLine[], line: number): number {
   let low = 0;
   let high = items.length;
@@ -14,7 +14,7 @@ export function countBeforeLine(items: readonly HasLine[], line: number): number
   return low;
 }
 
-/** Returns the last item before a line. The items must be sorted by line. */
+/** Returns the last item whose line number is below `line`. The items must be sorted by line number. */
 export function lastBeforeLine<Item extends HasLine>(
   items: readonly Item[] | undefined,
   line: number,

@@ -8,7 +8,7 @@ import type {
   VoteEvent,
 } from "../../../trace/format/events.ts";
 
-/** A server timed out after waiting `ms`, or became LOOKING at time `ms`. */
+/** A timeout or an election start on one server. `ms` is the timeout's length, or the election's start time. */
 export interface WaitState {
   readonly sid: number;
   readonly ms: number;
@@ -21,10 +21,7 @@ export interface AbandonedQuorum {
   readonly by: ReceiveEvent | undefined;
 }
 
-/**
- * Indexes trace events for the explanation. It knows, for example, each event's line and which notification caused a
- * vote.
- */
+/** Answers questions about trace events, such as "which notification caused this vote?". */
 export class EventIndex {
   readonly waits: WaitState[] = [];
   /** Maps each sid to the times at which that server became LOOKING, in ms. */
@@ -41,7 +38,7 @@ export class EventIndex {
   /** Maps each sid to that server's initial vote in its current election. */
   readonly #initial = new Map<number, VoteEvent>();
   readonly #ownAt = new WeakMap<object, VoteEvent>();
-  /** Maps each sid to the vote count (`tally` event) at which that server's current vote reached a quorum. */
+  /** The event in which each server counted a quorum for its current vote, by sid. */
   readonly #reached = new Map<number, TallyEvent>();
   /** Maps each sid to the time at which that server last handled a notification or counted votes, in ms. */
   readonly #lastNews = new Map<number, number>();
@@ -51,7 +48,7 @@ export class EventIndex {
   readonly #lostLeader = new WeakMap<object, number>();
   readonly #states: Map<number, ServerState>;
   readonly #leaderStates = new WeakMap<object, ServerState>();
-  /** For each sid, the latest vote that the explanation leaves out. `discard` may forget its line number. */
+  /** Each server's latest vote that the explanation does not mention, by sid. Its line number is no longer needed. */
   readonly #uncited = new Map<number, VoteEvent>();
   readonly #condensed: boolean;
 
@@ -79,27 +76,27 @@ export class EventIndex {
     return this.#castOn.get(event);
   }
 
-  /** Returns how many ms a server waited between its last notification or vote count and this decision, if known. */
+  /** Returns how long the server heard no new votes before it decided, in ms. Undefined if unknown. */
   quietBefore(decision: object): number | undefined {
     return this.#quietBefore.get(decision);
   }
 
-  /** Returns the server's initial vote in the election that this decision ended. */
+  /** Returns the first vote that the deciding server cast in this election. */
   ownAt(decision: object): VoteEvent | undefined {
     return this.#ownAt.get(decision);
   }
 
-  /** If a server cast this vote while its previous vote had a quorum, returns that quorum. */
+  /** Returns the quorum that a server gave up by changing to this vote, if any. */
   brokenBy(cast: VoteEvent): AbandonedQuorum | undefined {
     return this.#broken.get(cast);
   }
 
-  /** Returns the vote with which the chosen leader had been elected before this decision, if known. */
+  /** Returns the vote that originally elected the leader chosen in this decision, if known. */
   electedVote(decision: object): Vote | undefined {
     return this.#electedAt.get(decision);
   }
 
-  /** Returns the state of the chosen leader at the time of a decision. */
+  /** Returns the state that a leader was in when a server chose it. */
   leaderStateAt(decision: object): ServerState {
     return this.#leaderStates.get(decision) ?? "DOWN";
   }
@@ -109,7 +106,7 @@ export class EventIndex {
     return this.#lostLeader.get(looking);
   }
 
-  /** Frees the memory for an event that the explanation leaves out, unless another entry still refers to it. */
+  /** Forgets an event that the explanation does not mention, to save memory. Events that are still needed are kept. */
   discard(event: VoteEvent | ReceiveEvent): void {
     if (event.type === "vote") {
       if (this.#uncited.get(event.sid) === event) this.#lines.delete(event);
@@ -178,8 +175,8 @@ export class EventIndex {
     const received = event.by !== "initial" && last && canHaveCaused(last, event) ? last : undefined;
     if (received) this.#castOn.set(received, event);
     const tally = this.#reached.get(sid);
-    // Record the notification as the cause only if the server adopted its vote. A server that joins a newer election
-    // may use its own initial vote instead.
+    // Keep the notification only if the server adopted its vote. On joining a newer election, a server may vote for
+    // itself instead.
     const by = received && sameVote(received.vote, event.vote) ? received : undefined;
     if (tally && isBetterVote(event.vote, tally.vote)) this.#broken.set(event, { tally, by });
     this.#reached.delete(sid);
@@ -198,7 +195,10 @@ function mayChangeVote({ outcome, rule }: ReceiveEvent): boolean {
   return outcome === "adopted" || outcome === "joined" || rule !== undefined;
 }
 
-/** Checks whether a notification could have caused a vote. In an incomplete trace, the real cause may be missing. */
+/**
+ * Checks whether this notification could have caused the vote `cast`. In an incomplete trace, the real cause may be
+ * missing.
+ */
 function canHaveCaused({ outcome, rule, vote }: ReceiveEvent, cast: VoteEvent): boolean {
   return rule === undefined ? outcome === "adopted" && sameVote(vote, cast.vote) : cast.by === "electionEpoch";
 }

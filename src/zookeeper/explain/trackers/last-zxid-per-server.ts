@@ -6,8 +6,10 @@ interface LastWrite {
 }
 
 /**
- * Tracks the zxid of each server's last transaction. A zxid such as `0x200000000` starts an epoch and is not a
- * transaction. For a learner at such a zxid, the leader's last transaction is used.
+ * Tracks the zxid of each server's last transaction.
+ *
+ * Synchronization can end at a zxid such as `0x200000000`, which only marks a new epoch. The leader's last transaction
+ * is then recorded instead.
  */
 export function trackLastWrites(view: ZooKeeperView): ServerTimeline<LastWrite> {
   const now = new Map(view.trace.header.cluster.servers.map(({ sid, zxid }) => [sid, zxid]));

@@ -24,7 +24,7 @@ import type { EventAtLine } from "../../timeline/vote-tracker.ts";
 interface Term {
   readonly decide: EventAtLine<DecideEvent>;
   readonly open: readonly Batch[];
-  /** The uncommitted writes that were proposed, or sent to a learner, during the trace. */
+  /** The uncommitted writes that the trace shows a leader proposing or sending to a learner. */
   readonly passedOn: readonly ZxidRange[];
   readonly committed: Quorum | undefined;
 }
@@ -37,17 +37,17 @@ interface Quorum {
 }
 
 /**
- * Tracks which transactions survive each election and which are lost, and why. Real logs show no transactions, so this
- * needs a simulation.
+ * Tracks which transactions survive each election and which are lost, and why. Works only for simulations, because real
+ * logs show no transactions.
  */
 export class TransactionTracker {
-  /** The explanation entries about transactions, in trace order, each with the trace line that produced it. */
+  /** What happened to transactions, such as "lost in an election", in trace order and with the trace line. */
   readonly facts: { readonly line: number; readonly fact: ZabFact }[] = [];
   readonly #history: HistoryTracker;
   readonly #cluster: Header["cluster"];
   readonly #atFirst: ReadonlyMap<number, ZxidSet>;
   readonly #tells: boolean;
-  /** Maps each newly elected leader's sid to the committed and uncommitted writes at the time of its election. */
+  /** Which writes were committed, and which were not, when each leader was elected. The key is the leader's sid. */
   readonly #terms = new Map<number, Term>();
   /** Maps each sid to the event in which that server was last synchronized with a leader. */
   readonly #brought = new Map<number, EventAtLine<PhaseEvent>>();
@@ -100,7 +100,7 @@ export class TransactionTracker {
   }
 
   /**
-   * Returns the outcome, such as survived or lost, of each transaction that is uncommitted or was affected by a leader
+   * Returns the outcome, such as "survived" or "lost", of transactions that are uncommitted or went through a leader
    * change.
    */
   fates(): Fate[] {

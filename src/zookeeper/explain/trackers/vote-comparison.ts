@@ -5,7 +5,8 @@ import type { Comparison } from "../../explanation-types/explanation.ts";
 /**
  * Compares two votes field by field. Returns undefined if either is missing or is an observer's empty vote.
  *
- * @param rule the deciding rule from the trace; defaults to the first field in which the votes differ
+ * @param rule what decided the comparison according to the trace, such as "zxid"; defaults to the first field that
+ * differs
  */
 export function comparisonOf(vote: Vote | null, against: Vote | null, rule?: Rule): Comparison | undefined {
   if (vote?.leader == null || against?.leader == null) return undefined;

@@ -173,9 +173,7 @@ export const en = {
   /** Printed above the entry that matches all words of the user's question. */
   bestMatch: "Best match:",
   otherMatches: "Other matches",
-  /** The heading of a misconception in the list of other matches. */
   misconception: (claim: string) => `Misconception: "${claim}"`,
-  /** Puts a wrong claim in quotation marks. */
   quoted: (claim: string) => `"${claim}"`,
 
   sections: {

@@ -17,22 +17,19 @@ import type { Rule, ServerState, StateReason } from "../../../trace/format/event
 import type { Criterion, Field, Loss, ReportedFact } from "../../explanation-types/explanation.ts";
 import { zab } from "./explain-zab-phases.ts";
 
-/**
- * A formatted vote and the result of comparing it with another vote. `sign` is the deciding comparison, such as "zxid 8
- * > 7", or empty if the numbers are unknown.
- */
+/** A vote and why it won or lost, as text. `sign` is the reason, such as "zxid 8 > 7", or empty if unknown. */
 export interface ComparedVote {
   readonly vote: string;
   readonly by: Rule | undefined;
   readonly sign: string;
-  /** The vote that beat this one. Set only if the sentence does not already name that vote. */
+  /** The vote that won, as in "X loses to Y". Set only if the sentence has not named it yet. */
   readonly to?: string | undefined;
 }
 
 /** The vote counts that are needed to describe the winner of an election. */
 export interface WinnerNumbers {
   readonly leader: number;
-  /** The support that the leader had counted when it decided. */
+  /** How many votes the leader had counted when it decided, and how many it needed. */
   readonly support: Support;
   readonly supporters: readonly number[];
   /** All servers that ended up voting for the leader, whether it counted them or not. */
@@ -49,14 +46,13 @@ export interface LossNumbers {
   /** The two deciding numbers, such as "7 < 8". The losing server's number comes first. */
   readonly sign: string;
   /**
-   * A field in which the losing server had the higher value. It did not help, because an earlier field decided the
-   * comparison.
+   * A vote field in which the loser was better than the winner. Example: "sid" if it had a higher sid but a lower zxid.
    */
   readonly ahead: "zxid" | "sid" | undefined;
   readonly votes: Support | undefined;
   /** For a server that was down during the election: whether it has restarted since, or was never started. */
   readonly since: "restarted" | "unstarted" | undefined;
-  /** True if the losing server had the better vote in the comparison that `sign` shows. */
+  /** True if the server lost although its vote was better than the winner's. */
   readonly better: boolean;
 }
 
@@ -75,8 +71,9 @@ function candidatesHave(candidates: readonly string[], support: Support): string
 }
 
 /**
- * Returns one sentence per group of a hierarchical quorum, each with a leading space. `holder` is the subject and verb,
- * such as "the candidate has".
+ * Describes a hierarchical quorum, one sentence per group. Each sentence starts with a space.
+ *
+ * @param holder the words before the weight, such as "the candidate has"
  */
 function groupsText(groups: readonly GroupSupport[] | undefined, holder: string): string {
   const texts = groups?.map(
@@ -207,7 +204,7 @@ function lateText({ began = 0, decided, latency }: Loss): string {
     : `this server went LOOKING only at ${began} ms. The leader decided at ${decided} ms, before the vote arrived`;
 }
 
-/** Describes servers in real logs that decided on a leader with fewer votes than a quorum of the known members. */
+/** Describes servers that chose a leader although their logs do not show a quorum for it. */
 function countedShort(sids: readonly number[], vote: string, support: Support, supporters: readonly number[]): string {
   const decides = `${servers(sids)} ${pluralForm(sids, "decides", "decide")} on ${vote}`;
   if (supporters.length === 0) return `${decides}. The trace does not show which servers formed the quorum.`;
@@ -262,7 +259,7 @@ export const en = {
     support.unit === "votes"
       ? `There is no leader: only ${support.have} of ${support.of} voting servers ${pluralForm(support.have, "is", "are")} up (${servers(up)}), and ${support.need} are needed.`
       : `There is no leader: the running servers (${servers(up)}) have a majority in ${formatSupport(support)}, but a quorum is ${plural(support.need, "group")}.${groupsText(groups, "the running servers have")}`,
-  /** States that no vote has reached a quorum. `tied` lists the known votes that each have the given support. */
+  /** States that no vote has reached a quorum. `tied` lists the candidates that share first place. */
   nobodyShort: (tied: readonly string[], support: Support) =>
     `There is no leader: ${candidatesHave(tied, support)}, but a quorum is ${support.need}.`,
   /** States that there is no leader, for logs that do not show the size of the ensemble. */
@@ -286,12 +283,12 @@ export const en = {
     `${servers(sids)} ${pluralForm(sids, "does", "do")} not start: ${pluralForm(sids, "its", "their")} currentEpoch is older than the epoch of ${pluralForm(sids, "its", "their")} last zxid. A server in this state exits immediately.`,
   crashedLater: (sids: readonly number[], afterMs: Span) =>
     `${servers(sids)} ${pluralForm(sids, "fails", "fail")} ${span(afterMs)} ms after the decision.`,
-  /** Replaces sections of a log that only repeat the section before them. */
+  /** Printed instead of elections that only repeat the previous election in a log. */
   repeated: (times: number, until: string) =>
     times === 1 ? `This repeats once, at ${until}.` : `This repeats ${times} times, until ${until}.`,
   /**
-   * States that servers become LOOKING, without the reason, which the heading already gives. `epoch` is formatted text
-   * such as "election epoch 2".
+   * States that servers become LOOKING. Used if the heading already says why. `epoch` is text such as "election epoch
+   * 2".
    */
   goesLooking: (sids: readonly number[], epoch: string) =>
     `${servers(sids)} ${pluralForm(sids, "goes", "go")} LOOKING: ${epoch}.`,
@@ -426,7 +423,9 @@ export const en = {
       return `${servers(sids)} ${pluralForm(sids, "votes", sids.length === 2 ? "both vote" : "all vote")} ${vote}. That is a quorum (${formatSupport(support)}).`;
     return `${servers(sids)} ${pluralForm(sids, "counts", "count")} the ${pluralForm(supporters, "vote", "votes")} of ${servers(supporters)} for ${vote}. That is a quorum (${formatSupport(support)}).`;
   },
-  /** Lists all servers that cast a vote. Used if no single server counted all of them. */
+  /**
+   * Lists everyone who voted for a candidate. Used if each server stopped counting before it saw all of these votes.
+   */
   voted: (voters: readonly number[], vote: string, voted: Support) =>
     `${servers(voters)} vote ${vote}. That is ${votes(voted)}${voted.guessed ? "" : `, and a quorum is ${voted.need}`}.`,
   /** States whose votes each server had counted when it reached a quorum and stopped counting. */
@@ -443,11 +442,10 @@ export const en = {
   /** A note that is printed after the votes that an observer has received. */
   toldObserver:
     "A server replies to an observer with its stored vote (currentVote). While the server is LOOKING, the stored vote can differ from the vote that the server proposes.",
-  /** Adds "Election epoch N:" before a sentence. Used in sections that cover several elections. */
   inElection: (epoch: number, text: string) => `Election epoch ${epoch}: ${text}`,
   /**
-   * States that servers wait for a better vote and none arrives. `isNamed` lists the servers by name, which is needed
-   * if other servers waited for a different time.
+   * States that servers wait for a better vote and none arrives. If `isNamed` is true, writes "S1 waits" instead of "It
+   * waits".
    */
   waitsOut: (sids: readonly number[], ms: Span, isNamed: boolean) =>
     `${isNamed ? `${servers(sids)} ${pluralForm(sids, "waits", "wait")}` : pluralForm(sids, "It waits", "Each waits")} ${span(ms)} ms in case a better vote is still on its way. None arrives.`,

@@ -271,8 +271,8 @@ export const en = {
   twoLeaders: ({ sids, ms, isOver }: Claim<"two-leaders">) =>
     `${shortServers(sids)} are now ${sids.length === 2 ? "both" : "all"} LEADING${isOver ? `, for ${duration(ms)}` : ""}.`,
   /**
-   * Explains why two LEADING servers cannot both commit. For real logs (`isLog`), adds that this requires a correct
-   * configuration.
+   * Explains why two LEADING servers cannot both commit. For real logs, adds that this is true only if the
+   * configuration is correct.
    */
   whyTwoLeaders: (isLog: boolean): string =>
     isLog

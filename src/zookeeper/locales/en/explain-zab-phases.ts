@@ -1,7 +1,7 @@
 import { plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import type { Support } from "../../../trace/cluster/count-votes-toward-quorum.ts";
 
-/** Says whether some servers are a quorum, as a sentence without its final full stop. */
+/** Returns text such as "That is a quorum (3 of 5 voting servers)", without a full stop. */
 function quorum({ have, need, of: total, unit }: Support): string {
   const share = `${have} of ${plural(total, unit === "groups" ? "group" : "voting server")}`;
   return have >= need ? `That is a quorum (${share})` : `That is ${share}, but a quorum is ${need}`;
@@ -10,7 +10,7 @@ function quorum({ have, need, of: total, unit }: Support): string {
 /** A set of transactions, formatted for a sentence. */
 export interface ZxidListText {
   readonly count: number;
-  /** One or two zxids. If there are more transactions, these are the first and the last. */
+  /** The first and the last zxid, or just one zxid for a single transaction. */
   readonly zxids: readonly string[];
 }
 
@@ -30,7 +30,6 @@ const was = ({ count }: ZxidListText) => pluralForm(count, "was", "were");
 const is = ({ count }: ZxidListText) => pluralForm(count, "is", "are");
 const theTransactions = ({ count }: ZxidListText) => pluralForm(count, "the transaction", "the transactions");
 
-/** Reports committed transactions that are lost because the disks of the servers in `wiped` were replaced. */
 const lostWithDisks = (txns: ZxidListText, wiped: readonly number[]) =>
   `${Transactions(txns)} ${was(txns)} committed, but ${is(txns)} lost. ${servers(wiped)} had ${it(txns)}, but ${pluralForm(wiped, "its disk was replaced by an empty one", "their disks were replaced by empty ones")}.`;
 
@@ -43,16 +42,15 @@ export interface SyncDescription {
   readonly to: string | undefined;
   readonly discarded: ZxidListText | undefined;
   /**
-   * Transactions that TRUNC removed from a log but left in the data tree. For SNAP, the snapshot contains such
-   * transactions.
+   * Transactions that are in a server's data tree but not in its log, because a TRUNC removed them only from the log.
    */
   readonly inTree: ZxidListText | undefined;
   readonly received: ZxidListText | undefined;
 }
 
 /**
- * The servers that decide whether some transactions survive an election. `sids` had the transactions, `voters` elected
- * the leader, and `both` are in both lists.
+ * Lists the servers that had some transactions (`sids`), those that elected the leader (`voters`), and those in `both`
+ * groups.
  */
 export interface Electors {
   readonly leader: number;
@@ -61,7 +59,7 @@ export interface Electors {
   readonly both: readonly number[];
 }
 
-/** Says which of the servers that elected the leader had some transactions. `what` names the transactions. */
+/** Says which of the leader's voters had the transactions. `what` is a phrase such as "these transactions". */
 function votersHad(what: string, { leader, voters, both }: Electors): string {
   return both.length === voters.length
     ? `All servers that elected S${leader} (${servers(voters)}) had ${what}.`
@@ -70,7 +68,7 @@ function votersHad(what: string, { leader, voters, both }: Electors): string {
 
 /** The full explanation's messages about the phases after an election, in English. */
 export const zab = {
-  /** Explains the new epoch when a server had already accepted a higher epoch than the one in the winning vote. */
+  /** Explains why the new epoch skips a number: a server had already accepted a higher epoch than the winner's. */
   epochSkipped: (epoch: number, highest: readonly number[], highestEpoch: number) =>
     `The new epoch is ${epoch}, because ${servers(highest)} had already accepted epoch ${highestEpoch}. An epoch is never proposed twice.`,
   epochRaised: (epoch: number, responders: readonly number[], highestEpoch: number) =>
@@ -157,10 +155,6 @@ export const zab = {
     both.length === 0
       ? `${Transactions(txns)} ${was(txns)} only on ${servers(sids)}, not on any server that elected S${leader} (${servers(voters)}). ${doubt ? `${pluralForm(txns.count, "It", "They")} may still have been committed before the trace begins.` : `${pluralForm(txns.count, "It was", "They were")} not committed, so no committed transaction is lost.`}`
       : `${Transactions(txns)} ${was(txns)} on ${servers(sids)}. But ${servers(both)} still lost the election, because the epoch is compared before the zxid. Leader S${leader} starts without ${theTransactions(txns)}.`,
-  /**
-   * Reports committed transactions that are lost because the disks of the servers in `wiped` were replaced by empty
-   * ones.
-   */
   committedLost: (txns: ZxidListText, leader: number, wiped: readonly number[]) =>
     `${lostWithDisks(txns, wiped)} Leader S${leader} starts without ${theTransactions(txns)}. Committed transactions are safe only as long as a majority of the servers keep their disks.`,
   kept: (zxid: string, electors: Electors) =>

@@ -1,9 +1,9 @@
 /**
- * The English vocabulary for matching questions: each key is a meaning, and its value is a comma-separated list of
- * words with that meaning. `for ?` matches "for" at the end of a question. Names of glossary terms are defined in the
- * glossary.
+ * The English words that `zk-elect rules` recognizes in a user's question. Changing them changes which questions it
+ * understands.
  *
- * The program reads these words, so changing them changes which questions `zk-elect rules` understands.
+ * Each value lists synonyms, separated by commas. `for ?` matches "for" at the end of a question. Technical terms are
+ * in the glossary instead.
  */
 export const en = {
   why: "why, how come, reason, rationale",

@@ -4,7 +4,9 @@ import type { TermId } from "../../teaching/content/glossary-terms.ts";
  * The glossary text for one term: its definition (`what`), and the correction of a common misunderstanding (`not`).
  */
 interface TermText {
-  /** The heading of the entry. Defaults to the term's name on the rules page, or else to its id. */
+  /**
+   * The heading of the entry. Defaults to the name that `zk-elect rules` shows for the term, or else to the term's id.
+   */
   readonly label?: string;
   /** Synonyms in this language. The English and Java names are in `zookeeper/teaching/content/glossary-terms.ts`. */
   readonly names?: readonly string[];
@@ -12,7 +14,7 @@ interface TermText {
   readonly found?: readonly string[];
   /** The definition. If absent, the text from the rules page is used. */
   readonly what?: string;
-  /** What the term is not. The text is printed after the label "is not", so it must complete that phrase. */
+  /** Corrects a misunderstanding. It is printed after "is not", as in "is not: a priority". */
   readonly not?: string;
 }
 

@@ -10,7 +10,7 @@ interface LessonText {
 export interface LessonMessages {
   readonly title: string;
   readonly heading: (number: number, total: number, title: string) => string;
-  /** Joins the status notes of one lesson in the lesson list, such as its score. */
+  /** Joins the notes next to a lesson's title, such as "done, 2 of 3 right" and "you are here". */
   readonly notes: (texts: readonly string[]) => string;
   readonly done: (right: number, total: number) => string;
   readonly here: string;

@@ -38,10 +38,7 @@ export const en = {
     const already = hasQuorum ? ` That vote has a majority, and S${sid} is waiting for a better one.` : "";
     return `S${sid} votes ${holds}${where}.${already} Then it receives ${heardTexts(heard)}. What is its vote now?`;
   },
-  /**
-   * Asks which server leads in the end. `votes` lists the initial votes if the election table has no room for them, and
-   * is otherwise empty.
-   */
+  /** Asks which server leads in the end. `votes` is empty if the election table already shows the initial votes. */
   leader: (leads: number | undefined, votes: readonly string[]) => {
     const now = leads === undefined ? "" : `S${leads} leads now. `;
     return `${now}${votes.length === 0 ? "" : `The votes are ${list(votes)}. `}Who leads in the end?`;
@@ -96,13 +93,10 @@ export const en = {
   explainElection: "To explain the election in this question:",
   more: "For more questions: zk-elect quiz --random",
 
-  /** Joins several reasons into one sentence. */
   reasons: (texts: readonly string[]) => texts.join("; "),
   wins: (winner: string | undefined, over: readonly { readonly vote: string; readonly sign: string }[]) =>
     `${winner ?? "it"} beats ${list(over.map(({ vote, sign }) => `${vote} (${sign})`))}`,
-  /** The reason given when every received vote was from an older election or was not better. */
   older: (sid: number) => `S${sid} ignores votes from older elections, and changes its vote only for a better one`,
-  /** The reason given when a vote from a newer election makes the server restart from its initial vote. */
   restarts: (sid: number, election: number, initial: string) =>
     `Election ${election} is newer, so S${sid} joins it and restarts from its initial vote, ${initial}`,
   because: {
@@ -132,7 +126,7 @@ export const en = {
     lastWrite: "the new leader keeps every write in its own log, and no others",
   },
 
-  /** The feedback for each wrong choice, by the mistake that leads to it. */
+  /** What the user is told after a wrong answer, for each kind of mistake. */
   mistakes: {
     "largest-sid": "You chose the higher id. The id decides only if the epochs and the last writes are equal.",
     "zxid-alone": "You compared only the last writes. If they are equal, the higher id wins.",

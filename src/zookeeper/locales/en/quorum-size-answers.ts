@@ -1,7 +1,7 @@
 /** Messages for questions that contain server counts, such as "how many of 7 servers may fail?". */
 import { plural, pluralForm } from "../../../locales/en/grammar.ts";
 
-/** The quorum arithmetic for an ensemble size that a question gives or asks for. */
+/** The numbers needed to answer a question such as "how many of 7 servers may fail?". */
 export interface QuorumCounts {
   /** The number of voting servers. */
   readonly servers: number;
@@ -22,9 +22,7 @@ interface QuorumAnswer {
 
 /** The quorum answers, in English. */
 export const en = {
-  /**
-   * Returns whether the ensemble survives the given failures, or else how many failures it survives, with the reason.
-   */
+  /** Answers a question about quorum sizes, with the reason. Example: "With 5 servers, 3 are needed and 2 may fail". */
   describe(counts: QuorumCounts): QuorumAnswer {
     const { servers, needed, mayFail, failed, isSought } = counts;
     if (failed !== undefined) return afterFailures(counts, failed);

@@ -4,28 +4,28 @@ import type { NoChange } from "../../what-if/result-types.ts";
 
 /** One change to a scenario, with its values formatted for display. */
 export interface ChangeText {
-  /** The changed property. `stays` means that the server stays up instead of being down for a while. */
+  /** What was changed. "stays" means that a server no longer goes down during the run. */
   readonly field: "zxid" | "epoch" | "electionEpoch" | "weight" | "group" | "role" | "up" | "stays" | "down" | "start";
-  /** The sid of the changed server. Undefined if the sentence is already about that server and can say "it". */
+  /** The sid of the changed server, or undefined if the sentence should call it "it". */
   readonly other: number | undefined;
   readonly value: string;
   /** The original value; null if there was none. */
   readonly was: string | null;
 }
 
-/** What a server did at the point where the original run and the changed run first differ. */
+/** What a server did at the moment when a `--what-if` run first differs from the original run. */
 export type ActionText =
   | { readonly kind: "votes"; readonly vote: string }
   | { readonly kind: "changes"; readonly vote: string; readonly sign: string }
   /** The server joined a newer election and cast this vote in it. */
   | { readonly kind: "election"; readonly epoch: number; readonly vote: string }
   | { readonly kind: "decides" | "joins" | "keeps"; readonly leader: number }
-  /** The server was down, or it lacks a vote (`silent`) or a decision (`undecided`) that it made in the other run. */
+  /** The server was down, cast no vote (`silent`), or chose no leader (`undecided`). */
   | { readonly kind: "down" | "silent" | "undecided" };
 
-/** The point in a run at which two runs first differ. Fields that are not needed to identify it are undefined. */
+/** The moment at which a `--what-if` run first differs from the original run, such as "in round 2 of step 3". */
 export interface PlaceText {
-  /** The 1-based step number. If no step started that part of the run, `afterMs` is set instead. */
+  /** The scenario step, counted from 1. Outside any step, `afterMs` is set instead. */
   readonly step: number | undefined;
   readonly afterMs: number | undefined;
   readonly round: number | undefined;
@@ -54,8 +54,9 @@ function changeText({ field, other, value, was }: ChangeText): string {
 }
 
 /**
- * Returns an "if" clause that describes a smaller change, such as "if it is not up". `instead` is the smaller value, or
- * null if the change is not made at all.
+ * Describes a run in which a suggested change is reduced or left out. Examples: "with zxid 7", "if it is not up".
+ *
+ * @param instead the reduced value, or null if the change is left out
  */
 function lesserText({ field, other, was }: ChangeText, instead: string | null): string {
   const who = other === undefined ? "it" : `S${other}`;
@@ -160,7 +161,7 @@ export const en = {
   columns: {
     asItIs: "original",
     changed: (changes: string) => `with ${changes}`,
-    /** The column heading used when the list of changes is too long to fit. */
+    /** Used instead of a heading such as "with 4.zxid=9" if that is too long for the column. */
     long: "changed",
   },
   rows: {

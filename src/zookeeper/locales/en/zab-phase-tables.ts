@@ -28,15 +28,16 @@ export const en = {
     zxids: "zxids",
     proposedBy: "proposed by",
     loggedBy: "logged by",
-    /** The heading of the column with the time since the phase began. Shown only for real logs. */
+    /** The heading of the column with the time since the election began. Shown only for real logs. */
     after: "after",
   },
   ms: (ms: number) => `${ms} ms`,
   leads: (sid: number) => `S${sid} leads`,
 
   /**
-   * Explains how the new epoch was chosen. `highest` is the quorum's highest acceptedEpoch, or undefined if the
-   * scenario has an initial leader but gives no epoch.
+   * Explains how the new epoch was chosen.
+   *
+   * @param highest the highest acceptedEpoch in the quorum, or undefined if the scenario gives no epoch
    */
   newEpoch: (epoch: number, sids: readonly number[], highest: number | undefined) =>
     highest === undefined
@@ -86,10 +87,7 @@ export const en = {
     if (!support) return `${says}.`;
     return `${says}: ${formatSupport(support)}, ${isQuorum ? "a quorum" : needed(support)}.`;
   },
-  /**
-   * States that servers begin to serve clients. `same` is true if the previous sentence named these servers. The
-   * sentence then starts with "It" or "They".
-   */
+  /** States that servers begin to serve clients. If `same` is true, writes "It" or "They" instead of their names. */
   serving: (sids: readonly number[], epoch: number | undefined, same: boolean) => {
     const who = !same ? servers(sids) : sids.length > 1 ? "They" : "It";
     return `${who} ${sids.length > 1 ? "serve" : "serves"}${epoch === undefined ? "" : ` in epoch ${epoch}`}.`;
@@ -99,12 +97,10 @@ export const en = {
   onlyLogged: "only logged",
   unheard: (leader: number) => `logged by a quorum, but leader S${leader} does not know yet`,
   lostHere: "lost",
-  /** States that a new leader commits transactions because they are in its history. */
   carriedOn: (zxids: string, count: number, leader: number) =>
     `${zxids} ${are(count)} committed now: leader S${leader} has ${pluralForm(count, "it", "them")} in its history.`,
   lost: (zxids: string, count: number, leader: number, on: readonly number[]) =>
     `${zxids} ${are(count)} lost: leader S${leader} serves without ${pluralForm(count, "it", "them")}${on.length === 0 ? "" : `. Only ${servers(on)} still ${pluralForm(on, "has", "have")} ${pluralForm(count, "it", "them")}`}.`,
-  /** States that transactions are lost although they had been committed. */
   undone: (zxids: string, count: number, leader: number, on: readonly number[]) =>
     `${zxids} ${pluralForm(count, "was", "were")} committed but ${are(count)} lost: leader S${leader} serves without ${pluralForm(count, "it", "them")}${on.length === 0 ? "" : `. Only ${servers(on)} still ${pluralForm(on, "has", "have")} ${pluralForm(count, "it", "them")}`}.`,
   drops: (sids: readonly number[], zxids: string, mode: string | undefined) =>

@@ -137,7 +137,7 @@ function lateText({ began = 0, decided, latency }: Loss): string {
     : `它在 ${began} ms 才开始寻找 Leader，选票送到之前，Leader 已在 ${decided} ms 选定`;
 }
 
-/** Describes a decision in logs whose supporters are not a quorum of the known members. */
+/** Describes servers that chose a leader although their logs do not show a quorum for it. */
 function countedShort(sids: readonly number[], vote: string, support: Support, supporters: readonly number[]): string {
   if (supporters.length === 0) return `${servers(sids)} 选定 ${vote}，但 trace 中看不出是谁的选票凑成过半。`;
   const takes = `${servers(sids)} 把 ${servers(supporters)} 投给 ${vote} 的 ${formatSupport(support)} 当作过半`;

@@ -14,7 +14,7 @@ function transactions({ count, zxids }: ZxidListText): string {
 
 const it = ({ count }: ZxidListText) => (count === 1 ? "它" : "它们");
 
-/** Names transactions before a Chinese word, and adds a space if the name ends in a number. */
+/** Formats transactions for use before a Chinese word. Adds a space if the text ends in a number. */
 function spaced(what: ZxidListText): string {
   return what.count <= 2 ? `${transactions(what)} ` : transactions(what);
 }

@@ -4,7 +4,7 @@ import type { ActionText, ChangeText, PlaceText, WhatIfMessages } from "../en/wh
 
 const leads = (leader: number | null) => (leader === null ? "没有 Leader" : `S${leader} 是 Leader`);
 
-/** Field names. Names in Latin letters include the spaces that separate them from the Chinese text. */
+/** The names of scenario fields. English names have a space on each side, to separate them from Chinese text. */
 const names = {
   zxid: " zxid ",
   epoch: " epoch ",

@@ -5,12 +5,12 @@ const maxLateVoteMs = 1000;
 /** A LOOKING server resends its vote within this time, in ms: maxNotificationInterval plus a margin for delivery. */
 const maxResendIntervalMs = 65_000;
 
-/** Whether a server with a missing log is asking for the existing leader for the first time, or again. */
+/** Whether a server with a missing log is asking who leads for the first time, or is repeating the question. */
 export type InferredLooking = "first" | "again";
 
 /**
- * Detects a server with a missing log that is LOOKING while the others have a leader. Such a server has restarted or
- * lost the leader. Its votes are not late votes from the last election.
+ * Detects that a server has restarted or lost the leader, although its log is missing. The clue is that the other
+ * servers receive its votes well after the election has ended.
  */
 export class InferredLookingTracker {
   readonly #logged: ReadonlySet<number>;
@@ -25,8 +25,7 @@ export class InferredLookingTracker {
   }
 
   /**
-   * Checks whether a log record shows a server with a missing log asking for the existing leader. Returns "first" or
-   * "again" if so.
+   * Checks whether a log record shows another server asking who the leader is. Only senders with missing logs count.
    */
   take({ record: { sid, entry }, ms, claimant, died }: TimedRecord): InferredLooking | undefined {
     if (died) for (const gone of died) this.#lastLookingMs.delete(gone);

@@ -8,12 +8,12 @@ const maxElectionBatchSize = 50_000;
 /** If two servers become LOOKING within this many ms, they are assumed to have lost the same leader. */
 const sameLeaderLossMs = 1000;
 
-/** A log record. `heard` is set if it shows a server with a missing log asking for the existing leader. */
+/** A log record. `heard` is set if the record shows another server, whose log is missing, asking who the leader is. */
 export interface AnnotatedRecord extends TimedRecord {
   readonly heard?: InferredLooking;
 }
 
-/** Receives log records, split into segments of one election each. */
+/** Receives log records, one election at a time. */
 export interface SegmentSink {
   /** Receives the next batch of log records, in chronological order. A long election may arrive in several batches. */
   piece(records: readonly AnnotatedRecord[]): void;
@@ -32,9 +32,7 @@ export class Segmenter {
   /** The servers that have logged their state since they last started. */
   readonly #hasLoggedState = new Set<number>();
   readonly #lookingTracker: InferredLookingTracker;
-  /**
-   * The time of the current election's first vote, if it came from a server with a missing log. Otherwise -Infinity.
-   */
+  /** The start time of the current election in ms, if a server with a missing log started it. Otherwise -Infinity. */
   #inferredStartMs = Number.NEGATIVE_INFINITY;
   #leader: number | undefined;
   /** True if an election is about to start or in progress. */
@@ -57,7 +55,7 @@ export class Segmenter {
         this.#sink.cut();
       }
       this.#inferredStartMs = opens ? Number.NEGATIVE_INFINITY : timed.ms;
-      // If only a server with a missing log is LOOKING, no election is in progress. It will join the existing leader.
+      // A vote from a server with a missing log is not yet an election. That server may just join the existing leader.
       this.#isElectionOpen = opens;
     }
     this.#trackLooking(timed);
@@ -81,8 +79,8 @@ export class Segmenter {
     if (entry.kind === "look" || entry.kind === "left") return true;
     if (entry.kind === "exit" && sid === this.#leader) return true;
     if (entry.kind === "notification") return entry.myState === "LOOKING" && !this.#hasLoggedState.has(sid);
-    // The leader's death starts an election, unless only a startup line reveals that death. In that case all servers
-    // were stopped, and none is LOOKING yet.
+    // The leader's death starts an election. Exception: if a startup line reveals the death, all servers were stopped,
+    // so none is LOOKING yet.
     return entry.kind !== "start" && this.#leader !== undefined && died?.includes(this.#leader) === true;
   }
 

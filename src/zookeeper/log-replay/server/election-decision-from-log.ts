@@ -8,10 +8,10 @@ import type { Ballot } from "./state-shared-by-all-servers.ts";
 export type DecidedEffect = Extract<ElectionEffect, { kind: "decided" }>;
 
 /**
- * Works out which leader a server chose, if its log shows a decision that the replay did not predict.
+ * Guesses which leader a server chose. Used if its log shows it leaving LOOKING when the algorithm did not expect that.
  *
- * Normally this is the server that it last voted for. A follower cannot follow itself, so `reportedLeader` and then `leading`
- * serve as fallbacks.
+ * Normally the leader is the server that it last voted for. If a follower last voted for itself, the leader is taken
+ * from `reportedLeader`, or else from `leading`.
  *
  * @param reportedLeader the last vote received from a FOLLOWING or LEADING server during the election
  * @param leading the server whose own log says that it leads, if any
@@ -44,7 +44,7 @@ export function inferLoggedDecision(
   };
 }
 
-/** Returns recvset plus the server's own vote. A server always counts its own vote, even if the log omits it. */
+/** Returns the received votes (recvset) plus the server's own vote, which counts even if the log omits it. */
 function withOwnVote(sid: number, { self, recvset, logicalClock, round }: ServerState, vote: Vote): VoteSet {
   const [own, leader] = [self.verifier.indexOf(sid), self.verifier.indexOf(vote.leader ?? -1)];
   if (own === undefined || leader === undefined) return recvset;

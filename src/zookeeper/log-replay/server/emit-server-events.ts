@@ -11,7 +11,7 @@ import type { ReplayContext } from "./state-shared-by-all-servers.ts";
 export class ServerReporter {
   /** The log record that is being replayed. Each emitted event refers to it. Null before the first record. */
   at: LogRecord | null = null;
-  /** True if this process uses the same sid as an earlier process. It then emits only `receive` events. */
+  /** True for a second process that wrongly uses the same sid. It emits only `receive` events. */
   readonly silent: boolean;
   readonly #sid: number;
   readonly #context: ReplayContext;
@@ -50,7 +50,7 @@ export class ServerReporter {
     if (!this.silent) this.#reporter.tally(t, node);
   }
 
-  /** Forgets the vote count last written to the trace for a server. Called when the server starts a new election. */
+  /** Forgets the server's last reported vote count. Called when the server starts a new election. */
   forget(node: ReportedServer): void {
     this.#reporter.forget(node);
   }

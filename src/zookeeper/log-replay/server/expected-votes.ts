@@ -12,8 +12,7 @@ export class ExpectedVotes {
   /**
    * Expects a vote to appear in the server's log.
    *
-   * @param optional true if the vote may be absent, for example because a timeout caused a reconnect instead of a
-   * resend
+   * @param optional true if the server may never send this vote; after a timeout, for example, it may reconnect instead
    */
   add(ballot: Ballot, optional: boolean): void {
     this.#expected.push({ ballot, optional });

@@ -1,9 +1,8 @@
 /**
- * Detects notifications that a server handled later than its log suggests.
+ * Works out the order in which a server really handled its notifications. It can differ from the order in the log.
  *
- * If a better vote interrupts finalizeWait, ZooKeeper moves that vote to the end of the receive queue (`recvqueue.put`
- * in lookForLeader). The log does not say how many notifications were ahead of it, but the server's next votes reveal
- * that.
+ * If a better vote arrives during finalizeWait, ZooKeeper puts it at the end of the receive queue (`recvqueue.put` in
+ * lookForLeader). The log does not show the length of that queue, so it is inferred from the server's next votes.
  */
 import { stepElection } from "../../election/fast-leader-election.ts";
 import type { ServerState } from "../../election/server-state.ts";
@@ -18,8 +17,9 @@ export function endsFinalizeWait({ finalizing, proposal, self }: ServerState, vo
 }
 
 /**
- * Counts the notifications that were ahead of `requeued` in the receive queue. Tries 0, 1, 2, … until the algorithm
- * casts the same votes as the log shows. Returns 0 if no count fits.
+ * A server put the vote `requeued` at the end of its receive queue. Returns how many notifications were ahead of it.
+ *
+ * Tries 0, 1, 2, … until the algorithm casts the votes that the log shows. Returns 0 if no number fits.
  *
  * @param later the notifications logged after `requeued` in the same election, including the server's own votes
  */
@@ -45,8 +45,8 @@ export function countNotificationsAhead(
 }
 
 /**
- * Checks whether the server would cast exactly the `logged` votes if it handled `inputs` in this order. The server must
- * cast each vote before receiving its own copy of it.
+ * Checks whether handling `inputs` in this order makes the server cast exactly the `logged` votes. A server also
+ * receives its own votes, but never before it has cast them.
  */
 function castsVotes(server: ServerState, inputs: readonly Notification[], logged: readonly Notification[]): boolean {
   let state = server;

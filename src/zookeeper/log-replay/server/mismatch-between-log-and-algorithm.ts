@@ -10,7 +10,6 @@ export type Act =
 /** A point where a server's log disagrees with the election algorithm. */
 export interface Divergence {
   readonly sid: number;
-  /** The log record that disagrees with the election algorithm. */
   readonly record: LogRecord;
   readonly expected: Act;
   readonly found: Act;

@@ -32,7 +32,7 @@ export class Replica {
   /** The FastLeaderElection state, or null while nothing is known about the process. */
   fle: ServerState | null = null;
   /**
-   * The server's final vote in its last election. Unlike `fle.current`, it keeps its peerEpoch when a new epoch begins.
+   * The server's final vote in its last election. Unlike `fle.current`, it does not change when the new epoch begins.
    */
   decided: Ballot | null = null;
   currentEpoch: number | undefined;
@@ -42,11 +42,11 @@ export class Replica {
   readonly #reporter: ServerReporter;
   readonly #votes = new ExpectedVotes();
   readonly #phases: PhaseReporter;
-  /** True if the logical clock is known, because the log shows the server starting or voting. */
+  /** True if the server's electionEpoch is known, because its log shows it starting or voting. */
   #clockKnown = false;
   /** True while the server is in an election (FastLeaderElection.lookForLeader). */
   #looking = false;
-  /** Set while the algorithm says that the server has joined an existing leader, but the log does not show that yet. */
+  /** The algorithm's decision to join an existing leader, while the log has not confirmed it yet. */
   #joined: DecidedEffect | null = null;
   /** The reason for the next election, if the server has just stopped leading or following. */
   #leaveReason: { readonly reason: StateReason; readonly detail: string } | null = null;
@@ -55,8 +55,8 @@ export class Replica {
   /** Notifications received before the election began and queued for it (FastLeaderElection.recvqueue). */
   #queuedBeforeElection: TimedRecord[] = [];
   /**
-   * A better vote that interrupted finalizeWait and went back into the receive queue, with `behind` notifications ahead
-   * of it.
+   * A better vote that arrived during finalizeWait and was queued again. `behind` counts the notifications to handle
+   * first.
    */
   #requeued: { readonly record: LogRecord; behind: number } | null = null;
   readonly #answered = new VotesBeforeElection();
@@ -75,8 +75,8 @@ export class Replica {
   /** The ZooKeeper release, detected from the format of the logged notifications. */
   #release: LoggedNotification["release"] = "3.6.0";
   /**
-   * Whether the FOLLOWING and LEADING notifications of this election had a version field. In a rolling upgrade, only
-   * some do, so the set has both values.
+   * Detects a rolling upgrade. For each FOLLOWING or LEADING notification, records whether it had a version field. If
+   * the set holds both true and false, releases are mixed.
    */
   readonly #versioned = new Set<boolean>();
   #isMixed = false;
@@ -84,7 +84,7 @@ export class Replica {
   /** True once the leader has synchronized this server. Needed only for releases that do not log Zab phases. */
   #isSynchronized = false;
 
-  /** @param silent true if an earlier process uses the same sid; this one then emits only `receive` events */
+  /** @param silent true for a second process that wrongly uses the same sid; it emits only `receive` events */
   constructor(sid: number, context: ReplayContext, silent: boolean) {
     this.sid = sid;
     this.#context = context;
@@ -212,7 +212,7 @@ export class Replica {
     this.#requeued = null;
     this.#waitingSinceMs = ms;
     this.#isTimeoutOverdue = false;
-    // Check whether the process has just started: it logged a start, it ran earlier, or its electionEpoch is 1.
+    // Check whether the process has just started. Clues: a logged start, an earlier run that ended, or electionEpoch 1.
     const isStart = from === "DOWN" && (hasStarted || this.decided !== null || initial?.electionEpoch === 1);
     const { reason, detail } = this.#leaveReason ?? { reason: isStart ? this.#startReason() : "left", detail: "" };
     this.#leaveReason = null;
@@ -239,8 +239,8 @@ export class Replica {
     if (entry.from === this.sid && entry.state === "LOOKING") this.#checkVote(timed, entry);
     if (entry.myState !== "LOOKING") {
       if (this.#looking && ahead.isStillLooking()) {
-        // This notification arrived just before the election but was logged during it. The server replied without
-        // counting it.
+        // The log is slightly out of order: this notification arrived just before the election. The server replied
+        // without counting it.
         this.#answered.add(entry, timed);
         this.#answer(timed.ms, entry);
         return;
@@ -291,10 +291,9 @@ export class Replica {
   }
 
   /**
-   * Selects the vote counting rules of the ZooKeeper release that logged this notification.
+   * Switches to the vote counting rules of the ZooKeeper release that logged this notification.
    *
-   * In a rolling upgrade, only some notifications have a version field. Votes then count as equal if they name the same
-   * leader (Vote.equals).
+   * During a rolling upgrade, two votes are equal if they name the same leader (Vote.equals).
    */
   #selectReleaseRules({ release, state, unversioned }: LoggedNotification): void {
     if (state === "FOLLOWING" || state === "LEADING") this.#versioned.add(unversioned === undefined);
@@ -307,7 +306,6 @@ export class Replica {
     if (this.fle) this.fle = { ...this.fle, self: this.self };
   }
 
-  /** Passes the notification to the election state machine. */
   #feed({ ms }: TimedRecord, entry: LoggedNotification): void {
     const notification = this.#notificationOf(entry);
     const before = this.fle;
@@ -326,9 +324,7 @@ export class Replica {
     this.#perform(ms, before, others, notification);
   }
 
-  /**
-   * Emits the `receive` event for a server that is not LOOKING. It replies to a LOOKING sender and ignores any other.
-   */
+  /** Emits a `receive` event for a server that is not LOOKING. Such a server replies only if the sender is LOOKING. */
   #answer(ms: number, entry: LoggedNotification): void {
     const replied = entry.state === "LOOKING";
     const [outcome, by] = replied ? (["replied", "looking"] as const) : (["ignored", "decided"] as const);
@@ -350,8 +346,8 @@ export class Replica {
       const proposal = proposalNotification(this.fle);
       const isNewer = notification && before.logicalClock < proposal.electionEpoch;
       if (isNewer && this.self.canVote && !sameVote(before.proposal, proposal.vote)) {
-        // The log may show the server's old vote with the new electionEpoch. lookForLeader updates the epoch first, and
-        // WorkerReceiver.run may send a reply before the vote is updated.
+        // Allow the old vote to appear with the new electionEpoch. lookForLeader changes the epoch before the vote, and
+        // WorkerReceiver.run may send a reply in between.
         this.#votes.add({ vote: before.proposal, electionEpoch: proposal.electionEpoch }, true);
       }
       if (!this.#reporter.silent) this.#context.casts.cast(this.sid, proposal, proposal.round, ms);
@@ -360,8 +356,9 @@ export class Replica {
   }
 
   /**
-   * Counts a vote that arrived just before the election, if the server turns out to have adopted it. WorkerReceiver.run
-   * logs a notification before it checks the server's state, so an election can begin in between.
+   * Counts a vote that was logged just before the election began, if the server then adopted it.
+   *
+   * This can happen because WorkerReceiver.run first logs a vote, and only then checks whether the server is LOOKING.
    */
   #countLateVote(own: Ballot, ms: number): void {
     const before = this.fle;
@@ -410,8 +407,8 @@ export class Replica {
 
   #timeOut(next: number, ms: number): void {
     if (!this.fle || !this.#looking || this.#joined) return;
-    // A timeout can fire before the server has a quorum, but be logged afterwards. That is not a mismatch: another
-    // thread logged the votes first. On a busy machine, the delay can be long.
+    // A timeout is unexpected once the server has a quorum. But it may have fired earlier and been logged late,
+    // especially on a busy machine.
     const isLate =
       this.fle.finalizing && (this.#isTimeoutOverdue || ms - this.#lastNotificationMs < this.self.finalizeWait);
     this.#waitingSinceMs = ms;
@@ -446,8 +443,8 @@ export class Replica {
   }
 
   /**
-   * Handles a change to LEADING or FOLLOWING without an election. If a reconfiguration removes the leader, that leader
-   * names its successor (QuorumPeer.updateServerState).
+   * Handles a server that becomes LEADING or FOLLOWING without an election. This happens when a reconfiguration removes
+   * the leader, which then names its successor (QuorumPeer.updateServerState).
    */
   #handOver(ms: number, state: PeerState): void {
     const before = this.fle;
@@ -479,10 +476,7 @@ export class Replica {
     this.#ignoreQueued();
   }
 
-  /**
-   * Reports queued notifications as ignored. Called if the election that they were waiting for never appears in the
-   * log.
-   */
+  /** Reports notifications as ignored if they were queued for an election that never started. */
   #ignoreQueued(): void {
     const [now, early] = [this.#reporter.at, this.#queuedBeforeElection];
     this.#queuedBeforeElection = [];
@@ -547,8 +541,8 @@ export class Replica {
   }
 
   /**
-   * Handles a DIFF, TRUNC or SNAP line from a release that does not log Zab phases. If the leader already has a quorum,
-   * the server is assumed to start serving at once.
+   * Handles a DIFF, TRUNC or SNAP line from an old release, which does not log when a follower starts serving. If the
+   * leader has a quorum, assumes that it starts now.
    */
   #synchronize(mode: PhaseEvent["detail"]["mode"], ms: number): void {
     this.#isSynchronized = true;

@@ -9,7 +9,8 @@ import type { Divergence } from "./mismatch-between-log-and-algorithm.ts";
 export interface ReplayContext {
   verifier: QuorumVerifier;
   /**
-   * Returns the quorum rules that a server uses, and whether it votes. A non-member is assumed to think that it votes.
+   * Returns how a server counts quorums, and whether it can vote. A server missing from the member list is assumed to
+   * still list itself as a voter.
    */
   electorateOf(sid: number): Pick<ServerConfig, "verifier" | "canVote">;
   readonly timing: ElectionTimeouts;
@@ -18,11 +19,8 @@ export interface ReplayContext {
   readonly casts: CastVoteRegistry;
   /** The epoch that each leader has established, by the leader's sid. */
   readonly established: Map<number, number>;
-  /** Called when a server has decided on a leader. */
   decided(ballot: Ballot, t: number, record: LogRecord): void;
-  /**
-   * Returns the leader at about time `ms`, ignoring server `sid`. A server that logs LEADING shortly after also counts.
-   */
+  /** Returns which server, other than `sid`, leads at time `ms`. Looks slightly ahead in the logs. */
   leaderBesides(sid: number, ms: number): number | undefined;
   /** Called when a server becomes the leader through a reconfiguration, without an election. */
   handedOver(sid: number, t: number, record: LogRecord): void;
@@ -55,7 +53,10 @@ interface Cast extends Ballot {
 class Ballots {
   /** Each server's recent votes, oldest first, by sid. */
   readonly bySid = new Map<number, Cast[]>();
-  /** If true, comparisons ignore a vote's zxid and peerEpoch. The winning vote's peerEpoch rises after the election. */
+  /**
+   * If true, two votes match if they name the same leader in the same election. Needed because the winning vote's
+   * peerEpoch changes later.
+   */
   readonly #isByLeader: boolean;
 
   constructor(isByLeader: boolean) {
@@ -120,13 +121,16 @@ export class CastVoteRegistry {
     return this.#decided.bySid.get(sid)?.some(({ vote }) => vote.leader === leader) === true;
   }
 
-  /** Returns the round in which server `from` cast this vote, or the lowest possible round if the logs omit that. */
+  /**
+   * Returns the round in which server `from` cast this vote. If the logs do not show it, assumes the earliest possible
+   * round.
+   */
   roundOf(from: number, ballot: Ballot): number {
     return this.#cast.get(from, ballot)?.round ?? this.#leastRound(from, ballot);
   }
 
   /**
-   * Returns the round in which server `from` cast its final vote, or the lowest possible round if the logs omit that.
+   * Returns the round of server `from`'s final vote. If the logs do not show it, assumes the earliest possible round.
    */
   roundOfDecision(from: number, ballot: Ballot): number {
     return this.#decided.get(from, ballot)?.round ?? this.#leastRound(from, ballot);

@@ -7,12 +7,12 @@ import type { Ballot } from "./state-shared-by-all-servers.ts";
 type NotificationEntry = Extract<Entry, { kind: "notification" }>;
 
 const maxKept = 8;
-/** The longest expected time between the log lines for receiving a vote and for adopting it, in ms. */
+/** A server that adopts a received vote is expected to log the change within this many ms. */
 const maxLogLineGapMs = 1000;
 
 /**
- * Remembers the last few votes that a server received while it was not LOOKING. It may still adopt one of them if an
- * election starts at that moment.
+ * Remembers the last few votes that a server received while it was not LOOKING. If an election starts right then, the
+ * server may still adopt one.
  */
 export class VotesBeforeElection {
   #kept: readonly { readonly heard: NotificationEntry; readonly ms: number }[] = [];
@@ -21,7 +21,7 @@ export class VotesBeforeElection {
     if (heard.state === "LOOKING") this.#kept = [...this.#kept.slice(1 - maxKept), { heard, ms }];
   }
 
-  /** Removes and returns the recently received vote that equals `own`, the server's new vote. */
+  /** Finds the recently received vote that the server has just adopted as `own`. Removes and returns it. */
   take(own: Ballot, ms: number): NotificationEntry | undefined {
     const late = this.#kept.find(({ heard, ms: heardMs }) => {
       const { vote, electionEpoch } = ballotOf(heard);

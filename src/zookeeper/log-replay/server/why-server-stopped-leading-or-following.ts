@@ -4,11 +4,11 @@ import type { StateReason } from "../../../trace/format/events.ts";
 type Left = Extract<Entry, { kind: "left" }>;
 
 /**
- * Determines from a log entry why a server stopped following or leading (Follower.followLeader, Observer.observeLeader,
- * Leader.lead and Leader.shutdown).
+ * Reads from a log entry why a server stopped following or leading. The entries come from Follower.followLeader,
+ * Observer.observeLeader, Leader.lead and Leader.shutdown.
  *
  * @param cause the exception logged with the entry
- * @param served true if the leader ever had a quorum; the log says "Forcing shutdown" either way
+ * @param served true if the leader ever had a quorum, which the log entry does not say
  */
 export function findLeaveReason({ role, reason }: Left, cause: string, served: boolean): StateReason {
   if (role === "LEADING") {
