@@ -30,8 +30,8 @@ export function readZooCfgTargets(text: string, file: string, tls: boolean): Tar
     ]);
   };
   const targets = properties.flatMap(toTarget);
-  // Servers on one host can get the same address here, because the file has only one clientPort. It is unknown which of
-  // them answers there, so drop the sid.
+  // Servers on one host may get the same address, because zoo.cfg has only one clientPort. Then the sid at that address
+  // is unknown.
   return targets.map(({ sid, ...target }) =>
     sid === undefined || targets.filter(({ address }) => address === target.address).length > 1
       ? target

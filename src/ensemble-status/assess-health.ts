@@ -7,7 +7,7 @@ import { predictNextLeader } from "./predict-next-leader.ts";
 import { isServing, type ServerReport } from "./query-servers.ts";
 import type { StatusDocument, StatusNote } from "./status-json-types.ts";
 
-/** How each observation affects the overall health. Observations that are not listed here are harmless. */
+/** The health verdict that each kind of note leads to. Notes that are not listed here are harmless. */
 const verdictByNote: Partial<Record<StatusNote["kind"], "problems" | "undecided">> = {
   "several-leaders": "problems",
   standalone: "problems",

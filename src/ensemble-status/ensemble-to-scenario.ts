@@ -25,8 +25,8 @@ export interface Snapshot {
 export function takeSnapshot(view: EnsembleView): Snapshot | undefined {
   const { leader, followers, membership, unmatched } = view;
   if (leader?.zxid === undefined) return undefined;
-  // For a server that reported no zxid, assume the highest zxid among the followers. Avoid the leader's zxid, which can
-  // be ahead of all followers just after an election.
+  // If a server reported no zxid, give it the highest zxid of the followers. The leader's zxid would be too high just
+  // after an election.
   const zxids = followers.flatMap(({ zxid }) => zxid ?? []).sort(compareZxids);
   const assumedZxid = zxids.at(-1) ?? leader.zxid;
   const servers = (unmatched ? matchMembers(view) : listGivenServers(view))?.map((server) => ({
@@ -48,8 +48,7 @@ function matchMembers({
   notAsked,
   unmatched = [],
 }: EnsembleView): ServerWithoutZxid[] | undefined {
-  // Some members without an answer are down, and others were never queried. Give up, because it is unknown which are
-  // which.
+  // If some members are down and others were not queried, the two groups cannot be told apart. Give up.
   if (notAsked > 0 && notAsked < unmatched.length) return undefined;
   const members = membership?.members ?? [];
   const unlistedObservers = reports.flatMap(({ sid, state }): Member[] =>

@@ -7,8 +7,8 @@ import type { QuorumStatus } from "./status-json-types.ts";
 /** Returns how many voters are serving and how many more may fail. The ensemble must have a leader. */
 export function assessQuorum(view: EnsembleView): QuorumStatus {
   const { leader, followers, membership, voters, votersNotAsked } = view;
-  // The leader's own follower count can be too high: it includes a paused follower for syncLimit ticks. So limit it to
-  // the followers that answered plus the voters that were not queried.
+  // The highest possible number of followers. The leader may report more, because it still counts a paused follower for
+  // syncLimit ticks.
   const possible = followers.length + votersNotAsked;
   const isKnown = votersNotAsked === 0 || leader?.synced !== undefined;
   const serving = isKnown ? 1 + Math.min(possible, leader?.synced ?? possible) : null;

@@ -13,18 +13,19 @@ export interface EnsembleView {
   /** The members according to the servers, or else according to the user's zoo.cfg. */
   readonly membership: Membership | undefined;
   /**
-   * The members whose sid no server reported. Undefined if the member list or the sid of a serving server is unknown.
+   * The members whose sid is in no answer. Undefined if the member list is unknown, or if a working server reported no
+   * sid.
    */
   readonly unmatched: readonly Member[] | undefined;
   /**
-   * The number of voters, from the member list or the leader's `mntr` response. Without these, all queried servers
-   * except observers count as voters.
+   * The number of voters, from the member list or the leader's `mntr` response. If neither is available, it is the
+   * number of queried servers that are not observers.
    */
   readonly voters: number;
   readonly areVotersAssumed: boolean;
   /** At least this many members were not queried, because the user did not give their addresses. */
   readonly notAsked: number;
-  /** At most this many of the members that were not queried (`notAsked`) are voters. */
+  /** At most this many voters were not queried. */
   readonly votersNotAsked: number;
 }
 
@@ -45,7 +46,6 @@ export function buildEnsembleView(reports: readonly ServerReport[], configured: 
     const notAsked = Math.max(0, voters - givenVoters);
     return { ...view, unmatched: undefined, notAsked, votersNotAsked: notAsked };
   }
-  // Find the members whose sid is in no answer. Each of them was either not queried or is not serving.
   const unmatched = membership.members.filter((member) => !reports.some(({ sid }) => sid === member.sid));
   const notAsked = Math.max(0, unmatched.length - withoutSid.length);
   return { ...view, unmatched, notAsked, votersNotAsked: Math.min(notAsked, unmatched.filter(isVoter).length) };

@@ -55,7 +55,8 @@ function parseUrl(text: string): Target | undefined {
     const { protocol, hostname, port, origin, pathname, username, password } = new URL(text);
     const tls = protocol === "https:";
     const server = parseHostPort(`${hostname}:${port || (tls ? 443 : 80)}`, tls);
-    // Shorten a path such as /commands/stat to /commands. Keep any other path, because admin.commandURL can change it.
+    // Shorten /commands/stat to /commands. Keep other paths, because the AdminServer's path is configurable
+    // (admin.commandURL).
     const path = pathname.replace(/(?<=\/commands)\/.*|\/+$/, "") || "/commands";
     const credentials = username || password ? decodeURIComponent(`${username}:${password}`) : undefined;
     return (

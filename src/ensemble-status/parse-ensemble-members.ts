@@ -23,7 +23,7 @@ export function parseOwnSid(text: string): number | undefined {
 
 /** Parses the members in a response to `conf` (QuorumMaj.toString, QuorumHierarchical.toString). Since ZooKeeper 3.5. */
 export function parseConfMembership(text: string): Membership | undefined {
-  // The version is the last line, so a response without it was cut off.
+  // A complete `conf` response ends with a `version=` line. Without that line, the response was cut off.
   if (!/^version=/m.test(text)) return undefined;
   const entries = (name: string) =>
     Array.from(

@@ -15,7 +15,7 @@ export function predictNextLeader(view: EnsembleView): Prediction {
   const noWinner = { address: null, sid: null, candidates: [], decidedBy: null, doubts };
   if (!snapshot || winner === undefined) return { outcome: "unknown", ...noWinner };
   const elected = snapshot.servers.find(({ sid }) => sid === winner);
-  // Uncertain zxids and sids only affect who wins. Leave these doubts out if there is no quorum, because nobody wins.
+  // Without a quorum nobody wins, so it does not matter if the zxids or sids are uncertain.
   const quorumDoubts = doubts.filter((doubt) => doubt !== "writes" && doubt !== "sids");
   if (!elected) return { outcome: "no-quorum", ...noWinner, doubts: quorumDoubts };
 
@@ -56,8 +56,8 @@ function simulateCrash(snapshot: Snapshot): number | null | undefined {
 function findDoubts(view: EnsembleView): Doubt[] {
   const { reports, leader, followers, voters, votersNotAsked } = view;
   const notServing = voters - 1 - followers.length - votersNotAsked;
-  // A voter that is not serving may still be alive and vote. Assume that it is down only if the leader's follower count
-  // confirms this, and no server answered "not serving" or "read-only".
+  // A silent voter may still be running and voting. It is certainly down only if the leader does not count it, and no
+  // server answers "not serving" or "read-only".
   const areConfirmedDown =
     leader?.synced === followers.length &&
     !reports.some(({ state }) => state === "NOT_SERVING" || state === "READ_ONLY");
@@ -73,13 +73,13 @@ function findDoubts(view: EnsembleView): Doubt[] {
 }
 
 /**
- * Returns whether a write may be in progress. If so, a server may vote with a newer zxid (the last one logged) than it
- * reported (the last one processed).
+ * Returns whether a write may be in progress. During a write, a server may vote with a newer zxid than the one that it
+ * reports.
  */
 function mayBeWriting({ leader, followers }: EnsembleView): boolean {
   const zxid = leader?.zxid ?? 0n;
-  // A follower whose zxid differs from the leader's suggests a write in progress. Exception: until the first write
-  // after an election, an older zxid is normal.
+  // If a follower's zxid differs from the leader's, a write is probably in progress. But just after an election, a
+  // follower's zxid is normally lower.
   const differs = (own = 0n) => (isEpochStart(zxid) ? own > zxid : own !== zxid);
   return leader?.isBusy === true || followers.some((follower) => follower.isBusy || differs(follower.zxid));
 }

@@ -119,7 +119,7 @@ function ask({ host, port, tls, admin }: Target, command: string, send: Send): P
   return send({ host, port, tls, ...request });
 }
 
-/** Matches the response lines to parse. Of the hundreds of `zk_…` metrics from `mntr`, it matches only two. */
+/** Matches the response lines that need parsing. `mntr` prints hundreds of `zk_…` metrics, and only two are needed. */
 const wantedLine = /^(?!zk_)|^zk_(?:synced_followers|quorum_size)/;
 
 function parseResponse(text: string): StatusFields & { mode?: ServerMode | undefined } {

@@ -52,7 +52,7 @@ function findStateChanges(previous: Poll, poll: Poll): StatusChange[] {
   });
 }
 
-/** Returns the address and epoch of each leader. A new epoch shows that the same server was elected again. */
+/** Returns the address and epoch of each leader. The epoch is included to detect that a server was elected again. */
 function listLeaders({ reports }: Poll): string[] {
   return reports.flatMap(({ target, state, zxid = 0n }) =>
     state === "LEADING" ? `${target.address} ${epochOf(zxid)}` : [],

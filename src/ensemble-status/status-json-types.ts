@@ -42,8 +42,8 @@ export interface QuorumStatus {
    */
   readonly mayFail: number | null;
   /**
-   * What had to be assumed to count the quorum. "majority": any majority of the voters is a quorum. "members": also,
-   * the given addresses are the whole ensemble. Null if a configuration was read, so nothing was assumed.
+   * What zk-elect assumed when it counted the quorum. "majority": the ensemble has no groups or weights. "members": it
+   * has no groups or weights, and no servers besides the given addresses. Null if the configuration is known.
    */
   readonly assumes: "majority" | "members" | null;
 }
@@ -88,7 +88,9 @@ export type StatusNote =
   | { readonly kind: "members-mismatch" }
   /** Several addresses report the same sid. */
   | { readonly kind: "duplicate-sid"; readonly addresses: readonly string[] }
-  /** The followers' leader was not queried or did not answer. `sid` is the leader's sid according to the followers. */
+  /**
+   * The servers follow a leader that was not queried or did not answer. `sid` is that leader's sid, if they report it.
+   */
   | { readonly kind: "leader-not-seen"; readonly sid: number | null }
   /** At least `count` ensemble members were not queried, because their addresses were not given. */
   | { readonly kind: "not-asked"; readonly count: number }
@@ -107,7 +109,10 @@ export type StatusNote =
 /** How long the ensemble had no leader, as a minimum and a maximum. A shorter polling interval narrows the range. */
 export interface LeaderGap {
   readonly minMs: number;
-  /** The upper bound on the time without a leader, in ms. Null if there was already no leader when watching began. */
+  /**
+   * The longest that the ensemble may have been without a leader, in ms. Null if there was no leader when `--watch`
+   * started.
+   */
   readonly maxMs: number | null;
 }
 

@@ -3,8 +3,8 @@ import type { ErrorCode } from "./error-codes.ts";
 let formatter = (fault: ErrorCode): string => JSON.stringify(fault);
 
 /**
- * Sets the function that turns an error code into `Error.message`. The library sets English messages. The default is
- * the code as JSON, which is enough for the CLI because it translates each error itself.
+ * Sets the function that turns an error code into `Error.message`. The library uses this to get English messages. The
+ * CLI does not need it, because it translates errors when it prints them.
  */
 export function setErrorFormatter(format: (fault: ErrorCode) => string): void {
   formatter = format;

@@ -77,7 +77,7 @@ function isSynonym(word: string, name: string): boolean {
   return Object.hasOwn(synonyms, name) && synonyms[name]?.split(" ").includes(word.toLowerCase()) === true;
 }
 
-/** The user must type at least this many characters before a name is completed. */
+/** A partial name must have at least this many characters to get a suggestion. */
 const minPartialLength = 2;
 /** The maximum number of suggestions. If more words match, none is suggested. */
 const maxSuggestions = 3;

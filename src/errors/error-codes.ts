@@ -88,14 +88,17 @@ export type ErrorCode = Readonly<
   /** A table row such as `#3,9` could be a comment, or could describe server 3. */
   | ["commentOrServer", row: string]
   | ["givenTwice", field: string]
-  /** A table of servers has no zxid column, but the numbers in the unknown `column` may be zxids. */
+  /** A table of servers has no zxid column, but an unrecognized column (`column`) has numbers that may be zxids. */
   | ["maybeZxids", column: string]
 
   // The following error codes are about a scenario's fields and values.
   | ["unknown", kind: UnknownNameKind, word: string]
   | ["unknownOf", kind: UnknownNameKind, word: string, known: readonly string[]]
   | ["unknownNear", kind: UnknownNameKind, word: string, words: readonly string[]]
-  /** The user asked for a system that is not simulated, such as etcd. `protocol` is what it uses, such as raft. */
+  /**
+   * The user asked for a system that is not simulated, such as etcd. `protocol` is that system's election protocol,
+   * such as raft.
+   */
   | ["electsBy", system: string, protocol: string]
   /** A scenario has `field` at the top level, but it belongs inside the field `owner`. */
   | ["fieldOf", field: string, owner: string]
@@ -163,7 +166,10 @@ export type ErrorCode = Readonly<
   | ["weightAgain", sid: number]
 
   // The following error codes are about containers in Compose files and Kubernetes manifests.
-  /** Several containers have the same server id. `isUnset` is true if one of them got it as the default. */
+  /**
+   * Several containers have the same server id. `isUnset` is true if one of them sets no id and so has the image's
+   * default.
+   */
   | ["sameId", id: string, containers: readonly string[], variable: string, isUnset: boolean]
   | ["idNotListed", container: string, id: string, sids: readonly number[]]
   /** Two containers' server lists disagree about the servers in `sids`. */
@@ -181,11 +187,14 @@ export type ErrorCode = Readonly<
   | ["isDown", sid: number]
   | ["isUp", sid: number]
   | ["isNotPaused", sid: number]
-  /** A step restarts a server that has never started. `word` is the command-line flag to suggest instead, if any. */
+  /** A step restarts a server that has never started. `word` is the flag to suggest, such as `--start`. */
   | ["startInstead", sid: number, word?: string]
   | ["resumeInstead", sid: number, word?: string]
   | ["restartCrashed", sid: number, word?: string]
-  /** A flag such as `--restart` names running servers. The error suggests `flags`, which crash them first. */
+  /**
+   * A flag such as `--restart` was given for servers that have not crashed. `flags` is a suggestion that crashes them
+   * first.
+   */
   | ["failFirst", sids: readonly number[], flags: string]
   | ["pauseFirst", sids: readonly number[], flags: string]
   | ["reachObserver", sid: number, participants: SidSummary]

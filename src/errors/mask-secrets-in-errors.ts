@@ -8,8 +8,8 @@ export function maskFault<T>(fault: T): T {
 }
 
 /**
- * Hides secrets in errors that quote the input. A quoted word alone may not look like a secret. So this function finds
- * the word in the whole input (`source`), where it may follow a key such as `password`.
+ * Hides secrets in errors that quote the input (`source`). Example: an error quotes "abc", and the input has
+ * `password=abc`. Only the input shows that "abc" is a secret.
  */
 export function maskFaultsBySource<T extends { readonly line?: number; readonly column?: number }>(
   faults: readonly T[],

@@ -53,7 +53,9 @@ export function summarizeSids(sids: readonly number[]): SidSummary {
   return { first: sids.slice(0, maxShownSids), more: sids.length > maxShownSids };
 }
 
-/** Removes `type` and `version` from a JSON document, because the older `--json` output does not have these fields. */
+/**
+ * Removes `type` and `version` from a JSON document. `--json` leaves them out, to stay compatible with zk-elect 0.1.
+ */
 export function omitTypeAndVersion<T extends { readonly type: string; readonly version: number }>({
   type,
   version,

@@ -18,7 +18,8 @@ interface LanguageEntry<Code> {
    */
   readonly called: RegExp;
   /**
-   * The language's messages. If absent, the `fallback` language is used, in traditional characters if `script` is set.
+   * The language's messages. Without them, the `fallback` language is used. Example: zh-TW uses zh-CN, converted to
+   * traditional characters.
    */
   readonly texts?: MessageModule<en.SharedMessages>;
   readonly fallback?: Code;

@@ -1,6 +1,6 @@
 /**
- * The list of all rules. If two findings tie in the report's sort order, they appear in this order, which puts causes
- * before symptoms.
+ * The list of all `diagnose` rules, with causes before symptoms. The report uses this order to break ties when it sorts
+ * the findings.
  */
 
 import { RuleSet } from "../engine/look-up-rules.ts";

@@ -1,4 +1,4 @@
-/** The type of the files that hold the texts of each `diagnose` rule. */
+/** The type of the messages that `diagnose` prints for its findings. Each language provides them. */
 
 import type { FindingOf, Kind } from "../model/finding-accessors.ts";
 

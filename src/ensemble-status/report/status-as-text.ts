@@ -37,7 +37,7 @@ export function renderChanges(status: StatusDocument, style: Style): string {
       return `${server}  ${change.from ?? "?"} ${symbolsFor(style.ascii).arrow} ${change.to ?? "?"}`;
     }
     const gap = change.kind === "leader" ? change.gap : null;
-    // Round the minimum down and the maximum up, to tenths of a second, so that the real time stays between them.
+    // The time without a leader is printed as a range in tenths of a second. Round the minimum down and the maximum up.
     const max = gap?.maxMs == null ? null : Math.ceil(gap.maxMs / 100) / 10;
     const time = gap ? messages.gap(Math.floor(gap.minMs / 100) / 10, max) : "";
     return style.chalk.bold([describeLeader(status, messages), time].join(messages.space).trim());

@@ -84,7 +84,6 @@ export const en = {
     attempts: "tries",
     decides: "Who is elected",
     runs: "runs",
-    /** Heading of the histogram's bucket column. */
     histogram: "ms without a leader",
   },
   /** The legend below the protocol comparison table, keyed by column. */
@@ -92,26 +91,19 @@ export const en = {
     without: "time in which no server believed it was the leader",
     service: "time after a failure in which no leader could do its work",
     two: "time in which more than one server believed it was the leader",
-    /** Explains a dash in the "could win" column. */
     eligible: '"-" means that the leader was not replaced',
     write: "writes that were not committed when the leader failed",
-    /** Explains special values in the "write" column. */
     writes: {
       none: '"-" means that there were no such writes',
       outside: '"elsewhere" means that the protocol only elects and stores no writes',
     },
   },
-  /** The legend for table cells that read "to step N". */
   ofSteps: (steps: readonly number[]) =>
     `"To step ${steps.join(", ")}" means that the period lasted until that step of the scenario.`,
-  /** Says which of several runs the tables show. */
+  /** Says which run the tables show, if `--runs` made several. */
   ofSeed: (seed: number) => `The two tables show the run with seed ${seed}.`,
-  /** Explains a leader that is shown in brackets. */
   believing: "In brackets: a server that wrongly believes it is still the leader.",
-  /**
-   * A note that is shown if Raft runs with its default timeout. Readers might otherwise take the simulated times for
-   * those of etcd.
-   */
+  /** A note for runs with Raft's default timeout. It warns that the times for etcd would be longer. */
   paperTimeout:
     "The Raft times above use the election timeout of the Raft paper, 150 to 300 ms. etcd waits 1000 to 2000 ms by default. To use etcd's timeout, add:",
   nobody: "none",
@@ -130,11 +122,10 @@ export const en = {
     none: "-",
     outside: "elsewhere",
   } satisfies Record<Row["write"], string>,
-  /** ZooKeeper's election rule. */
   zookeeper: "the server with the highest epoch, then zxid, then sid (ZooKeeper 3.4 to 3.9)",
 
   differences: "What differs",
-  /** Says which of several runs the listed differences come from. */
+  /** Says which run the differences come from, if `--runs` made several. */
   withSeed: (seed: number) => `with seed ${seed}`,
   difference,
 
@@ -148,11 +139,10 @@ export const en = {
   /** Lists the number of runs that each leader won. */
   led: (leaders: Runs["leaders"]) =>
     leaders.map(({ leader, runs }) => `${leader === null ? "no leader" : `leader S${leader}`}: ${runs}`).join(", "),
-  /** Lists the number of runs with each outcome for uncommitted writes. */
+  /** Lists what happened to the uncommitted writes, with the number of runs: "write: kept 7, lost 3". */
   became: (writes: Runs["writes"]): string =>
     `write: ${writes.map(({ write, runs }) => `${en.write[write]} ${runs}`).join(", ")}`,
 
-  /** The progress line shown while a protocol's runs are simulated. */
   running: (protocol: string, done: number, total: number) => `${protocol}: ${done} of ${total} runs`,
   leftOut: (protocol: string, why: string) => `note: ${protocol} does not support this scenario and is skipped: ${why}`,
 };

@@ -29,12 +29,14 @@ interface Written {
 }
 
 /**
- * The kind of zxids in a group of votes. `writes`: zxids of real writes. `nothing`: all are 0. `epoch`: they only mark
- * the start of an epoch.
+ * What the zxids in an election stand for:
+ * - `writes`: real writes.
+ * - `nothing`: no data, so all zxids are 0.
+ * - `epoch`: only the start of an epoch, with no write in it.
  */
 type Held = "writes" | "nothing" | "epoch";
 
-/** The field in which one vote beats another. */
+/** The field that decides which of two votes is better. */
 export type BetterBy = "peerEpoch" | "zxid" | "sid";
 
 /** The reason why a server did not become the leader, although it was the previous leader or had a better vote. */
@@ -78,12 +80,18 @@ function passedOverText(leader: number, why: PassedOverReason): string {
   }
 }
 
-/** Why clients may have been told that lost writes succeeded. */
+/** Explains why some lost writes may already have been confirmed to clients. */
 interface Doubt {
-  /** The servers that had the lost writes: a quorum, an observer, or most of the members that had any data. */
+  /**
+   * The servers that had the lost writes: a quorum, an observer, or (`members`) a majority of the servers with any
+   * data.
+   */
   readonly why: "quorum" | "observer" | "members";
   readonly empty: readonly number[];
-  /** True if no disk was wiped. Only an earlier ZooKeeper bug can then have led to the scenario's initial state. */
+  /**
+   * True if no disk was wiped. A real ensemble could then reach the scenario's initial state only through a ZooKeeper
+   * bug.
+   */
   readonly isOddStart: boolean;
 }
 
@@ -158,11 +166,11 @@ function stepText(action: StepAction, leader: number | undefined): string {
 /** The English messages of the election table. */
 export const en = {
   server: (sid: number) => `S${sid}`,
-  /** The heading of a column that several servers share. */
+  /** The heading of a column that stands for several servers, such as "S1-S4". */
   columns: (sids: readonly number[]) => serverLabel(sids),
   /**
-   * The text in a server's table cell for each state. For a ZooKeeper election, the table shows FOLLOWING, OBSERVING
-   * and LEADING instead of `follows`, `observes` and `leads`.
+   * The word in a server's table cell for each state. ZooKeeper's own table shows its state names instead, such as
+   * FOLLOWING for `follows`.
    */
   holding: {
     follows: "follows",
@@ -201,24 +209,24 @@ export const en = {
   // Labels for the rows of the election table.
   first: "at first",
   step: stepText,
-  /**
-   * Extends a row label to say that servers join the leader. `same` is true if the label already names these servers.
-   */
+  /** Adds "S4 joins" to a row label. If the label already names these servers (`same`), adds only "joins". */
   joins: (text: string, sids: readonly number[], same: boolean) =>
     `${text}${same ? "," : `: ${shortServers(sids)}`} ${pluralForm(sids, "joins", "join")}`,
   /**
-   * Labels the row in which servers become LOOKING. Shows the time of day `at` for real logs, and otherwise the delay.
+   * Labels the row in which servers become LOOKING: the time of day for real logs, or a delay such as "200 ms later".
    */
   looking: (afterMs: number, at: string | undefined) => at ?? `${duration(afterMs)} later`,
   /** The row label for servers that cannot follow the leader because their epoch or data is newer. */
   ahead: (sids: readonly number[]) => `${shortServers(sids)} ${pluralForm(sids, "is", "are")} ahead of the leader`,
-  /** The label of a single row that summarizes a whole step and its election. */
+  /** Labels a row that shows a scenario step and its whole election, such as "S3 fails: S2 wins". */
   wins: (text: string, leader: number) => `${text}: S${leader} wins`,
   moreSteps: (from: number, to: number) =>
     from === to ? `step ${from} is hidden; use --full` : `steps ${from} to ${to} are hidden; use --full`,
   /** A note in a sequence diagram that has too many messages to draw. */
   someMessages: (drawn: number, total: number) => `${drawn} of ${total} messages are drawn (use --full to draw all)`,
-  /** Labels a round of votes. `anewIn` is set if servers move to a newer election epoch in this round. */
+  /**
+   * Labels a round of votes, such as "round 2". If a new election starts in this round, `anewIn` is its election epoch.
+   */
   round: (round: number, anewIn?: number) => `round ${round}${anewIn === undefined ? "" : `, election ${anewIn}`}`,
   elected: (leader: number) => `S${leader} is elected`,
   withFirstRound: (label: string) => `${label}, round 1`,
@@ -241,7 +249,7 @@ export const en = {
   again: (ms: number) => `again every ${duration(ms)}`,
   lastWrite: "last zxid",
   epoch: "epoch",
-  /** The legend for the abbreviations that narrow cells use for votes and states. */
+  /** Introduces the abbreviations in a narrow table, such as "S3" for a vote for S3. */
   shortCells: (parts: readonly string[]) => `In the cells below, ${parts.join("; ")}.`,
   shortVote: (leader: number) => `"S${leader}" means a vote for S${leader}`,
   shortFollower: (arrow: string, leader: number) => `"${arrow}S${leader}" means FOLLOWING S${leader}`,
@@ -334,7 +342,6 @@ export const en = {
       : "(LEADING) marks an elected server that is not serving clients yet.",
   unknownState: '"unknown" means that the logs do not show the state of that server.',
 
-  /** Describes the scenario's slow and cut network links. Returns "" if there are none. */
   network: formatNetwork,
   chosenDelays: "The message delays in this run were chosen by zk-elect check.",
 
@@ -355,7 +362,7 @@ export const en = {
     const changed = `${shortServers(sids)} changed ${pluralForm(sids, "its vote", "their votes")}`;
     return `${changed}${to === undefined ? "" : ` to S${to}`}: ${why}${numbers === undefined ? "" : ` (${numbers})`}`;
   },
-  /** A one-line summary for a run in which all vote changes, in all elections, had the same reason. */
+  /** One sentence that replaces the list of vote changes if they all had the same reason. */
   always: (rule: BetterBy | "restart", held: Held) =>
     ({
       peerEpoch: "Votes always changed to a server with a higher epoch",
@@ -368,7 +375,7 @@ export const en = {
       ? `${shortServers(sids)} were LEADING at the same time for ${duration(ms)}.`
       : `${shortServers(sids)} are LEADING at the same time.`,
   /**
-   * Explains why two LEADING servers cannot both commit. For real logs, adds the condition that all servers have the
+   * Explains that only one of two LEADING servers can commit writes. In real logs, this holds only if both have the
    * same server list.
    */
   overlapMeaning: (isLog: boolean) =>
@@ -393,8 +400,8 @@ export const en = {
   sendsAll: (leader: number, sids: readonly number[], most: number) =>
     `S${leader} sent ${shortServers(sids)} the writes that they were missing (at most ${most} per server).`,
   /**
-   * Explains that servers joined a newer election. Also says that the election number does not decide the winner,
-   * because it is often confused with the leader's epoch.
+   * Explains that servers joined a newer election. Adds that the election number, unlike the epoch, does not decide who
+   * wins.
    */
   newerElection: (sids: readonly number[], epoch: number, there: number | undefined) =>
     `${there === undefined ? "Another server" : `S${there}`} was already in election ${epoch}, so ${shortServers(sids)} voted again in that election. The election number (electionEpoch, or n.round in logs) does not decide who wins.`,
@@ -404,7 +411,8 @@ export const en = {
   fromSnapshot: (zxid: string, sids: readonly number[], leader: number) =>
     `No write has zxid ${zxid}. ${shortServers(sids)} got this zxid from a snapshot when ${pluralForm(sids, "it", "they")} joined S${leader}.`,
   /**
-   * Explains that one write in `epoch` would have made all zxids equal. `wins` is the server that would then have won.
+   * Explains that the zxids differ only because nothing was written in `epoch`. After any write, server `wins` would
+   * have won.
    */
   afterAnyWrite: (epoch: number, wins: number, isSame: boolean) =>
     `If a client had written anything in epoch ${epoch}, all zxids would be equal, and S${wins} would ${isSame ? "still " : ""}win by its higher sid.`,
@@ -414,15 +422,13 @@ export const en = {
       ? `${deletes}. ${doubtText(doubt, written.count)}`
       : `${deletes}: no other server ever had ${them(written.count)}, and no client was told that ${pluralForm(written.count, "it", "they")} succeeded.`;
   },
-  /** Reports writes that TRUNC removed from a server's log but not from its data tree (ZOOKEEPER-1549). */
+  /** Reports writes that a server removed from its log, but that clients can still read (ZOOKEEPER-1549). */
   staysInTree: (written: Written, sids: readonly number[]) =>
     `${shortServers(sids)} ${pluralForm(sids, "removes", "remove")} ${write(written)} from ${pluralForm(sids, "its log", "their logs")}. But the last snapshot still contains ${pluralForm(written.count, "that write", "those writes")}, so clients that read from ${shortServers(sids)} keep seeing ${them(written.count)} (ZOOKEEPER-1549).`,
   /** Reports a server that fails the epoch check at startup, in QuorumPeer.loadDataBase. */
   cannotStart: (sid: number, zxid: string) =>
     `S${sid} does not start: the epoch in its currentEpoch file is lower than the epoch of its last write (zxid ${zxid}). It exits at once and does not vote.`,
-  /**
-   * Reports truncated writes that reappear, because they stayed in the leader's data tree and are sent in a snapshot.
-   */
+  /** Reports deleted writes that reappear, because the leader still has them in memory and sends them in a snapshot. */
   comesBack: (written: Written, leader: number, sids: readonly number[]) =>
     `Uncommitted ${write(written)} ${pluralForm(written.count, "comes", "come")} back. S${leader} still had ${them(written.count)} in its data, and sends a snapshot of this data to ${shortServers(sids)}.`,
   lost: (written: Written, sids: readonly number[], doubt: Doubt | undefined) => {
@@ -446,9 +452,7 @@ export const en = {
   expected: (leader: number | null) =>
     leader === null ? "No leader was expected." : `The expected leader was S${leader}.`,
   noService: (outages: readonly Outage[]) => `${capitalize(service.noService(outages))}.`,
-  /**
-   * The last sentence below an election table that shows a single step. Printed if the ensemble is not serving clients.
-   */
+  /** The last sentence below the table of a single scenario step, if the ensemble is not serving clients. */
   noServiceNow: "Clients cannot write now.",
   noServiceAnyMore: "From then on clients cannot write.",
 };

@@ -2,7 +2,6 @@ import type { MessagePartCatalog } from "../message-helpers/error-message-types.
 
 /** English phrases that error messages are built from: expected values, found values and system errors. */
 export const phrases: MessagePartCatalog = {
-  /** Text from the user, a parser or the operating system, shown unchanged. */
   written: (text) => text,
 
   line: (number) => `line ${number}`,
@@ -11,7 +10,6 @@ export const phrases: MessagePartCatalog = {
   list: "a list",
   object: "an object",
   objectWith: (fields, more) => `an object with ${fields.join(", ")}${more ? ", …" : ""}`,
-  /** The name of a JSON type or literal, such as `number` or `null`. */
   json: (name) => name,
 
   value: "a value",

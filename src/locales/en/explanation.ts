@@ -9,7 +9,6 @@ export const en = {
   cut: (line: number) => `The trace is cut off after line ${line}, so this explanation stops there.`,
   /** Joins sentences into a paragraph. */
   sentences: (texts: readonly string[]) => texts.join(" "),
-  /** Formats the list of servers that labels an entry of the explanation. */
   servers: serverList,
 };
 

@@ -57,7 +57,7 @@ export function explainUnknownQuorum(voters: number, guessed: NonNullable<Suppor
     : `The logs name ${plural(voters, "server")}, but there may be more, so the number of votes needed is unknown.`;
 }
 
-/** Formats the votes or groups received: "3 of 5", "2 of 3 groups", or "3 votes" if the total is unknown. */
+/** Formats how many votes a candidate has: "3 of 5", "2 of 3 groups", or "3 votes" if the total is unknown. */
 export function formatSupport({ have, of, unit, guessed }: Support): string {
   if (guessed) return plural(have, "vote");
   return unit === "votes" ? `${have} of ${of}` : `${have} of ${plural(of, "group")}`;

@@ -15,7 +15,7 @@ const scenario = "a scenario file (YAML, JSON, zoo.cfg), a built-in scenario, or
 
 /** English help messages. Their type defines the keys for the other languages. */
 export const en = {
-  /** Section headings, keyed by Commander's English headings. */
+  /** Translations of the section headings that the Commander library prints. */
   titles: { "Usage:": "Usage:", "Arguments:": "Arguments:", "Options:": "Options:", "Commands:": "Commands:" },
   examples: "Examples:",
   choices: (names: readonly string[]) => `choices: ${names.join(", ")}`,
@@ -349,7 +349,7 @@ export type HelpMessages = Omit<typeof en, "commands"> & {
   readonly commands: Readonly<Record<keyof typeof en.commands, CommandHelp>>;
 };
 
-/** The pages of `zk-elect help TOPIC`. The example scenario can be run unchanged. */
+/** The pages of `zk-elect help TOPIC`. Keep the example in `scenario` valid, so that users can copy and run it. */
 export const topics = {
   scenario: `A scenario is a YAML or JSON file. Omitted fields have default values.
 

@@ -3,7 +3,7 @@ export const en = {
   /** The language's own name, shown in the list of languages. */
   name: "English",
   language: "Language",
-  /** The heading of a scenario without a title, until its result is known. */
+  /** The heading for a scenario that has no title. It is shown until the result is known. */
   untitled: "Leader election",
 
   // Labels of the buttons that move through the animation.
@@ -19,10 +19,9 @@ export const en = {
   // Labels in the drawing of the cluster.
   cluster: "Cluster",
   electionTable: "Election table: the state of each server, step by step",
-  /** A server's last write. It must fit on the rim of the server's circle. */
+  /** The label for a server's last zxid. Keep it short: it is drawn on the edge of the server's circle. */
   log: "log {zxid}",
   logMeaning: "“log” is the zxid of a server's last write.",
-  /** Explains the short form of FOLLOWING, which narrow cells use. */
   arrowMeaning: "“→” points to the leader that a server follows.",
   quorum: "quorum",
   candidate: "For {name}:",

@@ -71,12 +71,10 @@ export const en = {
   /** Says how many more files have the same warning, such as "3 more files: …". */
   moreFiles: (count: number, text: string) => `${plural(count, "more file", "more files")}: ${text}`,
   configured: (file: string) => `note: members read from ${file}`,
-  /** Reports conflicting configurations. `folder` is undefined if the files were named individually. */
+  /** Reports configuration files that list different members. `folder` is set if the user passed a folder. */
   differ: (folder: string | undefined) =>
     `note: the configurations${folder === undefined ? "" : ` in ${folder}`} list different members; run zk-elect diagnose for details`,
-  /**
-   * Reports standalone servers. `sids` is empty if their ids are unknown. `place` is the `file:line` of the evidence.
-   */
+  /** Reports standalone servers. `sids` is empty if their ids are unknown. `place` is a log line, as `file:line`. */
   alone: (sids: readonly number[], place: string) => {
     const [first, second] = sids;
     const who =

@@ -27,11 +27,11 @@ export const en = {
     const who = one === undefined ? `there is no ${office}` : `S${one} is the ${office}`;
     return `Where the incomplete trace ends, ${more.length > 0 ? takes(leading, office) : who}.`;
   },
-  /** A note for the heading of the last step in a truncated trace. */
+  /** Added to the heading of the last scenario step if the trace is cut off. */
   upToCut: (at: string | undefined) => (at === undefined ? "until the trace ends" : `${at}, until the trace ends`),
-  /** Heading of the notes on how current releases differ and on what the simulation omits. */
+  /** Heading of the section that says how the real software differs from the simulation. */
   today: "In today's releases",
-  /** Cites the trace lines that prove a sentence. */
+  /** Formats the trace line numbers that are cited after a sentence, such as "lines 4 and 7". */
   lines: (lines: readonly string[]) =>
     `line${lines.length === 1 && !lines[0]?.includes("-") ? "" : "s"} ${list(lines)}`,
   /** Abbreviates a long list of trace line numbers, such as "12 lines from 5 to 40". */

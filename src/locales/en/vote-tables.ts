@@ -25,10 +25,7 @@ import { formatLinks } from "./network-links.ts";
 /** Servers grouped by their state, with each group in sid order. */
 export type ServersByState = readonly { readonly state: ServerState; readonly sids: readonly number[] }[];
 
-/**
- * Servers grouped by the state that they change to. `leader` is set if the message should say which leader the group
- * follows.
- */
+/** Servers grouped by their new state. If `leader` is set, the message also names the leader that they follow. */
 export type StateTransitions = readonly {
   readonly state: ServerState;
   readonly sids: readonly number[];
@@ -50,7 +47,7 @@ function votedText(voted: Support, { need }: Support): string {
   return `${who} ${pluralForm(voted.have, "votes", "vote")} for it${voted.have > need ? `, ${need} were enough` : ""}`;
 }
 
-/** Returns phrases that say when the servers crashed, one for each possible crash point within the previous step. */
+/** Returns a phrase for each moment at which a server can crash, such as "as soon as it has written currentEpoch". */
 function crashPointMessages(sids: readonly number[]): CrashPointMessages {
   const have = ` as soon as ${pluralForm(sids, "it has", "they have")}`;
   return {
@@ -126,7 +123,6 @@ export const en = {
     best: "best vote received",
   },
 
-  /** Joins sentences into a paragraph. */
   sentences: (texts: readonly string[]) => texts.join(" "),
   legend: (parts: readonly string[]) => `${capitalize(parts.join("; "))}.`,
   /** Formats a labelled group of servers with optional reasons: "LOOKING: S1 and S2 (started)". */
@@ -141,11 +137,12 @@ export const en = {
     of === 1 ? capitalize(stepText(action)) : `Step ${number} of ${of}: ${stepText(action)}`,
   later: (ms: number) => `After ${ms} ms`,
   at: (ms: number) => `at ${ms} ms`,
-  /** Formats "election epoch 2". If `also` is not empty, it is added in brackets as another name for the term. */
+  /** Formats "election epoch 2". `also` is another name for "election epoch", to add in brackets. */
   election: (epoch: number, also = "") => `election epoch ${epoch}${also && ` (${also})`}`,
   looking: "LOOKING",
   /**
-   * Formats the reason for a state change and its delay. Returns "" if neither is known.
+   * Says why and how soon a server changed its state, such as "leader lost, after 200 ms". Returns "" if neither is
+   * known.
    *
    * @param detail the reason as a log states it
    */
@@ -180,12 +177,9 @@ export const en = {
   wins: (sign: string) => `wins, ${sign}`,
   loses: (sign: string) => `loses, ${sign}`,
   agrees: "agrees",
-  /** Marks an agreeing vote that arrived after its receiver already had a quorum. */
+  /** Marks a vote that matches the receiver's own vote, but arrived after the receiver had a quorum. */
   agreesLate: "agrees late",
-  /**
-   * Marks a vote as outdated: its sender has found a leader since sending it. `said` describes how the vote compared
-   * with the receiver's.
-   */
+  /** Marks a vote as outdated, because its sender now has a leader. Example: "old, agrees". */
   old: (said: string) => `old, ${said}`,
   oldVotes: '"old" marks a vote sent before its sender found a leader',
   weightless: "loses, weight 0",
@@ -226,8 +220,8 @@ export const en = {
   decideOn: (sids: readonly number[], leader: number, state: ServerState) =>
     `${servers(sids)} ${pluralForm(sids, "decides", "decide")} on S${leader} as the leader, but S${leader} is ${state === "DOWN" ? "down" : state}.`,
   /**
-   * Summarizes an election that has a winner. `voted` counts all votes for the leader. `support` counts only those that
-   * the leader had received when it decided.
+   * Summarizes an election that has a winner. `voted` counts all votes for the leader, and `support` only the votes
+   * that arrived before it won.
    */
   leads: (
     leader: number,

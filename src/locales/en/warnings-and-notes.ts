@@ -1,6 +1,8 @@
 import { anyServer, list, pluralForm, servers } from "./grammar.ts";
 
-/** A zxid such as "2:8" that was given for server 2. The user may have meant `sid:zxid` instead of `epoch:counter`. */
+/**
+ * An ambiguous zxid such as "2:8" for server 2. It is read as `epoch:counter`, but the user may have meant `sid:zxid`.
+ */
 interface ZxidPair {
   readonly text: string;
   readonly sid: string;
@@ -25,7 +27,7 @@ export const en = {
   },
   /** The prompt of `simulate --play`, below the rows that are shown so far. */
   play: (row: number, total: number) => `Row ${row} of ${total} (Enter: next, number: go to that row, q: stop) `,
-  /** The prompt at the end of a full screen. */
+  /** The prompt after each full screen of output. */
   continue: "(Enter: continue, q: stop) ",
   afterTrace: `
   zk-elect explain …       explain the result
@@ -41,28 +43,28 @@ export const en = {
     `note: ${list(settings)} ${pluralForm(settings, "is", "are")} ignored: ${pluralForm(settings, "this feature is", "these features are")} not simulated`,
   /** Lists the table columns or server fields that were ignored. The names are already quoted. */
   unread: (columns: readonly string[]) => `note: ${list(columns)} ${pluralForm(columns, "is", "are")} ignored`,
-  /** Shows the command or flags that a scenario written in sentences was converted to. */
+  /** Shows how a scenario written in sentences was understood, as the equivalent command or flags. */
   readAs: (command: string) => `note: read as: ${command}`,
-  /** Reports which field order was assumed for votes given as three unlabelled numbers. */
+  /** A vote such as (1, 8, 3) has no field names. This note says how its three numbers were read. */
   votesAs: (vote: string, order: string) =>
     `note: ${vote} is read as ${order}; to use another order, write the field names above the votes`,
   /** Reports the sids that were assigned to servers named by letters: A is S1, B is S2, and so on. */
   lettered: (names: readonly string[], sids: readonly string[]) =>
     `note: ${list(names)} ${pluralForm(names, "is", "are")} called ${list(sids.map((sid) => `S${sid}`))} here; on a tie, the highest sid wins`,
-  /** The heading above the starter scenarios in `zk-elect scenarios`. */
+  /** The heading above the scenarios for beginners in `zk-elect scenarios`. */
   beginWith: "Start here:",
-  /** Reports the zxid that was assumed for servers whose zxid the scenario leaves unknown. */
+  /** Says which zxid was assumed for servers that have none in the scenario. */
   assumedZxid: (sids: readonly number[], zxid: string) => {
     const names = list(sids.map((sid) => `S${sid}`));
     return `note: the last write (zxid) of ${names} is not given; assuming ${zxid}, the highest zxid among the other servers`;
   },
-  /** Warns that ZooKeeper's QuorumPeerConfig would reject observers with a single participant. */
+  /** Warns that real ZooKeeper rejects a configuration with observers and only one voter (QuorumPeerConfig). */
   observersAlone: (sid: number) =>
     `note: a real S${sid} would not start: ZooKeeper rejects a configuration that has observers but only one participant, unless standaloneEnabled=false`,
   /** Warns that followers have a newer epoch or zxid than the initial leader. */
   aheadOfLeader: (sids: readonly number[], leader: number, by: "epoch" | "zxid") =>
     `note: ${list(sids.map((sid) => `S${sid}`))} ${pluralForm(sids, "has", "have")} ${by === "epoch" ? "a newer epoch" : "newer writes"} than leader S${leader}. This cannot happen in a real ensemble, because followers get all their data from the leader`,
-  /** Warns that a server table may have omitted the servers that are down. */
+  /** Warns that the user's table of servers may lack the servers that are down. */
   leftOut: (sids: readonly number[], total: number) =>
     `note: the ${sids.length} servers in the table are assumed to be the whole ensemble. If the ensemble has ${total} servers and the others are down, add --servers ${total} --start ${sids.join("+")}`,
   /** Warns that `--server` was given without a scenario, probably as a typo for `--servers`. */
@@ -71,10 +73,13 @@ export const en = {
   /** Reports that standard input is an open pipe, but no data arrived. */
   silentPipe: (seconds: number) =>
     `note: no data on standard input after ${seconds} s, so it is ignored; pass - to wait for it`,
-  /** Warns about a decimal zxid that looks like the hexadecimal suffix of a ZooKeeper data file name. */
+  /**
+   * Warns that a zxid is read as decimal, although it looks like the hexadecimal number in a file name such as
+   * log.100000001.
+   */
   bareHex: (zxid: string) =>
     `note: the zxid ${zxid} is read as decimal; if it is hexadecimal, as in log file names, write 0x${zxid}`,
-  /** Warns that a scenario without an initial leader holds a first election before `--fail` takes effect. */
+  /** Warns that `--fail` was given without a leader, so the servers first elect one and only then fail. */
   failWithoutLeader: (sids: readonly number[]) =>
     `note: the servers elect a first leader before --fail takes effect, and this makes their zxids equal. To skip that election, use --down ${sids.join(",")} instead, or add --leader SID`,
   /** Warns that a single `start` step starts all its servers at the same time. */

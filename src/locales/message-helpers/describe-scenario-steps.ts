@@ -17,7 +17,8 @@ export function extractNumbers(value: unknown): number[] {
 }
 
 /**
- * Parses a `write` step. `count` is the number of writes. `reach` lists the servers that get them before the next step.
+ * Parses a scenario's `write` step. `count` is the number of writes. If `reach` is set, only those followers receive
+ * the writes before the next step.
  */
 export function parseWriteStep(write: unknown): { count: number; reach?: number[] } {
   if (typeof write !== "object" || write === null) return { count: Number(write) };

@@ -27,8 +27,8 @@ const maxQuarters = 104;
 const maxDriftMs = 5000;
 
 /**
- * Formats the difference between two clocks, such as "5 h 30 min". Returns undefined unless time zones can explain it:
- * it must be close to a multiple of 15 minutes.
+ * Formats the difference between two clocks as a time zone offset, such as "5 h 30 min". Returns undefined if it is not
+ * close to a multiple of 15 minutes.
  */
 export function formatZoneDifference(ms: number): string | undefined {
   const quarters = Math.round(Math.abs(ms) / quarterMs);

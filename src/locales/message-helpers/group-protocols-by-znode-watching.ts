@@ -1,8 +1,9 @@
 import type { Group } from "../../compare/protocol-difference-types.ts";
 
 /**
- * Splits protocols into two lists. In the first, all servers watch the same znode. In the second, each server watches
- * only the one before it.
+ * Splits protocols by which znode their servers watch:
+ * - `herd`: all servers watch the same znode.
+ * - `line`: the servers form a queue, and each watches only the server ahead of it.
  *
  * @param groups the protocols, grouped by how many watches they trigger, with the fewest last
  */

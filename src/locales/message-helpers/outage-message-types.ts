@@ -27,7 +27,9 @@ export interface RevivedOutages {
   readonly sids: readonly number[];
   /** True if every outage ended because servers came back, and none because the network was repaired. */
   readonly endedByServers: boolean;
-  /** The longest time from a repair until clients were served again. It is in ms, formatted for printing. */
+  /**
+   * How long the outage continued after the servers or the network came back, in ms. For several outages, the maximum.
+   */
   readonly ms: string;
   readonly times: number;
   readonly areAllEqual: boolean;
@@ -56,13 +58,11 @@ function summarizeRevivedOutages(outages: readonly Outage[]): RevivedOutages | u
 }
 
 export interface OutageTotal {
-  /**
-   * The outages' total duration, or the duration of one if all were equal (`areAllEqual`). In ms, formatted for printing.
-   */
+  /** The total duration of the outages, in ms. If `areAllEqual` is true, the duration of each outage instead. */
   readonly ms: string;
   readonly times: number;
   readonly areAllEqual: boolean;
-  /** True if `ms` is only a minimum, because a failure was noticed through a timeout and began at an unknown time. */
+  /** True if `ms` is only a minimum. A failure that was noticed through a timeout began at an unknown earlier time. */
   readonly isLowerBound: boolean;
 }
 

@@ -264,7 +264,6 @@ export const zhCN: ErrorMessages = {
   tooManyArguments: (command, expected, given) => `${command} 的参数太多；应为 ${expected} 个，实际有 ${given} 个`,
   wrongUsage: (text) => `用法错误：${text}`,
 
-  // Errors of the `status` command.
   noAddress: "没有给出服务器地址；例如：zk-elect status zk1:2181,zk2:2181,zk3:2181",
   tooManyAddresses: (found, max) => `给出了 ${found} 个地址，最多只能有 ${max} 个`,
   notWithWatch: (option) => `--watch 不能与 ${option} 同时使用；--watch 只向标准输出写文本或 JSON`,

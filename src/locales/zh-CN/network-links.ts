@@ -13,7 +13,10 @@ export function linkText({ from, to, both }: LinkName): string {
 /** Maximum number of links to list by name. Longer lists are only counted. */
 const maxNamedLinks = 4;
 
-/** Lists or counts links. A final digit gets a trailing space, because Chinese text follows. */
+/**
+ * Lists the links, or only counts them if there are many. Adds a space after a final digit, because Chinese text
+ * follows.
+ */
 export function linksText(links: readonly LinkName[]): string {
   return links.length > maxNamedLinks ? `${links.length} 条链路上` : list(links.map(linkText)).replace(/\d$/, "$& ");
 }

@@ -23,8 +23,8 @@ export interface ExportedRecords {
 }
 
 /**
- * Reads the input into one buffer, but stops after `maxLength` bytes. Then `isWhole` is false, and `rest` yields the
- * remaining chunks.
+ * Reads the input into one buffer. If the input is longer than `maxLength`, `isWhole` is false and `rest` yields the
+ * unread part.
  */
 export async function readWholeText(
   chunks: AsyncIterable<Uint8Array>,

@@ -17,7 +17,7 @@ const numberedName =
  * convention a pod's sid is its number plus one.
  */
 export function sidFromName(name: string, isPod: boolean): number | undefined {
-  // A Docker Swarm name has the form SERVICE.SLOT.ID. Use the number in SERVICE, or SLOT if SERVICE has none.
+  // Docker Swarm names look like `zk2.1.ID` or `zk.2.ID`. Both of these mean server 2.
   const [, service, task] = /^(.+)\.(\d{1,3})\.[a-z\d]{20,}(?:@.*)?$/.exec(name) ?? [];
   if (service !== undefined) return sidFromName(service, isPod) ?? Number(task);
   for (const part of name.split(/[/\\]/).reverse()) {
@@ -27,7 +27,7 @@ export function sidFromName(name: string, isPod: boolean): number | undefined {
   return undefined;
 }
 
-/** Matches the pod UID that a log collector appends to a file name, such as "_5f0c…" in "kafka_zk-0_5f0c…". */
+/** Matches the pod UID that a log collector appends to a file name: "_5f0c…" in "kafka_zk-0_5f0c…". */
 const collectorUid = /_[\da-f]{8}-?[\da-f]{4,}/;
 
 /**

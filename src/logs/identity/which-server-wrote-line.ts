@@ -7,7 +7,8 @@ import type { Zone } from "../time/time-zone.ts";
 import { serverLabelFromName, sidFromName } from "./server-id-from-file-or-host-name.ts";
 
 /**
- * The maximum number of servers tracked in one log file. It is reached only if other text is mistaken for server names.
+ * The maximum number of servers in one log file. It guards against mistaking ordinary text for thousands of server
+ * names.
  */
 export const maxServersPerLog = 1000;
 
@@ -23,8 +24,8 @@ export interface LineTime {
  */
 export interface LoggingServer {
   /**
-   * The number that marks this server's log records (`LogRecord.stream`). Undefined until it is certain that this
-   * server is different from the server `previousServer`.
+   * A number that identifies this server in its log records (`LogRecord.stream`). Undefined while this may still be the
+   * same server as `previousServer`.
    */
   stream: number | undefined;
   readonly clock: YearAndZoneResolver;
@@ -32,13 +33,16 @@ export interface LoggingServer {
   sid: number | undefined;
   /** The time of this server's last log line that had a timestamp. */
   last: LineTime | undefined;
-  /** True if this server's log lines show a level, thread or class. A line without any is then a continuation line. */
+  /**
+   * True if this server's log lines start with a level, thread or class. A line without these then continues the
+   * previous line, as in a stack trace.
+   */
   hasHeaders: boolean;
   /** The latest timestamp seen so far in this server's log lines, in ms since 1970. */
   latestMs: number;
   /**
-   * The sids that this server failed to connect to while its own sid was unknown. They rule out wrong guesses, because
-   * a server never connects to itself.
+   * The peers that this server failed to connect to. They help to guess its own sid, because a server never connects to
+   * itself.
    */
   readonly unreachableSids: Set<number>;
   /**
@@ -46,23 +50,17 @@ export interface LoggingServer {
    * twice.
    */
   readonly firstLines: Set<string>;
-  /**
-   * A file may contain the same log twice. This is the time at which the first copy ends, in ms since 1970. The second
-   * copy is skipped up to this time.
-   */
+  /** If the file contains this server's log twice, lines up to this time (ms since 1970) are skipped as duplicates. */
   duplicateUntilMs: number;
-  /** If several logs were joined into one file, the server that wrote the preceding log. It may be this same server. */
+  /** The server whose log comes just before this one in the same file. The two may turn out to be the same server. */
   readonly previousServer: LoggingServer | undefined;
-  /**
-   * True if this server is certainly different from the server `previousServer`, because it started while that one still
-   * logged.
-   */
+  /** True if this server started before the log of `previousServer` ended. The two must then be different servers. */
   readonly differsFromPrevious: boolean;
-  /** Set if this object turns out to be a duplicate. It points to the original object for the same server. */
+  /** If two objects turn out to describe the same server, this points to the one that is kept. */
   duplicateOf: LoggingServer | undefined;
 }
 
-/** The servers whose log lines have the same prefix, such as a container name. `current` wrote the latest such line. */
+/** The servers whose log lines start with the same prefix, such as "zk1 |". `current` is the server that wrote last. */
 interface PrefixGroup {
   readonly prefix: string;
   readonly pod: boolean;
@@ -140,10 +138,10 @@ export class ServerAttribution {
   }
 
   /**
-   * Detects where one server's log may end and another's begin: a process starts, or the time jumps back. Returns a new
-   * server with an unknown id at such a line, and `server` at any other line.
+   * Checks whether another server's log may begin at this line, because a process starts or the time jumps back. If so,
+   * returns a new server with an unknown id. Otherwise returns `server`.
    *
-   * @param server the result of `of` for this line
+   * @param server the server that `of` returned for this line
    */
   next(server: LoggingServer, line: Line, ms: number | undefined): LoggingServer {
     if (line.myid !== undefined) return server;
@@ -176,9 +174,7 @@ export class ServerAttribution {
     return this.placeholder;
   }
 
-  /**
-   * Sets the id of `group.current`, which was unknown so far. If another server in `group` has this id, merges the two.
-   */
+  /** Records the id of the group's current server. If the group already has a server with this id, merges the two. */
   private name(group: PrefixGroup, sid: number): void {
     const { current } = group;
     const known = group.servers.find((server) => server.sid === sid);
@@ -200,16 +196,15 @@ export class ServerAttribution {
   private mergeServers(group: PrefixGroup, server: LoggingServer, known: LoggingServer): void {
     server.duplicateOf = known;
     known.last = server.last;
-    // Keep the later timestamp, unless the same server's log just continues. An earlier time then means that its clock
-    // was set back.
+    // Keep the later time. But if this log directly continues the same server's log, use its time: the clock may have
+    // been set back.
     known.latestMs = known === server.previousServer ? server.latestMs : Math.max(known.latestMs, server.latestMs);
     known.duplicateUntilMs = Math.max(known.duplicateUntilMs, server.duplicateUntilMs);
     if (group.current === server) group.current = known;
   }
 
   /**
-   * Decides who wrote the log lines that never showed a server id. If possible, it picks the server that wrote the
-   * lines above them. Otherwise it assumes a new server.
+   * Decides who wrote the parts of the file that show no server id. Prefers the server that wrote the lines just above.
    */
   assignUnidentifiedLines(): void {
     for (const group of this.groups.values()) this.assignUnidentifiedLinesIn(group);
@@ -258,8 +253,8 @@ export class ServerAttribution {
       const name = prefix === "" ? file : prefix;
       const isPod = pods.has(serverLabelFromName(name) ?? "");
       const shown = sidFromName(name, isPod || (prefix === "" ? isFromZero : pod || arePrefixesZeroBased));
-      // Detect names that are numbered from 0. If "zk-1" tries to connect to sid 1, its own sid must be 2, because a
-      // server never connects to itself.
+      // If "zk-1" tries to connect to sid 1, its own sid cannot be 1. Assume that the names start at 0, so its sid is
+      // 2.
       const isOffByOne =
         shown !== undefined && current.unreachableSids.has(shown) && !current.unreachableSids.has(shown + 1);
       const isPeerSid = shown !== undefined && current.unreachableSids.has(shown);

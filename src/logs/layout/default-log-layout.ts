@@ -113,8 +113,8 @@ function stampAt(text: string, from: number): Line["stamp"] {
   const twoDigitsAt = (at: number) => text.charCodeAt(from + at) * 10 + text.charCodeAt(from + at + 1) - 528;
   const seconds = (twoDigitsAt(11) * 60 + twoDigitsAt(14)) * 60 + twoDigitsAt(17);
   const ms = day.ms + seconds * 1000 + (text.charCodeAt(from + 20) - 48) * 100 + twoDigitsAt(21);
-  // Timestamps are stored for a long time, and in V8 a slice of over 12 characters keeps the whole line in memory. So
-  // join two short slices.
+  // Join two short slices instead of taking one long slice. In V8, a slice of over 12 characters would keep the whole
+  // log line in memory.
   const at = day.date + text.slice(from + 11, from + timeLength);
   return { at, local: ms, offset: undefined, yearless: undefined, tickMs: 1 };
 }

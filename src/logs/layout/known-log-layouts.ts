@@ -64,8 +64,8 @@ const apacheLayout = new RegExp(
 const levelFirstLayout = new RegExp(` *(?:\\[myid[:=](\\d*)\\])?[ -]*(?:\\[(.*?)\\] +)?\\[?${levels}\\]?:? +`, "y");
 const threadFirst = /\[(.*?)\] +/y;
 /**
- * Matches a Java class name before a log message, such as "o.a.z.QuorumPeer - ". A plain word such as "Notification: "
- * does not match, except for a few known classes.
+ * Matches a Java class name before a log message, such as "o.a.z.QuorumPeer - " or "Leader: ". It does not match an
+ * ordinary word such as "Notification: ".
  */
 const classFirst =
   /(?![A-Z]+ )((?:[\w$]+\.)+[A-Z][\w$]*|[A-Z][a-z\d_$]*[A-Z][\w$]*|Leader|Learner|Follower|Observer)(?<!Exception|Error)(?::\d+)?(?: -|:) /y;

@@ -44,7 +44,7 @@ export class MessageFinder {
   readonly #patterns: readonly Pattern[];
   readonly #idKeywords: readonly string[];
 
-  /** Creates a finder for the messages in `patterns`. `idKeywords` are keywords of log lines that only show a server id. */
+  /** @param idKeywords keywords of log lines that are useful only because they show a server id */
   constructor(patterns: readonly Pattern[], idKeywords: readonly string[]) {
     this.#patterns = patterns;
     this.#idKeywords = idKeywords;
@@ -68,8 +68,8 @@ export class MessageFinder {
         const { end = 0, ...found } = messageFrom(text, from, pattern, thread) ?? {};
         // One message can be a prefix of another, so the longest match wins.
         if (!("entry" in found) || end <= longestEnd) continue;
-        // "LOOKING" and `server.N=` also occur inside sentences and lists. Accept them as a message only directly after
-        // a log header, such as a level or thread.
+        // "LOOKING" and `server.N=` also occur in the middle of other text. Accept them as a log message only right
+        // after a level, a thread name or similar.
         const { kind } = found.entry;
         if ((kind === "state" || kind === "member") && (first < at || !endsLikeHeader(text.slice(0, from)))) continue;
         [longest, longestEnd] = [found, end];
@@ -119,7 +119,8 @@ function parseIdOnlyLine(text: string, at: number): FoundMessage {
 }
 
 /**
- * Yields the offsets at which a log message may start: first its keyword at `at`, then each word before the keyword.
+ * Yields the offsets at which a log message may start. The first is `at`, where a keyword was found; the others go
+ * backwards word by word.
  */
 function* startsBefore(text: string, at: number): Generator<number> {
   yield at;
@@ -263,10 +264,11 @@ const commonWords =
  * Extracts the server, container or file name from the start of a log line.
  *
  * @param text the text before the message, with its timestamps replaced by spaces
- * @param timestampOffset the offset of the first timestamp. `[zk1]` is a server name before the timestamp, and a thread after it.
+ * @param timestampOffset where the first timestamp was. A word in brackets after it is a thread, not a server.
  */
 function nameIn(text: string, timestampOffset: number): string {
-  // Without a timestamp after it, a word in brackets could be a thread. Then accept only a name that ends in a digit.
+  // A word in brackets may be a server or a thread. If no timestamp follows it, treat it as a server only if it ends in
+  // a digit, like `[zk1]`.
   const inBrackets = timestampOffset > 0 ? /^\s*\[([a-z][\w.@-]*)\]/i : /^\s*\[([a-z][\w.@-]*\d)\]/i;
   const named =
     /\bpod\/([\w.-]+)/.exec(text) ?? inBrackets.exec(timestampOffset > 0 ? text.slice(0, timestampOffset) : text);
@@ -283,8 +285,8 @@ function nameIn(text: string, timestampOffset: number): string {
 }
 
 /**
- * Returns the offset of the first log level, bracket or class name in a log line. A server or container name can only
- * come before that offset.
+ * Returns where the server or container name at the start of a log line must end: at the first log level, bracket or
+ * class name.
  */
 function endOfName(text: string): number {
   const at = text.search(/\[(?!\d+\])|\b(?:TRACE|DEBUG|INFO|WARN|WARNING|ERROR|FATAL|SEVERE)\b/);

@@ -12,7 +12,10 @@ export interface Ensemble {
   readonly members: readonly Member[];
   /** The ensemble's membership over time, if reconfigurations change it. */
   readonly history?: MemberHistory | undefined;
-  /** The sids of servers that stopped after a reconfiguration, keyed by the leader's log record of the disconnect. */
+  /**
+   * The servers that stopped after a reconfiguration. Maps the leader's log record about the closed connection to the
+   * server's sid.
+   */
   readonly departures?: ReadonlyMap<LogRecord, number>;
 }
 
@@ -34,8 +37,8 @@ export function inferEnsemble(
   latest: readonly ConfiguredMember[] = configured,
 ): Ensemble {
   const members = seen.list(configured.length > 0 ? new Set() : findZeroWeightServers(records));
-  // Build a membership history only if the logs show a reconfiguration. Skip it if there are `group.N` lines, because
-  // logs do not show groups.
+  // Track membership changes only if the logs show a reconfiguration. Logs do not show groups, so skip ensembles with
+  // `group.N` lines.
   if (!isReconfigured(records) || latest.some(({ group }) => group !== undefined)) return { members };
   const all = sortByTime(records, (sid) => skew.get(sid) ?? 0);
   const history = buildMemberHistory(all, latest.length > 0 ? membershipOf(latest) : undefined);

@@ -2,7 +2,7 @@
 import { isBetterVote } from "../../trace/cluster/compare-votes.ts";
 import type { LoggedVote, LogRecord } from "../model/log-record-types.ts";
 
-/** A server may not have counted a vote that arrived in the last `lateMs` before it chose a leader. */
+/** If a vote arrives less than this many ms before a server decides, the server may not have counted it. */
 const lateMs = 100;
 
 /** The votes that a LOOKING server has cast and received in one election. */
@@ -25,8 +25,8 @@ export function findZeroWeightServers(records: Iterable<LogRecord>): Set<number>
   const ruledOut = new Set<number>();
   for (const { sid, ms, tickMs = 1, entry } of records) {
     if (entry.kind === "failure" && entry.signature.endsWith("-stranger")) {
-      // ZooKeeper ignored this vote because it is from or for a non-member. So the candidate lost for a reason other
-      // than weight 0.
+      // ZooKeeper ignored this vote because it involves a non-member. So the vote is no evidence that the candidate has
+      // weight 0.
       ruledOut.add(Number(entry.args["leader"] ?? entry.args["from"]));
     } else if (entry.kind === "notification" && entry.state === "LOOKING" && entry.myState === "LOOKING") {
       const { from, vote } = entry;

@@ -7,7 +7,7 @@ export type Member = Pick<TraceServer, "sid" | "role" | "weight" | "group" | "me
   readonly inferred: boolean;
 };
 
-/** The kinds of log message that only a member of the ensemble writes. A non-member stops during startup. */
+/** The kinds of log message that only a member of the ensemble writes. A non-member exits before it gets that far. */
 const memberOnlyKinds: ReadonlySet<LogRecord["entry"]["kind"]> = new Set([
   "look",
   "notification",
@@ -31,7 +31,7 @@ const stateRevealingKinds: ReadonlySet<LogRecord["entry"]["kind"]> = new Set([
   "exit",
 ] as const);
 
-/** Within this many ms, a starting server has tried to connect to every peer. The connection timeout is 5 s. */
+/** A starting server needs at most this many ms to try every peer, because the connection timeout is 5 s. */
 const connectMs = 6000;
 
 /** Collects the members of an ensemble from a configuration, or else from the logs. */
@@ -123,7 +123,7 @@ export class Members {
   list(weightless: ReadonlySet<number>): Member[] {
     if (this.#configured.size > 0) return sorted([...this.#configured.values()]);
     const members = new Map(this.#fromLoggedConfig);
-    // Prefer the servers that are proven members. If there are none, assume that every server with a log is a member.
+    // Use the servers that the logs prove to be members. If there are none, use every server that has a log.
     for (const sid of this.#provenMembers.size > 0 ? this.#provenMembers : this.logged) {
       const role = this.#observers.has(sid) ? "observer" : "participant";
       if (!members.has(sid)) members.set(sid, { sid, role, inferred: !this.#mentionsAllMembers });

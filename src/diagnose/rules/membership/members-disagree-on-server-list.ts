@@ -25,8 +25,7 @@ export const membersDisagreeRule: Rule<"members-disagree"> = {
 
 /** Returns one finding for each server id that other servers log as unknown. */
 function findUnknownMembers({ tallies, lists }: Facts): FindingOf<"members-disagree">[] {
-  // Ignore negative ids, since an observer votes for Long.MIN_VALUE. Also ignore messages from before the last
-  // membership change.
+  // Skip messages from before the last membership change. Skip negative ids too: an observer votes for Long.MIN_VALUE.
   const all = tallies
     .of(...Object.keys(unknownMemberMessages))
     .filter((tally) => unknownSidOf(tally) >= 0 && (tally.last.ms ?? 0) >= lists.changedMs);

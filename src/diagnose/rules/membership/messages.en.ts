@@ -13,10 +13,7 @@ const refusals = {
   quorum: "too few of the new members are connected and up to date",
 };
 
-/**
- * Returns whether a server is missing from its own server list. `sids` are the servers that report an unknown id, and
- * `stranger` is that id.
- */
+/** Returns whether a server reports its own id as unknown. This means that it is missing from its own server list. */
 const isRemoved = (sids: readonly number[], stranger: number) => sids.length === 1 && sids[0] === stranger;
 
 export const messages: Messages<

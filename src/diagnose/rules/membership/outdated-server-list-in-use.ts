@@ -40,15 +40,17 @@ export const oldListRule: Rule<"old-list"> = {
   ],
 };
 
-/** Matches settings that show that a server runs 3.5 or later. Such servers pass their server list on to each other. */
+/**
+ * Matches zoo.cfg keys that exist only in ZooKeeper 3.5 and later, where servers send their server list to each other.
+ */
 const settingsSince35 = /^(?:reconfigEnabled|standaloneEnabled|dynamicConfigFile|4lw\.commands\.whitelist|admin\.\w+)$/;
 
-/** A server that no configuration lists counts as removed only after it has been silent for this many ms. */
+/** A server counts as removed if it is in no zoo.cfg and has been silent for this many ms. */
 const removedAfterMs = 600_000;
 
 interface Caller {
   readonly log: ServerLog;
-  /** The peers that the server cannot reach, and that no configuration lists. */
+  /** The peers that this server tries to connect to without success. They are in no zoo.cfg. */
   readonly strangers: readonly number[];
 }
 
@@ -66,8 +68,8 @@ function findServersContactingUnlistedPeers({ answers, configs, logs }: Facts): 
 }
 
 /**
- * Returns whether a server runs 3.5 or later and its own configuration is in the input. Such a server can get an
- * outdated server list only from a peer.
+ * Returns whether the user gave this server's zoo.cfg, and the server runs 3.5 or later. Since 3.5, a server with a
+ * correct zoo.cfg can still receive an outdated server list from a peer.
  */
 function hasReadConfig({ sid, isAtLeast36 }: ServerLog, { configs, myids }: Facts): boolean {
   const lists = configs.filter(({ servers }) => servers.size > 1);
@@ -94,7 +96,7 @@ function findOldLists(facts: Facts): FindingOf<"old-list">[] {
     const strangers = sortUnique(new Set(group.flatMap((one) => one.strangers)));
     const seen = group.flatMap(({ log }) => strangers.flatMap((sid) => log.unreachable.get(sid)?.seen ?? []));
     const times = seen.flatMap(({ first, last }) => [first.ms ?? 0, last.ms ?? 0]);
-    // Ignore a brief use of the old list, which is normal while a server starts.
+    // A starting server may use an outdated server list for a short time. Do not report that.
     if (seen.length === 0 || (how !== "unread" && Math.max(...times) - Math.min(...times) < graceMs)) return [];
     const sids = sidsOf(group.map(({ log }) => log));
     return [findingFromLogs(isLed ? "warning" : "error", sids, seen, { kind: "old-list", how, strangers, isLed })];

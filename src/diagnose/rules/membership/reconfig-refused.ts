@@ -16,11 +16,11 @@ export const reconfigRefusedRule: Rule<"reconfig-refused"> = {
   needs: ["server logs"],
   basis: "observed",
   check: findRefusedReconfigs,
-  // A refusal for lack of a quorum comes later in the report, because another finding may show why servers are down.
+  // If `reconfig` failed because there was no quorum, print this finding later. Other findings may show the real cause.
   rank: ({ why }) => (why === "quorum" ? "server" : "host"),
 };
 
-/** Reports refused reconfigurations, from the log of the leader or of the client that requested them. */
+/** Reports refused `reconfig` requests. Both the leader's log and the client's log can show them. */
 function findRefusedReconfigs({ tallies, kills, logs }: Facts): FindingOf<"reconfig-refused">[] {
   const whyOf = ({ args }: FailureCount) => reconfigRefusals.find((why) => args[why]) ?? "quorum";
   return groupBy(tallies.of("reconfig-refused"), whyOf).map((group) => {

@@ -54,7 +54,7 @@ export const membersDifferRule: Rule<"members-differ"> = {
   ],
 };
 
-/** If differing addresses cut some servers off, adds to the finding whether the remaining servers form a quorum. */
+/** Adds to a finding about wrong addresses whether the servers that are still reachable form a quorum. */
 function addIsolatedServers(
   finding: FindingOf<"members-differ">,
   explained: readonly Finding[],
@@ -81,8 +81,8 @@ interface Difference {
 }
 
 /**
- * Finds servers whose line is missing or different in some configuration files. Differences of one kind in the same
- * files share a finding.
+ * Finds `server.N` lines that are missing or different in some configuration files. Similar differences are reported
+ * together.
  */
 function findDifferences(configs: readonly ConfigFile[], facts: Facts): FindingOf<"members-differ">[] {
   const ids = sortUnique(configs.flatMap(({ servers }) => [...servers.keys()]));
@@ -102,7 +102,10 @@ function findDifferences(configs: readonly ConfigFile[], facts: Facts): FindingO
   });
 }
 
-/** Returns a finding if the files differ only by giving the same servers different ids. Otherwise returns undefined. */
+/**
+ * Reports files that differ only in the ids of their servers. Example: zk1 is `server.1` in one file and `server.2` in
+ * another.
+ */
 function findRenumbering(
   configs: readonly ConfigFile[],
   all: readonly Difference[],
@@ -175,8 +178,8 @@ function findWrongAddress(
 ): Omit<Difference, "id" | "how"> {
   const { myids, configs, logs } = facts;
   const hasOwn = (group: readonly Line[]) => group.some(({ config }) => findConfigOwner(config, myids, configs) === id);
-  // The less common address is assumed to be wrong. On a tie, blame the server's own file if that server receives no
-  // votes.
+  // Assume that the address in most files is right. On a tie, a server that receives no votes probably has the wrong
+  // address in its own file.
   const receivesNoVotes = logs.some((log) => log.sid === id && log.looking !== undefined && log.heard.size === 0);
   const weightOf = (group: readonly Line[]) => group.length - (receivesNoVotes && hasOwn(group) ? 0.5 : 0);
   const [minority = [], ...others] = [...groups].sort((a, b) => weightOf(a) - weightOf(b));
@@ -185,14 +188,13 @@ function findWrongAddress(
   const hostsOf = ([line]: readonly Line[]) => line?.server.endpoints.map(({ host }) => host).join();
   const right = majority[0]?.server.evidence.text.trim();
   const isClear = others.length === 1 && weightOf(minority) < weightOf(majority);
-  // Suggest no correction if the server's own file names a different host than most files do. The server may really
-  // have moved.
+  // Suggest no line if the server's own file names a different host than most files. The server may really have moved.
   const isKnown = isClear && right !== undefined && (!hasOwn(minority) || hostsOf(minority) === hostsOf(majority));
   return isKnown ? { ...odd, right } : odd;
 }
 
 /**
- * Returns the files that have the least common version of a server line. The evidence has one example of each version.
+ * Picks the files that disagree with most other files about a `server.N` line. Quotes each version of the line once.
  */
 function describeMinority(groups: readonly (readonly Line[])[]): Pick<Difference, "files" | "evidence"> {
   const [fewest = [], ...others] = [...groups].sort((a, b) => a.length - b.length);
@@ -209,7 +211,7 @@ function unresolvedServers(one: Finding): readonly number[] {
   return one.kind === "cannot-follow" && one.cause === "unresolved" && one.leader !== null ? [one.leader] : [];
 }
 
-/** Returns whether a `no-vote` finding shows that the server follows a leader that does not list it. */
+/** Returns whether a finding says that server `sid` has no vote, because it is not in its leader's server list. */
 function hasNoVote(sid: number, others: readonly Finding[]): boolean {
   return others.some((other) => other.kind === "no-vote" && other.sids.includes(sid));
 }

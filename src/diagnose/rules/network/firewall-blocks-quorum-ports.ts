@@ -20,8 +20,7 @@ export const firewalledRule: Rule<"firewalled"> = {
   summary: "A firewall is on, and does not open the quorum or election port. It is a warning if no log shows any harm.",
   severities: ["error", "warning"],
   needs: ["host output"],
-  // If the input does not show the firewall's rules, the firewall is only the likeliest cause of the failed
-  // connections.
+  // The finding is certain only if the firewall's rules show a closed port. Otherwise it is a guess.
   basis: ({ ports }) => (ports.length > 0 ? "observed" : "inferred"),
   rank: "link",
   tags: ["seen-from-outside"],
@@ -34,9 +33,9 @@ interface Blocked {
   readonly wall: Firewall;
   readonly sids: readonly number[];
   readonly ports: readonly number[];
-  /** The servers whose connections to this host fail. */
+  /** The servers that fail to connect to the firewall's host. */
   readonly callers: readonly number[];
-  /** All peers that the `callers` cannot reach because of a timeout or a missing route. */
+  /** The servers that seem to be blocked: connections to them time out, or fail with "no route to host". */
   readonly peers: readonly number[];
   readonly evidence: readonly Evidence[];
 }
@@ -64,7 +63,7 @@ function findBlockingFirewalls(facts: Facts): FindingOf<"firewalled">[] {
   });
 }
 
-/** Returns the ports and servers that a firewall blocks, or undefined if the input does not show that it blocks any. */
+/** Returns the ports and servers that a firewall blocks, or undefined if it seems to block nothing. */
 function checkFirewall(wall: Firewall, facts: Facts): Blocked | undefined {
   const sids = serversOnHost(wall.host, facts);
   // If the servers work after the firewall was stopped, the firewall was the cause.
@@ -87,7 +86,7 @@ function checkFirewall(wall: Firewall, facts: Facts): Blocked | undefined {
     const callers = sortUnique(new Set(cannotReachLeader.map(({ caller }) => caller)));
     return { wall, sids, ports, callers, peers: [], evidence: cannotReachLeader.map(({ seen }) => seen.first) };
   }
-  // If it is unknown which host the firewall is on, it could be blocking the connections to any peer.
+  // If the firewall's host is unknown, any failed connection may be caused by this firewall.
   const failed = failing.filter(({ peer }) => (wall.host === "" ? true : sids.includes(peer)));
   // A firewall causes timeouts and "no route to host". "Connection refused" usually means that the firewall let the
   // connection through.

@@ -79,8 +79,8 @@ export const oneWayRule: Rule<"one-way"> = {
 const firstElectionMs = 60_000;
 
 /**
- * Returns whether the servers only missed each other's votes for a short time during the first election. That is normal
- * while hosts boot.
+ * Returns whether the problem was brief and ended before the first leader was elected. Lost votes are normal while
+ * hosts boot.
  */
 function isSlowFirstElection(finding: FindingOf<"one-way">, { logs }: Facts): boolean {
   const firstLeaderMs = Math.min(...logs.flatMap(({ roles: { terms } }) => terms[0]?.from.ms ?? []));
@@ -88,8 +88,8 @@ function isSlowFirstElection(finding: FindingOf<"one-way">, { logs }: Facts): bo
 }
 
 /**
- * Returns whether the silent `peers` are a leader that lost its voters, or the followers of that leader. Such servers
- * do not send votes on their own.
+ * Returns whether `peers` are silent because they wrongly think that the election is over. This happens if a server
+ * becomes the leader just as its voters switch to another candidate.
  */
 function isDesertedLeader({ peers }: FindingOf<"one-way">, other: Finding): boolean {
   if (other.kind !== "never-synchronised" || !other.deserted) return false;

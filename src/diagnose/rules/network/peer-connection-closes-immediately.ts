@@ -41,7 +41,10 @@ export const endsAtOnceRule: Rule<"ends-at-once"> = {
 /** A peer is reported if at least this many connections to it close before any vote arrives. */
 const minClosed = 3;
 
-/** Reports peers whose election connections keep closing before a vote arrives. A proxy is probably accepting them. */
+/**
+ * Reports election connections that open, but close before any vote arrives. The usual cause is a proxy in front of the
+ * peer.
+ */
 function findClosedConnections({ logs, members }: Facts): FindingOf<"ends-at-once">[] {
   const lost = logs
     .flatMap((log) => closedAtOnce(log).map(([peer, seen]) => ({ log, peer, seen })))

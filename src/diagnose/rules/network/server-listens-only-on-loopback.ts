@@ -82,8 +82,7 @@ function findInEtcHosts(facts: Facts): FindingOf<"loopback">[] {
 }
 
 /**
- * Returns whether the server on `host` may be unreachable. That requires a sign of trouble in the ensemble, such as a
- * refused connection.
+ * Returns whether the server on `host` may be unreachable. This needs a sign of trouble, such as a refused connection.
  */
 function seemsUnreachable(host: string, facts: Facts): boolean {
   const { logs, answers } = facts;
@@ -107,8 +106,8 @@ function findInServerLines(facts: Facts): FindingOf<"loopback">[] {
     const isHere = (one: ConfigServer) => one.endpoints.every(({ host }) => loopbackPattern.test(`${host}:`));
     const isOpen = config.settings.get("quorumListenOnAllIPs")?.value === "true" || config.neighbours !== undefined;
     if (!own || isOpen || others.length === 0 || !isHere(own) || others.some(isHere)) return [];
-    // Skip a server that works despite its loopback address. The server with the highest id can, because it opens all
-    // election connections itself.
+    // Skip a server that leads or follows. The server with the highest id works even on loopback, because it opens all
+    // connections itself.
     if (isSeen && (own.id === leader || following.includes(own.id))) return [];
     return [own];
   });

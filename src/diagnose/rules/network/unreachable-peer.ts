@@ -22,7 +22,7 @@ export const unreachableRule: Rule<"unreachable"> = {
   recovery: ["closing-status"],
   check: (facts) => findingsOf("unreachable", connectionFindings, facts),
   basis: "observed",
-  // A brief failure matters only if the peer never came back. A log with gaps cannot prove that.
+  // A short connection failure is a problem only if the peer never came back. Only a complete log can show that.
   needsWholeLog: (finding) => durationMs(finding) < graceMs,
   servers: { involved: sidsAndPeers, absent: peersOf },
   enrich: (finding, facts, all) => ({
@@ -95,8 +95,8 @@ export const unreachableRule: Rule<"unreachable"> = {
 };
 
 /**
- * Returns extra fields for a finding about an outdated IP address. They list the peers that never connect back, which
- * probably use an outdated address too. Only the first such finding gets the fields.
+ * Lists the peers that never connect back to a server, probably because they still use its old IP address. Only the
+ * first finding about a changed address gets this list.
  */
 function missedCallbacks(
   finding: FindingOf<"unreachable">,
@@ -122,8 +122,8 @@ function isUnreachableAcrossPartition(
 }
 
 /**
- * Returns whether `other` reports the same broken connections as `one` in the opposite direction, and should replace
- * `one`. The finding with more servers wins, and then the earlier one.
+ * Returns whether `one` ("S1 cannot reach S2") only mirrors `other` ("S2 cannot reach S1"). The report keeps the
+ * finding with more servers, or else the earlier one.
  */
 function coversSameConnections(one: FindingOf<"unreachable">, other: FindingOf<"unreachable">): boolean {
   const isBack =

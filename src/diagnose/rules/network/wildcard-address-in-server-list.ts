@@ -85,8 +85,8 @@ function checkOwnAddress({ servers, image }: ConfigFile, sids: readonly number[]
 }
 
 /**
- * Matches the ZooKeeper versions that send 0.0.0.0 to their peers if their own server line has that address
- * (ZOOKEEPER-2164).
+ * Matches the ZooKeeper versions with bug ZOOKEEPER-2164: a server that listens on 0.0.0.0 tells its peers to connect
+ * to 0.0.0.0.
  */
 const affectedVersions = /^3\.(?:5\.[0-7]|6\.0)$/;
 

@@ -104,7 +104,7 @@ export const messages: Messages<
   },
   killed: {
     what: ({ sids, by, restarts, severity, code }) => {
-      // Mention the restarts separately from the cause, because the count includes restarts for any reason.
+      // Say "and restarted 5 times", not "killed 5 times": some restarts may have had other causes.
       const often = (restarts ?? 1) > 1 ? `, and restarted ${restarts} times` : "";
       if (by === "memory")
         return `${Servers(sids)} ${verb(sids, "was", "were")} killed for using too much memory${often}.`;

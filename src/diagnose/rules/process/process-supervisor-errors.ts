@@ -65,7 +65,10 @@ function checkSupervisorLogs({ supervised }: Facts): FindingOf<"supervised">[] {
 
 type Supervised = FindingOf<"supervised">;
 
-/** Returns one log's lines, oldest first. Exhibitor shows the newest first. */
+/**
+ * Returns the lines of one supervisor log, oldest first. Exhibitor, a ZooKeeper supervisor, prints the newest line
+ * first.
+ */
 function inOrder(all: readonly SupervisorReport[], log: LineContext): SupervisorReport[] {
   const own = all.filter((one) => one.log === log);
   const isReverse = (own[0]?.evidence.ms ?? 0) > (own.at(-1)?.evidence.ms ?? 0);
@@ -82,8 +85,8 @@ interface Stop {
 }
 
 /**
- * Finds a period in which the supervisor had stopped too many servers for a quorum. Returns the events that begin and
- * end the period.
+ * Finds a period in which the supervisor had stopped too many servers for a quorum. Returns its first and last log
+ * line.
  */
 function findQuorumGap(
   stops: readonly Stop[],
@@ -99,7 +102,7 @@ function findQuorumGap(
   return from && back && [from, back];
 }
 
-/** Returns the last event in which the supervisor stopped the server, and the event in which the server was back. */
+/** Returns two lines of a supervisor's log: the last stop of the server, and the line that shows it serving again. */
 function lastStop(log: readonly SupervisorReport[]): Stop | undefined {
   const at = log.findLastIndex(({ event }) => event === "stops");
   const serves = log.slice(at).find(({ event }) => event === "serves");

@@ -74,7 +74,7 @@ function reportGoneServers(
   const standing = facts.members.standing([...new Set([...gone.map(({ sid }) => sid), ...reported])]);
   const { have, need } = standing.support;
   const { leader } = determineLeadership(facts);
-  // If the remaining servers are not a quorum, the `no-quorum` rule reports the missing ones.
+  // If too few servers are left for a quorum, report nothing here. The `no-quorum` rule covers that.
   if (have < need) return [];
   const neverSeen = gone.filter(({ since }) => !since);
   const each = groupByDeparture(gone.filter(({ since }) => since));
@@ -87,12 +87,12 @@ function reportGoneServers(
   return [...each, ...(neverSeen.length > 0 ? [neverSeenGroup] : [])].flatMap(
     ({ sids, since, seen }): FindingOf<"server-down">[] => {
       const lastedMs = facts.endMs - (since?.ms ?? seen[0]?.first.ms ?? facts.endMs);
-      // Assume that the ensemble still works if it has a leader, or if the logs have only warnings and cannot show one.
+      // Logs at level WARN do not show who leads. If all logs are at that level, assume that there is a leader.
       const mayHaveLeader = leader !== null || !facts.logs.some(({ hasInfoLines }) => hasInfoLines);
       const isRecent =
         lastedMs < (mayHaveLeader || facts.logs.every((log) => !sids.includes(log.sid)) ? minDownMs : graceMs);
-      // A server that has been missing only briefly may be starting. Report it only if it ran before and the ensemble
-      // now has no leader.
+      // A server that is missing only briefly may just be starting. Ignore it, unless it ran earlier and there is no
+      // leader now.
       if (isRecent && (mayHaveLeader || since === undefined)) return [];
       const severity = have === need && !isRecent ? "warning" : "note";
       return [

@@ -56,7 +56,7 @@ export const killedRule: Rule<"killed"> = {
   ],
 };
 
-/** These kinds of kill are downgraded to a warning if the container is running again. */
+/** A kill for one of these reasons is only a warning, not an error, if the container is running again. */
 const transientKillers: ReadonlySet<Killer> = new Set(["memory", "signal"]);
 
 /** Returns one finding for each reason why servers were stopped, such as a memory limit or a failed probe. */
@@ -66,7 +66,7 @@ function findKills(facts: Facts): FindingOf<"killed">[] {
   const isBack = ({ by, name }: SystemKill) =>
     transientKillers.has(by) && name !== "" && answers.some(({ host, mode }) => host === name && mode === "running");
   const reported = kills.map((kill) => {
-    // If the kill message names no server, assume that it is about the server whose output is in the same file.
+    // If the "killed" message names no server, blame the server whose log is in the same file.
     const { file } = kill.evidence;
     const own = kill.name === "" ? logs.filter(({ first }) => first.file === file) : [];
     const listed =
@@ -77,8 +77,8 @@ function findKills(facts: Facts): FindingOf<"killed">[] {
   const isCrashed = reported.some(({ by }) => by === "crashed");
   const isEmulated = reported.some(({ by, evidence }) => by === "emulated" || /^qemu/.test(evidence.text));
   const causeOf = ({ by }: SystemKill) => (by === "crashed" && isEmulated ? "emulated" : by);
-  // `kubectl describe` shows only one pod. Find the same pod in `kubectl get pods` output, which also shows the other
-  // pods.
+  // Look up the killed pod in the output of `kubectl get pods`. Unlike `kubectl describe`, that output shows all pods
+  // of the ensemble.
   const podOf = ({ pod, name }: SystemKill) => pod ?? reported.find((other) => other.pod?.name === name)?.pod;
   const placeOf = (kill: SystemKill) => {
     const pod = podOf(kill);
@@ -92,7 +92,8 @@ function findKills(facts: Facts): FindingOf<"killed">[] {
     const evidence = group.flatMap((kill) => [...(hasLastMessage && kill.said ? [kill.said] : []), kill.evidence]);
     const codes = new Set(by === "itself" ? group.map((kill) => kill.code) : []);
     const [code = null] = codes.size === 1 ? codes : [];
-    // An image for another CPU usually works, just slowly. So it gets only a note, unless Java crashed.
+    // An image built for another CPU usually works under emulation, just slowly. Report only a note, unless Java
+    // crashed.
     const severity = by === "emulated" && !isCrashed ? "note" : isBack(group[0]) ? "warning" : "error";
     const [unit, ...others] = new Set(group.map((kill) => kill.unit));
     return findingFromFiles(severity, sids, evidence, {
@@ -102,7 +103,7 @@ function findKills(facts: Facts): FindingOf<"killed">[] {
       code,
       ...(unit !== undefined && others.length === 0 && { unit }),
       pod: firstPodName(group),
-      // Leave out the pod counts if the logs show a leader with a quorum, because the pod list may be from another
+      // If the logs show a working leader, do not report how many pods are ready. The pod list may be from another
       // time.
       ensemble: isSeen ? null : countReadyPods(podOf(group[0]), facts),
     });
@@ -110,8 +111,8 @@ function findKills(facts: Facts): FindingOf<"killed">[] {
 }
 
 /**
- * Returns how many pods of an ensemble are ready. The total is the number of listed pods or of configured voters,
- * whichever is larger.
+ * Counts the ready pods, as in "2 of 3". If zoo.cfg has more voters than there are pods, the total is the number of
+ * voters.
  */
 function countReadyPods(pod: SystemKill["pod"], { configs, members }: Facts): PodEnsemble | null {
   const ensemble = pod?.ensemble;

@@ -29,8 +29,8 @@ export const notRunningRule: Rule<"not-running"> = {
 };
 
 /**
- * Returns whether the running servers could be a complete ensemble. If so, a host without ZooKeeper is not necessarily
- * a problem.
+ * Returns whether the number of running servers is a usual ensemble size (3, 5, …). If so, other hosts may not be meant
+ * to run ZooKeeper.
  */
 const isEnsemble = (running: number) => running >= 3 && running % 2 === 1;
 

@@ -41,8 +41,8 @@ export const cannotFollowRule: Rule<"cannot-follow"> = {
   check: (facts) => [...findFailedFollows(facts), ...findOlderLeaderEpochs(facts)],
   basis: "observed",
   needsWholeLog: ({ cause, reason, count, sids }) => {
-    // Timeouts, closed connections and one-off failures also occur when a leader simply stops. Only a log without gaps
-    // proves that the follower did not recover.
+    // A timeout, a closed connection or a single failure may only mean that the leader stopped. Report these only from
+    // a complete log, which would show a recovery.
     const isSingle = reason === "" && count <= sids.length;
     return cause === "read-timeout" || cause === "closed" || isSingle;
   },
@@ -144,9 +144,7 @@ function hasNewerDataThanLeader(sid: number, leader: number | null, data: Readon
 /** A follower that is loading a snapshot may take this many ms to notice that its leader is gone. */
 const snapshotLoadMs = 600_000;
 
-/**
- * Returns whether a leader's log explains why followers failed: the leader dropped them while they were synchronizing.
- */
+/** Returns whether the followers failed because their leader disconnected them during synchronization. */
 function wasDroppedByLeader(one: FindingOf<"cannot-follow">, other: FindingOf<"follower-silent">): boolean {
   const isOfLeader = one.leader === null || other.sids.includes(one.leader);
   const lasts = (one.last?.ms ?? 0) - (other.last?.ms ?? 0) < snapshotLoadMs;
@@ -154,8 +152,8 @@ function wasDroppedByLeader(one: FindingOf<"cannot-follow">, other: FindingOf<"f
 }
 
 /**
- * Checks whether the host name in `called` resolves to a different IP address on another server. Searches the other
- * servers' logs and /etc/hosts files.
+ * Checks whether other servers resolve the leader's host name to a different IP address than `called`. Uses their logs
+ * and /etc/hosts files.
  */
 function findAlternativeAddress(
   called: string,
@@ -191,8 +189,8 @@ function findFailedFollows(facts: Facts): FindingOf<"cannot-follow">[] {
   const failed = logs.flatMap((log) => [
     ...[...log.roles.failedFollows].map(([cause, one]) => ({
       ...{ sid: log.sid, cause, ...one },
-      // In a short log excerpt, report even a single failure. Closed connections are excluded, because they occur
-      // whenever a leader exits.
+      // In a short log excerpt, report even a single failure. Exception: a closed connection, which is normal when a
+      // leader exits.
       isSure: (isFragment(log) && cause !== "closed") || one.isBlocked,
     })),
     ...findOngoingAttempts(log, logs),
@@ -208,7 +206,7 @@ function findFailedFollows(facts: Facts): FindingOf<"cannot-follow">[] {
     if (failure) return failure;
     const sids = group.map(({ sid }) => sid);
     const [called, ...others] = serversListedOnHost(leaderHostOf(reason), facts);
-    // Prefer to identify the leader by the address that the follower contacted, which is the most reliable source.
+    // Find out who the leader was. The best clue is the address that the follower connected to.
     const leader =
       called !== undefined && others.length === 0 ? called : (commonLeaderOf(group) ?? onlyLeader(logs, sids));
     const seen = group.map((one) => one.seen);
@@ -226,7 +224,7 @@ function findFailedFollows(facts: Facts): FindingOf<"cannot-follow">[] {
       observes: logs.every(({ sid, observes }) => observes || !sids.includes(sid)),
       reason: /^Exception when /.test(reason) ? "" : exceptionMessageOf(reason),
     });
-    // Also quote the server line that has 0.0.0.0, because a follower cannot connect to that address.
+    // If the leader has no usable address, the likely cause is 0.0.0.0 in a `server.N` line. Quote that line too.
     const lines =
       cause === "no-address" ? wildcards.flatMap((config) => findOwnServerLine(config, myids, configs) ?? []) : [];
     return { ...finding, evidence: [...finding.evidence, ...lines].slice(0, 4) };
@@ -241,10 +239,7 @@ interface FailedFollow {
   readonly leaders: ReadonlySet<number>;
 }
 
-/**
- * Returns one finding if several servers were elected in turn and none could be reached. The network is then at fault,
- * not one leader.
- */
+/** Reports a network problem if several leaders were elected in turn, and none was reachable. */
 function findUnreachableLeaders(failed: readonly FailedFollow[], facts: Facts): FindingOf<"cannot-follow"> | undefined {
   const all = failed.filter(({ cause }) => cause === "unreachable");
   const deserted = sidsOf(facts.logs.filter(({ roles }) => roles.neverSynchronised !== undefined));
@@ -264,8 +259,8 @@ function findUnreachableLeaders(failed: readonly FailedFollow[], facts: Facts): 
 }
 
 /**
- * Returns the leader's address from the addresses that followers `tried`. If none is on the leader's host, returns the
- * last one.
+ * Picks the leader's address from the addresses that followers tried. If no host name matches the leader, picks the
+ * last address tried.
  */
 function findLeaderAddress(leader: number | null, tried: readonly FailureCount[], logs: readonly ServerLog[]): string {
   const all = tried.map(({ args }) => args["address"] ?? "");
@@ -275,8 +270,8 @@ function findLeaderAddress(leader: number | null, tried: readonly FailureCount[]
 }
 
 /**
- * Returns the leader's address for the report, or only its host name if that does not resolve. Returns "" if the
- * failure is not about the address.
+ * Returns the leader's address to print: `host:port` if it is unreachable, the host name if it does not resolve, and
+ * otherwise "".
  */
 function leaderAddress(cause: FollowCause, reason: string, tried: string): string {
   const named = /Failed connect to (\S+:\d+)/.exec(reason)?.[1] ?? tried;
@@ -293,8 +288,8 @@ function findOngoingAttempts(log: ServerLog, logs: readonly ServerLog[]) {
   if (!failedLeaderConnections || failedLeaderConnections.count < 2) return [];
   const triedMs = (failedLeaderConnections.last.ms ?? 0) - (failedLeaderConnections.first.ms ?? 0);
   const isTrying = (log.state === "FOLLOWING" || log.state === "OBSERVING") && !isSynchronised && triedMs >= openingMs;
-  // Brief failures are normal while a new leader opens its port. Report them only if the input has nothing but short
-  // excerpts of the followers' logs.
+  // Connections may fail briefly while a new leader opens its port. Report such brief failures only if all logs are
+  // short excerpts and none shows a leader.
   const isReportedFromExcerpt =
     isFragment(log) && (triedMs >= openingMs || logs.every((one) => isFragment(one) && one.state !== "LEADING"));
   if (!isReportedFromExcerpt && !(isTrying && log.until - (failedLeaderConnections.last.ms ?? 0) < partitionWindowMs))

@@ -24,14 +24,14 @@ export const followerSilentRule: Rule<"follower-silent"> = {
 };
 
 /**
- * Reports the followers that timed out, according to their leader's log. Reports nothing if the leader had no quorum
- * left, because other rules cover that.
+ * Reports the followers that timed out, according to the leader's log. If the leader had no quorum, other rules report
+ * that instead.
  */
 function findSilentFollowers(log: ServerLog, logs: readonly ServerLog[]): FindingOf<"follower-silent">[] {
   const { sid, roles } = log;
   const { followerTimeouts, quorumLost, neverSynchronised, droppedFollowers } = roles;
-  // A closed connection is weak evidence that a follower failed. Use it only if the whole input is one short log
-  // excerpt.
+  // A closed connection does not prove that a follower failed. Count it as a failure only if the user gave just one
+  // short log excerpt.
   const ended = isFragment(log) && logs.length === 1 ? droppedFollowers.lostTogether : new Map<string, Occurrence>();
   const [closed] = ended.values();
   const nobody = new Set<number>();
@@ -45,7 +45,6 @@ function findSilentFollowers(log: ServerLog, logs: readonly ServerLog[]): Findin
       const isSame = other === follower && leaderTimeouts?.leader === sid;
       return isSame && Math.abs((leaderTimeouts.last.ms ?? 0) - (silent.last.ms ?? 0)) < partitionWindowMs;
     });
-  // Returns whether a follower's own log shows that it finished synchronizing.
   const isSynchronised = (follower: number) =>
     logs.some(({ sid: other, roles: own }) => other === follower && own.isSynchronised);
   const unidentifiedHosts = hosts.filter((host) => roles.learnerAt(host) === undefined);

@@ -31,7 +31,7 @@ const simultaneousMs = 2000;
 const maxUnreportedLosses = 2;
 
 /**
- * Reports followers that lost their leader repeatedly. This covers logs at level WARN, which do not show the elections.
+ * Reports followers that lost their leader repeatedly. In a log at level WARN, this is the only sign of the elections.
  */
 function findLostLeaders(logs: readonly ServerLog[]): FindingOf<"leader-lost">[] {
   const lost = logs.flatMap((log) => {

@@ -37,13 +37,16 @@ const syncedText = (synced: readonly number[] | null) => {
 };
 
 /**
- * Returns the sentence "A quorum needs N servers" in Chinese. Returns "" if N or more servers were synchronized. The
- * leader had no quorum, so in that case N is wrong: it was calculated from an incomplete member list.
+ * Returns "A quorum needs N servers" in Chinese. Returns "" if the leader failed despite having N servers, because N is
+ * then wrong.
  */
 const neededText = ({ need, synced }: { readonly need: number; readonly synced: readonly number[] | null }) =>
   need > 1 && (synced?.length ?? 0) < need ? `；需要 ${need} 台` : "";
 
-/** Returns the fix for servers whose epoch is higher than the leader's. Only the user knows which side has the right data. */
+/**
+ * Returns the fix for servers whose epoch is higher than the leader's. The user must choose whose data to keep: theirs
+ * or the leader's.
+ */
 function chooseSide(sids: readonly number[]): string {
   const name = nameServers(sids);
   const [only] = sids.length === 1 ? sids : [];

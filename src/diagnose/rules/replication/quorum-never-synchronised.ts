@@ -64,7 +64,7 @@ function checkLeader(
 }
 
 /**
- * Returns the servers that server `sid` does not hear from. `sids` and `peer` are the fields of a `one-way` finding.
+ * Returns the servers whose votes do not reach server `sid`. `sids` and `peer` come from a finding about lost votes.
  */
 function unheardPeers(sid: number, sids: readonly number[], peer: number): number[] {
   if (sids[0] === sid) return [peer];

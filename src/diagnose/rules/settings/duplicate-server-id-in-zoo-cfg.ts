@@ -23,10 +23,7 @@ function findRepeatedIds({ duplicateIds, servers }: ConfigFile, sids: readonly n
   });
 }
 
-/**
- * Suggests an id for a duplicated server line. Examples: the ids 1 and 3 give 2, and the ids 1 and 2 give 3. Returns
- * undefined if several ids would fit.
- */
+/** Suggests an unused server id: 2 for `[1, 3]`, or 3 for `[1, 2]`. Returns undefined if several ids would fit. */
 function findFreeId(ids: readonly number[]): number | undefined {
   const from = ids.includes(0) ? 0 : 1;
   const missing = Array.from({ length: ids.length + 1 }, (_, at) => from + at).filter((id) => !ids.includes(id));

@@ -14,7 +14,7 @@ export const longLimitRule: Rule<"long-limit"> = {
   check: (facts) => checkEachConfig(facts, checkLimits),
 };
 
-/** A timeout of this many ms or more from initLimit or syncLimit is assumed to be a mistake. */
+/** If initLimit or syncLimit, multiplied by tickTime, reaches this many ms, it is probably a mistake. */
 const maxLimitMs = 1_800_000;
 
 const defaultTickMs = 3000;

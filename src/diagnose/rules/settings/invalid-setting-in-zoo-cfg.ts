@@ -45,7 +45,10 @@ export const refusedSettingRule: Rule<"refused-setting"> = {
  */
 const uncertainProblems: readonly RefusedProblem[] = ["election-algorithm", "several-addresses", "no-data-dir"];
 
-/** The first ZooKeeper version that rejects each problem. Problems that all versions reject are not listed. */
+/**
+ * For each zoo.cfg mistake, the first ZooKeeper version that rejects it. Mistakes that every version rejects are not
+ * listed.
+ */
 const rejectedSince: Partial<Record<RefusedProblem, string>> = {
   "election-algorithm": "3.6",
   "session-timeouts": "3.5",
@@ -61,10 +64,7 @@ interface Refusal {
   readonly evidence: readonly (Evidence | undefined)[];
 }
 
-/**
- * Reports the settings that QuorumPeerConfig.parse of ZooKeeper 3.8 rejects. Other rules check the syntax of single
- * lines.
- */
+/** Reports the settings that ZooKeeper 3.8 rejects (QuorumPeerConfig.parse). Syntax errors have their own rules. */
 function findRefusedSettings(
   config: ConfigFile,
   sids: readonly number[],
@@ -119,8 +119,8 @@ function checkValues(config: ConfigFile): Refusal[] {
 /** Finds settings that lack another setting they depend on, such as `clientPortAddress` without `clientPort`. */
 function checkPrerequisites(config: ConfigFile): Refusal[] {
   const { settings, isPartial, shown } = config;
-  // Returns true if the setting is missing, and undefined if it is present. Returns false if the input may show only
-  // part of the file.
+  // Returns true if the setting is certainly missing, and undefined if it is present. False means unknown: the user may
+  // have given only part of the file.
   const lacks = (key: string) => (settings.has(key) ? undefined : !isPartial && !shown);
   const needs = (key: string, other: string): Refusal[] => [
     { problem: "needs", key, other, evidence: [settings.get(key)?.evidence, settings.get(other)?.evidence] },
@@ -155,8 +155,8 @@ function checkSessionTimeouts(config: ConfigFile): Refusal[] {
 }
 
 /**
- * Checks that a server line's client address, such as `;2181`, agrees with `clientPort` and `clientPortAddress`. If the
- * server's id is unknown, all server lines must disagree for a finding.
+ * Checks that `clientPort` and `clientPortAddress` agree with the end of the server's own `server.N` line, such as
+ * `;2181`. If the server's id is unknown, it is enough that one line agrees.
  */
 function checkClientAddress(config: ConfigFile, owner: number | undefined): Refusal[] {
   const { settings, servers } = config;
@@ -207,8 +207,8 @@ function checkMembers(config: ConfigFile): Refusal[] {
 }
 
 /**
- * Finds servers that are in two groups, and group members that are not voters (QuorumHierarchical.parse,
- * computeGroupWeight). With `oraclePath`, groups are ignored.
+ * Checks the `group.N` lines: each server in them must be a voter, and in only one group (QuorumHierarchical.parse,
+ * computeGroupWeight). ZooKeeper ignores groups if `oraclePath` is set.
  */
 function checkGroups({ groups, servers, weights, settings, isPartial, shown }: ConfigFile): Refusal[] {
   const mayLackServers = servers.size === 0 && (shown !== undefined || !settings.has("dataDir"));

@@ -10,8 +10,8 @@ import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 const usualValues: Readonly<Record<string, number>> = { tickTime: 2000, initLimit: 10, syncLimit: 5 };
 
 /**
- * Returns the messages for a rejected setting as [problem, fix, effect]. The effect is included only if the server
- * might still start.
+ * Returns [problem, fix, effect] for a rejected setting. If `effect` is left out, the report says "The server does not
+ * start."
  */
 function describeRefusal({ problem, key, value, other }: FindingOf<"refused-setting">): [string, string, string?] {
   switch (problem) {

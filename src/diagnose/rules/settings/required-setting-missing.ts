@@ -26,13 +26,14 @@ function findMissingLimits(
   { tallies }: Facts,
 ): FindingOf<"setting-missing">[] {
   const { file, settings, lines, isPartial } = config;
-  // Skip files without `dataDir`, such as dynamic configuration files, which never contain the limits.
+  // A file without `dataDir` may be a dynamic configuration file, which never has initLimit or syncLimit. Skip it.
   const dataDir = settings.get("dataDir");
   if (!dataDir || isPartial || !isEnsembleConfig(config)) return [];
-  // Accept a key with the wrong case or stray characters in front. The `misread-key` rule reports those mistakes.
+  // Count a key such as `initlimit` as present, even with stray characters before it. Another rule reports misspelled
+  // keys.
   const hasKey = (key: string) => lines.some((line) => line.key.toLowerCase().endsWith(key.toLowerCase()));
-  // Users often leave out standard settings when they paste a configuration. So pasted text is checked only if it has
-  // tickTime, or if a server logs the error.
+  // A pasted zoo.cfg is often shortened. Report a missing limit there only if tickTime is present, or if a log says
+  // "Limit is not set".
   const isConfirmed = tallies.of("caused-by").some(({ args }) => /Limit is not set/.test(args["cause"] ?? ""));
   if (!isConfirmed && !hasKey("tickTime") && !/\.(?:cfg|conf|properties)$/.test(file)) return [];
   const keys = ["initLimit", "syncLimit"].filter((key) => !hasKey(key));

@@ -23,8 +23,8 @@ export const ticksDifferRule: Rule<"ticks-differ"> = {
 };
 
 /**
- * Reports servers with different values of tickTime. This is an error if a follower would time out between two pings. A
- * leader pings twice per tick (Leader.lead), and a follower waits for `syncLimit` of its own ticks.
+ * Reports servers with different values of tickTime. It is an error if a follower's timeout (syncLimit × tickTime) ends
+ * before the leader's next ping. A leader pings twice per tick (Leader.lead).
  */
 function compareTickTimes(facts: Facts): FindingOf<"ticks-differ">[] {
   const all = checkEachConfig(facts, ({ settings, servers }, sids) => {

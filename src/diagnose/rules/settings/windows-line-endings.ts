@@ -14,12 +14,12 @@ export const lineEndsRule: Rule<"line-ends"> = {
 
 function findWindowsLineEndings(facts: Facts): FindingOf<"line-ends">[] {
   const { configs, strayFolders, isFromWindows } = facts;
-  // Ignore Windows line endings if the logs have them too. All files were then probably converted when the user copied
-  // them.
+  // If the logs also have Windows line endings, the user probably copied all files through Windows. Then the real
+  // zoo.cfg may be fine.
   const lines = isFromWindows ? [] : configs.flatMap(({ crlfLine }) => crlfLine ?? []);
   const evidence = [...strayFolders, ...lines];
   if (evidence.length === 0) return [];
-  // Report only a note if the ensemble works and the line endings have not ended up in a folder name.
+  // Report only a note if the ensemble works. But warn if a Windows line ending has become part of a folder name.
   const severity = strayFolders.length === 0 && determineLeadership(facts).isSeen ? "note" : "warning";
   return [findingFromFiles(severity, [], evidence, { kind: "line-ends" })];
 }

@@ -96,7 +96,7 @@ function findListenerErrors(facts: Facts): FindingOf<"cannot-bind">[] {
   const unresolvedListeners = new Set(all.filter(isUnresolved).map(placeOf));
   // All servers that try to listen on another host's address share one finding.
   const foreign = new Set(all.filter(({ cause }) => classifyBindError(cause) === "foreign").map(placeOf));
-  // The listeners whose failure has a logged reason. All listeners that stopped without a reason share one finding.
+  // The ports for which a log says why listening failed. Ports that closed without a reason are reported together.
   const withLoggedReason = new Set(all.filter(({ signature }) => signature !== "listener-left").map(placeOf));
   const groups = groupBy(all, (tally) => {
     const place = placeOf(tally);
@@ -130,8 +130,8 @@ function isUnresolved({ cause, args }: FailureCount): boolean {
 }
 
 /**
- * Adds findings for containers that are configured to listen on their host's address. That always fails, so no log is
- * needed as proof.
+ * Reports containers that are configured to listen on the Docker host's address. That always fails, so no log is needed
+ * as proof.
  */
 function addHostAddressBindings(
   findings: readonly FindingOf<"cannot-bind">[],
@@ -167,8 +167,9 @@ function addHostAddressBindings(
 type Remedy = Pick<FindingOf<"cannot-bind">, "services" | "apart">;
 
 /**
- * Chooses the fix for containers that cannot bind their address. If all containers are in one file, the server lines
- * should use service names. Otherwise each server's own line should use 0.0.0.0.
+ * Chooses the fix for containers that cannot listen on their configured address:
+ * - If one Compose file defines all containers, use the service names as addresses.
+ * - Otherwise, each server should listen on 0.0.0.0.
  */
 function findBindRemedy(facts: Facts): Remedy | undefined {
   const setup = findCommonSetup(facts, []);
@@ -195,8 +196,8 @@ function showsSwappedIds(other: Finding): boolean {
 const defaultPorts = { client: 2181, admin: 8080, quorum: 2888, election: 3888, metrics: 7000 } as const;
 
 /**
- * Checks whether the client port is held by an earlier, standalone run of the same server. If so, adds that run's log
- * to the finding.
+ * The client port may be in use because the same server is still running in standalone mode. If so, adds the log of
+ * that process to the finding.
  */
 function addStandaloneOwner(one: FindingOf<"cannot-bind">, findings: readonly Finding[]): FindingOf<"cannot-bind"> {
   const loner = findings.find(

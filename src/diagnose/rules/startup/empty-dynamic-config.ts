@@ -13,8 +13,8 @@ export const emptyDynamicRule: Rule<"empty-dynamic"> = {
 };
 
 /**
- * Reports dynamic configuration files without server lines. A server that is killed while it rewrites the file leaves
- * it empty.
+ * Reports dynamic configuration files without server lines. The file can end up empty if a server is killed while
+ * rewriting it.
  */
 function findEmptyDynamicFiles({ configs, myids, lives }: Facts): FindingOf<"empty-dynamic">[] {
   const empty = configs.filter((config) => isDynamic(config) && config.servers.size === 0);

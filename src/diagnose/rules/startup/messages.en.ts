@@ -76,7 +76,7 @@ const standAlone: Messages["stand-alone"] = {
     if (!meant) return "No action is needed if you want a single server.";
     const change = describeChange(finding);
     if (sids.length + hosts.length > 1) return joinServers(change);
-    // Offer procedure A first, because it keeps the other servers running if they are already an ensemble.
+    // The fix offers two procedures. The first is preferred, because it does not stop the other servers.
     return `If the other servers are already an ensemble with the data that you want, use procedure A. Otherwise use procedure B.\nA: ${resyncFromLeader(sids, { hosts, change })}\nB: ${joinServers(change)}`;
   },
 };
@@ -113,7 +113,7 @@ const settingFixes: Readonly<Record<SettingProblem, string>> = {
   other: "Correct zoo.cfg, then start the server again.",
 };
 
-/** Returns the fix for a start command that does not match the image. */
+/** Returns the fix for a start command that looks for ZooKeeper in a folder that the Docker image does not have. */
 function imageMismatchFix({ image, path }: { readonly image: string; readonly path: string }): string {
   const missing = `The image${image === "" ? "" : ` (${image})`} has no ZooKeeper ${path === "" ? "in the folder that the start script uses" : `at ${path}`}.`;
   const since = path.includes("apache-zookeeper") ? " Only images of version 3.5.5 or later use that folder." : "";

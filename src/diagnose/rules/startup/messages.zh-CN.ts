@@ -61,7 +61,7 @@ const standAlone: Messages["stand-alone"] = {
     if (!meant) return "如果本来就是单机，不必处理。";
     const change = describeChange(finding);
     if (sids.length + hosts.length > 1) return joinServers(change);
-    // Offer procedure A first, because it keeps the other servers running if they are already an ensemble.
+    // The fix offers two procedures. The first is preferred, because it does not stop the other servers.
     return `如果其余服务器已经组成集群，并且有你要保留的数据，按方案 A 处理；否则按方案 B。\nA：${resyncFromLeader(sids, { hosts, change })}\nB：${joinServers(change)}`;
   },
 };
@@ -89,7 +89,7 @@ const settingFixes: Readonly<Record<SettingProblem, string>> = {
   other: "改正 zoo.cfg，再启动服务器。",
 };
 
-/** Returns the fix for a start command that does not match the image. */
+/** Returns the fix for a start command that looks for ZooKeeper in a folder that the Docker image does not have. */
 const imageMismatchFix = ({ image, path }: { readonly image: string; readonly path: string }) => {
   const since = path.includes("apache-zookeeper") ? "（3.5.5 及以后的镜像才有这个目录）" : "";
   return `镜像与启动它的 chart 或脚本不配套：镜像${image === "" ? "" : ` ${image} `}中${path === "" ? "脚本查找的位置" : ` ${path} `}没有 ZooKeeper${since}。把镜像标签改成 chart 自带的那一个，或换用与该镜像同期的 chart。还要确认没有存储卷挂载在该目录上。`;

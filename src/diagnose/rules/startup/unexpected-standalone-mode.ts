@@ -74,8 +74,8 @@ function findStandaloneByLogs(facts: Facts): FindingOf<"stand-alone">[] {
   const standalone = tallies.of("stand-alone");
   if (standalone.length === 0) return [];
   const streams = new Set(standalone.map(({ stream }) => stream));
-  // A myid file suggests that the user wanted an ensemble. A container with id 1 does not, because images set that id
-  // for standalone servers too.
+  // A server id suggests that the user wanted an ensemble. The exception is id 1 in a container, which Docker images
+  // set by default.
   const hasId = myids.length > 1 || myids.some(({ id, setup }) => !setup || id !== 1);
   const isKnown = streams.size > 1 || hasId || members.sids.length > 1;
   const list = longestConnectString(facts);
@@ -83,14 +83,15 @@ function findStandaloneByLogs(facts: Facts): FindingOf<"stand-alone">[] {
   const meant = isKnown || others.length > 0;
   const read = readConfigs.find(({ evidence }) => standalone.some(({ first }) => first.file === evidence.file));
   const given = configs.find(({ servers }) => servers.size > 1);
-  // The configuration is known to be the standalone server's only if the input has no log of another server.
+  // If the input has logs of other servers too, the given zoo.cfg may not belong to the standalone server.
   const isOnlyServer = logs.every(({ stream }) => streams.has(stream));
   const unread = read && given && isOnlyServer ? { unread: explainUnreadConfig(given, read) } : {};
   const bare = configs.filter(({ servers, settings }) => servers.size === 0 && settings.has("dataDir"));
   const unseen = [read?.evidence ?? [], [...(given?.servers.values() ?? [])][0]?.evidence ?? []].flat();
   const lines = "unread" in unread ? unseen : bare.map(({ firstSetting }) => firstSetting);
   const seen = [...standalone, ...[...lines, ...(isKnown ? [] : others)].map(singleOccurrence)];
-  // A standalone server does not log its id. Ignore an id that may come from the election messages of another process.
+  // A standalone server never logs its id. If its log also shows an election, the id may belong to another process, so
+  // ignore the id.
   const isIdOfOtherProcess = ({ sid, last }: FailureCount) =>
     logs.some((log) => log.sid === sid && log.logsState && (log.start?.ms ?? 0) <= (last.ms ?? 0));
   const named = sidsOf(standalone.filter((one) => !isIdOfOtherProcess(one))).filter(isKnownSid);
@@ -105,8 +106,8 @@ function findStandaloneByLogs(facts: Facts): FindingOf<"stand-alone">[] {
 }
 
 /**
- * Guesses which server runs standalone. Such a server opens no election port, so its peers log refused connections.
- * Returns an empty list unless exactly one server fits.
+ * Guesses a standalone server's id from its peers' logs: it refuses their election connections. Returns an empty list
+ * unless exactly one server fits.
  */
 function findRefusingServer(logs: readonly ServerLog[]): number[] {
   const refused = logs.flatMap(({ unreachable }) =>
@@ -128,7 +129,10 @@ function findReplicaEvidence({ answers, replicas }: Facts): Evidence[] {
   return [...(isSeveral ? running : []), ...sets].map(({ evidence }) => evidence);
 }
 
-/** Returns why a standalone server did not use the server lines in the given configuration. */
+/**
+ * Explains why a server runs standalone although the user's zoo.cfg has server lines. For example, it read another
+ * file.
+ */
 function explainUnreadConfig(
   { file, shown, origin }: ConfigFile,
   { path }: LoadedConfigPath,

@@ -17,7 +17,10 @@ export const probedRule: Rule<"probed"> = {
   check: (facts, { all }) => (areAllNotes(all) ? findProbes(facts) : []),
 };
 
-/** At least this many empty connections indicate a health check. Fewer may come from a user or a starting server. */
+/**
+ * A health check is assumed after this many connections that send no data. One or two may come from a user or a
+ * starting server.
+ */
 const minProbes = 3;
 
 interface Probed extends Occurrence {
@@ -29,8 +32,8 @@ function findProbes({ tallies, logs }: Facts): FindingOf<"probed">[] {
   const hangsUp = ({ cause }: { readonly cause: string }) => /EOFException|Connection reset/.test(cause);
   const elections = tallies.of("challenge").filter(hangsUp);
   const clients = tallies.of("netty-exception").filter(({ cause }) => /NullPointerException/.test(cause));
-  // A connection to the quorum port may be a health check or a follower. In a log at level WARN, only a stack trace can
-  // rule out a follower.
+  // A health check connects to the quorum port and sends no server id. In a log at level WARN, only a stack trace
+  // proves that no id was sent.
   const quorums = logs.flatMap(({ sid, roles: { unidentifiedConnections }, logsState }) =>
     unidentifiedConnections && (logsState || unidentifiedConnections.areSure)
       ? [{ ...unidentifiedConnections, sid }]

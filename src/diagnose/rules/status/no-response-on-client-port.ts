@@ -56,8 +56,7 @@ function findUnansweredRequests(facts: Facts): FindingOf<"no-answer">[] {
 }
 
 /**
- * Returns the voters that remain without the servers in `away`, if they are too few for a quorum. Otherwise returns
- * undefined.
+ * Returns the voters that are left without the unreachable servers (`away`), but only if they are too few for a quorum.
  */
 function findRemainingMinority(
   away: readonly StatusResponse[],

@@ -100,8 +100,8 @@ function isRunning({ evidence, host }: StatusResponse, facts: Facts): boolean {
 }
 
 /**
- * Returns whether "not serving" may come from a healthy leader. That is possible if `leaderServes=no` is set and only
- * one server was queried.
+ * Returns whether a server that answers "not serving" may be a healthy leader. With `leaderServes=no`, a leader gives
+ * that answer too.
  */
 function mayLead(silent: readonly StatusResponse[], { answers, configs }: Facts): boolean {
   const isMute = configs.some(({ settings }) => settings.get("leaderServes")?.value === "no");
@@ -118,12 +118,12 @@ function isRunningOnHost(host: string, facts: Facts): boolean {
   );
 }
 
-/** Finds servers that reject all clients until the end, although their logs do not say why. */
+/** Finds servers that are still rejecting all clients when their log ends. */
 function findNonServingByLogs(facts: Facts): FindingOf<"not-serving">[] {
   const { tallies, logs } = facts;
   const idle = tallies.of("not-running").filter(({ sid, first, last, count }) => {
     const log = logs.find((one) => one.sid === sid);
-    // If a short log excerpt shows only rejected clients, report the rejections even if they lasted only briefly.
+    // If a short log excerpt shows only rejected clients, report the server even if the rejections were brief.
     if (log && isFragment(log) && log.records === count) return true;
     const isServing = log?.roles.isSynchronised === true && (log.state === "LEADING" || log.state === "FOLLOWING");
     const isNow = (log?.until ?? 0) - (last.ms ?? 0) < maxLagMs;
@@ -137,7 +137,7 @@ function findNonServingByLogs(facts: Facts): FindingOf<"not-serving">[] {
 }
 
 /**
- * Returns the log line of a restart after which the server no longer served clients. Returns undefined if the server
+ * Finds a restart after which the server never served clients again, and returns its log line. Skips a server that
  * logged a fatal error.
  */
 function findSilentRestart(stream: number, { logs, lives }: Facts): Evidence | undefined {
@@ -148,9 +148,7 @@ function findSilentRestart(stream: number, { logs, lives }: Facts): Evidence | u
     : undefined;
 }
 
-/**
- * Returns whether `gone`, a finding about a missing process or a full disk, covers all servers that are not serving.
- */
+/** Returns whether `gone` (no process, or a full disk) applies to every server that is not serving. */
 function coversAllNonServing(
   { sids, hosts }: FindingOf<"not-serving">,
   gone: FindingOf<"not-running" | "disk-full">,

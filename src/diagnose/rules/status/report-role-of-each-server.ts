@@ -49,7 +49,7 @@ function summarizeResponses(facts: Facts): FindingOf<"answer">[] {
 /** Returns whether the status responses are worth showing, because the logs alone do not show the leader. */
 function addsToLogs(facts: Facts): boolean {
   if (facts.logs.length === 0) return true;
-  // Do not count the responses that a `left-out` finding already quotes.
+  // Do not repeat status responses that the finding "a server cannot join the ensemble" (`left-out`) already quotes.
   return (
     currentResponses(facts).length > responsesOfServingPeers(facts).length &&
     !determineLeadership({ ...facts, answers: [] }).isSeen

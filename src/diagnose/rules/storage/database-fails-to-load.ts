@@ -29,7 +29,10 @@ export const databaseRule: Rule<"database"> = {
   merge: mergeEmptyLogs,
 };
 
-/** Merges two findings about an empty transaction log: one from the server's log, and one from a directory listing. */
+/**
+ * An empty transaction log can be found twice: in the server's log and in a directory listing. Merges these two
+ * findings.
+ */
 function mergeEmptyLogs(
   finding: FindingOf<"database">,
   all: readonly FindingOf<"database">[],
@@ -45,8 +48,8 @@ function mergeEmptyLogs(
 }
 
 /**
- * One damaged file can cause two findings with different `problem` values, which then count as one fault. The problems
- * in this set are exceptions: each is a fault of its own.
+ * Usually, a data problem in a server's log and a different one in its files are reported as one fault. These problems
+ * are always reported separately.
  */
 const epochProblems: ReadonlySet<DatabaseProblem> = new Set([
   "current-epoch",
@@ -111,7 +114,8 @@ function findDataProblem(epochs: readonly EpochFile[], files: readonly DataFile[
       ...{ problem: "cut-short", reason: empty.evidence.file, evidence: [empty.evidence] },
       ...(empty.which === "log" && { empty: [empty.name] }),
     };
-  // Without epoch files, the user probably gave only part of the folder, so do not report a missing snapshot.
+  // Report a missing snapshot only if the epoch files were given too. Otherwise the user probably gave only part of the
+  // folder.
   const isSnapshotMissing = epochs.length > 0 && files.every(({ which }) => which === "log");
   return isSnapshotMissing
     ? { problem: "no-snapshot", reason: newest.evidence.file, evidence: [newest.evidence] }

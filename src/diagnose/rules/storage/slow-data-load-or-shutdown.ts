@@ -23,8 +23,8 @@ function findStandstills({ logs }: Facts): FindingOf<"standstill">[] {
   return logs.flatMap((log): FindingOf<"standstill">[] => {
     const { sid, stalls, hasGaps } = log;
     const { slowestDataAccess, slowestShutdown } = stalls;
-    // A long pause in a log may only mean that lines are missing. Trust a short excerpt only if it also mentions slow
-    // loading or saving.
+    // A long pause between log lines may only mean that lines were cut out. In a short excerpt, believe the pause only
+    // if the log also mentions slow loading or saving.
     const canTrustPause = !hasGaps && (slowestDataAccess !== undefined || !isFragment(log));
     const slowShutdown =
       slowestShutdown && canTrustPause && slowestShutdown.ms >= minStandstillMs ? slowestShutdown : undefined;

@@ -15,7 +15,9 @@ export const slowDiskRule: Rule<"slow-disk"> = {
   check: ({ logs }) => findSlowDisks(logs),
 };
 
-/** One disk write (fsync) of this many ms causes a warning. Shorter slow writes must happen `minSlowFsyncs` times. */
+/**
+ * A single disk write (fsync) is reported if it takes this many ms. Shorter delays are reported only if they repeat.
+ */
 const longFsyncMs = 2000;
 
 const minSlowFsyncs = 3;

@@ -54,7 +54,8 @@ interface AssignedPort extends PortUse {
 function findRepeatedPorts(config: ConfigFile, owner: number | undefined): FindingOf<"port-collision">[] {
   const uses = [...config.servers.values()].flatMap(({ id, endpoints, clientPort, evidence }): AssignedPort[] =>
     endpoints.flatMap(({ host, quorumPort, electionPort }) => {
-      // 0.0.0.0 means "my own host", so add the server id to keep the servers' hosts apart.
+      // Two servers with the address 0.0.0.0 may be on different hosts. Add the server id so that they do not count as
+      // one host.
       const where = isWildcard(host) ? `${host} ${id}` : host;
       const use = (what: PortUse["what"], port: number): AssignedPort => ({ id, what, host: where, port, evidence });
       // Skip the client ports of containers, because each container has its own ports.
@@ -103,8 +104,8 @@ function hostAndPortOf([first]: readonly AssignedPort[]): string {
 }
 
 /**
- * Returns the `clientPort` of `owner`, the server that uses this zoo.cfg. If `owner` is unknown, the port counts only
- * if it also appears in every `server.N` line.
+ * Returns the `clientPort` of the server that uses this zoo.cfg (`owner`). If that server is unknown, the port is
+ * returned only if it collides with every `server.N` line.
  */
 function ownClientPort(
   { settings, servers }: ConfigFile,
@@ -147,8 +148,8 @@ function findSharedClientPorts(facts: Facts): FindingOf<"port-collision">[] {
 }
 
 /**
- * Detects a duplicate report. Servers that share a quorum port (`other`) often share an election or client port too
- * (`one`).
+ * Returns whether two port collisions are between the same servers: `other` on the quorum port, and `one` on the
+ * election or client port.
  */
 function isOtherPortOfSameServers(one: Collision, other: Collision): boolean {
   const ids = ({ uses }: Collision, what: string) =>

@@ -37,8 +37,8 @@ function findSharedDataDirs(facts: Facts): FindingOf<"shared-folder">[] {
     (group): FindingOf<"shared-folder">[] => {
       const owners = sortUnique(group.flatMap(({ owner }) => owner ?? []));
       const evidence = group.map((one) => one.evidence);
-      // The user may pass the same zoo.cfg twice. If a file's server id is unknown, use its client port to spot such a
-      // copy.
+      // The user may have passed the same zoo.cfg twice. If a file has no known server id, treat it as a copy of any
+      // file with the same client port.
       const portOf = ({ settings }: ConfigFile) => settings.get("clientPort")?.value;
       const known = new Set(group.flatMap(({ owner, config }) => (owner === undefined ? [] : portOf(config))));
       const others = group.filter(({ owner, config }) => owner === undefined && !known.has(portOf(config)));

@@ -17,7 +17,7 @@ export const protocolNames: Readonly<Record<ForeignProtocol, string>> = {
   text: "another protocol",
 };
 
-/** The effect of a failure that a restart has resolved. */
+/** The "effect" text of a finding, for a failure that ended when the server restarted. */
 export const servedAfterRestart =
   "The server was unavailable until it restarted, and served clients after the restart.";
 
@@ -46,7 +46,7 @@ export const hearsOnlyItself = "Each server receives only its own vote, so no le
 export const Servers = (sids: readonly number[]) =>
   sids.length === 0 ? "A server" : `${pluralForm(sids, "Server", "Servers")} ${servers(sids)}`;
 
-/** Chooses singular or plural. An empty list stands for one unidentified server. */
+/** Chooses the singular or plural verb for these servers. An empty list means "a server", so it is singular. */
 export const verb = (sids: readonly number[], one: string, many: string) =>
   pluralForm(Math.max(1, sids.length), one, many);
 
@@ -105,7 +105,6 @@ function quorumStateText({ without, left, support, elsewhere, leader }: QuorumSt
 export const withQuorumState = (text: string, standing: QuorumState) =>
   `${text}. ${quorumStateText(standing)}`.trimEnd();
 
-/** The command that opens ports, for each firewall. */
 export const openPortCommands: Readonly<Record<FirewallTool, (ports: readonly number[]) => string>> = {
   firewalld: (ports) =>
     `firewall-cmd --permanent ${ports.map((port) => `--add-port=${port}/tcp`).join(" ")}, then firewall-cmd --reload`,
@@ -118,8 +117,11 @@ export const openPortCommands: Readonly<Record<FirewallTool, (ports: readonly nu
 export const usualPorts = [2888, 3888];
 
 /**
- * Returns the firewall command that opens the ports in `closed`. If `closed` is empty, the command opens the required
- * ports in `open`. Adds a reminder about the quorum port if only the election port is known.
+ * Returns the firewall command that opens ZooKeeper's ports.
+ *
+ * @param open the ports that must be open. A single port is the election port; the text then mentions the quorum port
+ * too.
+ * @param closed the ports known to be blocked. If there are any, the command opens only these.
  */
 export const openPortsFix = (
   open: readonly number[] = usualPorts,
@@ -152,7 +154,7 @@ export function serversAndHosts(sids: readonly number[], hosts: readonly string[
   return all.length === 0 ? "a machine" : list(all);
 }
 
-/** The fix for each reason why a server aborts its startup. */
+/** For each reason why a server fails to start, the text that says how to fix it. */
 export const abortFixes: Readonly<Record<AbortProblem, string>> = {
   sources:
     "Install the binary package, not the source package. The name of ZooKeeper's binary package ends in -bin.tar.gz. The name of Kafka's binary package starts with kafka_2.",
@@ -202,7 +204,7 @@ export const abortFixes: Readonly<Record<AbortProblem, string>> = {
   other: "Correct the problem that the quoted line names, then start the server again.",
 };
 
-/** For each supervisor, where to find the log of a ZooKeeper server that the supervisor starts. */
+/** Where to find ZooKeeper's log if a supervisor, such as Monit, starts the server. */
 export const serverLogLocations: Readonly<Record<Supervisor, string>> = {
   Exhibitor: "zookeeper.out, in the ZooKeeper folder or in the folder where Exhibitor was started",
   Supervisor: "supervisorctl tail -100000 zookeeper",

@@ -1,12 +1,15 @@
 /**
- * The procedures that move or remove a server's data. Fixes use these and do not word their own.
- * `test/real/procedures` performs each of them on real servers, word for word: run `npm run test:real` after a change.
+ * Step-by-step instructions for moving or removing a server's data. Every fix that touches data must use these texts.
+ *
+ * Run `npm run test:real` after a change: `test/real/procedures` follows the steps on real servers.
  */
 
 import { list, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import { findNewFiles, numberSteps, type Overwritten } from "../language-independent/data-recovery-steps.ts";
 
-/** How the steps name a server's data folders. They always name both, because a server with only one does not start. */
+/**
+ * The phrase for a server's two data folders. Always name both: a server does not start if only one of them has data.
+ */
 const folders = "version-2 folders (in dataDir, and in dataLogDir if that is set)";
 
 const askMode = "echo srvr | nc HOST 2181";
@@ -16,10 +19,10 @@ export function nameServers(sids: readonly number[], hosts: readonly string[] = 
   return list([...(sids.length > 0 ? [servers(sids)] : []), ...hosts]) || "the affected server";
 }
 
-/** How to restart several servers without losing the quorum. */
+/** The advice that follows "restart the servers", so that the ensemble keeps its quorum. */
 export const oneAtATime = "one at a time (while there is a leader, wait for each server to rejoin)";
 
-/** Returns a clause that restarts servers which may be part of a working quorum. */
+/** Returns an instruction such as "restart S1", with advice on how to keep the quorum. */
 export function restart(sids: readonly number[]): string {
   const name = nameServers(sids);
   return sids.length > 1
@@ -50,12 +53,13 @@ export function resyncFromLeader(
 }
 
 /**
- * Returns the steps that give every server the data of one server.
+ * Returns the steps that copy one server's data to all servers.
  *
- * All other servers must be emptied, because a leader compares only zxids (`LearnerHandler.syncFollower`) and would treat a
- * different history as its own. Only a bare quorum starts first, so that the empty servers cannot elect one of themselves.
+ * - The other servers must be emptied. A leader compares only zxids, so it would not notice different data
+ * (`LearnerHandler.syncFollower`).
+ * - At first, only the smallest quorum starts. More empty servers could elect an empty leader.
  *
- * @param source the server whose data is kept, or a step that tells the user how to choose the source server
+ * @param source the server whose data is kept, or a step that says how to choose it
  * @param change a step to take while all servers are stopped
  */
 export function rebuildFrom(source: number | string, change = ""): string {
@@ -72,7 +76,10 @@ export function rebuildFrom(source: number | string, change = ""): string {
   ]);
 }
 
-/** Returns the steps to join servers that have different histories. `change` is the correction of their configuration. */
+/**
+ * Returns the steps that form one ensemble from servers with different data. `change` says how to correct their
+ * configuration.
+ */
 export function joinServers(change: string): string {
   return `ZooKeeper cannot merge the data of several servers. Build the ensemble from one server's data:${rebuildFrom(
     "Choose the server whose data you want to keep. This is the source server.",
@@ -80,12 +87,12 @@ export function joinServers(change: string): string {
   )}`;
 }
 
-/** Adds the joining procedure to a configuration fix, for servers that may or may not have run already. */
+/** Extends a configuration fix with the steps to form one ensemble, in case the servers already hold different data. */
 export function joinIfUsed(fix: string): string {
   return `${fix}\nIf the servers already hold data, do not just restart with that change. ${joinServers("Change the configuration as described above.")}`;
 }
 
-/** Returns the steps to rebuild the ensemble from data that only a backup, or a server that the logs do not show, still has. */
+/** Returns the steps to restore lost data from a backup, an old disk or another server. */
 export function restoreLostData(): string {
   return `Restore the data as follows. Writes made since the loss will remain only in the copies:${rebuildFrom(
     "Look for the lost data on another server, on an old disk or in a backup. If there is no such copy, do not continue. The source server is the server with the newest copy, or any voting server if you use a disk or backup.",
@@ -93,7 +100,7 @@ export function restoreLostData(): string {
   )}`;
 }
 
-/** Returns the steps to rebuild the ensemble from the files that a server wrote before a leader overwrote its data. */
+/** Returns the steps to recover data that a leader overwrote, using the server's older files. */
 export function rescueOverwritten(finding: Overwritten): string {
   const [sid = 0] = finding.sids;
   const files = findNewFiles(finding);
@@ -123,7 +130,7 @@ function changeFiles(sids: readonly number[], change: string): string {
   ]);
 }
 
-/** Returns the steps to remove transaction logs of 0 bytes. Without `files`, the user must find the file. */
+/** Returns the steps to remove transaction logs of 0 bytes. `files` has their names, if they are known. */
 export function removeEmptyLogs(sids: readonly number[], files?: readonly string[]): string {
   const name = nameServers(sids);
   return files
@@ -136,7 +143,10 @@ export function sortDataFiles(sids: readonly number[]): string {
   return `Put each file into the right folder:${changeFiles(sids, `On ${nameServers(sids)}, move log.* to the version-2 folder in dataLogDir, and snapshot.* to the one in dataDir. If all files are in dataDir, you can remove dataLogDir from zoo.cfg instead.`)}`;
 }
 
-/** Returns the steps to load a transaction log that has a gap, with a release that does not check for gaps. */
+/**
+ * Returns the steps to load a transaction log that lacks some transactions. They use an older release, which does not
+ * check for that.
+ */
 export function loadLogWithGap(sids: readonly number[]): string {
   return `Releases up to 3.9.3 read such a log to its end and write a new snapshot. The missing transactions stay lost.${changeFiles(sids, `Switch ${nameServers(sids)} to 3.9.3, or to its previous version, for one start.`)}`;
 }
@@ -150,7 +160,10 @@ export function restoreFromBackup(sids: readonly number[], { isLogDamaged }: { i
   return `No other server has this data, so restore a backup:${changeFiles(sids, `Replace the version-2 folders of ${name} with those of an earlier backup. ${withoutBackup}`)}`;
 }
 
-/** The last steps of a procedure that may leave several servers empty. Like `rebuildFrom`, they start a bare quorum first. */
+/**
+ * The last steps of a fix that leaves some servers without data. Only a few of those servers start at first, so that
+ * they cannot elect a leader without the data.
+ */
 const startEmptyServersLast = [
   "Start every server that has data, if not running. Then start only as many of the empty servers as are needed for a quorum: more could elect a leader without the data.",
   `Wait until there is a leader (${askMode}), then start the remaining servers.`,
@@ -180,7 +193,10 @@ export function separateDataDirs(sids: readonly number[], folder: string): strin
   ]);
 }
 
-/** Returns the steps to replace a standalone server that holds the client port of a member. `log` identifies the standalone server. */
+/**
+ * Returns the steps to stop a standalone server that blocks the client port of an ensemble member. `log` is the
+ * standalone server's log file.
+ */
 export function replaceStandalone(sids: readonly number[], log: string): string {
   const name = nameServers(sids);
   return `What clients wrote to the standalone server is not in the ensemble.${numberSteps([
@@ -214,7 +230,7 @@ export function initializeEnsemble(): string {
   ]);
 }
 
-/** Returns the steps to free the name of a container. Its data may be inside the container, and not in a volume. */
+/** Returns the steps to replace a Docker container without losing the data inside it. */
 export function replaceContainer(): string {
   return numberSteps([
     "Copy dataDir and dataLogDir from the container to a safe place (docker cp).",
@@ -225,8 +241,8 @@ export function replaceContainer(): string {
 }
 
 /**
- * Returns the steps to free disk space. They forbid deleting files by hand, because even a log that starts before the
- * oldest snapshot can hold the newest writes.
+ * Returns the steps to free disk space. They warn against deleting files by hand, because even the oldest transaction
+ * log may hold the newest writes.
  */
 export function freeDiskSpace(sids: readonly number[], hosts: readonly string[] = []): string {
   const name = nameServers(sids, hosts);

@@ -1,6 +1,6 @@
-/** Converts the heading of a resolved finding to the past tense. */
+/** Puts the heading of a finding in the past tense, for a problem that is over. */
 
-/** The present-tense verbs in the headings of findings that can be resolved. */
+/** The verbs that occur in headings, each with its past tense. */
 const verbs: readonly (readonly [now: string, then: string])[] = [
   ["cannot", "could not"],
   ["can", "could"],
@@ -30,8 +30,8 @@ const verbs: readonly (readonly [now: string, then: string])[] = [
 ];
 
 /**
- * One pattern per verb, with its past tense. A pattern matches only a whole word, because a host name or path may
- * contain the same letters. It does not match an infinitive after "not" or "to".
+ * A regular expression for each verb, with the verb's past tense. It does not match after "not" or "to", or inside a
+ * host name or path.
  */
 const patterns = verbs.map(
   ([now, then]) => [new RegExp(`(?<!\\b(?:not|to) )(?<![\\w./:@-])(?:${now})(?![\\w/@-]|[.:]\\w)`, "g"), then] as const,

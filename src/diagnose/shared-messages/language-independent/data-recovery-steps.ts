@@ -14,10 +14,10 @@ export function numberSteps(steps: readonly string[]): string {
 }
 
 /**
- * Returns how the user can find the files that a server wrote after its data was overwritten:
+ * Says which data files a server wrote after a leader overwrote its data:
  *
- * - by zxid (`above`), if the old data is from a standalone server. Otherwise zxids may have been reused.
- * - by time (`since`), which is null if the log has no timestamps.
+ * - `above`: the files with a higher zxid. Used if the server ran standalone before; in an ensemble, zxids may repeat.
+ * - `since`: the files changed since this time, or null if the log has no timestamps.
  */
 export function findNewFiles({ had, last }: Overwritten): { above: string } | { since: string | null } {
   const zxid = BigInt(had);

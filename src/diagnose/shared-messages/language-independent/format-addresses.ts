@@ -1,4 +1,7 @@
-/** Returns the IP address if a host name other than localhost resolved to loopback, as in "zk2/127.0.1.1:3888". */
+/**
+ * Returns "127.0.1.1" for "zk2/127.0.1.1:3888". Returns undefined if the address is not loopback, or if the host is
+ * localhost.
+ */
 export function loopbackOf(address: string): string | undefined {
   return /^(?!localhost)[a-z][^/]*\/(127\.[\d.]+)/i.exec(address)?.[1];
 }

@@ -3,8 +3,8 @@ import type { FindingOf } from "../../model/finding-accessors.ts";
 /**
  * Formats a server list in the syntax that a Docker image expects.
  *
- * @param idVariable selects the image by the name of its server id variable, such as ZOO_SERVER_ID
- * @param servers the hosts, with ports unless these are 2888:3888
+ * @param idVariable the image's variable for the server id, such as ZOO_SERVER_ID. It identifies the image.
+ * @param servers the hosts. A host without ports gets 2888:3888.
  */
 export function formatImageServerList(idVariable: string, servers: readonly string[]): string {
   const places = servers.map((server) => (server.includes(":") ? server : `${server}:2888:3888`));

@@ -10,10 +10,10 @@ import { openPortCommands, usualPorts } from "../en/common-phrases.ts";
 import { numberSteps } from "../language-independent/data-recovery-steps.ts";
 import { replaceContainer, restart } from "./data-recovery-procedures.ts";
 
-/** The effect of a failure that a restart has resolved. */
+/** The "effect" text of a finding, for a failure that ended when the server restarted. */
 export const servedAfterRestart = "该服务器在重启之前不可用，重启之后恢复了服务。";
 
-/** Names all servers, with the space that must precede Chinese text: 「S1、S2 」. */
+/** Lists the servers, with a trailing space because Chinese text follows: 「S1、S2 」. */
 export const all = (sids: readonly number[]) => (sids.length === 0 ? of(sids) : `${servers(sids)} `);
 
 export const protocolNames: Readonly<Record<ForeignProtocol, string>> = {
@@ -47,10 +47,13 @@ export const isMutual = (sids: readonly number[], peers: readonly number[]) =>
 
 export const hearsOnlyItself = "每台服务器都只收到自己的选票，选不出 Leader。";
 
-/** Names the first server, with the space that must precede Chinese text: 「S1 」. */
+/** Names the first server, with a trailing space because Chinese text follows: 「S1 」. */
 export const of = (sids: readonly number[]) => (sids.length === 0 ? "某台服务器" : `S${sids[0]} `);
 
-/** Names servers at the start of a sentence, after the heading has introduced them: 「S1、S2 」, 「该服务器」. */
+/**
+ * Returns the subject of a sentence about these servers, such as 「S1、S2 」. Returns 「该服务器」 (the server) if `sids` is
+ * empty.
+ */
 export const subject = (sids: readonly number[]) => (sids.length === 0 ? "该服务器" : `${servers(sids)} `);
 
 export const leaderName = (leader: number | null) => (leader === null ? "Leader" : `Leader S${leader}`);
@@ -90,7 +93,7 @@ function quorumStateText({ without, left, support, elsewhere, leader }: QuorumSt
   return `${servers(left)} 仍然过半，还能再容忍 ${spare} 台故障`;
 }
 
-/** Marks a sentence as past with an adverb, because Chinese verbs have no tense. */
+/** Puts a sentence in the past by adding 「此前」 (earlier), because Chinese verbs have no tense. */
 export const inPast = (text: string) => `此前${/^[A-Z]/.test(text) ? " " : ""}${text}`;
 
 export const withQuorumState = (text: string, standing: QuorumState) => {
@@ -99,8 +102,11 @@ export const withQuorumState = (text: string, standing: QuorumState) => {
 };
 
 /**
- * Returns the firewall command that opens the ports in `closed`. If `closed` is empty, the command opens the required
- * ports in `open`. Adds a reminder about the quorum port if only the election port is known.
+ * Returns the firewall command that opens ZooKeeper's ports.
+ *
+ * @param open the ports that must be open. A single port is the election port; the text then mentions the quorum port
+ * too.
+ * @param closed the ports known to be blocked. If there are any, the command opens only these.
  */
 export const openPortsFix = (
   open: readonly number[] = usualPorts,
@@ -131,7 +137,8 @@ export const noRouteHint = (sids: readonly number[], unwalled?: true, open?: rea
     : `检查 ${servers(sids)} 是否在线。如果能 ping 通，很可能是防火墙拦截了连接：开放选举端口和 quorum 端口（${openPortsFix(open)}）。`;
 
 /**
- * Lists servers and hosts, with the space that must precede Chinese text. Returns 「某台机器」 (a machine) if there are none.
+ * Lists servers and hosts, with a trailing space because Chinese text follows. Returns 「某台机器」 (a machine) if there are
+ * none.
  */
 export function serversAndHosts(sids: readonly number[], hosts: readonly string[]): string {
   const all = [...(sids.length > 0 ? [servers(sids)] : []), ...hosts];
@@ -180,7 +187,7 @@ export const abortFixes: Readonly<Record<AbortProblem, string>> = {
   other: "解决所引行中提到的问题，再启动服务器。",
 };
 
-/** For each supervisor, where to find the log of a ZooKeeper server that the supervisor starts. */
+/** Where to find ZooKeeper's log if a supervisor, such as Monit, starts the server. */
 export const serverLogLocations: Readonly<Record<Supervisor, string>> = {
   Exhibitor: "ZooKeeper 的目录或启动 Exhibitor 的目录中的 zookeeper.out",
   Supervisor: "supervisorctl tail -100000 zookeeper",

@@ -1,4 +1,7 @@
-/** The procedures that move or remove a server's data. `../en/data-recovery-procedures.ts` gives the reasons for the steps. */
+/**
+ * Chinese instructions for moving or removing a server's data. `../en/data-recovery-procedures.ts` gives the reasons
+ * for the steps.
+ */
 
 import { list, servers } from "../../../locales/zh-CN/grammar.ts";
 import { findNewFiles, numberSteps, type Overwritten } from "../language-independent/data-recovery-steps.ts";
@@ -13,10 +16,10 @@ export function nameServers(sids: readonly number[], hosts: readonly string[] = 
   return names === "" ? "出问题的服务器" : ` ${names} `;
 }
 
-/** How to restart several servers without losing the quorum. Follows the verb and its object. */
+/** The advice that follows "restart the servers", so that the ensemble keeps its quorum. */
 export const oneAtATime = "（集群有 Leader 时，等上一台重新加入后再重启下一台）";
 
-/** Returns a clause that restarts servers which may be part of a working quorum. */
+/** Returns an instruction such as "restart S1" in Chinese, with advice on how to keep the quorum. */
 export function restart(sids: readonly number[]): string {
   const name = nameServers(sids);
   return sids.length > 1
@@ -42,7 +45,10 @@ export function resyncFromLeader(
   ])}`;
 }
 
-/** Returns the steps that give every server the data of `source`: a server, or a step that tells how to choose one. */
+/**
+ * Returns the steps that copy one server's data to all servers. `source` is that server's id, or a step that says how
+ * to choose it.
+ */
 export function rebuildFrom(source: number | string, change = ""): string {
   const name = typeof source === "number" ? ` S${source} ` : "源服务器";
   return numberSteps([
@@ -57,7 +63,10 @@ export function rebuildFrom(source: number | string, change = ""): string {
   ]);
 }
 
-/** Returns the steps to join servers that have different histories. `change` is the correction of their configuration. */
+/**
+ * Returns the steps that form one ensemble from servers with different data. `change` says how to correct their
+ * configuration.
+ */
 export function joinServers(change: string): string {
   return `ZooKeeper 不能合并多台服务器的数据。请以其中一台的数据为准组建集群：${rebuildFrom(
     "选定要保留数据的那台服务器，下面称为源服务器。",
@@ -65,12 +74,12 @@ export function joinServers(change: string): string {
   )}`;
 }
 
-/** Adds the joining procedure to a configuration fix, for servers that may or may not have run already. */
+/** Extends a configuration fix with the steps to form one ensemble, in case the servers already hold different data. */
 export function joinIfUsed(fix: string): string {
   return `${fix}\n如果这些服务器上已有数据，不要改完配置就直接重启。${joinServers("按上面的说明修改配置。")}`;
 }
 
-/** Returns the steps to rebuild the ensemble from data that only a backup, or a server that the logs do not show, still has. */
+/** Returns the steps to restore lost data from a backup, an old disk or another server. */
 export function restoreLostData(): string {
   return `恢复数据。数据丢失之后的写入将只保留在备份中：${rebuildFrom(
     "在其他服务器、旧磁盘或以前的备份中寻找丢失的数据；找不到就不要继续。以数据最新的那台为源服务器；如果使用旧磁盘或以前的备份，任选一台有投票权的服务器作为源服务器。",
@@ -78,7 +87,7 @@ export function restoreLostData(): string {
   )}`;
 }
 
-/** Returns the steps to rebuild the ensemble from the files that a server wrote before a leader overwrote its data. */
+/** Returns the steps to recover data that a leader overwrote, using the server's older files. */
 export function rescueOverwritten(finding: Overwritten): string {
   const [sid = 0] = finding.sids;
   const files = findNewFiles(finding);
@@ -108,7 +117,7 @@ function changeFiles(sids: readonly number[], change: string): string {
   ]);
 }
 
-/** Returns the steps to remove transaction logs of 0 bytes. Without `files`, the user must find the file. */
+/** Returns the steps to remove transaction logs of 0 bytes. `files` has their names, if they are known. */
 export function removeEmptyLogs(sids: readonly number[], files?: readonly string[]): string {
   const name = nameServers(sids);
   return files
@@ -121,7 +130,10 @@ export function sortDataFiles(sids: readonly number[]): string {
   return `把文件放回各自的目录：${changeFiles(sids, `在${nameServers(sids)}上，把 log.* 移到 dataLogDir 的 version-2 目录，把 snapshot.* 移到 dataDir 的 version-2 目录。如果所有文件都在 dataDir 中，也可以改为从 zoo.cfg 中去掉 dataLogDir。`)}`;
 }
 
-/** Returns the steps to load a transaction log that has a gap, with a release that does not check for gaps. */
+/**
+ * Returns the steps to load a transaction log that lacks some transactions. They use an older release, which does not
+ * check for that.
+ */
 export function loadLogWithGap(sids: readonly number[]): string {
   return `3.9.3 及以前的版本会把这样的日志读完，并写出新的快照。日志里缺少的事务无法找回。${changeFiles(sids, `把${nameServers(sids)}临时换成 3.9.3 或升级前的版本，用于下一次启动。`)}`;
 }
@@ -135,7 +147,7 @@ export function restoreFromBackup(sids: readonly number[], { isLogDamaged }: { i
   return `其他服务器都没有这份数据，只能从备份恢复：${changeFiles(sids, `用以前的备份替换${name}的 version-2 目录。${withoutBackup}`)}`;
 }
 
-/** The last steps of a procedure that may leave several servers empty. */
+/** The last steps of a fix that leaves some servers without data. */
 const startEmptyServersLast = [
   "先启动所有有数据但还没有运行的服务器。再启动没有数据的服务器，数量以刚好过半为准：启动得更多，就可能选出没有数据的 Leader。",
   `等到选出 Leader（${askMode}），再启动其余服务器。`,
@@ -165,7 +177,10 @@ export function separateDataDirs(sids: readonly number[], folder: string): strin
   ]);
 }
 
-/** Returns the steps to replace a standalone server that holds the client port of a member. `log` identifies the standalone server. */
+/**
+ * Returns the steps to stop a standalone server that blocks the client port of an ensemble member. `log` is the
+ * standalone server's log file.
+ */
 export function replaceStandalone(sids: readonly number[], log: string): string {
   const name = nameServers(sids);
   return `客户端写到单机服务器的数据不在集群中。${numberSteps([
@@ -194,7 +209,7 @@ export function initializeEnsemble(): string {
   ]);
 }
 
-/** Returns the steps to free the name of a container. Its data may be inside the container, and not in a volume. */
+/** Returns the steps to replace a Docker container without losing the data inside it. */
 export function replaceContainer(): string {
   return numberSteps([
     "把容器中的 dataDir 和 dataLogDir 备份到安全的位置（docker cp）。",
@@ -204,7 +219,7 @@ export function replaceContainer(): string {
   ]);
 }
 
-/** Returns the steps to free disk space without any deletion by hand. */
+/** Returns the steps to free disk space with zkCleanup.sh. */
 export function freeDiskSpace(sids: readonly number[], hosts: readonly string[] = []): string {
   const name = nameServers(sids, hosts);
   return `为${name}增加磁盘空间（df -h；inode 用 df -i 查看）。不要手工删除 version-2 中的文件：最旧的 log.* 文件也可能还有用。要清理该目录：${numberSteps(

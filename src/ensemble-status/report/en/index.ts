@@ -1,4 +1,6 @@
-/** English messages of `status`. A `name` is "S3" if the server's sid is known, and otherwise its address. */
+/**
+ * English messages of `status`. A `name` parameter is a server name such as "S3", or an address if the sid is unknown.
+ */
 import { duration, list, plural, pluralForm } from "../../../locales/en/grammar.ts";
 import type { Doubt, QuorumStatus, ResponseError } from "../../status-json-types.ts";
 
