@@ -4,8 +4,8 @@ import type { Documents } from "./json-output-types.ts";
 import { protocolExtensions, protocols } from "./protocols/registry.ts";
 
 /**
- * The names of all JSON output documents, in the order in which `zk-elect schema` lists them. Using a record instead of
- * an array makes the compiler report a missing name.
+ * The names of all JSON outputs, in the order in which `zk-elect schema` lists them. This is a record, not an array, so
+ * that a forgotten name is a compile error.
  */
 const documents: Readonly<Record<keyof Documents, true>> = {
   explanation: true,
@@ -47,7 +47,6 @@ export async function loadJsonSchema(name: SchemaName): Promise<object> {
   return schema;
 }
 
-/** Builds the trace schema, including the events of every protocol. */
 async function traceSchema(): Promise<object> {
   const { traceJsonSchema } = await import("../trace/format/json-schema.ts");
   const { zookeeperSchemas } = await import("../trace/format/zookeeper-schemas.ts");

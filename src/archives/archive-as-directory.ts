@@ -52,14 +52,13 @@ export class Archive {
   readonly #files = new Map<string, ArchiveEntry>();
   readonly #folders = new Map<string, Map<string, Kind>>([["", new Map()]]);
 
-  /** The shell command that unpacks the archive. */
   readonly command: string;
   readonly #isBroken: boolean;
 
   /**
    * @param stored the entries in archive order; if two have the same name, the later one wins
    * @param command the shell command that unpacks the archive
-   * @param isBroken true if the archive is damaged; its files then cause no further warnings about the damage
+   * @param isBroken true if the user is warned that the archive is damaged, so its files need no separate warning
    */
   constructor(stored: readonly ArchiveEntry[], command: string, isBroken: boolean) {
     this.command = command;
@@ -135,7 +134,8 @@ export class Archive {
     const bytes = decompressWithLimit(bytesOf(file), displayPath, ["unpacksToMore", this.command]);
     try {
       for await (const chunk of withMinFirstChunk(bytes, 512)) {
-        // A nested archive cannot be read until the user unpacks the outer one.
+        // This file is itself an archive or compressed, and cannot be read here. Tell the user to unpack the outer
+        // archive.
         if (isFirst && detectCompression(chunk))
           throw new InputError([{ file: displayPath, fault: ["innerArchive", this.command] }]);
         isFirst = false;
@@ -156,8 +156,8 @@ async function* bytesOf(file: ArchiveEntry): AsyncGenerator<Uint8Array> {
 }
 
 /**
- * Splits a path into its folder and file names. Like tar and unzip, it drops ".." and leading slashes, so no path leads
- * outside the archive.
+ * Splits a path at its slashes. Like tar and unzip, it drops ".." and leading slashes, so no path leads outside the
+ * archive.
  */
 function splitPath(name: string): string[] {
   const parts = name.replaceAll("\\", "/").split("/");

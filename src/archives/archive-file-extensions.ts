@@ -4,8 +4,8 @@ import { shellQuote } from "../text/shell-quote.ts";
 /** Matches the names of the archives that zk-elect can read directly: tar, tar.gz and zip. */
 const supportedArchive = /\.(?:tar(?:\.gz)?|t[ag]z|zip)(?:\.(?:\d+|a[a-z]))?$/i;
 /**
- * The commands that unpack unsupported archives, by file extension. A file's first bytes are not enough: .xz and
- * .tar.xz files start the same way.
+ * For each archive format that zk-elect cannot open: its file extension, and the command that unpacks it. The extension
+ * is needed because .xz and .tar.xz files start with the same bytes.
  */
 const unpackCommands: readonly (readonly [ending: RegExp, command: string])[] = [
   [/\.(?:tar\.xz|txz)$/i, "tar xJf"],

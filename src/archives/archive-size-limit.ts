@@ -6,20 +6,16 @@ import { decompress } from "./decompress.ts";
 import { alwaysAllowedBytes, exceedsSizeLimit, maxRatio } from "./decompressed-size-limit.ts";
 import { formatUnpackCommand, looksLikeGzip } from "./detect-binary-format.ts";
 
-/**
- * This many bytes of output are yielded before the check for a decompression bomb starts. Many callers need only the
- * start of a file.
- */
+/** The number of unpacked bytes at the start that are never held back. Many callers need only the start of a file. */
 const unbufferedBytes = 256 << 10;
 const stepBytes = 16 << 10;
 /**
- * While a file looks like a decompression bomb, its output waits in a buffer of this many bytes. If the buffer
- * overflows but the file proves harmless, the file is decompressed again.
+ * The maximum number of unpacked bytes that are held back while a file looks like a decompression bomb. Beyond that,
+ * they are discarded, and unpacked again if the file proves harmless.
  */
 const maxHeldBytes = 16 << 20;
 /**
- * A decompression bomb exceeds the size limit within this many compressed bytes. After that point, output no longer has
- * to wait in a buffer.
+ * After this many compressed bytes, unpacked data is no longer held back. A decompression bomb is detected before then.
  */
 const decidingBytes = alwaysAllowedBytes / maxRatio;
 
@@ -41,8 +37,7 @@ export async function* decompressWithLimit(
     unpackedBytes += chunk.length;
     if (exceedsSizeLimit(unpackedBytes, input.bytesFed)) throw new InputError([{ file, fault }]);
   };
-  // Output waits here while the file looks like a decompression bomb. The caller then wastes no time parsing a file
-  // that will be rejected.
+  // Unpacked data that is held back while the file looks like a decompression bomb, to avoid parsing it for nothing.
   const held: Uint8Array[] = [];
   let delivered = 0;
   let isDiscarding = false;
@@ -57,8 +52,8 @@ export async function* decompressWithLimit(
         held.push(chunk);
         const isDecided = input.isPacked === false || input.bytesFed > decidingBytes;
         if (isDecided) input.disableRestart();
-        // Yield the waiting output unless the file looks like a decompression bomb. The newest `stepBytes` of input are
-        // not counted, because they may not be decompressed yet.
+        // Yield the unpacked data if the compression ratio so far looks harmless. The ratio leaves out the last input
+        // block, which may not be fully unpacked yet.
         if (isDecided || unpackedBytes <= unbufferedBytes || unpackedBytes <= (input.bytesFed - stepBytes) * maxRatio) {
           delivered = unpackedBytes;
           yield* held.splice(0);
@@ -70,14 +65,14 @@ export async function* decompressWithLimit(
     } catch (error) {
       if (!(error instanceof BrokenArchiveError)) throw error;
       yield* held;
-      // The file is damaged. If the buffer overflowed earlier, throw later: the second pass below must first yield the
-      // intact data.
+      // The file is damaged. If intact data was discarded, do not throw yet: the code below unpacks that data again,
+      // then throws.
       if (!isDiscarding) throw error;
     }
     yield* held;
     if (!isDiscarding) return;
-    // Second pass: output was discarded because the file looked like a decompression bomb. It is harmless so far, so
-    // decompress it again.
+    // The unpacked data was discarded because the file looked like a decompression bomb. So far it is not one, so
+    // unpack it again.
     unpackedBytes = 0;
     for await (const chunk of unpack(input.blocks())) {
       input.disableRestart();
@@ -119,8 +114,7 @@ class RestartableInput {
     }
     if (this.#failure) throw this.#failure;
     while (this.#rest.length > 0 || (await this.#fill())) {
-      // Only compressed input is cut into small blocks. Empty chunks are yielded too, because they mean that the input
-      // is idle.
+      // Cut compressed input into small blocks. Pass on empty chunks too, because they signal a pause in the input.
       const step = this.isPacked ? this.#rest.subarray(0, stepBytes) : this.#rest;
       this.#rest = this.#rest.subarray(step.length);
       if (this.isPacked !== false && this.#isKeeping) this.#kept.push(new Uint8Array(step));

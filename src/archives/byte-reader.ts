@@ -8,10 +8,7 @@ export async function readByteRange(raw: ByteSource, from: number, to: number): 
   return Buffer.concat(parts);
 }
 
-/**
- * The size of one read, in bytes. To skip more than this, `skip` reopens the file at the new offset, which is faster
- * than reading.
- */
+/** The size of one read, in bytes. To skip more bytes than this, reopening the file is faster than reading them. */
 const blockBytes = 1 << 18;
 
 /** Buffers a byte source, so that many small reads at nearby offsets need only one real read. */
@@ -48,7 +45,7 @@ export class SequentialReader {
   #chunks: AsyncIterator<Uint8Array>;
   #chunk: Uint8Array = new Uint8Array(0);
 
-  /** Accepts a `ByteSource`, in which `skip` can jump ahead, or a stream, in which `skip` must read the bytes. */
+  /** @param from a file (`ByteSource`) or a stream. Skipping bytes is fast only in a file. */
   constructor(from: ByteSource | AsyncIterable<Uint8Array>) {
     this.#raw = "part" in from ? from : undefined;
     this.#chunks = ("part" in from ? from.part(0) : from)[Symbol.asyncIterator]();
@@ -103,17 +100,14 @@ export class SequentialReader {
   }
 }
 
-/**
- * Streams a source in blocks. The file is closed after each block, because the consumer may stop reading at any time.
- */
+/** Streams a file in blocks. It is opened once per block, so nothing stays open if the caller stops reading. */
 async function* readInBlocks(raw: ByteSource): AsyncGenerator<Uint8Array> {
   const { length = 0 } = raw;
   for (let at = 0; at < length; at += blockBytes) yield await readByteRange(raw, at, Math.min(length, at + blockBytes));
 }
 
 /**
- * The maximum number of decompressors that stay open, so that a later read can continue from their position. Each one
- * uses memory.
+ * The maximum number of paused decompressors. Keeping one lets a later read continue where it stopped, but uses memory.
  */
 const maxSuspendedReaders = 8;
 
@@ -123,7 +117,7 @@ const maxSuspendedReaders = 8;
  */
 export class RestartableReader {
   readonly #startDecompressing: () => AsyncIterable<Uint8Array>;
-  /** The open readers from earlier calls of `part`, sorted by their position in the data. */
+  /** The paused decompressors that later reads can reuse, sorted by the offset at which they stopped. */
   #suspended: SequentialReader[] = [];
 
   constructor(raw: ByteSource, unpack: (packed: AsyncIterable<Uint8Array>) => AsyncIterable<Uint8Array>) {
@@ -137,8 +131,8 @@ export class RestartableReader {
     await bytes.skip(from - bytes.at);
     yield* bytes.next(to - bytes.at);
     const stopped = [...this.#suspended, bytes].sort((a, b) => a.at - b.at);
-    // If there are too many open readers, keep those nearest to the start of the data. They can reach the most offsets,
-    // because readers only move forwards.
+    // Limit the number of paused decompressors. They cannot go backwards, so those near the start of the data are the
+    // most useful.
     this.#suspended = stopped.slice(0, maxSuspendedReaders);
     for (const one of stopped.slice(maxSuspendedReaders)) await one.close();
   }

@@ -44,7 +44,7 @@ interface Gunzip {
  */
 const inputChunkBytes = 16 << 10;
 /**
- * The output chunk size for node:zlib, in bytes. It is large because each chunk has a fixed cost, about that of
+ * The size of zlib's output chunks, in bytes. Large chunks are faster, because each one has as much overhead as
  * decompressing 10,000 bytes.
  */
 const chunkSize = 128 << 10;
@@ -61,8 +61,8 @@ async function startGunzip(): Promise<Gunzip> {
 function wrapZlibStream(gunzip: ReturnType<typeof createGunzip>): Gunzip {
   let out: Buffer[] = [];
   let broken = false;
-  // Ends the wait for the current write to zlib. The error handler must call it, because zlib does not call back after
-  // a failed write.
+  // Resolves the promise for the current write. The error handler needs this, because zlib skips the callback of a
+  // failed write.
   let resolveWrite = () => {};
   gunzip.on("data", (bytes: Buffer) => out.push(bytes));
   gunzip.on("error", () => {

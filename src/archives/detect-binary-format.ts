@@ -16,7 +16,7 @@ const compressionFormats: readonly (readonly [magic: string, kind: string, comma
   ["28b52ffd", "zstd", "zstd -d"],
   ["04224d18", "lz4", "lz4 -dk"],
   ["504b0304", "zip", "unzip"],
-  // `zip -s` (split archive) puts one of two 4-byte markers before the usual zip signature, even if there is only one
+  // Archives made with `zip -s` (split) have 4 extra bytes before the usual zip signature, even if they have only one
   // part.
   ["504b0708504b0304", "zip", "unzip"],
   ["504b3030504b0304", "zip", "unzip"],
@@ -120,8 +120,8 @@ export function detectCompression(bytes: Uint8Array): readonly [kind: string, co
 }
 
 /**
- * Formats the shell command that unpacks a file. A known extension such as .tar.xz selects the tool; otherwise
- * `command` is used.
+ * Formats the shell command that unpacks a file, such as `tar xJf logs.tar.xz`. Uses `command` if the file's extension
+ * does not determine the tool.
  */
 export function formatUnpackCommand(command: string, file: string): string {
   return `${unpackCommandForName(file) ?? command} ${file === "-" ? "" : shellQuote(file)}`.trimEnd();

@@ -13,8 +13,8 @@ import { readTarMembers } from "./tar-headers.ts";
 /**
  * Lists the files of a tar archive, with functions that read each file's contents.
  *
- * @param budget the memory budget for caching files. A compressed or piped archive can be read only in order, but callers
- * read several logs at once.
+ * @param budget limits how much is cached in memory. The cache lets callers read several logs at once, although a
+ * .tar.gz or a pipe can only be read from start to end.
  */
 export async function readTarEntries(
   file: string,

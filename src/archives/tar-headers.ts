@@ -8,7 +8,7 @@ export interface TarMember<Taken> {
   /** The offset of the file's data in the uncompressed archive. */
   readonly from: number;
   readonly length: number;
-  /** The data that the caller read from this file, in the `take` callback of `readTarMembers`. */
+  /** What the `take` callback of `readTarMembers` returned for this file. */
   readonly taken: Taken;
   /** True if the archive is truncated in the middle of this file. */
   readonly isCut: boolean;
@@ -21,10 +21,7 @@ export interface TarLink {
 }
 
 const blockBytes = 512;
-/**
- * The maximum size of a file's extra metadata in a tar archive (extended header or sparse map), in bytes. Real archives
- * need far less.
- */
+/** The maximum size of one file's extra metadata, such as a long name, in bytes. Real archives need far less. */
 const maxHeaderBytes = 1 << 20;
 
 /** Checks whether the first block has a valid tar checksum, which even the oldest tar formats have. */
@@ -45,8 +42,7 @@ export async function* readTarMembers<Taken>(
   try {
     let extended: ExtendedHeader = {};
     /**
-     * The number of data bytes that may follow a link or directory header. Some tar programs write these bytes, and
-     * others only declare the size.
+     * The data size declared by the last link or directory header. Some tar programs write that data, and some do not.
      */
     let optionalDataBytes = 0;
     for (;;) {
@@ -82,8 +78,8 @@ export async function* readTarMembers<Taken>(
       const { hasSparseMap } = extended;
       if (type === "1") yield { name, target: extended.target ?? untilZero(header.subarray(157, 257)) };
       extended = {};
-      // Links (types 1 and 2), devices, directories and FIFOs should have no data. But some tar programs declare a
-      // size, and a few also write the data.
+      // Types 1 to 6 (links, devices, directories, FIFOs) should have no data. But some tar programs declare a size,
+      // and a few also write the data.
       optionalDataBytes = /[1-6]/.test(type) ? length : 0;
       if (optionalDataBytes > 0) continue;
       const end = bytes.at + length;
@@ -103,20 +99,22 @@ export async function* readTarMembers<Taken>(
 }
 
 /**
- * Values from tar's extended headers (pax or GNU), such as a long name. They override the regular header that follows.
+ * Values that do not fit in a normal tar header, such as a long name. They are stored in an extra (pax or GNU) header.
  */
 interface ExtendedHeader {
   readonly name?: Uint8Array;
   readonly target?: Uint8Array;
   readonly length?: number;
-  /** True for a sparse file (a file with holes) whose data starts with a list of its non-empty regions. */
+  /**
+   * True if the data starts with a list of the file's non-empty regions. Only sparse files (files with holes) have one.
+   */
   readonly hasSparseMap?: boolean;
 }
 
 const slash = 0x2f;
 const latin = new TextDecoder("latin1");
 
-/** Parses pax records such as `27 path=zk1/zookeeper.log`, each of which starts with its length. */
+/** Parses the lines of a pax extended header, such as `26 path=zk1/zookeeper.log`. The number is the line's length. */
 function parsePaxRecords(text: Uint8Array): ExtendedHeader {
   const extended: { -readonly [Key in keyof ExtendedHeader]: ExtendedHeader[Key] } = {};
   for (let at = 0; at < text.length; ) {
@@ -136,8 +134,8 @@ function parsePaxRecords(text: Uint8Array): ExtendedHeader {
 }
 
 /**
- * Skips the list of non-empty regions at the start of a sparse file. The list has one number per line: the count, then
- * an offset and a length per region.
+ * Skips the list at the start of a sparse file that says where its non-empty regions are. The list has one number per
+ * line: the count, then each region's offset and length.
  */
 async function skipMap(bytes: SequentialReader): Promise<void> {
   let text = "";

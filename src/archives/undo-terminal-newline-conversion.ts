@@ -7,10 +7,7 @@ import { looksLikeTar } from "./tar-headers.ts";
 
 const [lineFeed, carriageReturn] = [10, 13];
 const messages = /^(?:tar: [^\n]{1,300}\n)+/;
-/**
- * A terminal changes every LF byte to CR LF. An archive needs at least this many CR LF pairs to count as damaged in
- * that way.
- */
+/** A terminal changes each LF byte to CR LF. With fewer CR LF pairs than this, an archive is assumed to be intact. */
 const minDamagedLines = 4;
 /** The length of a tar archive is always a multiple of this. */
 const blockBytes = 512;
@@ -34,8 +31,8 @@ export function detectTtyChanges(head: Uint8Array, length: number): Changes | un
   const isTar = looksLikeTar(bytes);
   if (!isTar && !isCompressed(bytes)) return undefined;
   const lines = text.slice(messageBytes).split("\n");
-  // CR LF in an uncompressed tar may just come from Windows text files. So also require a wrong length: an intact tar
-  // is a multiple of 512 bytes.
+  // An intact tar can contain CR LF too, in Windows text files. So a tar counts as damaged only if its length is not a
+  // multiple of 512 bytes.
   const mayBeDamaged = !isTar || (length - messageBytes) % blockBytes !== 0;
   const hasCarriageReturns =
     mayBeDamaged && lines.length > minDamagedLines && lines.slice(0, -1).every((line) => line.endsWith("\r"));

@@ -22,15 +22,14 @@ export interface ZipMember {
 
 const signature = { member: 0x04034b50, listed: 0x02014b50, end: 0x06054b50, end64: 0x06064b50, locator: 0x07064b50 };
 /**
- * The sizes in bytes of the three records that can end a zip archive. The last two belong to Zip64, which some programs
- * use even for small archives.
+ * The sizes in bytes of the records at the end of a zip archive: end record, Zip64 end record, Zip64 locator. Even
+ * small archives may use Zip64.
  */
 const [endBytes, end64Bytes, locatorBytes] = [22, 56, 20];
 /** The maximum length of the comment after a zip archive's end record. */
 const longestComment = 0xffff;
 const zip64Marker = 0xffffffff;
 
-/** Returns the regular files in a zip archive, and whether the archive is complete. */
 export async function readZipDirectory(
   raw: ByteSource,
   reader: BufferedReader,
@@ -47,17 +46,17 @@ export async function readZipDirectory(
 }
 
 /**
- * Reads a zip archive's index (the central directory), or returns undefined if it is invalid. If other data precedes
- * the archive, the returned `shift` is its size, to be added to every offset.
+ * Reads the list of files at the end of a zip archive (the central directory). Returns undefined if it is invalid.
  *
  * @param at the position of the archive's end record in `tail`
+ * @returns the list, and `shift`: the number of unrelated bytes before the archive, to be added to every offset
  */
 async function readCentralDirectory(raw: ByteSource, tail: Buffer, from: number, at: number) {
   let [size, start, end] = [tail.readUInt32LE(at + 12), tail.readUInt32LE(at + 16), from + at];
   const locator = at - locatorBytes;
   if (locator >= 0 && tail.readUInt32LE(locator) === signature.locator) {
-    // Try two places for the Zip64 end record: the offset stored in the archive, then just before the Zip64 locator.
-    // The stored offset is wrong if other data precedes the archive.
+    // Find the Zip64 end record. Its stored offset is wrong if unrelated bytes precede the archive. So also try its
+    // usual place, just before the locator.
     for (const place of [readUint64(tail, locator + 8), from + locator - end64Bytes]) {
       const zip64Record = await readByteRange(raw, place, place + end64Bytes);
       if (zip64Record.length < end64Bytes || zip64Record.readUInt32LE(0) !== signature.end64) continue;
@@ -136,14 +135,14 @@ async function scanLocalHeaders(reader: BufferedReader, end: number): Promise<Zi
 }
 
 /**
- * The possible lengths, in bytes, of the record that holds a file's sizes after its data (the zip data descriptor). The
- * sizes have 32 or 64 bits, and a 4-byte signature is optional.
+ * The possible lengths of a zip data descriptor, in bytes. This record follows a file's data and holds its sizes. It
+ * has 32-bit or 64-bit numbers, and an optional signature.
  */
 const descriptorLengths = [16, 24, 12, 20];
 
 /**
- * Returns the offset of the next zip header. `end` is where a file's data ends; a record with the file's sizes may
- * follow there.
+ * Returns the offset of the next zip header after the file data that ends at `end`. A record with the file's sizes may
+ * lie between them.
  */
 async function nextHeaderOffset(reader: BufferedReader, end: number): Promise<number> {
   for (const gap of descriptorLengths) if (isHeader(await signatureAt(reader, end + gap))) return end + gap;
@@ -151,8 +150,8 @@ async function nextHeaderOffset(reader: BufferedReader, end: number): Promise<nu
 }
 
 /**
- * Finds the sizes of a zipped file that stores them after its data. They are just before the next zip header, so the
- * function searches for that header.
+ * Finds a zipped file's sizes if its header lacks them. They are then stored after its data, just before the next
+ * header.
  */
 async function findDataDescriptor(
   reader: BufferedReader,

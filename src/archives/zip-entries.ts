@@ -87,8 +87,8 @@ function faultOf({ method, isEncrypted }: ZipMember, command: string): ErrorCode
 const maxHeadBytes = 2 << 20;
 
 /**
- * Decompresses the start of a zipped file. `used` is the number of compressed bytes consumed. For damaged data the
- * result is empty, and the error comes later, when the file is read.
+ * Decompresses the start of a zipped file. `used` is the number of compressed bytes read. Damaged data gives an empty
+ * result, not an error.
  */
 function inflateHead(packed: Uint8Array): { readonly bytes: Uint8Array; readonly used: number } {
   try {

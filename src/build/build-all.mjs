@@ -61,8 +61,8 @@ writeFileSync("dist/.contents.json", JSON.stringify(program.contents));
 const texts = licences([program, library].flatMap(({ metafile }) => bundled(metafile)));
 writeFileSync("dist/THIRD_PARTY_LICENSES.txt", texts.join(`\n${"-".repeat(80)}\n\n`));
 
-// Run the most common commands to create V8 code caches, which speed up start-up. Each list of commands runs in its own
-// process, so that the cache for the main bundle (quick.cjs) stays small.
+// Run common commands once, so that V8 can cache their compiled code and later start faster. The two lists run in
+// separate processes, which keeps the cache of the main bundle (quick.cjs) small.
 const recording = "fixtures/logs/leader-crash";
 for (const commands of [
   ["en", "zh"].flatMap((lang) => ["simulate", "explain"].map((name) => `${name} five-server-restart --lang ${lang}`)),

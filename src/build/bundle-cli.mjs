@@ -1,8 +1,9 @@
 // Builds the command-line program.
 //
-// esbuild splits the program into chunks at every `import()`. No module is duplicated, so `instanceof InputError` works
-// everywhere. Loading each chunk as its own ES module would be slow. So this script turns each chunk into a function,
-// and groups the functions into a few files (bundles). bin/load.cjs loads a bundle on demand.
+// esbuild splits the program into chunks at every `import()`, but loading many ES modules is slow. So this script turns
+// each chunk into a function, and groups the functions into a few files (bundles). bin/load.cjs loads them on demand.
+//
+// Each module exists only once, so `instanceof InputError` works across bundles.
 import { mkdirSync, writeFileSync } from "node:fs";
 import { basename, relative } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -13,8 +14,8 @@ import { lazyMessagesPlugin, otherLanguages } from "./lazy-load-translations.mjs
 const entryPoint = "src/cli/start-node-process.ts";
 
 /**
- * The source files of the "quick" bundle, which is loaded first. It is enough to run `simulate`, `explain`, `table` and
- * `scenarios` on a built-in scenario, flags or a trace.
+ * The source files of the "quick" bundle, which is always loaded first. It covers `simulate`, `explain`, `table` and
+ * `scenarios`, as long as they read no scenario file or log.
  */
 const quick = [
   /^src\/cli\/(start-node-process|commands\/(simulate|explain|table|scenarios))\.ts$/,
@@ -54,8 +55,8 @@ const noChildProcess = {
 };
 
 /**
- * Distributes esbuild's output files (chunks) among the bundles. The program's entry point comes first in the first
- * bundle.
+ * Decides which bundle each of esbuild's output files (chunks) goes into. The first bundle starts with the program's
+ * entry point.
  */
 function assignChunks(outputs) {
   const assigned = new Set();
@@ -72,8 +73,8 @@ function assignChunks(outputs) {
 }
 
 /**
- * Rewrites a minified ES module as a function that returns its exports. Importers get a copy of each value, so they
- * would miss changes to an `export let`. test/build/bundles.test.ts therefore forbids `export let`.
+ * Rewrites a minified ES module as a function that returns its exports. The exports are copied once, so `export let`
+ * would not work. test/build/bundles.test.ts forbids it.
  *
  * @param loaders maps each imported path to the code that loads it
  */
@@ -103,8 +104,8 @@ function toFunction(code, loaders) {
 }
 
 /**
- * Throws if a CommonJS file imports one of this project's TypeScript files. esbuild would delay running the TypeScript
- * file, so its exports would be copied before they have values.
+ * Throws if a CommonJS file imports one of this project's TypeScript files. esbuild runs such an imported file too
+ * late, so its exports would be undefined in the bundle.
  */
 function rejectCommonJsImporters(inputs) {
   for (const [file, { format, imports }] of Object.entries(inputs)) {
@@ -147,7 +148,7 @@ export async function buildProgram(common) {
   const calls = new Map(
     assigned.flatMap(([bundle, chunks]) => chunks.map((chunk, index) => [chunk, `loadChunk("${bundle}",${index})`])),
   );
-  // A JSON file is imported as a module whose default export is the data.
+  // `require` returns the data of a JSON file directly, but `import` expects it as the default export.
   const requireCall = (path) => (path.endsWith(".json") ? `({default:require("${path}")})` : `require("${path}")`);
   const loaderOf = ({ path, external }) =>
     external ? [path, requireCall(path)] : [`./${basename(path)}`, calls.get(path)];

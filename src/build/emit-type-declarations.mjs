@@ -1,5 +1,5 @@
-// Builds dist/types, with only the declarations reachable from src/index.ts. Also writes dist/schemas.json, because the
-// schemas are generated from the same TypeScript program.
+// Writes the library's .d.ts files to dist/types. Also writes dist/schemas.json, because both need the same run of the
+// TypeScript compiler.
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import ts from "typescript";
@@ -10,10 +10,7 @@ const program = builtProgram();
 
 const languages = "src/locales/languages.ts";
 
-/**
- * Returns a minimal .d.ts file for languages.ts, with only the `Language` type. Library users do not need the message
- * types.
- */
+/** Returns a .d.ts file that declares only the `Language` type. Library users do not need the rest of languages.ts. */
 function namesOfLanguages(source) {
   const checker = program.getTypeChecker();
   const names = checker.getExportsOfModule(checker.getSymbolAtLocation(source)).find(({ name }) => name === "Language");
@@ -34,8 +31,8 @@ function declaration(source) {
 }
 
 /**
- * Returns the source file that an import in a .d.ts file refers to. Throws for an import of another package, because
- * library users will not have that package.
+ * Finds the source file for an import in a .d.ts file. Throws if the import is an npm package, which library users may
+ * not have.
  */
 function imported(name, source) {
   const found = ts.resolveModuleName(name, source.fileName, program.getCompilerOptions(), ts.sys).resolvedModule;

@@ -16,7 +16,6 @@ class SchemaMaker {
     this.#checker = checker;
   }
 
-  /** Returns the schema of a whole document, including its `$defs`. */
   document(type) {
     this.#names.clear();
     this.#defs = {};
@@ -37,8 +36,8 @@ class SchemaMaker {
   }
 
   /**
-   * Returns a type's name in `$defs`, or undefined if its schema is written in place. Only this project's own object
-   * types and their unions get a name.
+   * Returns the name under which a type is stored in `$defs`, or undefined to inline it. Only this project's object
+   * types, and unions of them, get a name.
    */
   #nameOf(type) {
     const symbol = type.aliasSymbol ?? type.symbol;
@@ -120,7 +119,7 @@ const mayBeUndefined = (type) =>
 const isOwn = (symbol) => symbol.declarations?.some((node) => !node.getSourceFile().fileName.includes("node_modules"));
 const isOfLibrary = ({ symbol }) => symbol && !symbol.name.startsWith("__") && symbol.declarations && !isOwn(symbol);
 
-/** Returns the doc comment of one alternative of a union type. The comment is written before the alternative's `|`. */
+/** Returns the doc comment above one member of a union type (above its `|`). */
 function describes(type) {
   for (const one of type.types ?? [type]) {
     let node = one.symbol?.declarations?.[0];

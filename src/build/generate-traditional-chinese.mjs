@@ -9,8 +9,8 @@ const { ConverterFactory, Locale } = OpenCC;
 const terms = Object.entries(parse(readFileSync(new URL("../locales/zh-TW.yaml", import.meta.url), "utf8")));
 
 /**
- * Returns an unused Unicode character as the placeholder for a glossary term. It hides the term from OpenCC, the
- * converter to traditional Chinese.
+ * Returns a placeholder character for a term in zh-TW.yaml. The placeholder stops the OpenCC converter from translating
+ * that term.
  */
 const mark = (at) => String.fromCharCode(0xe000 + at);
 const convert = ConverterFactory(
@@ -21,8 +21,7 @@ const convert = ConverterFactory(
 );
 
 /**
- * The glossary terms that are written in Latin letters in Chinese text. A space must separate them from Chinese
- * characters.
+ * The English words used in traditional Chinese text, such as "session". They need a space next to a Chinese character.
  */
 const latin = terms.flatMap(([, traditional]) => /^[a-z]+/i.exec(traditional) ?? []).join("|");
 const unspaced = new RegExp(`(?<=\\p{Script=Han})(?=(?:${latin})\\b)|(?<=\\b(?:${latin}))(?=\\p{Script=Han})`, "gu");
@@ -50,8 +49,8 @@ export function traditionalModule(source, path) {
 }
 
 /**
- * Adding this suffix to an import path selects the traditional Chinese version of the module. It replaces `with {
- * script: "traditional" }`, which Vitest and esbuild's entry points do not support.
+ * An import path with this suffix loads the module in traditional Chinese. It is for Vitest and for esbuild's entry
+ * points, which do not support import attributes (`with`).
  */
 const suffix = "?traditional";
 

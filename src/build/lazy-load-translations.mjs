@@ -9,7 +9,10 @@ export const otherLanguages = readdirSync("src/locales").filter(
   (name) => name !== "en" && existsSync(`src/locales/${name}/index.ts`),
 );
 
-/** The folders whose message files are loaded one by one, instead of a whole language at once. */
+/**
+ * The translation folders in which each file is loaded separately. In other folders, a whole language is loaded at
+ * once.
+ */
 const foldersByTopic = ["src/locales", "src/zookeeper/locales"];
 
 /** The folders that have a `<language>/index.ts` for each language. */
@@ -27,15 +30,12 @@ const topicLists = indexFiles(foldersByTopic, ["en", ...otherLanguages]);
 const fromRoot = (path) => relative("", path).replaceAll("\\", "/");
 
 /**
- * Returns source code that loads a file on demand. `loadNow` is only a marker: `bundle-cli.mjs` replaces it with a
+ * Generates the code that loads a file when it is needed. `bundle-cli.mjs` later replaces `loadNow(import(…))` with a
  * synchronous load.
  */
 const loadNow = (file) => `loadNow(import(${JSON.stringify(file)}))`;
 
-/**
- * Rewrites source code so that each translation is loaded on first use. An `import * as name` of a translation becomes
- * an object with getters.
- */
+/** Rewrites the imports of translations as getters, so that each translation is loaded on first use. */
 function withLazyTranslations(source, path) {
   return source.replace(/^import \* as (\w+) from "(\.[\w./-]*\/index\.ts)";$/gm, (line, name, file) => {
     if (!translations.includes(fromRoot(join(dirname(path), file)))) return line;

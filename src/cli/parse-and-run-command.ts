@@ -35,8 +35,8 @@ const commands: Record<string, () => Promise<AnyCommand>> = {
 };
 
 /**
- * Returns the commands to load: only the one that the first argument names, or all of them for an argument such as
- * `--help`.
+ * Returns the commands to load. If the first argument names a command, only that one is loaded. Otherwise all are, as
+ * for `--help`.
  */
 function commandsOf([name = ""]: readonly string[]): (() => Promise<AnyCommand>)[] {
   const asked = Object.hasOwn(commands, name) ? commands[name] : undefined;

@@ -4,11 +4,11 @@ import type { Row } from "./results-per-protocol.ts";
 
 /** The results of running one scenario under several protocols. */
 export interface Comparison {
-  /** The scenario's trace header, as it would appear in a ZooKeeper trace. */
+  /** The header of the scenario's ZooKeeper trace. It describes the cluster. */
   readonly header: Header;
   readonly rows: readonly Row[];
   readonly differences: readonly Difference[];
-  /** Number of runs for each protocol that uses randomness. */
+  /** The number of runs per protocol. If no randomness is involved, a protocol runs only once. */
   readonly count: number;
   /** The seeds of the first and last run. They are equal if there is only one run. */
   readonly seeds: readonly [number, number];

@@ -71,22 +71,22 @@ function stepsOf({ steps }: TraceCluster): StepAction[] {
 }
 
 /**
- * Whether the servers of a new cluster start in several scenario steps. Election times then include the wait for enough
- * servers, so they cannot be compared.
+ * Returns true if a new cluster's servers are started in several scenario steps. The time to elect a leader then
+ * includes waiting for servers, so it says little about a protocol.
  */
 function startsInSeveralSteps(cluster: TraceCluster): boolean {
   return (cluster.leader ?? null) === null && stepsOf(cluster).filter(({ start }) => start !== undefined).length > 1;
 }
 
 /**
- * Whether the cluster stayed without a leader until a later scenario step, such as a restart. The measured time then
- * depends on the scenario, not on the protocol.
+ * Returns true if a leader could be elected only after another scenario step, such as a restart. The time without a
+ * leader then says little about the protocol.
  */
 function isEndedByLaterStep({ withoutServiceUntil, withoutLeaderMs }: Row): boolean {
   return withoutServiceUntil !== null && withoutLeaderMs !== 0;
 }
 
-/** Compares the times without a leader. Protocols that end without a leader are excluded. */
+/** Compares how long each protocol had no leader. Protocols that end without a leader are left out. */
 function compareTimes(rows: readonly Row[]): Difference[] {
   const timed = rows.flatMap((row) =>
     row.withoutLeaderMs === null || row.leader === null ? [] : [{ row, ms: row.withoutLeaderMs }],
@@ -142,15 +142,13 @@ function findTwoLeaders(rows: readonly Row[]): Difference[] {
   ];
 }
 
-/**
- * The protocols without fencing: a leader's actions carry no term or epoch, so an outdated leader cannot be rejected.
- */
+/** The protocols in which an old leader can keep acting, because its actions carry no term or epoch (no fencing). */
 const unfencedProtocols = ["znode-race", "curator"];
 
 /** The protocols in which a leader's messages carry its term or epoch, so servers can reject a stale leader. */
 const fencedProtocols = ["zookeeper", "raft", "kafka-controller"];
 
-/** The protocols whose quorum size is a setting, which may be too low to prevent two leaders. */
+/** The protocols in which the user sets the quorum size. A value that is too low allows two leaders. */
 const configurableQuorumProtocols = ["elasticsearch"];
 
 function hasTwoLeaders({ twoLeadersMs }: Row): boolean {
@@ -187,8 +185,8 @@ function compareEligible(rows: readonly Row[]): Difference[] {
 }
 
 /**
- * Returns whether every run was won by a server in `eligible`, the list of possible winners. Returns false if there is
- * no final leader.
+ * Returns true if `eligible`, the list of possible winners, includes the actual winner of every run. Returns false if
+ * no leader was elected in the end.
  */
 function isEligibleListComplete({ leader, eligible, runs }: Row): boolean {
   if (leader === null) return false;

@@ -13,7 +13,7 @@ export interface RunResult {
   readonly servers: readonly { readonly sid: number; readonly state: ServerState }[];
 }
 
-/** The measurements that a protocol computes itself. `RunMeter` computes all other measurements. */
+/** The results that each protocol must count itself, such as its election attempts. `RunMeter` measures the rest. */
 export type ProtocolMeasurements = Summary & {
   /** The servers that could be elected at the end of the run. */
   readonly eligible: readonly number[];
@@ -27,20 +27,18 @@ export class RunMeter {
   #messages = 0;
   #service = false;
   #waitedForSession = false;
-  /** Whether a crashed or paused server's session expired during the current period without a leader. */
+  /** Whether a crashed or paused server's session has expired while there is no leader. */
   #expired = false;
-  /** The servers that are currently down or paused. */
   readonly #downOrPaused = new Set<number>();
-  /** Whether there has been a leader at any time. */
   #hasHadLeader: boolean;
   #lostLeader = false;
-  /** The servers that could be elected when the current scenario step began. Undefined if there was a leader then. */
+  /** The possible winners at the start of the current scenario step. Undefined if there was a leader at that time. */
   #eligibleAtStepStart: readonly number[] | undefined;
-  /** The servers that could be elected the last time there was no leader. */
+  /** The possible winners of the most recent election. */
   #eligible: readonly number[] | undefined;
   /** Whether there is currently no leader. */
   #isVacant: boolean;
-  /** The most recent leader, unless it has stepped down. Crashing or being paused does not count as stepping down. */
+  /** The most recent leader, even if it has crashed or is paused. Null once it has stepped down. */
   #lastLeader: number | null;
 
   /** @param leader the initial leader, or null if there is none */
@@ -52,9 +50,7 @@ export class RunMeter {
     this.#isVacant = leader === null;
   }
 
-  /**
-   * Records which servers could be elected. Called at the start of a scenario step if the protocol reports no leader.
-   */
+  /** Records the possible winners of the next election. Called when a scenario step starts without a leader. */
   vacant(eligible: readonly number[]): void {
     this.#eligibleAtStepStart = eligible;
     // A paused or unreachable leader still counts as leader until it steps down or another is elected.
@@ -62,8 +58,7 @@ export class RunMeter {
   }
 
   add(event: AnyEvent): void {
-    // Ignore `message` events when measuring time. With `--runs`, only the first run emits them, and all runs must be
-    // measured alike.
+    // Do not let `message` events affect the measured times. With `--runs`, only the first run has these events.
     if (event.type !== "message") this.#times.add(event);
     if (event.type === "send") this.#messages++;
     else if (event.type === "message") {
@@ -108,7 +103,7 @@ export class RunMeter {
     if (Array.isArray(resume)) for (const sid of resume) this.#downOrPaused.delete(sid);
   }
 
-  /** Called when the session of server `sid` expires. Records whether the election had to wait for that. */
+  /** Records whether the election had to wait for the session of server `sid`, which has just expired. */
   #onSessionExpired(sid: number): void {
     if (this.#times.leaders.length > 0) return;
     if (sid === this.#lastLeader) this.#waitedForSession = true;
@@ -142,8 +137,8 @@ export class RunMeter {
   }
 
   /**
-   * Returns the servers that could have won the last election. `atEnd` is the fallback if no recorded list contains the
-   * final leader.
+   * Returns the possible winners of the last election. If the recorded list is missing or lacks the actual winner,
+   * returns `atEnd` instead.
    */
   #eligibleOf(leader: number | null, atEnd: readonly number[]): readonly number[] {
     const known = this.#eligible;

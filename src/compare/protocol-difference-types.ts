@@ -16,7 +16,10 @@ export type Difference =
   | { readonly kind: "same"; readonly leader: number | null }
   /** The protocols end with different leaders. They are grouped by leader. */
   | { readonly kind: "leaders"; readonly groups: readonly Group<number>[] }
-  /** The protocols in `without` end with no leader. `short` is set if fewer than a majority of servers are up. */
+  /**
+   * Some protocols end with no leader. `without` lists them. `short` has the vote counts if too few servers are up for
+   * a quorum.
+   */
   | {
       readonly kind: "nobody";
       readonly without: readonly string[];
@@ -24,32 +27,32 @@ export type Difference =
       /** True if enough servers are up, but the network ends partitioned and no side has a majority. */
       readonly split: boolean;
       /**
-       * The protocols that end without a real leader while some servers still think they lead. Grouped by the ids of
-       * those servers.
+       * The protocols that end with no real leader, although some servers still think that they lead. `is` lists those
+       * servers.
        */
       readonly believing: readonly Group<readonly number[]>[];
       /** The protocols that still have a leader because they use an external ZooKeeper service. */
       readonly elsewhere: readonly string[];
     }
   /**
-   * Some protocols must wait for a session to expire before they elect a leader.
+   * Some protocols had to wait for a session to expire before they could elect a leader.
    *
    * - `waiting`: the protocols that waited.
-   * - `shorter`: the protocols that were leaderless for less time than every waiting protocol.
-   * - `longer`: the remaining protocols.
+   * - `shorter`: the protocols that did not wait, and had a leader sooner than all waiting ones.
+   * - `longer`: the protocols that did not wait, but were no faster.
    */
   | {
       readonly kind: "sessions";
       readonly waiting: Group<Span>;
       readonly shorter: Group<Span> | null;
       readonly longer: Group<Span> | null;
-      /**
-       * The protocols that use an external ZooKeeper service but never lost their leader. No session had to expire for
-       * them.
-       */
+      /** The protocols that use an external ZooKeeper service and kept their leader, so they did not have to wait. */
       readonly spared: readonly string[];
     }
-  /** The protocols with the shortest and the longest time without a leader. `all` is true if all end with a leader. */
+  /**
+   * Which protocols were without a leader for the shortest time, and which for the longest. `all` is true if every
+   * protocol ends with a leader.
+   */
   | {
       readonly kind: "times";
       readonly shortest: Group<number>;
@@ -61,14 +64,17 @@ export type Difference =
       readonly kind: "two";
       readonly groups: readonly Group<Two>[];
       readonly never: readonly string[];
-      /** The protocols in which two simultaneous leaders can both write to other systems. */
+      /** The protocols in which nothing stops the old leader from writing to other systems, such as a database. */
       readonly unguarded: readonly string[];
-      /** The protocols in which, if there are two leaders at once, the other servers reject the older leader. */
+      /** The protocols in which the other servers reject the old leader, so only the new one can act. */
       readonly refused: readonly string[];
-      /** The protocols in which two leaders both keep working, until a later scenario step or the end of the run. */
+      /**
+       * The protocols in which both leaders keep working (split brain), until a later scenario step or the end of the
+       * run.
+       */
       readonly both: readonly string[];
     }
-  /** The outcome of uncommitted writes. `outside` lists the protocols that only elect and do not manage data. */
+  /** Whether each protocol kept or lost the uncommitted writes. `outside` lists the protocols that store no data. */
   | {
       readonly kind: "writes";
       readonly fates: readonly Group<"kept" | "lost" | "split" | "committed-lost" | "open">[];
@@ -80,7 +86,7 @@ export type Difference =
       readonly count: number;
       readonly protocols: readonly { readonly protocol: string; readonly leaders: Runs["leaders"] }[];
     }
-  /** In some protocols only one server could have been elected, and in others several. */
+  /** The number of possible winners differs: some protocols had only one, and others had several. */
   | {
       readonly kind: "choice";
       readonly one: readonly Group<number>[];
@@ -92,7 +98,7 @@ export type Difference =
    */
   | { readonly kind: "watches"; readonly groups: readonly Group<number>[] };
 
-/** How long two leaders overlapped: a duration in ms, or until a later step or the end of the run. */
+/** How long there were two leaders at once: a time (`ms`), or `until` a later scenario step or the end of the run. */
 export type Two = { readonly ms: number } | { readonly until: Exclude<TwoLeadersUntil, null> };
 
 /** The kinds of difference between protocols that the tables of `compare` already show. */

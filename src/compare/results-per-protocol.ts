@@ -1,4 +1,4 @@
-/** The language-independent results of each protocol, from which tables, sentences, CSV and JSON are rendered. */
+/** The results of `compare` for each protocol, as plain data. All output formats are rendered from them. */
 
 import type { Summary } from "./run-measurement-types.ts";
 import type { TwoLeadersUntil } from "./time-with-and-without-leader.ts";
@@ -10,28 +10,28 @@ export interface Run extends Summary {
   /** The servers that consider themselves leader at the end, in sid order. */
   readonly leading: readonly number[];
   /**
-   * The servers that could have been elected the last time there was no leader. Null if there always was one. A paused
-   * or unreachable leader counts as leader until it steps down or another is elected.
+   * The possible winners of the most recent election. Null if there was a leader all the time. A paused or unreachable
+   * leader still counts, until it steps down or is replaced.
    */
   readonly eligible: readonly number[] | null;
   readonly messages: number;
   /** Virtual time without a leader, in ms. Null if the run ends without one. */
   readonly withoutLeaderMs: number | null;
   /**
-   * Length of the outage after a failure, in virtual ms. An outage is a time in which no leader can reach a majority or
-   * its ZooKeeper service. The value is 0 if there was no outage, and null if the run ends during one.
+   * How long the cluster could not serve requests after a failure, in virtual ms. To serve, a leader must reach a
+   * majority or its ZooKeeper service. Null if the cluster had not recovered by the end of the run.
    */
   readonly withoutServiceMs: number | null;
   /**
-   * The scenario step (from 1) that ended an outage, such as a restart that restored the quorum. The length of that
-   * outage depends only on the scenario. Null if no outage needed a step to end.
+   * The number of the scenario step (from 1) that let the cluster serve requests again, such as a restart. Null if the
+   * cluster did not need such a step, or never recovered.
    */
   readonly withoutServiceUntil: number | null;
-  /** Virtual time with two or more leaders, in ms. Null if this lasted until a later step or to the end. */
+  /** How long there were two or more leaders at once, in virtual ms. Null if `twoLeadersUntil` is set. */
   readonly twoLeadersMs: number | null;
   /**
-   * The scenario step that ended the period with two leaders, or `end` if no step did. Set only if `twoLeadersMs` is
-   * null.
+   * When a period with two leaders ended: the number of a scenario step, or `end` for the end of the run. Null if
+   * `twoLeadersMs` is set.
    */
   readonly twoLeadersUntil: TwoLeadersUntil;
   /** Whether the protocol uses an external ZooKeeper service. */
@@ -44,25 +44,22 @@ export interface Run extends Summary {
   readonly up: readonly number[];
 }
 
-/** The measurements that vary between seeds. */
+/** The median or the worst values of the measurements over many runs. */
 export interface Numbers {
-  /**
-   * Time without a leader, in ms. Null if the run ends without a leader. For the median and the worst case, null counts
-   * as infinite.
-   */
+  /** Time without a leader, in ms. Null means that the run ended without a leader, which ranks as the longest time. */
   readonly withoutLeaderMs: number | null;
   readonly withoutServiceMs: number | null;
   /**
-   * The scenario step that ended an outage, or null. For the median and the worst case, that outage counts as longer
-   * than any time in ms.
+   * The number of the scenario step that let the cluster serve requests again, or null. Such a run ranks as slower than
+   * any run that recovered by itself.
    */
   readonly withoutServiceUntil: number | null;
   readonly messages: number;
   /** Number of election attempts, or null if the protocol has no such concept. */
   readonly attempts: number | null;
   /**
-   * Time with two or more leaders, in ms. Null if they remained until a later scenario step or the end of the run. For
-   * the median and the worst case, null counts as longer than any time in ms.
+   * Time with two or more leaders, in ms. Null if this lasted until a later scenario step or the end of the run. Null
+   * ranks as the longest time.
    */
   readonly twoLeadersMs: number | null;
   readonly twoLeadersUntil: TwoLeadersUntil;
@@ -89,7 +86,7 @@ export interface Runs {
     /** Number of runs that ended without a leader. */
     readonly none: number;
   };
-  /** Number of runs with each outcome for uncommitted writes, most frequent first. */
+  /** How many runs kept the uncommitted writes, how many lost them, and so on. The most frequent outcome is first. */
   readonly writes: readonly { readonly write: Run["write"]; readonly runs: number }[];
 }
 

@@ -1,11 +1,11 @@
-/**
- * The measurements of a run that each protocol computes for itself. Leadership times and message counts are not
- * included, because shared code measures them for all protocols.
- */
+/** The results of a run that each protocol counts in its own way, such as election attempts and lost writes. */
 export interface Summary {
   /** Number of watches that fired, or null if the protocol has no watches. */
   readonly watches: number | null;
-  /** Number of election attempts, in the protocol's own unit. Null if the protocol has no such concept. */
+  /**
+   * The number of election attempts. `unit` is the protocol's word for one, such as "term". Null if the protocol has no
+   * such concept.
+   */
   readonly attempts: { readonly count: number; readonly unit: "round" | "term" | "attempt" | "turn" } | null;
   /**
    * What happened to the writes that were uncommitted when a leader was lost.
@@ -19,13 +19,13 @@ export interface Summary {
    */
   readonly write: "kept" | "lost" | "split" | "committed-lost" | "open" | "none" | "outside";
   /**
-   * Time after a failure in which no leader could serve requests, in simulated ms. Null if the run ends during that
-   * outage. If absent, `compare` uses the time without a leader.
+   * How long no leader could serve requests after a failure, in simulated ms. Null if the cluster never recovered. If
+   * the field is missing, `compare` uses the time without a leader.
    */
   readonly withoutServiceMs?: number | null;
   /**
-   * The scenario step (from 1) that ended an outage, such as a restart that restored the quorum. The idle wait for that
-   * step is not part of `withoutServiceMs`. Null if the outage ended by itself or never ended.
+   * The number of the scenario step (from 1) that let the cluster serve requests again, such as a restart. Null if no
+   * step was needed, or the cluster never recovered. The idle wait for that step is not in `withoutServiceMs`.
    */
   readonly withoutServiceUntil?: number | null;
 }

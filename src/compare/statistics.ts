@@ -13,8 +13,8 @@ export function median(values: readonly number[]): number {
 const maxBuckets = 10;
 
 /**
- * Builds a histogram with at most ten buckets, including empty ones. All have the same round width, such as 1, 2, 5, 10
- * or 20.
+ * Builds a histogram with at most ten buckets, some of which may be empty. The bucket width is a round number, such as
+ * 1, 2, 5, 10 or 20.
  *
  * @param values non-negative integers
  */
@@ -41,7 +41,6 @@ function widthFor(min: number, max: number): number {
   }
 }
 
-/** Collects the measurements of many runs and computes their statistics. */
 export class RunStatistics {
   readonly #without: number[] = [];
   readonly #withoutService: Span[] = [];
@@ -92,8 +91,7 @@ export class RunStatistics {
 }
 
 /**
- * The length of a period, such as an outage. `until` is set if it lasted until a later scenario step or the end of the
- * run.
+ * How long something lasted, such as an outage: a time (`ms`), or `until` a later scenario step or the end of the run.
  */
 interface Span {
   readonly ms: number | null;
@@ -101,8 +99,8 @@ interface Span {
 }
 
 /**
- * Returns the median duration. If the two middle durations cannot be averaged (one has no length in ms), returns the
- * longer one.
+ * Returns the median duration. The two middle durations are averaged only if both are plain times in ms. Otherwise the
+ * longer one is returned.
  */
 function medianSpan(all: readonly Span[]): Span {
   const sorted = [...all].sort(shorterFirst);
@@ -117,8 +115,11 @@ function worstSpan(all: readonly Span[]): Span {
 }
 
 /**
- * Compares two durations for sorting. Measured durations come first, shortest first. Next come periods that lasted
- * until a later scenario step, in step order. Periods that never ended come last.
+ * Sorts durations from shortest to longest:
+ *
+ * 1. times in ms
+ * 2. periods that lasted until a later scenario step, by step number
+ * 3. periods that never ended
  */
 function shorterFirst(a: Span, b: Span): number {
   return stepsOf(a) - stepsOf(b) || (a.ms ?? 0) - (b.ms ?? 0);
@@ -130,7 +131,10 @@ function stepsOf({ until }: Span): number {
 
 type LeaderCount = Runs["leaders"][number];
 
-/** Orders leaders by number of runs, descending. On a tie, the lower sid comes first and "no leader" comes last. */
+/**
+ * Sorts leaders by the number of runs won, highest first. On a tie, the lower sid comes first and "no leader" comes
+ * last.
+ */
 function mostRunsFirst(a: LeaderCount, b: LeaderCount): number {
   return b.runs - a.runs || (a.leader ?? Number.POSITIVE_INFINITY) - (b.leader ?? Number.POSITIVE_INFINITY);
 }

@@ -4,37 +4,34 @@ import { ActiveTimeClock } from "../trace/trackers/elapsed-time-without-idle-per
 import { LeadershipTracker } from "../trace/trackers/leadership-tracker.ts";
 
 /**
- * Durations in simulated ms, counted from the start of the first server. Idle time at the end of a scenario step is
- * excluded.
+ * How long a run had no leader, and how long it had several, in simulated ms. Time before the first server starts does
+ * not count, nor does idle time at the end of a scenario step.
  */
 export interface MeasuredTimes {
   /** Time without a leader. */
   readonly withoutMs: number;
-  /** Time without a leader, not counting the time before the first leader. */
+  /** Time without a leader after one was lost. The wait for the very first leader does not count. */
   readonly lostMs: number;
   /** Time with two or more leaders. */
   readonly twoMs: number;
-  /**
-   * When the period with two leaders ended: in a later scenario step (its number) or at the `end` of the run. Null if
-   * there was no such period, or it began and ended in one step.
-   */
+  /** The scenario step that ended a period with two leaders, or `end` if none did. See `TwoLeadersUntil` for null. */
   readonly twoUntil: TwoLeadersUntil;
 }
 
 /**
- * When a period with two simultaneous leaders ended.
+ * When a period with two leaders ended.
  *
- * - `end`: the period lasted to the end of the run.
- * - A number: the period lasted until this later scenario step (numbered from 1).
- * - Null: the period ended within the step in which it began, or there was no such period.
+ * - `end`: at the end of the run.
+ * - A number: in this scenario step (from 1), after it began in an earlier step.
+ * - Null: there was no such period, or it began and ended within one step.
  *
- * If there are several periods, the last one with a non-null value counts.
+ * If there were several periods, the last value other than null is used.
  */
 export type TwoLeadersUntil = "end" | number | null;
 
 /**
- * Measures the time with no leader and the time with several leaders. Measuring starts at the beginning if there is an
- * initial leader, and otherwise when the first server starts.
+ * Measures how long there was no leader, and how long there were several. In a cluster that is down at first, measuring
+ * begins when the first server starts.
  */
 export class LeadershipTimes {
   readonly #tracker: LeadershipTracker;
@@ -44,7 +41,7 @@ export class LeadershipTimes {
   #hasHadLeader: boolean;
   #twoMs = 0;
   #twoUntil: TwoLeadersUntil = null;
-  /** Whether there have been several leaders ever since the current scenario step began. */
+  /** True if the current scenario step began with several leaders, and there still are several. */
   #hasTwoSinceStepStart = false;
   /** Number of the current scenario step, starting at 1. */
   #step = 0;
@@ -86,8 +83,8 @@ export class LeadershipTimes {
   }
 
   /**
-   * Updates the flags after the set of leaders may have changed. If a period with two leaders has just ended, records
-   * the scenario step.
+   * Called when the leaders may have changed. Notes whether there is a leader, and in which scenario step a second
+   * leader disappeared.
    */
   #updateFlags(): void {
     if (this.#tracker.isVacant) this.#vacant = true;
@@ -102,7 +99,7 @@ export class LeadershipTimes {
     this.#hasTwoSinceStepStart = this.#tracker.count > 1;
   }
 
-  /** Counts `ms` of elapsed time, if there is currently no leader or more than one. */
+  /** Adds `ms` to the time without a leader or to the time with several leaders, if either applies now. */
   #addElapsed(ms: number): void {
     if (ms === 0) return;
     if (this.#tracker.isVacant) {

@@ -9,14 +9,18 @@ export interface ServiceRequirements {
   /** Whether the leader can currently reach what it needs to work, such as a majority of the servers. */
   isServed(leader: number, reachability: Reachability): boolean;
   /**
-   * Whether this event makes a new leader ready to serve requests. By default, a leader is ready once it is elected.
+   * Returns true for the event after which a new leader can serve requests. Without this method, it can serve as soon
+   * as it is elected.
    */
   begins?(event: AnyEvent): boolean;
 }
 
 type Times = Required<Pick<Summary, "withoutServiceMs" | "withoutServiceUntil">>;
 
-/** Measures how long no leader could serve after a failure. Idle time at the end of a step is excluded. */
+/**
+ * Measures how long no leader could serve requests after a failure. Idle time at the end of a scenario step does not
+ * count.
+ */
 export function measureTimeWithoutService(
   { header: { cluster }, events }: ProtocolTrace,
   needs: ServiceRequirements,
@@ -31,9 +35,7 @@ export function measureTimeWithoutService(
   let wasServed = served;
   let total = 0;
   let step = 0;
-  /**
-   * Whether the cluster went idle while no leader could serve. It then cannot recover without another scenario step.
-   */
+  /** True if the cluster cannot serve requests and cannot recover by itself. Only another scenario step can help. */
   let isStuck = false;
   let until: number | null = null;
   for (const event of events as readonly AnyEvent[]) {

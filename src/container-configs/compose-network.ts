@@ -4,7 +4,10 @@ import { fieldsOf } from "../parsers/object-type-guards.ts";
 import type { ComposeProject, ComposeService } from "./compose-project.ts";
 import type { Variable } from "./env-variables.ts";
 
-/** A client setting with the wrong port: it names a container, but uses the port published on the Docker host. */
+/**
+ * A client that connects to a container at the wrong port. It uses the port published on the Docker host, not the
+ * container's own port.
+ */
 export interface HostPortConnection {
   /** The address that the client setting uses, for example "zoo2:2182". */
   readonly address: string;
@@ -14,14 +17,14 @@ export interface HostPortConnection {
 }
 
 /**
- * At least this many containers with numbered names (zk1, zk2, zk3) count as one ensemble. Two may be unrelated
- * servers.
+ * Numbered container names (zk1, zk2, zk3) suggest an ensemble if there are at least this many. Two may be a
+ * coincidence.
  */
 const minNumbered = 3;
 
 /**
- * Returns whether containers seem to belong to one ensemble: a client setting lists several of them, or their names are
- * numbered.
+ * Guesses whether containers form one ensemble. They do if a client connects to several of them, or if they have names
+ * such as zk1, zk2, zk3.
  */
 export function looksLikeEnsemble(names: readonly string[], settings: readonly Variable[]): boolean {
   const isList = ({ value }: Variable) => names.filter((name) => findPortsOfHost(value, name).length > 0).length > 1;
@@ -30,8 +33,8 @@ export function looksLikeEnsemble(names: readonly string[], settings: readonly V
 }
 
 /**
- * Finds client settings that connect to a Compose service at the wrong port. An example is `zoo2:2182` if the service
- * publishes `2182:2181`.
+ * Finds clients that connect to a Compose service at the wrong port. Example: the service publishes `2182:2181`, and a
+ * client uses `zoo2:2182` instead of `zoo2:2181`.
  *
  * @param ports the `ports` field of the service
  */
@@ -53,14 +56,13 @@ export function findHostPortConnections(
   );
 }
 
-/** Returns the port of each `host:port` in `text` whose host is `name`. */
+/** Finds the ports that `text` uses for the host `name`. Example: `zk1:2181,zk2:2182` gives `[2182]` for zk2. */
 function findPortsOfHost(text: string, name: string): number[] {
   return Array.from(text.matchAll(/(?<![\w.-])([\w.-]+):(\d{2,5})(?![\w.:])/g))
     .filter(([, host]) => host === name)
     .map(([, , port]) => Number(port));
 }
 
-/** Returns the items of a list, or the keys of a map. */
 function namesIn(value: unknown): string[] {
   return (Array.isArray(value) ? value : Object.keys(fieldsOf(value))).map(String);
 }
@@ -79,12 +81,15 @@ function addedHostNamesOf({ fields: { extra_hosts, links, external_links } }: Co
   return [...namesIn(extra_hosts).map((host) => host.replace(/[:=].*$/, "")), ...linked];
 }
 
-/** Returns the names of all containers in a Compose project, plus the `extra_hosts` and links of the service `own`. */
+/** Returns all host names in a Compose project, plus those that the service `own` adds with `extra_hosts` or links. */
 export function findHostNames({ services }: ComposeProject, own: ComposeService): string[] {
   return [...new Set([...services.flatMap(hostNamesOf), ...addedHostNamesOf(own)])];
 }
 
-/** Returns the names of the containers that share no network with a service (Compose Specification, "Networks"). */
+/**
+ * Returns the containers that the service `own` cannot reach, because they are on other networks (Compose
+ * Specification, "Networks").
+ */
 export function findHostsOnOtherNetworks(project: ComposeProject, own: ComposeService): string[] {
   const networks = networksOf(own, project);
   if (!networks) return [];
@@ -102,6 +107,6 @@ function networksOf({ fields }: ComposeService, project: ComposeProject): string
     const { name, external } = fieldsOf(project.networks[key]);
     return String(name ?? fieldsOf(external)["name"] ?? key);
   });
-  // A name such as `${NET}` or `app_default` may mean this project's default network, so the networks are unknown.
+  // Give up on a name such as `${NET}` or `app_default`, because it may be another name for the default network.
   return names.some((name) => name.includes("$") || name.endsWith("_default")) ? undefined : names;
 }

@@ -28,9 +28,8 @@ export interface ComposeService {
 
 export interface ComposeProject {
   readonly services: readonly ComposeService[];
-  /** The top-level `networks` section of the Compose file. */
   readonly networks: Fields;
-  /** Whether the Compose file has an `include` section, whose services are not read. */
+  /** Whether the Compose file includes other files (`include`). The services in those files are not read. */
   readonly hasIncludes: boolean;
 }
 
@@ -40,15 +39,18 @@ interface Definition {
   readonly environment: ReadonlyMap<string, Variable>;
   readonly line: number;
   readonly imageLine: number | undefined;
-  /** Returns the YAML tag of the field at `path`, if it is `!reset` or `!override`. Both tags turn off merging. */
+  /**
+   * Returns "reset" or "override" if the field at `path` has that YAML tag. Such a field is not merged with the base
+   * file.
+   */
   readonly tagOf: (...path: readonly string[]) => string | undefined;
 }
 
 /**
- * Parses a Compose file, merges its override file, applies the env files, and returns the services of the active
- * profiles.
+ * Loads the services from a Compose file, its override file and its env files. Honours COMPOSE_PROFILES if `.env` sets
+ * it.
  *
- * @param override the text of the override file; its lines are numbered as if it followed `text`
+ * @param override the text of the override file; its line numbers continue after those of `text`
  */
 export async function loadComposeProject(text: string, files: EnvFiles, override?: string): Promise<ComposeProject> {
   const known = parseEnvFile(files.get(".env") ?? "");
@@ -112,10 +114,7 @@ function mapStrings(value: unknown, change: (text: string) => string): unknown {
   return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, mapStrings(item, change)]));
 }
 
-/**
- * Merges a service's definition in an override file into its base definition (Compose Specification, "Merge and
- * override").
- */
+/** Applies an override file's changes to a service (Compose Specification, "Merge and override"). */
 function mergeDefinitions(base: Definition, override: Definition): Definition {
   const { tagOf } = override;
   const fields = { ...base.fields };
@@ -184,7 +183,7 @@ function toServices(
   });
 }
 
-/** Returns how many containers a service starts. A Swarm global service runs on every host, and counts as 2. */
+/** Returns how many containers a service starts. Assumes 2 for Swarm's `global` mode, which starts one per host. */
 export function countReplicas({ deploy, scale }: Fields): number {
   const { mode, replicas = scale } = fieldsOf(deploy);
   return mode === "global" ? 2 : /^\d+$/.test(String(replicas)) ? Number(replicas) : 1;

@@ -15,7 +15,8 @@ const maxLength = 100_000;
  */
 export function interpolate(text: string, known: ReadonlyMap<string, string>): string {
   let length = text.length;
-  // A value that is only `${NAME:-}` is meant to come from the shell, so ignore its empty default.
+  // If the whole value is `${NAME:-}`, the user probably sets NAME in the shell. So treat it as `${NAME}`, not as
+  // empty.
   const required = text.replace(/^(\$\{\w+):?-\}$/, "$1}");
   return required.replace(expression, (_, dollar, bare, braced, colon, operator, argument = "") => {
     if (dollar) return "$";

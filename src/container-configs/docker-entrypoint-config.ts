@@ -14,7 +14,10 @@ export const serverListVariables: readonly string[] = [
   ...new Set(configurableImages.map(({ variables }) => variables.list)),
 ];
 
-/** Something that may change a container's ZooKeeper settings in an unknown way, such as a mounted file. */
+/**
+ * Something that zk-elect cannot look into, but that may change a container's ZooKeeper settings, such as a mounted
+ * file.
+ */
 export interface Unevaluated {
   /**
    * What may change the settings:
@@ -30,14 +33,14 @@ export interface Unevaluated {
   readonly name: string;
 }
 
-/** A variable that is set, but that the image does not read. The image reads `wanted` instead. */
+/** An environment variable that the Docker image ignores because its name is wrong. `wanted` is the right name. */
 export interface IgnoredVariable {
   readonly name: string;
   readonly wanted: string;
   readonly line: number;
   /**
-   * Set if the ignored variable describes a single server, as in `ZOOKEEPER_SERVER_1=zk1:2888:3888`. `place` is that
-   * address, and `id` is the name of the image's server id variable.
+   * Set for a variable such as `ZOOKEEPER_SERVER_1=zk1:2888:3888`. `place` is the address in it. `id` is the variable
+   * that the image expects for the server id.
    */
   readonly server?: { readonly place: string; readonly id: string };
 }
@@ -56,19 +59,19 @@ interface ContainerSetting extends Property {
   readonly isAssumed?: boolean;
 }
 
-/** A ZooKeeper server's settings and id, as its container image derives them from the container's variables. */
+/** The zoo.cfg settings and myid that a ZooKeeper container gets from its environment variables. */
 export interface ContainerServer {
   /** The name of the service, container or Kubernetes object. */
   readonly name: string;
-  /** The zoo.cfg settings that the image writes, each with the input line of the variable that it comes from. */
+  /** The zoo.cfg settings that the image writes. Each has the line number of the variable that sets it. */
   readonly settings: readonly ContainerSetting[];
   /** The content of the server's myid file. Undefined if it is not known, or if a standalone server has no id. */
   readonly myid: { readonly text: string; readonly line: number } | undefined;
   readonly ignored: readonly IgnoredVariable[];
   readonly badVariables: readonly BadVariable[];
   /**
-   * The image's variables for the server id and server list, and whether the container sets them. Undefined if the
-   * image is not known.
+   * Which variables the image expects for the server id and the server list, and whether they are set. Undefined for an
+   * unknown image.
    */
   readonly setup: Setup | undefined;
   readonly unevaluated: readonly Unevaluated[];
@@ -94,11 +97,13 @@ export function buildContainerServer(
   const list = variables.get(...(known ? [listVariable] : serverListVariables));
   const format = isUnknownImage && profile !== confluentImage ? undefined : profile.listFormat;
   const { entries, problem } = parseServerList(list?.value ?? "", format);
-  // Ignore a server list that looks malformed if the image is unknown, because that image may have its own format.
+  // An unknown image may have its own format for the server list. So ignore a list that cannot be parsed, instead of
+  // reporting it.
   const isReadable = !isUnknownImage || !entries.some(isMalformed);
   const lines = list && isReadable ? entries.map((entry) => ({ ...entry, line: list.line, column: 1 })) : [];
 
-  // Report missing or ignored variables only for a known image without mounted files or start commands.
+  // Report missing or ignored variables only if the image is known and nothing else, such as a mounted file, can set
+  // them.
   const isFullyKnown = known !== undefined && outside.length === 0;
   const isAsWritten = known !== undefined && outside.every(({ kind }) => kind === "file");
   const ignored = isFullyKnown && idVariable ? findIgnoredVariables(profile, variables) : [];
@@ -148,8 +153,8 @@ function namesReadBy({ variables, settings, extraLines, numberedSettings = {} }:
 }
 
 /**
- * Some images read a variable from a file, as with `ZOO_SERVERS_FILE`. Sets each such variable to a placeholder, and
- * lists the files.
+ * Handles variables whose value is in a file, as with `ZOO_SERVERS_FILE`. The files cannot be read, so the variables
+ * get a placeholder value. Also returns the file names.
  */
 function resolveValueFiles(variables: Variables, profile: ImageProfile) {
   const all = new Map<string, Variable>(variables.all.map((one) => [one.name, one]));
@@ -169,8 +174,8 @@ function findUnknownValues(profile: ImageProfile, variables: Variables): Unevalu
 }
 
 /**
- * Returns the zoo.cfg settings that an image writes from its variables, except the server list. If a variable's value
- * is an unresolved `$NAME`, the image's default is assumed.
+ * Returns the zoo.cfg settings that an image writes from its variables, without the server list. If a value is unknown,
+ * such as `$NAME`, the image's default is assumed.
  */
 function readSettings(profile: ImageProfile, variables: Variables, areAllKnown: boolean): ContainerSetting[] {
   const { settings, defaults, yesNoSettings = [] } = profile;
@@ -191,8 +196,8 @@ function readSettings(profile: ImageProfile, variables: Variables, areAllKnown: 
 }
 
 /**
- * Returns the zoo.cfg settings from general variables such as `ZOO_CFG_EXTRA`. These override specific variables such
- * as `ZOO_TICK_TIME`.
+ * Returns the settings from variables that can set anything in zoo.cfg, such as `ZOO_CFG_EXTRA`. They override
+ * variables for one setting, such as `ZOO_TICK_TIME`.
  */
 function readExtraSettings({ extraLines, extraPrefix, numberedSettings = {} }: ImageProfile, variables: Variables) {
   return variables.all.flatMap(({ name, value, line }): Property[] => {
@@ -241,8 +246,8 @@ function findMissingVariables(
 }
 
 /**
- * Returns the zoo.cfg settings of a container that are certain to be in effect. If a configuration file is mounted, the
- * image does not write zoo.cfg, so only `dataDir` is returned.
+ * Returns a container's zoo.cfg settings, without those that are only assumed. If the user mounts their own zoo.cfg,
+ * only `dataDir` is certain.
  */
 export function selectCertainSettings({ settings, unevaluated }: ContainerServer): Property[] {
   const isMounted = unevaluated.some(({ kind }) => kind === "config");

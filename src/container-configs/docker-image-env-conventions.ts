@@ -10,14 +10,17 @@ export interface ImageVariables {
   /** The name of the image's variable for the server list, such as ZOO_SERVERS. */
   readonly list: string;
   /**
-   * The variable with which the user enables four-letter commands, such as `mntr`. In some images, it is the variable
-   * for JVM options.
+   * The name of the variable that enables four-letter commands such as `mntr`. Confluent's image uses its JVM options
+   * for this.
    */
   readonly commands: string;
 }
 
 export interface ImageProfile {
-  /** Matches the image's published names. Renamed copies do not match, because their start script may differ. */
+  /**
+   * Matches the official names of this Docker image. A copy under another name does not match, because it may behave
+   * differently.
+   */
   readonly image: RegExp;
   readonly variables: ImageVariables;
   /** The format in which the image expects its server list variable. See `parse-server-list-env-variable.ts`. */
@@ -29,9 +32,7 @@ export interface ImageProfile {
   readonly defaults: Readonly<Record<string, string>>;
   /** Boolean settings whose variables also accept "yes" and "1". Any other value means false. */
   readonly yesNoSettings?: readonly string[];
-  /**
-   * The name of the image's variable that holds extra zoo.cfg lines, separated by whitespace, such as ZOO_CFG_EXTRA.
-   */
+  /** The name of the variable for extra zoo.cfg lines, such as ZOO_CFG_EXTRA. Whitespace separates the lines. */
   readonly extraLines?: string;
   /**
    * The prefix of variables that can set any zoo.cfg setting. Example: with `ZOO_CFG_`, the variable `ZOO_CFG_a_b` sets
@@ -45,12 +46,12 @@ export interface ImageProfile {
   /** Whether the image reads the value of a variable `NAME` from the file that `NAME_FILE` points to. */
   readonly readsValuesFromFiles?: true;
   /**
-   * True if the container needs a client port to start, and also a server id if it has a server list. Other images
-   * default to id 1.
+   * True if the container fails to start without a client port, or with a server list but no server id. Other images
+   * use id 1 by default.
    */
   readonly requiresIdAndPort?: true;
   /**
-   * The name of the variable that sets the JVM heap size. Set only for images that ignore the heap variables of
+   * The name of the image's own variable for the JVM heap size. Undefined if the image uses the usual variables of
    * zkServer.sh.
    */
   readonly heapVariable?: string;

@@ -1,4 +1,4 @@
-/** Finds the ZooKeeper servers that pasted `docker run` commands start. */
+/** Finds ZooKeeper servers in text that contains `docker run` commands. */
 
 import { splitShellWords, unrollLoop } from "../parsers/shell-commands.ts";
 import { splitLines } from "../text/line-and-column.ts";
@@ -15,16 +15,13 @@ import { parsePortMappings, parsePublishedPorts } from "./port-mappings.ts";
 import type { ComposeServer } from "./servers-from-compose-file.ts";
 import { suppliesConfig } from "./volume-mounts.ts";
 
-/** Matches the options of `docker run` that are not followed by a separate value. */
+/** Matches a `docker run` option that does not use the next word as its value, such as `-d` or `--name=zk1`. */
 const flags = /^(?:-[dhitP]+|--(?:detach|interactive|tty|rm|init|privileged|publish-all|read-only)|--[\w-]+=.*)$/;
 
 /** Matches commands that inspect a container instead of starting the server. */
 const inspectionCommand = /^(?:.*\/)?(?:(?:ba|a|da|z)?sh|cat|ls|env|id|echo|printenv|nc|ping|zkCli\.sh)$/;
 
-/**
- * Finds the ZooKeeper servers in pasted `docker run` commands. Skips servers that show no sign of belonging to an
- * ensemble, such as an id or a server list.
- */
+/** Finds the ZooKeeper servers in `docker run` commands. Servers that look standalone are skipped. */
 export function parseDockerRunCommands(text: string): ComposeServer[] {
   const lines = splitLines(text);
   const hasNetworkConnect = /\b(?:docker|podman) network connect\b/.test(text);
@@ -42,8 +39,8 @@ export function parseDockerRunCommands(text: string): ComposeServer[] {
 }
 
 /**
- * Marks servers as `unlisted` if their server list seems forgotten. The sign is several servers with different ids or
- * numbered names.
+ * Marks the servers for which the user seems to have forgotten the server list (`unlisted`). Example: zk1, zk2 and zk3
+ * are all started without ZOO_SERVERS.
  */
 function markUnlisted(servers: readonly StartedContainer[]): StartedContainer[] {
   const withoutList = servers.filter(

@@ -24,7 +24,7 @@ const escapes: Readonly<Record<string, string>> = { n: "\n", r: "\r", t: "\t", $
 /**
  * Parses an env file (Compose Specification, "Env_file format").
  *
- * @param outer the variables that values may refer to, besides those further up in the file
+ * @param outer variables defined elsewhere, which the file can use as `${NAME}`
  */
 export function parseEnvFile(text: string, outer: ReadonlyMap<string, string> = new Map()): Map<string, string> {
   const own = new Map<string, string>();

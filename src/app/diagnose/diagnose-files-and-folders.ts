@@ -59,18 +59,12 @@ export function diagnoseInputs(
   ).finally(() => listener.end());
 }
 
-/**
- * Returns true for a YAML file that is not named like a Docker Compose file. It may be unrelated, such as a Kubernetes
- * manifest for Kafka.
- */
+/** Returns true for a YAML file that may have nothing to do with ZooKeeper. Docker Compose files return false. */
 function isManifest(file: string): boolean {
   return /\.ya?ml$/i.test(file) && !/(?:compose|stack)[^/]*$/i.test(file);
 }
 
-/**
- * Returns whether `diagnose` can use a file that is not a log, such as zoo.cfg, myid, a snapshot or saved `srvr`
- * output.
- */
+/** Returns true for a file that is not a log but is useful to `diagnose`, such as zoo.cfg, myid or a snapshot. */
 function isCompanionFile(name: string, beginning: () => string): boolean {
   if (isMyidFile(name) || isEpochFile(name) || isDataFileName(name) || isStatusResponseName(name)) return true;
   // Include .txt files whose names suggest saved output of kubectl, journalctl or dmesg.

@@ -39,15 +39,17 @@ export interface DiagnosisResult {
 
 /** Options that limit what a diagnosis reports, and facts about its input files. */
 export interface DiagnosisFilter {
-  /** The kinds of findings to omit from the diagnosis (`--ignore`). They do not affect the verdict. */
+  /**
+   * The kinds of problems that the user hides with `--ignore`. An ensemble with only these can still count as healthy.
+   */
   readonly ignored?: ReadonlySet<string> | undefined;
-  /** Findings that ended before this time are omitted. */
+  /** `--since`: problems that ended before this time are not reported. */
   readonly since?: TimeArgument | undefined;
   /** Log lines after this time are ignored. */
   readonly until?: TimeArgument | undefined;
   /**
-   * Files that a directory search found and that may be unrelated, such as notes.txt. They are skipped silently if
-   * other files are usable.
+   * Files that may have nothing to do with ZooKeeper, such as a notes.txt in a log folder. If other files are usable,
+   * these files cause no error.
    */
   readonly guessed?: ReadonlySet<string> | undefined;
   /** Whether input files may be missing, for example because an archive was truncated. */
@@ -60,7 +62,7 @@ export interface DiagnosisFilter {
 
 export interface DiagnosisListener {
   warn(warning: LogWarning): void;
-  /** Reports that the clock of server `sid` is `ms` ahead of the clock of server `first`. */
+  /** Reports that two servers' clocks differ: server `sid` is `ms` milliseconds ahead of server `first`. */
   skew(sid: number, ms: number, first: number): void;
 }
 
@@ -205,8 +207,8 @@ async function diagnoseFiles(
       others: [...others, ...dataFileErrors],
       faults,
     };
-  // Some files, such as saved `kubectl` output, are useful only together with a log. If the input has nothing else,
-  // report each of them as an error.
+  // Saved `kubectl` output and similar files cannot be diagnosed without a log. If the user passed only such files,
+  // report an error for each.
   const uselessAlone =
     others.length === 0 && hasNoDiagnosableInput(diagnosis) ? new Set(inputFiles.map(({ file }) => file)) : [];
   const faultOf = (file: string): ErrorCode => {
@@ -222,7 +224,8 @@ async function diagnoseFiles(
 }
 
 /**
- * Extends the diagnosis `rest` with a separate diagnosis for each ensemble that has configuration files but no logs.
+ * Diagnoses each ensemble for which the user passed configuration files but no logs. Combines the results with `rest`,
+ * the diagnosis of all other files.
  */
 function addConfiguredEnsembles(
   rest: Diagnosis,
@@ -248,14 +251,14 @@ function addConfiguredEnsembles(
   );
 }
 
-/** Loads the scenario readers on demand, because few diagnoses need them. */
+/** Parses a scenario file. The parser is loaded on demand, because few diagnoses need it. */
 async function readScenario(text: string, file: string): Promise<unknown> {
   return (await import("../protocols/parse-scenario-for-any-protocol.ts")).readScenario(text, file);
 }
 
 /**
- * Changes a "healthy" verdict to "undecided" if some input files were not understood. A verdict that is based on logs
- * or status output stays unchanged.
+ * Changes the result from "healthy" to "undecided" if some input files were not understood. This happens only if the
+ * input has no log and no status output.
  */
 function downgradeIfFilesUnread(diagnosis: Diagnosis, others: readonly LocatedError[]): Diagnosis {
   const { logs, answers } = diagnosis.looked;
@@ -272,15 +275,16 @@ function hasNoDiagnosableInput({
 }
 
 /**
- * Returns true if the only files to diagnose are snapshots and transaction logs. `count` is the number of those files.
+ * Returns true if the input is exactly `count` data files (snapshots or transaction logs), with nothing else to
+ * diagnose.
  */
 function hasOnlyDataFiles({ looked }: Diagnosis, count: number): boolean {
   return looked.dataFiles === count && hasNoDiagnosableInput({ looked: { ...looked, dataFiles: 0 } });
 }
 
 /**
- * Returns the files of each ensemble if the input mixes several ensembles. Returns undefined otherwise, and for
- * standard input, which cannot be read again.
+ * Splits the input files into one group per ensemble. Returns undefined if no split is needed, or if the input includes
+ * standard input, which cannot be read twice.
  */
 function findMixedEnsembles([first, ...more]: readonly Diagnosis[], files: readonly string[]): string[][] | undefined {
   if (!first || more.length > 0 || files.includes("-")) return undefined;
@@ -309,7 +313,7 @@ class PeriodCheck {
     if (record.ms >= (this.#last?.ms ?? Number.NEGATIVE_INFINITY)) this.#last = record;
   }
 
-  /** Records the time at which the logs end. `ms` is not finite if no line was read. */
+  /** Counts the last log line, at time `ms`, in the check. `ms` is not finite if no line was read. */
   end(ms: number): void {
     this.#hasLineInPeriod ||= Number.isFinite(ms) && this.#isInPeriod(ms);
   }

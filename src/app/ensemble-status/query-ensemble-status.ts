@@ -41,8 +41,10 @@ export function formatStatusScenario(
 }
 
 /**
- * Yields the ensemble's status at once, and again whenever a server's state or the leader changes. It never ends. Each
- * poll sends only `srvr`, because every request adds a line to the server's log. Details are fetched after a change.
+ * Polls the servers forever. Yields their status at the start, and whenever a server's state or the leader changes.
+ *
+ * Every request adds a line to the server's log. So a poll sends only the `srvr` command, and asks for details only
+ * after a change.
  */
 export async function* watchStatus(input: StatusInput, intervalMs: number, io: Io): AsyncGenerator<StatusDocument> {
   const { configured, send, network } = input;

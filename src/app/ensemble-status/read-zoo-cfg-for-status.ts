@@ -24,8 +24,7 @@ export async function readStatusConfig(
     membership: {
       members: servers,
       votersOnly: false,
-      // Include the timing only if zoo.cfg sets it. Otherwise the simulator's defaults would be reported as real
-      // settings.
+      // Include the timing only if the file sets syncLimit. Otherwise the values are just the simulator's defaults.
       ...(hasTiming(text) && { timing: { tickTime, initLimit, syncLimit } }),
     },
   };

@@ -72,8 +72,8 @@ export async function openStatusInput(
 }
 
 /**
- * Returns whether an argument names a configuration file rather than servers (`host:port`). A name such as `zoo.cfg`
- * counts as a file even if it does not exist, so that it is never looked up as a host name.
+ * Returns true for a configuration file, and false for a server address. A name such as `zoo.cfg` counts as a file even
+ * if it is missing, so it is never looked up in DNS.
  */
 function isConfigFile(argument: string, io: Io): boolean {
   if (argument.includes("://")) return false;

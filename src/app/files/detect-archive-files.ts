@@ -12,8 +12,9 @@ import type { Io } from "./io-interface.ts";
 import { guardAgainstBinary } from "./reject-binary-streams.ts";
 
 /**
- * Lists the files that may be archives. The result has the files that the user gave directly (`named`), and files such
- * as logs.tgz from the user's directories (`found`).
+ * Lists the input files that may be archives.
+ *
+ * @returns `named`: the files that the user passed directly; `found`: the archives in the user's directories
  */
 export function findArchiveCandidates(names: readonly string[], io: Io) {
   const folders = names.filter((name) => existsAs("directory", name, io));
@@ -40,7 +41,6 @@ function candidatesFor(name: string, io: Io): string[] {
   }
 }
 
-/** Removes trailing slashes from a path, except from the root `/`. */
 export function stripTrailingSlash(path: string): string {
   return path.replace(/(?<=.)\/+$/, "");
 }
@@ -60,8 +60,8 @@ export function parentFoldersOf(path: string): string[] {
 }
 
 /**
- * Detects a part of a split archive, such as logs.tgz.aa. Returns the whole archive's name and the command that joins
- * the parts. `logs.zip` is a part too if `logs.z01` exists.
+ * Detects a file that is one part of a split archive, such as logs.tgz.aa, or logs.zip next to logs.z01. Returns the
+ * name of the whole archive and the command that joins the parts.
  */
 export function findSplitArchive(file: string, io: Io): ReturnType<typeof parseSplitArchiveName> {
   const first = file.replace(/\.zip$/i, ".z01");
@@ -72,8 +72,8 @@ export function findSplitArchive(file: string, io: Io): ReturnType<typeof parseS
 const sniffBytes = 1 << 13;
 
 /**
- * Detects a file's archive type from its first bytes. Reading a pipe consumes those bytes, so the returned `io`
- * delivers them again if the pipe is not an archive.
+ * Detects a file's archive type from its first bytes. For a pipe that is not an archive, continue with the returned
+ * `io`, which has kept the bytes already read.
  */
 export async function sniffArchive(
   file: string,
@@ -109,8 +109,8 @@ export async function sniffArchive(
 }
 
 /**
- * Returns the first bytes of a pipe, and a stream of all its bytes from the start. For text, the function waits only
- * for the first line.
+ * Reads the first bytes of a pipe without losing them. Returns those bytes (`head`) and the whole stream (`all`). For
+ * text, `head` may end after one line.
  */
 async function peekStream(chunks: AsyncIterable<Uint8Array>) {
   const rest = chunks[Symbol.asyncIterator]();

@@ -1,4 +1,4 @@
-/** Detects a file's kind from its content when its name gives no hint, as after `kubectl logs zk-0 > zk-0`. */
+/** Detects from a file's content whether it is a log or other useful input. This is needed for names such as `zk-0`. */
 
 import { isServerLog } from "../../diagnose/evidence/clients/client-log.ts";
 import { looksLikeStatusOutput } from "../../diagnose/evidence/status/parse-srvr-stat-mntr-output.ts";
@@ -25,14 +25,11 @@ function isUninformativeName(name: string): boolean {
 }
 
 /**
- * How many characters of a .txt or .eml file are searched for log lines. A document that only quotes a log further down
- * is then not treated as a log.
+ * A .txt or .eml file counts as a log only if it has log lines within this many characters. This excludes documents
+ * that quote a log further down.
  */
 const textHeadLength = 1000;
-/**
- * Matches the extensions of log exports from tools such as Loki or Kibana. Their records are long, so they have their
- * own search limit, `exportHeadLength`.
- */
+/** Matches the file extensions of logs exported from tools such as Loki or Kibana. */
 const exportExtension = /\.(?:jsonl?|ndjson|[ct]sv)$/i;
 const exportHeadLength = 4000;
 

@@ -10,7 +10,7 @@ import { findFilesRecursively, isLog, isSampleName } from "./find-log-files.ts";
 import type { Io } from "./io-interface.ts";
 
 /**
- * Copies of a log are found by comparing this many leading characters: enough for a timestamp and the first message.
+ * The number of characters compared to detect two copies of the same log. They cover the first timestamp and message.
  */
 const logPrefixLength = 200;
 
@@ -19,7 +19,6 @@ interface Log {
   readonly begin: string;
 }
 
-/** Finds archived logs and configurations that also exist as ordinary files. */
 export class ArchiveDuplicateFinder {
   readonly #io: Io;
   readonly #logs: Log[] = [];
@@ -27,7 +26,10 @@ export class ArchiveDuplicateFinder {
   /** The text of each configuration file outside the archives, grouped by the server id in the file's path. */
   readonly #configs = new Map<number | undefined, string[]>();
 
-  /** Reads the start of every file in `names`, including the files in directories. Glob patterns are not expanded. */
+  /**
+   * Reads the start of each file in `names`, to compare it with archived files later. Directories are searched, but
+   * glob patterns are not expanded.
+   */
   constructor(names: readonly string[], io: Io) {
     this.#io = io;
     for (const path of names.flatMap((name) => filesOf(name, io))) {
@@ -44,13 +46,13 @@ export class ArchiveDuplicateFinder {
   }
 
   /**
-   * Finds the archived files that can be skipped, because they also exist as ordinary files.
+   * Finds the files in an archive that can be skipped, because the user also passed them unpacked.
    *
-   * - A log is skipped if an ordinary log starts with the same text and is at least as long.
-   * - A configuration is skipped if an ordinary one exists for the same server. Exception: all configurations are kept
-   * if the archive has logs of additional servers.
+   * - A log is skipped if an unpacked log starts with the same text and is at least as long.
+   * - A configuration is skipped if the same server has an unpacked one.
+   * - No configuration is skipped if the archive has the only log of some server.
    *
-   * @returns `older`: the skipped configurations that differ from the ordinary file; `copies`: the other skipped files
+   * @returns `older`: skipped configurations that differ from the unpacked file; `copies`: all other skipped files
    */
   findDuplicates(file: string, contents: Archive): { readonly copies: string[]; readonly older: string[] } {
     const copies: string[] = [];

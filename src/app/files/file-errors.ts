@@ -31,7 +31,6 @@ export function systemErrorReason(error: unknown): MessagePart | undefined {
 
 type SystemCode = Extract<MessagePart[0], `E${Uppercase<string>}`>;
 
-/** Returns whether a system error code has a translated message. */
 function hasTranslation(code: string): code is SystemCode {
   return /^E[A-Z]+$/.test(code) && Object.hasOwn(phrases, code);
 }

@@ -15,7 +15,7 @@ import { isLogName } from "./recognize-log-files.ts";
 import { urlErrorCode } from "./reject-url-as-file-name.ts";
 
 /**
- * Selects the files other than logs that a directory search should include, such as zoo.cfg. `beginning` returns the
+ * Decides whether a directory search also returns a file that is not a log, such as zoo.cfg. `beginning` returns the
  * start of the file.
  */
 export type CompanionFileFilter = (name: string, beginning: () => string) => boolean;
@@ -108,10 +108,7 @@ export function toForwardSlashes(path: string, io: Io): string {
   return path.includes("\\") && io.find(path) === undefined ? path.replace(/\\/g, "/") : path;
 }
 
-/**
- * Returns true for a name such as logs.7z: probably logs, but in an unsupported archive format. The user is told how to
- * unpack the file.
- */
+/** Returns true for a name such as logs.7z: an archive that probably has logs, but that zk-elect cannot open. */
 function isPackedLogs(name: string): boolean {
   return (
     unpackCommandForName(name) !== undefined &&
@@ -184,7 +181,10 @@ export function findFilesRecursively(
   });
 }
 
-/** Returns the files below a directory ("" for the current one) that match the remaining segments of a glob pattern. */
+/**
+ * Returns the files in `directory` that match a glob pattern, which is already split at each `/`. An empty `directory`
+ * means the current one.
+ */
 function expandGlob(directory: string, [segment = "", ...rest]: readonly string[], io: Io): string[] {
   if (!/[*?]/.test(segment)) {
     const path = joinPath(directory, segment);

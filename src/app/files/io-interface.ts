@@ -9,7 +9,7 @@ export interface Sink {
   readonly columns: number | undefined;
 }
 
-/** An output stream that, on a terminal, can show long text in a pager such as `less`. */
+/** Standard output. If it is a terminal, it can show long text in a pager such as `less`. */
 export interface Terminal extends Sink {
   /** The terminal's height, or undefined if the stream is not a terminal. */
   readonly rows?: number | undefined;
@@ -17,7 +17,7 @@ export interface Terminal extends Sink {
   page?(text: string): Promise<boolean>;
 }
 
-/** An output file that appears under its name only after `commit`. */
+/** A file for the program's output. It gets its real name only on `commit`, so it is never left half written. */
 export interface OutputFile {
   write(text: string): void;
   /** Gives the finished output file its final name. If this throws, no temporary file remains. */
@@ -30,8 +30,8 @@ export interface Io extends Platform {
   /** The stream for notes and progress: standard error. With `--quiet`, it discards everything. */
   readonly notes: Sink;
   /**
-   * Returns "open" for a readable archive, "closed" for an unreadable one, and undefined for other paths. `find` and
-   * `list` treat an open archive as a directory, and reading a closed one throws. `mountArchives` adds this method.
+   * Returns "open" if the file is a readable archive, "closed" if it is an unreadable one, and undefined otherwise. An
+   * open archive works like a directory. Reading a closed one throws. `mountArchives` adds this method.
    */
   archive?(file: string): "open" | "closed" | undefined;
 }
@@ -44,8 +44,13 @@ export interface Platform {
   /** Whether standard input is a pipe or a file, rather than a terminal or /dev/null. */
   readonly stdinIsPiped: boolean;
   /**
-   * Waits until standard input has data ("text") or ends ("end"). Gives up after `ms` ("silent"), because a parent
-   * process may leave an unused pipe open. If another process is known to write to the pipe, there is no timeout.
+   * Waits for standard input, and returns what happened:
+   *
+   * - "text": data arrived.
+   * - "end": the input ended without data.
+   * - "silent": nothing happened within `ms`, as when a parent process leaves an unused pipe open.
+   *
+   * There is no timeout if another process is known to write to the pipe.
    */
   waitForStdin(ms: number): Promise<"text" | "end" | "silent">;
   /** Returns the time since the program started, in ms. */
@@ -63,10 +68,7 @@ export interface Platform {
   stdin(): AsyncIterable<string>;
   /** Yields the text of a file in chunks. Throws node:fs errors. */
   read(file: string): AsyncIterable<string>;
-  /**
-   * Yields the bytes of standard input, decompressed if they are gzip. Yields an empty chunk whenever the input is
-   * idle.
-   */
+  /** Yields the bytes of standard input, and decompresses gzip. An empty chunk means that the input has paused. */
   stdinBytes(): AsyncIterable<Uint8Array>;
   /**
    * Yields a file's bytes, decompressed if they are gzip. Data appended after opening is not read. Each chunk is valid

@@ -23,8 +23,8 @@ import type { Io } from "./io-interface.ts";
 type Warn = (warning: LogWarning) => void;
 
 /**
- * Maps each archive's path to its contents, or to the error from opening it. "file" marks a file that is only named
- * like an archive.
+ * For each archive's path: its contents, or the error from opening it. The value "file" means that the file has a name
+ * such as logs.zip but is not an archive.
  */
 type Archives = Map<string, Archive | InputError | "file">;
 
@@ -105,7 +105,8 @@ function handleBrokenArchive(file: string, contents: Archive, warn: Warn): void 
 }
 
 /**
- * Returns whether an archive is a software distribution, such as ZooKeeper's own, with no zoo.cfg, myid or log in it.
+ * Returns true if an archive is just a software download: it has .jar files or zoo_sample.cfg, but no zoo.cfg, myid or
+ * log.
  */
 function isDistribution(contents: Archive): boolean {
   const { paths } = contents;

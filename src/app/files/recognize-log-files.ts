@@ -20,7 +20,7 @@ export function isStatusResponseName(name: string): boolean {
 /** How many characters at the start of a file are inspected to detect its kind. */
 export const headLength = 10_000;
 
-/** Returns true if the text contains server log lines. The caller must first check that the text is not a trace. */
+/** Returns true if the text contains server log lines. A zk-elect trace may match too, so check for a trace first. */
 export function looksLikeLog(text: string): boolean {
   const lines = text.slice(0, headLength).split(/[\r\n]+/);
   if (lines.some((line) => /\bNotification: .*\bn\.leader\b/.test(line))) return true;

@@ -2,8 +2,8 @@ import type { Description } from "../../scenario/model/unvalidated-scenario.ts";
 import { findIgnoredFields, findProtocolSettings } from "../protocols/parse-scenario-for-any-protocol.ts";
 import type { Notice } from "./io-and-warning-callback.ts";
 /**
- * Returns warnings for the user about the scenario fields and `--set` options that the chosen protocols ignore.
- * Protocols that ignore the same fields share one warning.
+ * Returns warnings about scenario fields and `--set` options that have no effect in the chosen protocols. If several
+ * protocols ignore the same fields, they share one warning.
  */
 export function findIgnoredFieldNotices(
   { data, implied = [] }: Description,

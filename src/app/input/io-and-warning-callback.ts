@@ -19,7 +19,9 @@ export type Notice =
   | { readonly kind: "silent-pipe"; readonly seconds: number }
   /** Lines are missing from the middle of a trace. */
   | { readonly kind: "trace-gap"; readonly gap: Gap }
-  /** A trace file is cut off at `line`, so its scenario is simulated again. */
+  /**
+   * A trace file ends too early, at `line`. The program simulates the trace's scenario again to get the whole election.
+   */
   | { readonly kind: "truncated-trace-rerun"; readonly line: number }
   /** The user passed `--server` without a scenario, and may have meant `--servers`. */
   | { readonly kind: "server-of-example"; readonly sids: readonly number[] };

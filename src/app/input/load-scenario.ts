@@ -50,10 +50,15 @@ export function describesCluster({ seed, latency, loss, ...others }: ScenarioFla
 const pipeTimeoutMs = 2000;
 
 /**
- * Chooses the input to load: the `scenario` argument, or else piped standard input (`-`), or else the default example.
- * Returns undefined if flags such as `--servers` define the cluster.
+ * Chooses which input to load. The first case that applies is used:
  *
- * @param needsPipe choose even an empty pipe, so that `failing-command | zk-elect explain` reports an error
+ * 1. The user gave a `scenario` argument: returns it.
+ * 2. The user gave `--servers`: returns undefined, because the flags define the cluster.
+ * 3. Data is piped in: returns `-`.
+ * 4. Other flags define the cluster: returns undefined.
+ * 5. Otherwise, returns the default example.
+ *
+ * @param needsPipe use even an empty pipe, so that `failing-command | zk-elect explain` reports an error
  */
 export async function resolveInputName(
   scenario: string | undefined,
@@ -98,8 +103,8 @@ export async function loadDescription(name: string, io: Io): Promise<Description
 const scenarioExtensions: readonly string[] = [".yaml", ".yml", ".json", ".cfg", ".csv", ".md"];
 
 /**
- * If an argument causes one of these parse errors, the user probably typed a scenario inline. That error is then shown
- * instead of "unknown scenario".
+ * The parse errors that mean "this argument is a scenario with a mistake in it". They are shown instead of "unknown
+ * scenario".
  */
 const scenarioErrors: readonly ErrorCode[0][] = [
   "expected",
@@ -132,8 +137,8 @@ async function readInlineScenario(name: string): Promise<Description | undefined
 }
 
 /**
- * Returns the built-in scenario that an argument names, or parses the argument itself as a scenario. Returns undefined
- * if the argument is `-` or an existing file.
+ * Loads a scenario that is not in a file. The argument is a built-in name, or a whole scenario such as `servers: 3`.
+ * Returns undefined for `-` and for an existing file.
  *
  * @throws InputError with a suggestion if the argument is not recognized
  */
@@ -144,8 +149,8 @@ export async function resolveBuiltin(name: string, io: Io): Promise<Description 
   if (!known && !found) {
     const address = urlErrorCode(name);
     if (address) throw new InputError([{ file: name, fault: address }]);
-    // The user may have meant a file. Remove a leading `@` or `file://` and any quotes, and convert Windows
-    // backslashes.
+    // The user may have mistyped a file name, as in `@demo.yaml` or `file://demo.yaml`. Clean it up to suggest the real
+    // file.
     const plain = name
       .trim()
       .replace(/^(?:@|file:\/\/)/, "")

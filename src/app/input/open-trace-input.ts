@@ -7,8 +7,8 @@ import type { Gap } from "../../trace/read/detect-missing-lines.ts";
 /** How many characters at the start of the input are inspected to distinguish a trace from a scenario. */
 const headLength = 4096;
 /**
- * Matches the start of a JSON trace: an object with a `type` field, which no scenario has. It also matches
- * `{"cluster":`, which is how a trace starts after a tool has sorted its keys.
+ * Matches the start of a JSON trace: an object with a `type` field, which no scenario has. A trace with sorted keys
+ * (`jq -S`) starts with `{"cluster":` instead.
  */
 const looksLikeTrace =
   /^\s*(?:\[\s*)?\{\s*(?:"cluster"\s*:|(?:"[^"]*"\s*:\s*(?:"[^"]*"|[^"{}[\],]*)\s*,\s*)*"type"\s*:)/;
@@ -37,7 +37,7 @@ export async function detectTrace(
 }
 
 /**
- * Reads a trace up to its header, to learn its protocol. Returns the protocol and a stream of all the trace's lines.
+ * Opens a trace and reads its first line, which names the protocol. Returns the protocol and a stream of all lines.
  *
  * @param name the file name for error messages
  * @param brief whether to skip `send` and `receive` events

@@ -12,8 +12,8 @@ import type { ProtocolOptions } from "../protocols/parse-scenario-for-any-protoc
 import { builtin, normalize } from "../protocols/parse-scenario-for-any-protocol.ts";
 
 /**
- * Returns command-line arguments that reproduce the cluster: a built-in scenario's name, or flags. If no arguments can
- * express the cluster, returns the scenario as a JSON string.
+ * Returns the command-line arguments that simulate this cluster again: a built-in scenario's name, or flags such as
+ * `--servers`. If neither is possible, returns the scenario as a JSON string.
  */
 export function clusterToArguments(cluster: Cluster): readonly string[] | string {
   const text = toComparableText(cluster);

@@ -43,7 +43,7 @@ export async function readElections(
     for (const timed of records) onRecord(timed);
     // Skip the records from unidentified servers (negative sid), because they cannot be assigned to an election.
     const named = records.filter(({ record }) => record.sid >= 0);
-    // Record which servers have a log. If the input is still being written, a new server can appear at any time.
+    // Note which servers have a log. With live input (`tail -f`), a new server can appear at any time.
     for (const { record } of named) loggedSids.add(record.sid);
     elections.add(named);
   };
@@ -58,21 +58,21 @@ export async function readElections(
 }
 
 export interface TracedElections {
-  /** The number of elections in the logs. `shown` is the number included in the trace. */
+  /** The total number of elections in the logs. The trace includes `shown` of them. */
   readonly elections: number;
   readonly shown: number;
-  /** The number of server actions that disagree with the election algorithm. */
+  /** The number of times that a server did something other than what the election algorithm predicts. */
   readonly divergences: number;
 }
 
 /**
- * Converts the selected elections to a single trace.
+ * Converts elections from the logs to a single trace.
  *
- * @param wanted a filter, `all` to stream every election, or null for the last successful election and any later ones
- * @param line called with the header, each event and the result
- * @param check called with the election counts before the first line is emitted; may throw
- * @param onIdle called when piped input is idle, as with `tail -f`. If `wanted` is null, output then starts at the
- * first pause.
+ * @param wanted a filter, `all`, or null for the last successful election and any later ones
+ * @param line called with each line of the trace
+ * @param check called with the election counts before any output; may throw
+ * @param onIdle called when piped input pauses, as with `tail -f`. If `wanted` is null, output starts at the first
+ * pause.
  */
 export async function traceElections(
   logs: OpenLogs,
@@ -171,7 +171,7 @@ export interface ElectionSelection {
 }
 
 /**
- * Returns a filter for `--election`, `--since`, `--until` and `--all`. Without these options it returns null, which
+ * Returns a filter for `--election`, `--since`, `--until` or `--all`. Without these options, returns null, which
  * selects the last successful election and any later ones.
  */
 export function createElectionFilter({ election, since, until, all }: ElectionSelection, zone: Zone): ElectionFilter {

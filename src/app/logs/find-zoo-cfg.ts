@@ -62,8 +62,8 @@ async function findCommonConfig(
     if (found.every(({ members }) => membersKey(members) === membersKey(first.members))) {
       return { members: first.members, timing: {}, zone, notice: { kind: "config-used", file: first.file } };
     }
-    // The files list different members, which is normal after a `reconfig`. Compare them again without the outdated
-    // dynamic configuration files.
+    // The files list different members. This is normal after a `reconfig`, which leaves old dynamic configuration files
+    // behind. Ignore those, and compare again.
     const [latest, ...others] = selectActiveConfigs(found);
     if (!others.every(({ members }) => membersKey(members) === membersKey(latest?.members ?? []))) {
       return { members: [], timing: {}, zone, notice: { kind: "configs-differ", folder } };
@@ -82,9 +82,7 @@ async function loadNamedConfig(config: string, zone: Zone, context: Context): Pr
   return { members, timing: { tickTime, initLimit, syncLimit }, zone };
 }
 
-/**
- * The maximum number of characters to read from a possible configuration file. Real configurations are much shorter.
- */
+/** Only about this many characters of a configuration file are used. Real configurations are much shorter. */
 const maxLength = 1 << 20;
 
 /** Returns true if a file is named like a real configuration (zoo.cfg), not a sample (zoo_sample.cfg). */

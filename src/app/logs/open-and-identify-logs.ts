@@ -85,8 +85,8 @@ export async function openLogs(
  * Opens logs and groups them by ensemble.
  *
  * @param zone the time zone to assume for timestamps without a zone
- * @param configurationOf returns the configuration of the ensemble whose log files are `groups[at]`. If there are several
- * ensembles, `among` has the first records of the logs.
+ * @param configurationOf returns the configuration of one ensemble, whose log files are `groups[at]`. It gets
+ * `firstRecords` (the start of each log) only if there are several ensembles.
  */
 export async function openEnsembles(
   sources: readonly LogSource[],
@@ -157,7 +157,10 @@ function buildOpenLogs(
   return { timeline, known, waits: findElectionTimeouts(records), logged: members.logged, standaloneRecords };
 }
 
-/** Drops the records whose server is unknown, and warns about them. Records about standalone mode are kept. */
+/**
+ * Drops the log records that cannot be assigned to a server, and warns the user. Records about standalone mode are
+ * kept.
+ */
 async function* dropUnknownServers(
   batches: AsyncGenerator<LogRecord[]>,
   file: string,

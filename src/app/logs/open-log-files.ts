@@ -33,7 +33,7 @@ interface OpenLogFiles {
 }
 
 interface OpenLogOptions {
-  /** The running command. It appears in the suggested command lines if the logs belong to several ensembles. */
+  /** The command that the user ran. It is used to suggest one command per ensemble if the logs are mixed. */
   readonly command: "trace" | "explain";
   readonly config?: string;
   readonly tz?: Zone;
@@ -64,8 +64,7 @@ export async function openLogFiles(
     refused.add(error.file);
     listener.reportError(error);
   };
-  // Collect the warnings instead of printing them. They are discarded if the logs turn out to be from standalone
-  // servers.
+  // Do not print warnings yet. If the servers turn out to run standalone, the warnings are not needed.
   let pendingWarnings: LogWarning[] | undefined = [];
   const warn = (warning: LogWarning) => {
     if (refused.has(warning.file)) return;
@@ -85,8 +84,7 @@ export async function openLogFiles(
   if (ensemble.notice) listener.notify(ensemble.notice);
   const readableFiles = files.filter((file) => !refused.has(file));
   const hasNoServerLog = readableFiles.length > 0 && logged.size === 0;
-  // Skip the warnings that would repeat an error. An unreadable file gets an error, and so does input without any
-  // server log.
+  // Skip the warnings about problems that are also reported as errors: an unreadable file, or no server log at all.
   const warningsToReport = pendingWarnings.filter(
     ({ file, kind }) => !refused.has(file) && !(hasNoServerLog && kind === "nothing"),
   );

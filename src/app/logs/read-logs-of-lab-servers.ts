@@ -14,8 +14,8 @@ import { openLogs } from "./open-and-identify-logs.ts";
 
 interface LabLogs {
   /**
-   * The trace built from the servers' logs. If the scenario starts with a leader, `lab` first runs a setup election.
-   * That election is included only if no other election follows.
+   * The trace built from the servers' logs. It omits the election that `lab` runs to set up the initial leader, unless
+   * that was the only election.
    */
   readonly lines: readonly TraceLine[];
   /** True if the logs have only the setup election, which `lab` runs to create the scenario's initial leader. */

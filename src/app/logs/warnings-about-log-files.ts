@@ -13,7 +13,7 @@ export type LogNotice =
    * were passed as arguments.
    */
   | { readonly kind: "configs-differ"; readonly folder: string | undefined }
-  /** The clock of server `sid` is `ms` ahead of the clock of server `reference`. */
+  /** Two servers' clocks differ: server `sid` is `ms` milliseconds ahead of server `reference`. */
   | { readonly kind: "clock-skew"; readonly sid: number; readonly ms: number; readonly reference: number }
   | { readonly kind: "zero-weight"; readonly sids: readonly number[] }
   /** No configuration lists the members, so they were inferred from the logs. */
@@ -33,6 +33,5 @@ export interface LogListener {
 }
 
 export interface LogContext extends Context {
-  /** Creates a listener that receives the progress, warnings and errors while a set of log files is read. */
   createLogListener(): LogListener;
 }

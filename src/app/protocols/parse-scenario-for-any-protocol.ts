@@ -68,9 +68,7 @@ export function unknownScenarioErrorCode(name: string): ErrorCode {
   return meant.length > 0 ? ["noScenarioNear", quote(name), meant] : ["noScenario", quote(name)];
 }
 
-/**
- * Wraps a function so that its last argument is always `protocolExtensions`, the scenario settings of all protocols.
- */
+/** Fills in a function's last argument with `protocolExtensions`, the scenario settings of every protocol. */
 function withExtensions<Arguments extends unknown[], Result>(
   read: (...given: [...Arguments, ProtocolExtensions]) => Result,
 ): (...given: Arguments) => Result {

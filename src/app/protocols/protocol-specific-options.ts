@@ -6,7 +6,7 @@ import type {
   TableOptions,
 } from "../../protocols/api/protocol-interface.ts";
 
-/** Lists the protocol-specific options, such as `--why-not`, that the user has given. */
+/** Lists the options that the user gave and that only some protocols support, such as `--why-not`. */
 export function findRequestedFeatures(
   options: { readonly [Option in keyof ExplainOptions | keyof TableOptions]?: unknown },
 ): ProtocolQueryOption[] {
@@ -22,7 +22,7 @@ export function findRequestedFeatures(
   return asked.flatMap(([question, value]) => (value === undefined ? [] : [question]));
 }
 
-/** Throws an InputError that lists each requested option, such as `--why-not`, that the protocol does not support. */
+/** Throws an InputError if the user gave options that the protocol does not support, such as `--why-not`. */
 export function checkSupportedOptions(
   { name, questions }: ProtocolService,
   asked: readonly ProtocolQueryOption[],

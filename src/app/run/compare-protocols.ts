@@ -59,7 +59,7 @@ export async function loadComparedProtocols(
   return protocols;
 }
 
-/** Error codes which mean that a protocol cannot run the cluster. Any other code is a mistake in the input. */
+/** The errors that mean "this protocol cannot run this cluster". All other errors are mistakes in the user's input. */
 const cannotRun: readonly string[] = ["noInSync", "tooFewEligible"] satisfies ErrorCode[0][];
 
 function isInputMistake({ fault }: LocatedError): boolean {

@@ -32,10 +32,9 @@ export async function createTables(
 }
 
 /**
- * Explains the election in a trace, or simulates a cluster and explains its election.
+ * Explains an election. The input is a trace, or a cluster that is simulated first.
  *
- * @throws InputError if the protocol does not support an option, or an option names a server or round that the trace
- * lacks
+ * @throws InputError if the protocol does not support an option, or an option names an unknown server or round
  */
 export async function explain(
   source: Source,

@@ -23,8 +23,8 @@ export function isDirectoryOrPattern(name: string, io: Io): boolean {
 }
 
 /**
- * Returns `isLog: true` if a file is named like a log and does not contain a trace or a scenario. Read the file through
- * the returned `io`, which still has the bytes that this check consumed.
+ * Checks whether a file is a log: it has a name such as zk1.log, and is not a trace or a scenario. Afterwards, read the
+ * file through the returned `io`, which has kept the bytes already read.
  */
 export async function detectLogFile(name: string, io: Io): Promise<{ readonly isLog: boolean; readonly io: Io }> {
   if (name === "-" || !isLogName(name) || io.find(name) !== "file") return { isLog: false, io };
@@ -43,10 +43,7 @@ export async function detectLogFile(name: string, io: Io): Promise<{ readonly is
 const describesServers = /^[\s{"]*(?:servers|服务器)"?\s*[:：]/m;
 
 export interface NoElection {
-  /**
-   * The log records which show that the servers ran standalone. Empty if the logs were unreadable; that error has
-   * already been printed.
-   */
+  /** The log records which show that the servers ran standalone. Empty if the logs could not be read. */
   readonly standalone: readonly LogRecord[];
 }
 

@@ -78,9 +78,7 @@ async function* bytesOf(first: string, rest: AsyncIterator<string>): AsyncGenera
   for (let next = await rest.next(); !next.done; next = await rest.next()) yield encoder.encode(next.value);
 }
 
-/**
- * Throws if the user gave a flag that changes a scenario, such as `--fail`. Call this if the input is a trace or a log.
- */
+/** Rejects flags that change a scenario, such as `--fail`. They make no sense if the input is a trace or a log. */
 function checkFlags(flags: ScenarioFlags, options: ProtocolOptions): void {
   const given = new Set(flagsToArgv(flags, options).filter((word) => word.startsWith("--")));
   if (given.size > 0) throw new InputError([...given].map((path) => ({ path, fault: ["onlyScenario"] })));

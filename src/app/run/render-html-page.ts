@@ -9,7 +9,8 @@ import { escapeXml } from "../../render/picture/svg.ts";
  * Renders a self-contained HTML page that plays election animations.
  *
  * @param animations the animation in each language
- * @param more additional page data; with `description` or `scenarios`, the page also includes the simulator
+ * @param more extra data for the page. If it has a scenario (`description` or `scenarios`), the simulator is included
+ * too.
  */
 export type PageRenderer = (
   animations: Readonly<Record<string, Animation>>,
@@ -17,7 +18,6 @@ export type PageRenderer = (
   more?: Pick<PageData, "description" | "scenarios" | "why" | "lessons" | "lesson">,
 ) => string;
 
-/** Loads the page's scripts and styles on demand, and returns the renderer. */
 export async function loadPageRenderer(): Promise<PageRenderer> {
   const [files, { gzipSync }] = await Promise.all([import("./html-page-assets.ts"), import("node:zlib")]);
   const pack = (text: string) => gzipSync(text).toString("base64");

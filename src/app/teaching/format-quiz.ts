@@ -39,8 +39,8 @@ export interface QuizDocument {
   readonly language: Language;
   readonly questions: readonly QuestionDocument[];
   /**
-   * A free-text question: which change to the scenario makes `server` the leader? `example` is the smallest change that
-   * works.
+   * A free-text question that asks how to change the scenario so that `server` wins. `example` is the smallest such
+   * change.
    */
   readonly open?: { readonly question: string; readonly server: number; readonly example: string };
 }
@@ -66,8 +66,8 @@ export class QuizFormatter {
   }
 
   /**
-   * Renders the feedback for a quiz answer. In a random quiz (`isRandom`), a wrong answer also gets the `explain`
-   * command for that election.
+   * Renders the feedback on the user's answer. After a wrong answer in a random quiz, it also suggests an `explain`
+   * command.
    */
   feedback(question: QuizQuestion, key: string | undefined, isRandom: boolean): Block[] {
     const { election } = question;
@@ -92,7 +92,6 @@ export class QuizFormatter {
     return renderMarkedAnswers(questions, given, this.#words);
   }
 
-  /** Formats the quiz as JSON. `given` is undefined if the user supplied no answers. */
   json(questions: readonly QuizQuestion[], open: WhatIfQuestion | undefined, given: GivenAnswers | undefined): string {
     const data: QuizDocument = {
       ...{ type: "quiz", version: 1, language: this.language },

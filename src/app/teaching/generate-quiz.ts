@@ -19,14 +19,14 @@ import { generateRandomElection } from "./random-quiz-scenario.ts";
 
 export type { RenderedQuestion };
 
-/** A quiz question. `election` holds the arguments for `simulate` that reproduce the election, if that is possible. */
+/** A quiz question. `election` holds the arguments with which `simulate` shows the election, if possible. */
 export interface QuizQuestion extends RenderedQuestion {
   readonly election: readonly string[] | undefined;
 }
 
 interface QuestionFilter {
   readonly kinds?: readonly Question["kind"][];
-  /** Keep only the questions that offer this common mistake as a wrong answer. */
+  /** Selects the questions that test this common misunderstanding: one of their wrong answers is based on it. */
   readonly mistake?: Mistake | undefined;
   /** Counts of the questions asked so far. They help the quiz to avoid repeating itself. */
   readonly asked?: QuestionCounts;
@@ -82,7 +82,7 @@ export async function* generateRandomQuiz(
 ): AsyncGenerator<QuizQuestion> {
   const asked: QuestionCounts = new Map();
   for (let number = 0; ; number++) {
-    // The large multiplier keeps the quizzes for seeds 1 and 2 from having almost the same elections.
+    // Use a large multiplier. With just `seed + number`, the quizzes for seeds 1 and 2 would be almost the same.
     const flags = generateRandomElection((seed + number * 0x9e3779b1) >>> 0);
     const quiz = await createQuiz(
       { kind: "cluster", cluster: normalize(applyFlags(undefined, flags)) },

@@ -58,7 +58,10 @@ export async function buildLesson(number: number, format: "table" | "markdown", 
   return { number, id, title, lines, shows, electionTable, more, questions };
 }
 
-/** Reorders a question's choices so that the correct answer gets the given letter, if that letter exists. */
+/**
+ * Reorders a question's choices so that the correct one is at `letter`, such as "b". Does nothing if there is no such
+ * letter.
+ */
 function placeAnswer(question: QuizQuestion, letter: string | undefined): QuizQuestion {
   const { choices, answer } = question;
   const position = choices.findIndex(({ key }) => key === letter);
@@ -73,7 +76,6 @@ function placeAnswer(question: QuizQuestion, letter: string | undefined): QuizQu
   };
 }
 
-/** Returns the heading and text that precede a lesson's election table. */
 export function buildLessonBlocks({ number, lines }: Lesson, language: Language): Block[] {
   return [
     { kind: "title", text: loadLessonMessages(language).headings[number - 1] ?? "" },

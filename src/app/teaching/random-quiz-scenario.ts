@@ -20,7 +20,8 @@ export function generateRandomElection(seed: number): ScenarioFlags {
       .sort((a, b) => a.at - b.at)
       .map(({ sid }) => sid);
   const hasEpochs = next() < 0.2;
-  // If the epochs differ, each vote also shows its epoch. Only four such votes fit on a terminal line.
+  // Use at most four servers if the epochs differ. Votes are then printed with their epoch, and five would not fit on a
+  // line.
   const count = hasEpochs ? pickOne([3, 4]) : pickOne([3, 4, 5, 5, 5]);
   const sids = Array.from({ length: count }, (_, at) => at + 1);
   const lowest = 5 + randomBelow(90);

@@ -45,11 +45,14 @@ export interface RulesDocument extends Partial<RulesData> {
     readonly id: string;
     readonly group?: MythEntry["group"];
   })[];
-  /** For each ensemble size that the user's question mentions: the quorum size, and how many servers may fail. */
+  /**
+   * The quorum size and the number of servers that may fail. There is one entry per ensemble size in the user's
+   * question.
+   */
   readonly counted?: readonly Counted[];
   /** True if nothing answers the question exactly, so the other fields hold the closest matches. */
   readonly nearest?: true;
-  /** Up to two more entries that match the user's question, with the better match first. */
+  /** Up to two other topics that match the user's question, best match first. */
   readonly related?: readonly RelatedEntry[];
   /** A tour of ZooKeeper's source code, method by method. */
   readonly source?: ReturnType<typeof buildSourceTourData>;

@@ -6,7 +6,10 @@ import { explain } from "../run/explain-trace.ts";
 /** A free-text quiz question: which change to the scenario makes server `sid` the leader? */
 export interface WhatIfQuestion {
   readonly sid: number;
-  /** Any server other than `sid`. The prompt uses it to show the syntax of an answer without revealing the solution. */
+  /**
+   * The sid used in the question's sample answer. It differs from `sid`, so that the sample does not reveal the
+   * solution.
+   */
   readonly other: number;
   /** The smallest change that makes `sid` the leader, in the syntax of `explain --what-if`. */
   readonly smallest: string;
@@ -22,15 +25,15 @@ export interface WhatIfAttempt {
 type Tools = Pick<ExplainTools, "style">;
 
 /**
- * The maximum number of servers to try for the question "which change makes this server win?". Each try needs about ten
+ * How many losing servers are tried for the question "which change makes this server win?". Each try needs about ten
  * simulations.
  */
 const maxRivals = 3;
 const maxServers = 50;
 
 /**
- * Creates a question that asks which change to the scenario makes a losing server the leader. Picks the highest sid
- * that can win with a single change. Returns undefined if no such server is found.
+ * Creates the question "which change makes this server win?" for a server that lost. Tries the highest sids first.
+ * Returns undefined if none can win after a single change.
  */
 export async function createWhatIfQuestion(
   cluster: Cluster,

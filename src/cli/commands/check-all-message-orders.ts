@@ -74,8 +74,8 @@ async function run(
   if (counterexample && options.property) {
     throw new InputError([{ path: "--property", fault: ["goesNotWith", "--counterexample"] }]);
   }
-  // `--walks` tries random message orders. `--seed` then affects only those orders, so that every seed starts from the
-  // same cluster state.
+  // With `--walks`, `--seed` chooses the random message orders. Do not pass it to the scenario too, or each seed would
+  // start from a different state.
   const { seed, ...unseeded } = toScenarioFlags(options);
   const flags = walks === undefined ? toScenarioFlags(options) : unseeded;
   const settings = parseSettings(options, walks === undefined ? undefined : seed);
@@ -134,8 +134,8 @@ function checkWithProgress(
 }
 
 /**
- * Prints the trace of a run that breaks the rule chosen with `--counterexample`. If no such run was found, prints a
- * summary of the search to standard error.
+ * Prints a run that violates the property named in `--counterexample`, as a trace. If none was found, says so on
+ * standard error.
  */
 async function printCounterexample(result: CheckResult, options: CheckOptions, context: CommandContext): Promise<void> {
   const { io, language } = context;

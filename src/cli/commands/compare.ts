@@ -23,7 +23,6 @@ import type { CommandDefinition } from "./command-interface.ts";
 const formats = ["table", "markdown", "csv", "json"] as const;
 
 interface CompareOptions extends Pick<ProtocolOptions, "set">, ScenarioOptions, TextOptions<(typeof formats)[number]> {
-  /** The protocols from `--protocols`, without duplicates. Default: every protocol that can run the scenario. */
   protocols?: string[];
   runs?: number;
 }

@@ -33,7 +33,7 @@ export async function renderExplanationPage(
   const why: Record<string, string> = {};
   let met = true;
   for (const language of languages) {
-    // The loop reads the input once per language. A trace can be read only once, so use the lines saved in `numberedLines`.
+    // A trace can be read only once, but each language needs it. So pass a new stream of the saved lines.
     const from: Source = source.kind === "cluster" ? source : { ...source, lines: once(numberedLines) };
     const own = await explain(
       from,

@@ -15,7 +15,7 @@ export function helpCommand(program: Command, io: Io): Command {
     .argument("[command]")
     .addOption(langOption())
     .action((asked: string | undefined, { lang }: { lang?: Language }) => {
-      // Accept "cluster" as a name for the "scenario" help topic, because `zk-elect schema` uses that name.
+      // `help cluster` means `help scenario`, because `zk-elect schema` calls the scenario format "cluster".
       const name = asked === "cluster" ? "scenario" : asked;
       const topics: Readonly<Record<string, string>> = helpTopicsOf(resolveLanguage(lang, io.env));
       const named = program.commands.find((command) => command.name() === name);

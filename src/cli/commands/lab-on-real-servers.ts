@@ -125,18 +125,18 @@ async function printRun(plan: Plan, labRun: LabRun, options: LabOptions, context
   const intro = hasOnlySetupElection && verdict.kind === "agreement" ? `${messages.onlyPrelude}\n` : "";
   const report = intro + formatVerdict(verdict, formatDivergences(tally, language, undefined), messages);
   const isTable = options.format === "table";
-  // The report goes to standard error, so that standard output has only the trace. `--quiet` hides it if the real
-  // servers matched the simulation.
+  // Print the report on standard error, so that standard output has only the trace. `--quiet` hides the report only if
+  // the real servers matched the simulation.
   if (!isTable) (verdict.kind === "agreement" ? io.notes : io.stderr).write(report);
-  // If the real servers contradict the simulation, say so on standard error too. The report below the table is easy to
-  // miss with `| head` or `--output`.
+  // If the real servers contradict the simulation, also warn on standard error. With `| head` or `--output`, the user
+  // may not see the end of the output.
   else if (verdict.kind === "contradiction" && !(io.stdout.isTTY && isStdout(options.output))) {
     notices.printError(messages.contradiction);
   }
   await writeOutput(io, options.output, async (output) => {
     const printer = await createTracePrinter(await loadProtocol(), options, output, context);
-    // Omit the table if it would show only the setup election, which creates the scenario's initial leader. That
-    // election uses different zxids than the scenario.
+    // Omit the table if the only election was the one that set up the initial leader. That election does not use the
+    // scenario's zxids.
     const isOmitted = isTable && intro !== "";
     if (!isOmitted) for (const line of lines) printer.line(line);
     if (isTable) output.write(isOmitted ? report : `\n${report}`);

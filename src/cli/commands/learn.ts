@@ -34,11 +34,6 @@ export const learnCommand: CommandDefinition<string | undefined, Options> = {
   run,
 };
 
-/**
- * Parses the argument of `zk-elect learn N`.
- *
- * @throws InputError if it is not the number of a lesson
- */
 function parseLessonNumber(text: string): number {
   const number = /^\d{1,3}$/.test(text) ? Number(text) : 0;
   if (number >= 1 && number <= lessonIds.length) return number;

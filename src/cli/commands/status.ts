@@ -55,8 +55,8 @@ function parseTimeout(text: string): number {
 }
 
 /**
- * Parses the optional value of `--watch`, an interval in seconds. In `--watch zk1:2181`, the value is really a server
- * address, so it is returned in `servers`.
+ * Parses the optional interval after `--watch`, in seconds. In `--watch zk1:2181`, a server address takes the
+ * interval's place, and is returned in `servers`.
  */
 function parseWatch(value: string | true): { readonly intervalMs: number; readonly servers: readonly string[] } {
   if (value === true) return { intervalMs: 1000, servers: [] };
@@ -99,8 +99,8 @@ async function printScenario(
     io.stderr.write(`zk-elect: ${statusMessagesOf(language).yaml.impossible}\n`);
     return verdict === "problems" ? exitCode.negative : exitCode.undecided;
   }
-  // Print the warnings to standard error too. They are comments in the YAML, but the user will not see those if the
-  // output is piped.
+  // The YAML has these warnings as comments. Print them on standard error too, in case the YAML is piped to another
+  // command.
   for (const caveat of scenario.caveats) io.notes.write(`zk-elect: ${caveat}\n`);
   await writeOutput(io, options.output, (output) => output.write(scenario.yaml));
   return verdictCode[verdict];

@@ -32,7 +32,6 @@ interface TraceOptions extends Omit<TraceOutputOptions, "format"> {
    * `--replay`.
    */
   format: Format | "document";
-  /** Whether the user chose the format explicitly. */
   isFormatExplicit: boolean;
   list?: true;
   all?: true;
@@ -71,8 +70,8 @@ async function run(
   const { io } = context;
   if (args.length === 0 && !io.stdinIsPiped) throw new InputError([{ fault: ["noLogs"] }]);
   const isFormatExplicit = command.getOptionValueSource("format") !== "default";
-  // On a terminal, the default output is the election table. For piped input it is NDJSON, because the input may never
-  // end.
+  // Default to the election table if log files are read and the output is a terminal. Piped logs may never end, so they
+  // default to NDJSON.
   const showsTable =
     !isFormatExplicit && io.stdout.isTTY && isStdout(options.output) && args.length > 0 && !args.includes("-");
   const format = showsTable ? "table" : options.format;
@@ -194,15 +193,15 @@ async function printElectionList(job: PrintJob, { io, language }: CommandContext
     output.flush();
   });
   const isNone = tally.elections.length === 0;
-  // Plain text was already printed row by row, so print the other formats here. An empty text list gets no headings,
-  // because scripts may count its lines.
+  // Print the whole list, unless it was already printed row by row as text. An empty text list prints nothing, not even
+  // headings, because scripts may count lines.
   if (printed === 0 && (format || !isNone)) output.write(formatElections(tally, language, format, width));
   notices.end();
   if (isNone) notices.note(notices.messages.noElection);
   return exitCode.done;
 }
 
-/** Checks the logged votes against the election algorithm. */
+/** Implements `--replay`: prints where the logged votes disagree with the election algorithm. */
 async function printReplay(job: PrintJob, { language }: CommandContext): Promise<number> {
   const { options, output, notices } = job;
   const tally = await tallySelected(job);

@@ -69,7 +69,7 @@ function programName(script: string): string {
   return /\.[cm]?js$/.test(name) ? `node ${path.relative("", script)}` : "zk-elect";
 }
 
-/** Returns whether a file descriptor is closed or is /dev/null, as is common under services and schedulers. */
+/** Returns whether a file descriptor is closed or is /dev/null. Both are common under systemd or cron. */
 function isClosedOrNull(fd: number): boolean {
   try {
     return fs.fstatSync(fd).rdev === nullDevice() && nullDevice() !== undefined;
@@ -144,7 +144,7 @@ function isRegular(file: string): boolean {
 const maxNameBytes = 255;
 
 function find(file: string): "file" | "directory" | undefined {
-  // The "file name" may really be a long scenario typed as an argument. `stat` would throw for such a long name.
+  // The argument may be a whole scenario typed as text. `stat` would throw for a file name of that length.
   if (/\s/.test(file) && file.split(/[\\/]/).some((name) => Buffer.byteLength(name) > maxNameBytes)) return undefined;
   const found = fs.statSync(file, { throwIfNoEntry: false });
   if (!found) return undefined;
@@ -152,8 +152,10 @@ function find(file: string): "file" | "directory" | undefined {
 }
 
 /**
- * Creates a writer for standard output or standard error. `stream` is called only for a terminal, because accessing
- * Node's stream makes a pipe non-blocking. Some containers report a terminal width of 0, which counts as unknown.
+ * Creates a writer for standard output or standard error. A terminal width of 0, as in some containers, counts as
+ * unknown.
+ *
+ * @param stream called only for a terminal, because merely accessing `process.stdout` makes a pipe non-blocking
  */
 function createSink(fd: 1 | 2, stream: () => NodeJS.WriteStream): Sink {
   const isTTY = isTerminal(fd);
@@ -167,7 +169,7 @@ function createStdout(): Terminal {
 
 /**
  * Shows text in the user's pager: ZK_ELECT_PAGER, or else PAGER, or else `less`. Returns false if the pager cannot be
- * started or is disabled (empty, `cat`, or TERM=dumb).
+ * started, or if the user has turned paging off.
  */
 async function page(text: string): Promise<boolean> {
   const { env } = process;
@@ -178,7 +180,7 @@ async function page(text: string): Promise<boolean> {
     shell: true,
     input: text,
     stdio: ["pipe", "inherit", "inherit"],
-    // Set defaults for the pager. zk-elect's output is always UTF-8, regardless of the locale.
+    // Default options for the pagers `less` and `lv`. zk-elect's output is UTF-8 in every locale.
     env: { LESS: "FRX", LV: "-c", LESSCHARSET: "utf-8", ...env },
   });
   // The shell exits with 127 if the pager is not found, and with 126 if it is not executable.

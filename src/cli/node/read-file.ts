@@ -7,12 +7,15 @@ const firstChunkBytes = 1 << 20;
 const chunkBytes = 1 << 18;
 /** After this many chunks, reading pauses briefly so that Node can handle signals such as Ctrl-C. */
 const chunksPerTick = 32;
-/** The number of chunks read from all files together, so that reading many short files also pauses for signals. */
+/**
+ * The number of chunks read so far. It counts across files, so that Ctrl-C also works while many short files are read.
+ */
 let chunksRead = 0;
 
 /**
- * Yields a file's bytes in one reused buffer. Data appended after opening is not read. Regular files are read
- * synchronously, which is faster. Pipes are read asynchronously, because they can block for a long time.
+ * Yields a file's bytes in chunks. Each chunk overwrites the previous one. Data appended after opening is not read.
+ *
+ * A regular file is read synchronously, for speed. A pipe is read asynchronously, because it can block for a long time.
  */
 export async function* readFileBytes(file: string): AsyncGenerator<Uint8Array> {
   const found = fs.statSync(file);
@@ -40,7 +43,7 @@ export async function* readFileBytes(file: string): AsyncGenerator<Uint8Array> {
 /** Chunk size for reading a byte range. It is small because many ranges may be read concurrently. */
 const rangeChunkBytes = 1 << 17;
 
-/** Yields a byte range of a regular file, in one reused buffer. `to` is exclusive. */
+/** Yields the bytes from offset `from` up to, but not including, `to`. Each chunk overwrites the previous one. */
 export async function* readFileRange(file: string, from: number, to: number): AsyncGenerator<Uint8Array> {
   if (to <= from) return;
   const opened = await fs.promises.open(file);

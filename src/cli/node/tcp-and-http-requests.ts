@@ -3,10 +3,7 @@ import { connect, isIP, type Socket } from "node:net";
 import type { SecureContext } from "node:tls";
 import type { ClientOptions, Network, Reply, Request, Send } from "../../ensemble-status/network-client-interface.ts";
 
-/**
- * The maximum size of a server's response, in bytes. Even `mntr` returns only about 20 KB, or more with many top-level
- * znodes.
- */
+/** The maximum size of a server's response, in bytes. A large real response (`mntr`) is typically about 20 KB. */
 export const maxResponseBytes = 1 << 20;
 
 export const nodeNetwork: Network = {
@@ -95,8 +92,7 @@ class Exchange {
   fail(error: unknown): void {
     const code = errorCodeOf(error);
     if (this.#phase === "connecting") this.finish({ failure: "connect", code });
-    // A TLS error can also come after the handshake: with TLS 1.3, that is when the server rejects a client
-    // certificate.
+    // TLS errors can also occur after the handshake. For example, TLS 1.3 rejects a client certificate only then.
     else if (this.#phase === "handshake" || code.startsWith("ERR_SSL_")) this.finish({ failure: "tls", code });
     // The codes of Node's HTTP parser start with HPE.
     else if (code.startsWith("HPE_")) this.finish({ failure: "malformed" });

@@ -35,8 +35,8 @@ export async function* limitHeapGrowth(chunks: AsyncIterable<Uint8Array>): Async
 
 function collectSooner({ setFlagsFromString }: V8): void {
   setFlagsFromString("--heap-growing-percent=30");
-  // V8 sees that the first log records live long, and assumes that later ones will too (pretenuring). That wastes
-  // memory, so turn it off.
+  // Turn off pretenuring, where V8 guesses which objects will live long. It guesses wrong for log records, which wastes
+  // memory.
   setFlagsFromString("--no-allocation-site-pretenuring");
 }
 

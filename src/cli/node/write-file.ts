@@ -3,7 +3,7 @@ import * as fs from "node:fs";
 import * as path from "node:path";
 import { ClosedPipeError, type OutputFile } from "../../app/files/io-interface.ts";
 
-/** Writes a whole string synchronously, so that a closed pipe or a full disk throws at the call site. */
+/** Writes a whole string synchronously, so that the caller can catch errors such as a closed pipe or a full disk. */
 export function writeAll(fd: number, text: string): void {
   const bytes = Buffer.from(text);
   for (let at = 0; at < bytes.length; ) {
@@ -26,7 +26,10 @@ export function createOutputFile(file: string): OutputFile {
   return found && !found.isFile() ? createDirect(file) : createAtomic(resolveSymlink(file), found?.mode);
 }
 
-/** Follows symbolic links, even dangling ones, so that writing replaces the target and keeps the link. */
+/**
+ * Returns the file that a symbolic link points to, even if that file does not exist yet. Writing there keeps the link
+ * intact.
+ */
 function resolveSymlink(file: string): string {
   const isLink = fs.lstatSync(file, { throwIfNoEntry: false })?.isSymbolicLink();
   return isLink ? resolveSymlink(path.resolve(path.dirname(file), fs.readlinkSync(file))) : file;
@@ -38,8 +41,8 @@ function createDirect(file: string): OutputFile {
 }
 
 /**
- * Creates an output file that replaces `target` atomically on commit. The temporary file is unlinked as soon as it is
- * open, so a killed process leaves nothing behind.
+ * Creates an output file that replaces `target` atomically on `commit`. Until then, the data is in a deleted but still
+ * open file, so a killed process leaves nothing behind.
  *
  * @param mode the permissions of the existing file, if there is one
  */

@@ -18,7 +18,7 @@ export function langOption(): Option {
     // Also accept a locale name such as zh_CN.UTF-8.
     const language = parseLanguageName(normalizeLanguageName(text));
     if (language) return language;
-    // For a two-letter code, list all languages. A "did you mean" suggestion would be arbitrary, because all such codes
+    // For an unknown two-letter code, list all languages. "Did you mean …?" would not help, because any two such codes
     // look similar.
     const isShort = text.length <= 2;
     const fault: ErrorCode = isShort

@@ -28,7 +28,7 @@ export function resolveFormatName<T extends string>(typed: string, known: readon
   return meant.flatMap((one) => known.find((each) => each === one) ?? [])[0];
 }
 
-/** Users of kubectl may type `-o yaml` to choose a format. Here `-o` names a file, so these words are rejected. */
+/** Format names that kubectl users may pass to `-o`. In zk-elect, `-o` names a file, so these names are rejected. */
 const foreignFormats: readonly string[] = ["yaml", "wide"];
 
 /** Extensions of image and document formats that zk-elect cannot write. */

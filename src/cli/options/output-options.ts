@@ -71,10 +71,10 @@ export interface TextOptions<Format extends string> {
 }
 
 /**
- * Adds the `TextOptions` to a command. If both `--json` and `--format` are given, the last one wins. If `formats` lacks
- * `document`, then `--format document` means `json`.
+ * Adds options such as `--format` and `--output` to a command that prints a report. If both `--json` and `--format` are
+ * given, the last one wins.
  *
- * @param formats the supported formats; the first is the default
+ * @param formats the supported formats, default first. Unless it is listed, `--format document` means `json`.
  */
 export function addTextOptions(command: Command, formats: readonly [string, ...string[]]): Command {
   const all = [...new Set([...formats, "document"])];
@@ -143,8 +143,8 @@ export function parseSids(text: string): number[] {
 const pipeWidth = 80;
 
 /**
- * Returns the output style: language, width, symbols and colour. The width and symbols adapt to a terminal, and are
- * fixed for a pipe or a file.
+ * Returns the output style: language, width, symbols and colour. A terminal gets its own width, and a pipe or a file
+ * gets 80 columns.
  */
 export function resolveStyle(
   options: Pick<TraceOutputOptions, "ascii" | "color" | "output">,

@@ -21,8 +21,8 @@ const singleUseFlags = {
 type SingleUseFlag = keyof typeof singleUseFlags;
 
 /**
- * The scenario flags as Commander parses them. Even a flag such as `--servers` holds an array, so that giving it twice
- * can be reported. `steps` holds flags such as `--fail`, in command-line order.
+ * The scenario flags, as parsed by Commander. Every value is an array, so that a repeated flag can be detected. `steps`
+ * lists the flags that add a scenario step, such as `--fail`, in the order typed.
  */
 export type ScenarioOptions = { readonly [Flag in SingleUseFlag]?: readonly string[] } & {
   readonly steps?: readonly StepFlag[];

@@ -4,7 +4,6 @@ import type { Zone } from "../../logs/time/time-zone.ts";
 import { offsetOf } from "../../logs/time/time-zone.ts";
 import { optionValueError } from "./output-options.ts";
 
-/** Parses the value of `--since` or `--until`. Returns undefined if the option was not given. */
 export function parseTimeOption(option: string, text: string | undefined, zone: Zone = 0): TimeArgument | undefined {
   if (text === undefined) return undefined;
   const moment = parseTimeArgument(text, zone);

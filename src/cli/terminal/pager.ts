@@ -16,7 +16,7 @@ export class Screen {
   readonly #typed: AsyncIterator<string>;
   /** The number of lines printed since the user last typed. */
   #used = 0;
-  /** The height of the last prompt together with the text above it, in lines. `erase` removes this many lines. */
+  /** The number of lines that `erase` removes: the last prompt and the text printed before it. */
   #previous = 0;
   #hasQuit = false;
 

@@ -32,7 +32,7 @@ export function protectInputs(io: Io): Io {
       const made = io.create(file);
       const commit = () => {
         try {
-          // Check again, because the program may have read this file as an input since the output was opened.
+          // Check again before saving. The program may have read this file as an input in the meantime.
           check(file);
         } catch (error) {
           made.discard();

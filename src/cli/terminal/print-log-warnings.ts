@@ -17,14 +17,12 @@ import { ProgressLine } from "./progress-indicator.ts";
 /** The maximum number of log files for which the same warning is printed. Further files are only counted. */
 const maxFilesPerWarning = 10;
 
-/** Extends a command's context so that it can print progress and warnings while logs are read. */
 export function withLogNotices(context: CommandContext): CommandContext & LogContext {
   return { ...context, createLogListener: () => new LogNotices(context) };
 }
 
 /**
- * Formats the message that the logs have no election because the servers ran standalone. `records` are the log lines
- * that show standalone mode.
+ * Formats the message "no election, because the servers ran standalone". `records` are the log lines that show this.
  */
 export function formatStandaloneNotice(records: NoElection["standalone"], language: Language): string {
   const [first] = records;

@@ -35,8 +35,8 @@ export async function stepThroughTable(text: string, language: Language, io: Io)
 }
 
 /**
- * Renders the first `shown` rows of the election table. To fit the screen, it drops the legend, and then rows from the
- * top.
+ * Renders the first `shown` rows of the election table. If the screen is too small, the legend is left out first, and
+ * then the oldest rows.
  */
 function renderFrame({ legend, columnHeadings, rows }: TableParts, shown: number, screen: Screen): string {
   // Keep one line free, because pressing Enter adds a line. Otherwise the top of the table would scroll away and could

@@ -8,7 +8,6 @@ import type { Language } from "../../locales/languages.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
 import { shortZxid } from "../../zxid.ts";
 
-/** Formats an error as its location (such as a file and line), followed by its message. */
 export function formatLocatedError({ fault, ...place }: LocatedError, language: Language): string {
   return formatProblem({ ...place, message: formatErrorCode(fault, errorMessagesOf(language)) });
 }

@@ -19,10 +19,7 @@ import type { CommandContext } from "./command-io-and-language.ts";
 /** The facts about an election's result that are needed to suggest a command such as `explain --why-not 4`. */
 export interface ElectionEnding {
   readonly leader: number | null;
-  /**
-   * The highest sid among the running voters, if that server lost the election. Many users expect the highest sid to
-   * win.
-   */
+  /** The running voter with the highest sid, if it lost the election. Many users expect it to win. */
   readonly rival: number | undefined;
   /** The highest sid among the voters that are down. */
   readonly absent: number | undefined;
@@ -60,10 +57,7 @@ interface Shown {
   readonly isZooKeeper: boolean;
   /** Whether the output already shows every message. */
   readonly messages: boolean;
-  /**
-   * The cluster, if the user ran `simulate` without arguments. One suggestion then shows how to build that cluster with
-   * flags.
-   */
+  /** The default example's cluster, if the user gave no arguments. A suggestion shows how to build it with flags. */
   readonly fromFlags: Cluster | undefined;
 }
 
@@ -84,10 +78,10 @@ export function printSimulateHints(
 }
 
 /**
- * Prints suggested follow-up commands, such as `--why-not`, below the output of `explain`.
+ * Suggests commands to try next, such as `explain --why-not 4`, below the output of `explain`.
  *
  * @param ending the election's result, or undefined if the input cannot be simulated again
- * @param shown the command that draws the election, and whether `--full` was given
+ * @param shown `picture` is the command that prints the election table, and `full` is the `--full` option
  */
 export function printExplainHints(
   typed: CopiedArguments,

@@ -15,7 +15,6 @@ interface Target {
   write(text: string): unknown;
 }
 
-/** Takes a trace line by line and prints it in the format that was asked for. */
 export interface TracePrinter {
   line(line: AnyLine): void;
 }
@@ -72,7 +71,7 @@ export async function createPagePrinter(
   };
 }
 
-/** Rejects the options that work only for text tables, such as `--messages`. Called for picture formats. */
+/** Throws if an option for text tables, such as `--messages`, is combined with a format such as SVG or HTML. */
 function rejectTableOptions(format: string, { messages, rounds, server, phases }: Partial<TraceOutputOptions>): void {
   const others = { "--messages": messages, "--rounds": rounds, "--server": server, "--phases": phases };
   const given = Object.entries(others).filter(([, value]) => value !== undefined);
@@ -90,7 +89,7 @@ function jsonPrinter(output: Target): TracePrinter {
   };
 }
 
-/** Returns exit code 1 if the scenario has an expectation that failed, otherwise 0. */
+/** Returns exit code 1 if the result does not match the scenario's `expect` field, and otherwise 0. */
 export function expectationExitCode(result: AnyResult): number {
   return result.expect === "failed" ? exitCode.negative : exitCode.done;
 }

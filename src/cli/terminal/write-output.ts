@@ -14,7 +14,10 @@ export class Output {
   readonly #file: OutputFile | undefined;
   readonly #name: string | undefined;
   #buffer = "";
-  /** The terminal for the pager. Undefined if paging is off or some output has already been written. */
+  /**
+   * The terminal on which long output is shown in a pager. Undefined if paging is off, or if output has already
+   * started.
+   */
   #terminal: Terminal | undefined;
 
   /**

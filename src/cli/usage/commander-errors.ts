@@ -13,8 +13,8 @@ interface MessageParts {
 }
 
 /**
- * Converts Commander's errors to ours, keyed by Commander's error code. The details are parsed from the message,
- * because Commander does not expose them otherwise.
+ * Maps each of Commander's error codes to a zk-elect error. `pattern` extracts details such as the option's name, which
+ * Commander gives only in its message.
  */
 const errors: Record<string, { pattern: RegExp; fault: (named: MessageParts) => ErrorCode }> = {
   "commander.unknownOption": {

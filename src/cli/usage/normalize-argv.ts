@@ -2,7 +2,7 @@
 import type { Command } from "commander";
 import type { Io } from "../../app/files/io-interface.ts";
 
-/** Matches the typographic dashes that editors and chat tools substitute for `--`. */
+/** Matches a long dash such as `—`, which editors and chat tools often put in place of `--`. */
 const typographicDashes = /^(?:[\u2013\u2014\uff0d]{1,2}|\u2014-|-\u2014)(?=[a-z])/;
 
 const quietWords: readonly string[] = ["-q", "--quiet"];
@@ -16,8 +16,8 @@ function joinColorValues(words: readonly string[]): readonly string[] {
 }
 
 /**
- * Supports git's options `--color` and `--no-pager`. Returns the arguments and environment variables that replace
- * `word`.
+ * Translates the git-style options `--color` and `--no-pager` to other options or to environment variables. Example:
+ * `--color=never` becomes `--no-color`.
  */
 function translateGitStyleOption(word: string): { readonly words: readonly string[]; readonly env?: Io["env"] } {
   if (word === "--no-pager") return { words: [], env: { ZK_ELECT_PAGER: "" } };
@@ -63,9 +63,7 @@ export function moveCommandFirst(typed: readonly string[]): {
   return { argv: [command, ...argv.slice(0, length), ...rest], isQuiet, env };
 }
 
-/**
- * Groups of interchangeable option names. A command defines one name from a group, and the other names work as aliases.
- */
+/** Option names that users can mix up. For example, a command that has `--rounds` also accepts `--round`. */
 const synonyms: readonly (readonly string[])[] = [
   ["--round", "--rounds"],
   ["--protocol", "--protocols"],
@@ -95,7 +93,7 @@ export function resolveOptionAliases(argv: readonly string[], { commands }: Comm
     if (/^-[a-z]$/i.test(name) && value.length > 0) return [name, value.join("=")];
     if (value.length === 0 && name.startsWith("--") && formats.includes(name.slice(2)))
       return ["--format", name.slice(2)];
-    // Accept long options with a single dash, as in Java.
+    // Accept a long option with only one dash, such as `-servers`.
     if (/^-[a-z]{2}/.test(name) && isOwn(`-${name}`)) return `-${word}`;
     const other = synonyms.find((names) => names.includes(name))?.find(isOwn);
     if (other !== undefined) return [other, ...value].join("=");

@@ -18,7 +18,7 @@ export async function addCommandSuggestion(error: unknown, argv: readonly string
   const words = end === -1 ? argv : argv.slice(0, end);
   const withSuggestion = addSuggestion(error, argv, io);
   const isUnknown = error instanceof CommanderError && error.code === "commander.unknownCommand";
-  // Keep a "did you mean" suggestion if the user typed only one or two words. Longer input is probably a question.
+  // One or two unknown words are probably a typo, so prefer "did you mean". Three or more are probably a question.
   if (!isUnknown || (withSuggestion !== error && words.length < 3)) return withSuggestion;
   const command = await findCommandFor(words, io);
   if (!command) return withSuggestion;

@@ -13,8 +13,8 @@ const scenarioOptions = `servers zxid epoch observers leader down start fail res
 const outputOptions = "format json output lang ascii no-color";
 
 /**
- * The option names of each command, except `--help`. They are duplicated here because loading every command would slow
- * down error messages. A test checks that they match the commands.
+ * The options that commands accept, without `--help`. This list is a copy, so that suggestions need not load every
+ * command. A test checks it against the commands.
  */
 export const optionNamesByCommand: Readonly<Record<string, readonly string[]>> = Object.fromEntries(
   Object.entries({
@@ -58,7 +58,10 @@ function detectFileAsFormat({ faults }: InputError, argv: readonly string[], io:
   return file !== undefined && isFile(file, io) ? suggestFileArgument(file, argv) : undefined;
 }
 
-/** Patterns for the options that take a comma-separated list, and for one item of that list. */
+/**
+ * The options that take a comma-separated list. Each entry has a pattern for the option's name, and one for a list
+ * item.
+ */
 const listOptions: readonly (readonly [option: RegExp, value: RegExp])[] = [
   [
     /^--(?:servers?|zxid|epoch|observers|down|start|fail|restart|pause|resume|wipe|partition)$/,
@@ -67,7 +70,7 @@ const listOptions: readonly (readonly [option: RegExp, value: RegExp])[] = [
   [/^--(?:protocols?|answers)$/, /^[a-z][a-z-]*,?$/i],
 ];
 
-/** Detects list values separated by spaces, as in `--fail 3 5`, and suggests the joined form. */
+/** Detects a list typed with spaces, as in `--fail 3 5`, and suggests `--fail 3,5`. */
 function detectSeparatedValues(argv: readonly string[]): ErrorCode | undefined {
   for (const [at, option] of argv.entries()) {
     const [, itemPattern] = listOptions.find(([name]) => name.test(option)) ?? [];
@@ -81,7 +84,7 @@ function detectSeparatedValues(argv: readonly string[]): ErrorCode | undefined {
   return undefined;
 }
 
-/** Returns whether an error could be caused by list values that were separated by spaces. */
+/** Returns whether an error may come from a list typed with spaces, as in `--fail 3 5`. */
 function mayBeSeparatedValues({ faults: [first] }: InputError): boolean {
   return (
     /^(?:noScenarioNumber|tooManyArguments)$/.test(first?.fault[0] ?? "") ||
@@ -120,7 +123,7 @@ function suggestForUsageError(error: CommanderError, argv: readonly string[], io
   const field = Object.hasOwn(scenarioOnlyFields, long) ? scenarioOnlyFields[long] : undefined;
   if (field && optionNamesByCommand[name]?.includes("servers")) return ["fieldAsOption", quote(`--${long}`), ...field];
   if (owners.length > 0) return ["optionOf", quote(option), owners];
-  // Compute our own suggestion, because Commander's similarity measure counts the leading dashes.
+  // Do not use Commander's "did you mean". It counts the leading `--`, which makes unrelated options look similar.
   const fault = unknownNameErrorCode("option", long, optionNamesByCommand[name] ?? []);
   const near = fault[0] === "unknownNear" && option.startsWith("--") ? fault[3] : [];
   return near.length > 0
@@ -129,8 +132,8 @@ function suggestForUsageError(error: CommanderError, argv: readonly string[], io
 }
 
 /**
- * Scenario fields that users mistake for options, such as `--weight`. `example` is a built-in scenario that uses the
- * field.
+ * Scenario file fields that users try as options, such as `--weight`. Each comes with a built-in scenario that shows
+ * how to use it.
  */
 const scenarioOnlyFields: Readonly<Record<string, readonly [field: string, example: string]>> = {
   title: ["title", "late-joiner"],
