@@ -29,7 +29,6 @@ export function firstOfEpoch(zxid: bigint): bigint {
   return makeZxid(epochOf(zxid), 1);
 }
 
-/** Compares zxids for sorting in ascending order. */
 export function compareZxids(a: bigint, b: bigint): number {
   if (a === b) return 0;
   return a < b ? -1 : 1;

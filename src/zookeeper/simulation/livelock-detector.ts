@@ -3,10 +3,7 @@ import type { Node } from "./simulated-server.ts";
 
 /** How many times the cluster's state must repeat at equal intervals before it counts as a livelock. */
 const minRepeats = 3;
-/**
- * On a network with random latency or loss, a state must repeat this many times to count as a livelock. The number is
- * high because the cycle may still end by chance.
- */
+/** Repeats needed for a livelock if latency or loss is random. The number is high because luck can end a cycle. */
 const minRandomRepeats = 50;
 
 /** The state of all servers at one moment. */
@@ -19,9 +16,7 @@ interface ClusterSample {
 }
 
 interface EpochCounter {
-  /**
-   * Says which counters can be compared with each other. Example: "epoch 0" means the epochs in network partition 0.
-   */
+  /** The kind of counter and its network partition, such as "epoch 0". Only counters in the same group are compared. */
   readonly group: string;
   readonly value: number;
 }
@@ -36,22 +31,18 @@ interface Sighting {
 }
 
 /**
- * Detects a livelock: a simulation that would repeat the same elections forever. For example, a partly cut-off server
- * may choose a leader that cannot lead, time out, and choose it again. Real servers do the same.
+ * Detects a livelock: the same elections repeating forever. Example: a server with a broken link chooses a leader,
+ * times out, and chooses it again. Real servers do this too.
  *
- * Whenever a server abandons its leader, the detector compares all votes, states and remaining timeouts with earlier
- * ones. Epochs and logical clocks may have grown (see `haveGrownEvenly`). Vote resend timeouts are ignored, because they
- * keep doubling.
+ * Each time a server gives up on its leader, the detector checks whether the cluster has been in the same state before.
+ * Epochs may differ (see `haveGrownEvenly`). The timeout for resending votes is ignored, because it keeps doubling.
  */
 export class LivelockDetector {
   readonly #nodes: readonly Node[];
   /** Returns the time in ms until a server abandons its chosen leader, or Infinity if no timeout is pending. */
   readonly #timeUntilTimeout: (node: Node) => number;
   readonly #componentOf: ReadonlyMap<Node, number>;
-  /**
-   * How long the cluster's state must keep repeating to count as a livelock, in ms. Set only if the network has random
-   * latency or loss.
-   */
+  /** How long a cycle must last to count as a livelock, in ms. Set only if latency or loss is random. */
   readonly #minRandomMs: number | undefined;
   readonly #seen = new Map<string, Sighting>();
 
@@ -109,8 +100,8 @@ export class LivelockDetector {
 }
 
 /**
- * Checks whether logical clocks and epochs grew evenly and kept their order. Example: [1, 3, 4] may become [1, 5, 6],
- * but not [1, 5, 7] or [2, 3, 4].
+ * Checks whether two lists of epochs differ only as they would in a livelock: the highest values all grow by the same
+ * amount. Example: [1, 3, 4] may become [1, 5, 6], but not [1, 5, 7] or [2, 3, 4].
  */
 function haveGrownEvenly(before: readonly EpochCounter[], after: readonly EpochCounter[]): boolean {
   const scales = new Map<string, { growth: number; lowestGrown: number; highestUnchanged: number }>();
@@ -128,7 +119,7 @@ function haveGrownEvenly(before: readonly EpochCounter[], after: readonly EpochC
   return [...scales.values()].every(({ lowestGrown, highestUnchanged }) => highestUnchanged <= lowestGrown);
 }
 
-/** Numbers the groups of running servers that can reach each other, and returns each server's group number. */
+/** Maps each running server to the number of its network partition. Connected servers get the same number. */
 function findComponents(nodes: readonly Node[], connected: (a: Node, b: Node) => boolean): Map<Node, number> {
   const parts = new Map<Node, number>();
   const running = nodes.filter(({ fle, paused }) => fle && !paused);

@@ -5,7 +5,7 @@ import { createSeededRandom } from "../../simulation/seeded-random.ts";
 import { Channels } from "../../simulation/tcp-channel.ts";
 import type { Notification } from "../election/vote-notification.ts";
 
-/** A notification in flight, with all recipients that receive it at the same time. Servers are given by index. */
+/** A notification that is on its way to one or more servers. `from` and `to` are server indexes, not sids. */
 export interface Delivery {
   readonly from: number;
   readonly to: readonly number[];
@@ -22,14 +22,14 @@ interface Queued {
 }
 
 /**
- * Simulates the election connections as QuorumCnxManager manages them. Only the newest unsent notification is kept for
- * each destination. On reconnection, the last notification is resent if nothing is queued.
+ * Simulates the connections that carry votes (QuorumCnxManager). A server queues only its newest notification for each
+ * recipient. After reconnecting, it sends its last notification again.
  */
 export class Network {
   readonly #size: number;
   readonly #sids: readonly number[];
   readonly #channels: Channels<number>;
-  /** True if the network randomly drops votes, so an idle network does not mean that every vote arrived. */
+  /** True if the network drops some votes at random. */
   readonly lossy: boolean;
   readonly #up: boolean[];
   readonly #paused: boolean[];
@@ -37,7 +37,7 @@ export class Network {
   #links: Links | null;
   readonly #unsent: (Notification | undefined)[][] = [];
   readonly #lastSent: (Notification | undefined)[][] = [];
-  /** The notifications that each server is about to send, by server index. A broadcast is addressed to every voter. */
+  /** The notifications that each server is about to send, by server index. */
   readonly #queued: Queued[] = [];
   readonly #voters: readonly number[];
   readonly #isVoter: boolean[];
@@ -95,7 +95,7 @@ export class Network {
     }
   }
 
-  /** Disconnects a crashed server and drops its queued notifications and those in flight to and from it. */
+  /** Disconnects a crashed server. Its send queue is lost, and so are notifications travelling to or from it. */
   close(server: number): void {
     this.#up[server] = false;
     this.#paused[server] = false;
@@ -130,7 +130,7 @@ export class Network {
     this.#change(null, this.#links?.healed() ?? null);
   }
 
-  /** Drops the notifications in flight on the matching connections. */
+  /** Drops the notifications that are still travelling, if their sender and recipient satisfy `matches`. */
   #drop(matches: (from: number, to: number) => boolean): void {
     this.#inFlight.replace((delivery) => {
       const to = delivery.to.filter((server) => !matches(delivery.from, server));
@@ -222,9 +222,7 @@ export class Network {
     }
   }
 
-  /**
-   * Sends a notification to all other voters. Copies that arrive at the same time share one `Delivery` where possible.
-   */
+  /** Sends a notification to all other voters. Recipients with the same fixed latency share one `Delivery`. */
   #sendToVoters(
     now: number,
     from: number,

@@ -4,10 +4,11 @@ import type { TransactionLog } from "../zab/transaction-log.ts";
 import type { Node } from "./simulated-server.ts";
 
 /**
- * Converts a Zab effect into a trace event. Returns undefined for effects that are not reported here.
+ * Converts something that a leader or learner did, such as logging a write, into a trace event. Returns undefined for
+ * effects that this function does not report, such as sending a packet.
  *
  * @param leader the sid of the server's leader, or its own sid if it is the leader
- * @param reach the servers that receive a proposal before the next step, if the step restricts them
+ * @param reach if set, only these servers receive the write before the next scenario step
  */
 export function toZabEvent(
   t: number,

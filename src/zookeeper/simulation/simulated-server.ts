@@ -23,7 +23,7 @@ export interface Node {
   /** The server's Zab state if it was elected leader, or else null. At most one of `leader` and `learner` is set. */
   leader: LeaderState | null;
   learner: LearnerState | null;
-  /** The logical clock at process start: the configured value the first time, and 0 after a crash. */
+  /** The server's election epoch (logicalclock) when it starts: the scenario's value at first, and 0 after a crash. */
   startClock: number;
   paused: boolean;
   /** Notifications that arrived while the server was paused. */
@@ -35,7 +35,7 @@ export interface Node {
   /** The virtual time in ms at which the wait for a notification times out. Infinity if the server is not waiting. */
   pollUntil: number;
   /**
-   * The server's final vote in its last election. Unlike `fle.current`, it keeps its peerEpoch when a new epoch begins.
+   * The vote with which the server ended its last election. Unlike `fle.current`, it is not updated for a new epoch.
    */
   decided: { readonly vote: Vote; readonly electionEpoch: number } | null;
 }
@@ -90,7 +90,10 @@ export function killProcess(node: Node): void {
   node.pollUntil = Number.POSITIVE_INFINITY;
 }
 
-/** Returns a server's current vote, or its final vote if it is not LOOKING. If it has neither, the leader is null. */
+/**
+ * Returns the vote to show for a server: its current vote while LOOKING, or else its last election's final vote. If
+ * there is no such vote, `vote.leader` is null.
+ */
 export function reportedVote(node: Node): { vote: Vote; electionEpoch: number } {
   if (node.fle?.peerState === "LOOKING") return { vote: node.fle.proposal, electionEpoch: node.fle.logicalClock };
   if (node.decided) return node.decided;

@@ -18,7 +18,7 @@ import { LivelockDetector } from "./livelock-detector.ts";
 import { Network } from "./network-for-election-messages.ts";
 import { type Node, newNode, reportedVote, startProcess } from "./simulated-server.ts";
 
-/** Livelock detection starts after this many abandoned leaders per server, on average, in one scenario step. */
+/** How often each server may give up on a leader, on average, before the simulation starts checking for a livelock. */
 const electionsBeforeSampling = 1;
 
 /** The simulation's internals, exposed so that the `check` command can choose the order of messages and timeouts. */
@@ -28,7 +28,7 @@ export interface SimulationParts {
   readonly processes: ElectionRunner;
   readonly clock: Clock;
   readonly report: TraceReporter | undefined;
-  /** Performs the action of a step, without handling the events that it causes. */
+  /** Performs a scenario step's action, such as a crash, without simulating how the servers react. */
   act(action: Action): void;
 }
 
@@ -43,10 +43,7 @@ export class Simulation {
   readonly #clock: Clock = { now: 0 };
   readonly #processes: ElectionRunner;
   #ensembleNeedsUpdate = false;
-  /**
-   * True once a server has reached the point in its synchronization where the next scenario step crashes it. The
-   * current step then ends early.
-   */
+  /** True once a server is at the point where the next scenario step crashes it. That ends the current step. */
   #reachedCrashPoint = false;
   /** How many times servers have abandoned their chosen leader in the current scenario step. */
   #abandonedLeaders = 0;
@@ -115,17 +112,14 @@ export class Simulation {
     this.#setCrashPoint(next, undefined);
   }
 
-  /**
-   * Returns a scenario step as the trace should show it. If a crash was planned `at` a point that was never reached,
-   * omits `at`.
-   */
+  /** Returns a scenario step for the trace. Omits a crash's `at` point if the server never reached it. */
   #effectiveStep(step: Step): Step {
     const { action } = step;
     if (action.kind !== "fail" || this.#reachedCrashPoint) return step;
     return { ...step, action: { kind: "fail", sids: action.sids } };
   }
 
-  /** If the next scenario step crashes servers during synchronization, tells those servers where to stop. */
+  /** If the next scenario step crashes a server during synchronization, marks where that server must stop. */
   #setCrashPoint(next: Action | undefined, at: CrashPoint | undefined): void {
     if (next?.kind !== "fail") return;
     for (const sid of next.sids) this.#node(sid).failsAt = at ?? null;
@@ -165,8 +159,7 @@ export class Simulation {
       const current = { vote, electionEpoch: node.startClock, round: 1 };
       node.fle = initialServer(node.self, current);
       node.decided = current;
-      // The server is already running, so its next write goes into the current log file. A new file begins only after a
-      // snapshot.
+      // A server that is already running appends to its current log file, unless it has just taken a snapshot.
       const { log, snapshot } = node.history;
       node.history = { ...node.history, beginsFile: lastZxidOf(log) <= snapshot };
       this.#network.open(node.index);
@@ -185,8 +178,8 @@ export class Simulation {
   }
 
   /**
-   * Performs a scenario step's action, and releases the packets that the previous step held back. A crash or partition
-   * happens before the release, so it can destroy those packets.
+   * Starts a scenario step: performs its action, and releases the packets that an earlier `write` step delayed. A crash
+   * or partition comes first, so it can still destroy those packets.
    */
   #begin(action: Action): void {
     if (action.kind !== "write") {
@@ -197,7 +190,7 @@ export class Simulation {
     this.#ensemble.release();
     this.#runDueEvents();
     this.#act(action);
-    // Check the connections after a write, because a leader that has used up its epoch's zxids steps down.
+    // A write can use up the last zxid of the epoch. The leader then steps down, so check its connections.
     this.#ensembleNeedsUpdate = true;
   }
 
@@ -288,8 +281,8 @@ export class Simulation {
   }
 
   /**
-   * Suspends a server whose acceptedEpoch is higher than the leader's epoch. It would otherwise join and leave that
-   * leader forever. It resumes at the next step, or when another server starts an election.
+   * Pauses a server that would join and leave its leader forever, because its acceptedEpoch is too high. It resumes at
+   * the next scenario step, or when another server starts an election.
    */
   #suspend(node: Node): void {
     this.#suspended.add(node);
@@ -370,7 +363,9 @@ export class Simulation {
     this.#clock.now = Math.max(this.#clock.now, until);
   }
 
-  /** Advances virtual time until the servers would only resend their votes, or until a livelock is detected. */
+  /**
+   * Runs the simulation until nothing new can happen, or until it detects a livelock. Resent votes do not count as new.
+   */
   #settle(): void {
     let livelockDetector: LivelockDetector | undefined;
     let repeats: number | undefined;

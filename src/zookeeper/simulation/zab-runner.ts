@@ -31,13 +31,13 @@ const orders: Readonly<Record<Release, SyncOrder>> = {
 
 /** Callbacks through which leaders and learners use the ensemble's connections and report changes. */
 export interface ZabCallbacks {
-  /** Returns the leader's link to this learner, or undefined if it has been dropped. */
+  /** Returns the leader's connection to this learner, or undefined if it is closed. */
   linkTo(leader: Node, learner: number): Link | undefined;
-  /** Returns the learner's link to its leader. */
+  /** Returns the learner's connection to its leader. */
   linkFrom(learner: Node): Link | undefined;
   /** Disconnects a learner that has newer data than the leader. */
   refuse(leader: Node, learner: number): void;
-  /** Makes the server start a new election after the current input has been handled. */
+  /** Makes the server start a new election, once it has finished handling the current packet or write. */
   leave(node: Node, reason: StateReason): void;
   /** Stops a server that has reached the point where the scenario crashes it. */
   stops(node: Node): void;
@@ -45,7 +45,7 @@ export interface ZabCallbacks {
   serves(node: Node, epoch: number): void;
 }
 
-/** Runs Zab after an election: feeds inputs to the leader and learner state machines and performs their effects. */
+/** Simulates Zab after an election. It passes packets to leaders and learners, and sends their replies. */
 export class ZabRunner {
   readonly #verifier: QuorumVerifier;
   readonly #commitLogCount: number;
@@ -54,10 +54,7 @@ export class ZabRunner {
   readonly #links: QuorumNetwork;
   readonly #report: TraceReporter | undefined;
   readonly #callbacks: ZabCallbacks;
-  /**
-   * Each leader's commits that are not in the trace yet. They are held so that acknowledgements from the same ms are
-   * included.
-   */
+  /** Commits that are not in the trace yet, by leader. They are held back to include all ACKs of the same ms. */
   readonly #pendingCommits = new Map<Node, { count: number; zxid: bigint; servers: readonly number[] }>();
 
   constructor(
@@ -134,7 +131,7 @@ export class ZabRunner {
   /**
    * Sends `count` client writes to a serving leader.
    *
-   * @param reach the servers that receive them before the next step, if restricted; used only for the trace
+   * @param reach for the trace: if set, only these servers receive the writes before the next scenario step
    */
   write(leader: Node, count: number, reach: readonly number[] | undefined): void {
     if (leader.leader) this.#stepLeader(leader, leader.leader, { kind: "write", count }, reach);

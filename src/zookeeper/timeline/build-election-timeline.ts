@@ -29,7 +29,6 @@ export type ServerSituation = ServerActivity | { readonly kind: "unknown" };
 
 /** Two or more servers are LEADING at the same time, for 1 ms or longer. A paused server does not count. */
 export interface LeaderOverlap extends Span {
-  /** The sids of the simultaneous leaders, ascending. */
   readonly sids: readonly number[];
   /** How long there were several leaders, in ms. If there still are, the time is counted to the end of the trace. */
   readonly ms: number;
@@ -41,7 +40,7 @@ export interface LeaderOverlap extends Span {
 export interface OutageSummary {
   /** The outages that are over, in order. */
   readonly outages: readonly Outage[];
-  /** True if the trace ends during an outage, and no server is about to start serving clients. */
+  /** True if the trace ends during an outage and has no leader. */
   readonly isLost: boolean;
 }
 
@@ -64,7 +63,7 @@ export type Outcome =
 
 export class Timeline {
   readonly view: ZooKeeperView;
-  /** The number of trace events. As an event index, it means "after the last event". */
+  /** The number of trace events. Pass it as `moment` to ask about the end of the trace. */
   readonly end: number;
   #histories: ServerHistories | undefined;
   #unknown: readonly UnknownStretch[] | undefined;
@@ -165,7 +164,7 @@ export class Timeline {
       const moment = (began?.index ?? -1) + 1;
       const shown = leaderships.filter((one) => {
         const { kind } = this.serverAt(one.sid, moment);
-        // A leader that nobody hears from may have crashed. Count it only if its log later shows it leaving LEADING.
+        // A silent leader may have crashed. Count it only if its log later shows that it stopped LEADING.
         if (kind === "silent") return one.ended !== undefined;
         return kind === "leads" || kind === "elected";
       });
@@ -187,8 +186,8 @@ export class Timeline {
       if (silent) for (const { sid } of silent) tracker.silence(sid);
     });
     tracker.finish();
-    // Report "still no service" only if the trace's final `result` event says that there is no leader. The events alone
-    // can mislead: the trace may be truncated, or the leader's log may be missing.
+    // Also check the trace's final `result` event. The outage may only seem to continue, because the trace is cut short
+    // or the leader's log is missing.
     return { outages: tracker.outages, isLost: tracker.isInOutage && result?.leader === null };
   }
 

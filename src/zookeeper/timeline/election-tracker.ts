@@ -22,7 +22,7 @@ export interface WonElection {
   readonly reach: NetworkReach;
   /** The first votes of servers that started voting only after this election was decided, by sid. */
   readonly later: ReadonlyMap<number, EventAtLine<VoteEvent>>;
-  /** The event in which this leader became LEADING again without a new election, because others still followed it. */
+  /** Set if the leader became LEADING again without a new election, because its followers were still following it. */
   readonly returned?: EventAtLine<DecideEvent>;
 }
 
@@ -31,7 +31,7 @@ export interface NetworkReach {
   /** The sids on each side of the current network partition. Null if there is no partition. */
   readonly groups: readonly (readonly number[])[] | null;
   readonly partitioned: number;
-  /** The network links that are cut. `linksCut` is the trace line of the scenario step that last cut one, or 0. */
+  /** The network links that are currently cut. `linksCut` is the trace line of the last `cut` step, or 0. */
   readonly links: NetworkSplit;
   readonly linksCut: number;
   /** Maps each paused server's sid to the trace line of the scenario step that paused it. */
@@ -54,7 +54,7 @@ export class ElectionTracker {
   /** The election that each current leader won, by sid. */
   readonly #elections = new Map<number, Election>();
   readonly #former = new Map<number, Election>();
-  /** For each sid, the trace line from which that server's state is known. A real log may begin late. */
+  /** Maps each sid to the first trace line at which the server's state is known. A real log may begin late. */
   readonly #knownFrom = new Map<number, number>();
   #reach: NetworkReach;
   #result: EventAtLine<ResultEvent> | undefined;
@@ -153,9 +153,7 @@ export class ElectionTracker {
     for (const { later } of this.#elections.values()) if (!later.has(event.sid)) later.set(event.sid, { event, line });
   }
 
-  /**
-   * Records that a server chose a leader. For each election, the winner's own decision is preferred to a follower's.
-   */
+  /** Records that a server chose a leader. The leader's own `decide` event replaces one from a follower. */
   #decided(decide: EventAtLine<DecideEvent>): void {
     const { sid, leader, via, electionEpoch } = decide.event;
     this.#lastDecision = decide.line;
@@ -170,20 +168,19 @@ export class ElectionTracker {
     }
     const former = this.#former.get(leader);
     if (via === "quorum") this.#won(decide, true);
-    // The leader learned from its followers that it won, before its own finalizeWait ended. This election is already
-    // recorded, so only mark it as confirmed.
+    // The followers decided first and told the leader that it won. Their election is already recorded, so only confirm
+    // it.
     else if (known?.decide.event.electionEpoch === electionEpoch)
       this.#elections.set(leader, { ...known, certain: true });
     else if (former) this.#elections.set(leader, { ...former, returned: decide });
     else this.#won(decide, true);
   }
 
-  /** Checks whether a server is already LEADING, from an election other than `electionEpoch`. */
+  /** Checks whether a server is still LEADING from another election. `electionEpoch` identifies the current one. */
   #leadsSince(leader: number, electionEpoch: number): boolean {
     const { state, changed } = this.#standing(leader);
     if (state !== "LEADING" || this.header.source === "simulation") return state === "LEADING";
-    // In real logs, a follower may log its decision after the winner is already LEADING. Equal electionEpochs show that
-    // it is still the same election.
+    // In real logs, a follower's decision can appear after the winner is LEADING. So compare their electionEpochs.
     const server = this.header.cluster.servers.find(({ sid }) => sid === leader);
     return (changed?.event.electionEpoch ?? server?.electionEpoch) !== electionEpoch;
   }

@@ -38,15 +38,15 @@ export function isFollowedByQuorum({ header, standings }: ElectionTracker, leade
 }
 
 /**
- * Checks whether `leader` might have a quorum at the end of real logs. Servers whose leader is unknown are assumed to
- * follow `leader`.
+ * Checks whether `leader` might have a quorum when real logs end. A server whose leader is unknown counts as its
+ * follower.
  *
  * @param leader a sid, or null to ask whether any server might have a quorum
  */
 export function mayHaveQuorum(tracker: ElectionTracker, leader: number | null): boolean {
   const { header, standings } = tracker;
   if (header.source !== "log") return false;
-  // A leader that is missing from the member list must use a different configuration, in which it may have a quorum.
+  // A leader that is not in the member list uses another configuration. Assume that it has a quorum there.
   if (leader !== null && !header.cluster.servers.some(({ sid, member }) => sid === leader && member !== false))
     return true;
   const isUnknown = (sid: number) => tracker.isUnknownAt(sid, Number.POSITIVE_INFINITY);
@@ -54,8 +54,8 @@ export function mayHaveQuorum(tracker: ElectionTracker, leader: number | null): 
     leader === null ? isUnknown(sid) || standings.get(sid)?.state === "LEADING" : sid === leader;
   const possible = [...standings.values()].filter(({ sid, state, changed, decision }) => {
     if (isUnknown(sid) || mayLead(sid)) return true;
-    // In real logs, a crash is only inferred, so the follower may still be running. Count it if its leader is serving.
-    // A leader that had lost its quorum would have logged that.
+    // A follower that seems to have crashed may still be running. Count it if the leader is serving, because a leader
+    // stops serving when it loses its quorum.
     const isGone = changed?.event.reason === "crash" && changed.event.from === "FOLLOWING";
     if (isGone) return leader !== null && standings.get(leader)?.hasServed === true;
     const chosen = changed ? decision?.event.leader : header.cluster.leader;

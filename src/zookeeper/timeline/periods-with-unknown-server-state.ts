@@ -37,13 +37,13 @@ export function findUnknownStretches(view: ZooKeeperView): UnknownStretch[] {
       if (before === undefined && wasAlreadyRunning(event)) {
         stretches.push({ ...end, reason: "before-log", from: 0 });
       } else if (before !== undefined && before !== event.from) {
-        // Add 2, because index + 1 means "just after the server's last event", when its state is still known.
+        // The state is still known just after the server's last event (+ 1). It is unknown from one event later (+ 2).
         const from = (lastSeen.get(sid) ?? 0) + 2;
         if (from <= index) stretches.push({ ...end, reason: "gap", from });
       }
       states.set(sid, event.to);
     }
-    // Skip these event types, because some callers filter them out, and the result must not depend on that.
+    // Ignore `send`, `receive` and `timeout` events, so that the result is the same for a trace that omits them.
     if (event.type !== "send" && event.type !== "receive" && event.type !== "timeout") lastSeen.set(sid, index);
   });
   for (const server of header.cluster.servers) {
@@ -59,7 +59,7 @@ export function wasAlreadyRunning({ from, reason }: StateEvent): boolean {
   return from === "DOWN" && reason !== "start" && reason !== "restart";
 }
 
-/** Returns whether the header lists a server as DOWN only because no log shows its state. */
+/** Checks whether a server's state in the trace header is only a guess, because no log shows it. */
 export function hasGuessedState({ inferred = [] }: TraceServer): boolean {
   return inferred.includes("state");
 }

@@ -54,7 +54,7 @@ export class ServerHistories {
     events.forEach((event, index) => {
       if (event.type === "vote") this.#votes.get(event.sid)?.push(index);
       if (event.type !== "state" && event.type !== "decide" && event.type !== "phase") return;
-      // The default is for a server that has a log but is missing from the configuration.
+      // A server can have a log without being in the configuration. It then starts with no leader.
       const before = now.get(event.sid) ?? { leader: null, serves: false, lookingSince: -1 };
       const after = roleAfter(before, event, index);
       if (after === before) return;
@@ -114,8 +114,8 @@ function roleAfter(
     case "state":
       if (event.to === "LOOKING") return { leader: null, serves: false, lookingSince: index };
       if (event.reason !== "heard") return role;
-      // The logs do not show how the server reached this state. Assume that a LEADING server already serves clients.
-      // Forget which leader the server chose, unless it has only just left LOOKING.
+      // The logs show this state, but not how the server got there. If it is LEADING, assume that it serves clients.
+      // Keep its chosen leader only if it has just left LOOKING.
       return { ...role, serves: event.to === "LEADING", leader: event.from === "LOOKING" ? role.leader : null };
     case "decide":
       return { ...role, leader: event.leader };
@@ -127,7 +127,7 @@ function roleAfter(
 
 const voters = new WeakMap<TraceCluster, ReadonlySet<number>>();
 
-/** Returns the sids of the voting servers, which excludes observers. */
+/** Returns the sids of all servers except observers. */
 export function votersOf(cluster: TraceCluster): ReadonlySet<number> {
   const known = voters.get(cluster);
   if (known) return known;

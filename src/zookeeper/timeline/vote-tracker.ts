@@ -29,13 +29,18 @@ export class VoteTracker {
   vote: EventAtLine<VoteEvent> | undefined;
   tally: EventAtLine<TallyEvent> | undefined;
   decision: EventAtLine<DecideEvent> | undefined;
-  /** True if the server has served clients since its last state change. Assumed true if that change was not logged. */
+  /**
+   * True if the server has served clients in its current state. Assumed true if the logs do not show how that state
+   * began.
+   */
   hasServed = false;
   /** The server's first and last vote in its previous election. */
   before:
     | { readonly initial: EventAtLine<VoteEvent> | undefined; readonly vote: EventAtLine<VoteEvent> | undefined }
     | undefined;
-  /** For each recipient's sid, the trace line of the first vote sent to it in this election that the network lost. */
+  /**
+   * The votes that this server sent but the network lost. Maps the recipient's sid to the trace line of the first loss.
+   */
   lost: ReadonlyMap<number, number> = new Map();
 
   constructor(sid: number, state: ServerState) {

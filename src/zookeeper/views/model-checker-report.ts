@@ -21,7 +21,7 @@ export interface ScenarioTraits {
   readonly hasNetworkSettings: boolean;
 }
 
-/** Renders the output of `zk-elect check`: who can win, which properties hold, and a run for each violated property. */
+/** Renders the output of `zk-elect check`: who can win, which properties hold, and an example of each violation. */
 export function renderCheckReport(result: CheckResult, scenario: ScenarioTraits, style: Style): Block[] {
   const { complete, violations, walks } = result;
   const { language } = style.messages;
@@ -91,7 +91,7 @@ function renderViolation(violation: Counterexample, isShortest: boolean, style: 
   ];
 }
 
-/** Finds a server that decided too early: it had not yet heard of a better candidate, which another server chose. */
+/** Finds a server that chose a leader too early, before it heard of the better candidate that another server chose. */
 function findEarlyDecision({ decisions }: Counterexample, events: readonly TraceEvent[]) {
   const decided = decisions.flatMap(({ sid }) =>
     events.flatMap((event) => (event.type === "decide" && event.sid === sid ? [event] : [])).slice(-1),

@@ -5,10 +5,7 @@ import { moveInStartOrder } from "./propose-changes-to-make-server-win.ts";
 import type { Trials } from "./rerun-with-changes.ts";
 import type { ExplainedRun, StartOrder } from "./result-types.ts";
 
-/**
- * A list of scenario changes in which one was made smaller. `change` was replaced by `instead`, or removed if that is
- * null.
- */
+/** A list of scenario changes with one change made smaller: `change` became `instead`, or null if it was removed. */
 interface ReducedChanges {
   readonly change: Change;
   readonly instead: Change | null;
@@ -20,15 +17,15 @@ interface FailedReduction extends ReducedChanges {
   readonly run: ExplainedRun;
 }
 
-/** The smallest scenario changes that make a server win. `attempts` shows that it loses with anything less. */
+/** The smallest scenario changes that make a server win. `attempts` lists the smaller changes with which it lost. */
 interface Minimal {
   readonly changes: readonly Change[];
   readonly attempts: readonly FailedReduction[];
 }
 
 /**
- * Takes scenario changes that make a server win, and shrinks them as far as it still wins. Returns undefined if the
- * result cannot be confirmed by simulation, for example because `maxRuns` is reached.
+ * Makes scenario changes as small as possible while the server still wins. Returns undefined if a required simulation
+ * cannot run, for example because `maxRuns` is reached.
  */
 export function minimizeChanges(trials: Trials, changes: readonly Change[]): Minimal | undefined {
   let kept = withoutNeedless(trials, changes);
@@ -57,7 +54,7 @@ function proveMinimal(
   return attempts.length === smaller.length ? { changes, attempts } : undefined;
 }
 
-/** Removes the scenario change `removed`. If it changes a server's role, that server's group change is removed too. */
+/** Returns `changes` without `removed`. Removing a server's new role also removes its new quorum group. */
 function without(changes: readonly Change[], removed: Change): Change[] {
   return changes.filter(
     (change) =>
@@ -87,9 +84,7 @@ function reduceChange({ cluster, sid }: Trials, change: Change): Change | null {
   return range && range.value - range.was > 1n ? withValue(change, range.value - 1n) : null;
 }
 
-/**
- * Moves server `sid` one step later in the start order. Returns null if that is its place in the original order, `originalOrder`.
- */
+/** Moves server `sid` one step later in the start order. Returns null if that is its original position. */
 function laterStart(order: StartOrder, originalOrder: StartOrder, sid: number): Change | null {
   const place = (sids: StartOrder) => sids.findIndex((step) => step.includes(sid));
   const next = place(order) + 1;
@@ -97,9 +92,9 @@ function laterStart(order: StartOrder, originalOrder: StartOrder, sid: number): 
 }
 
 /**
- * Lowers one changed zxid or epoch to the lowest value with which the server still wins, by binary search.
+ * Finds the lowest zxid or epoch with which the server still wins, by binary search.
  *
- * @param smaller names the change to lower, and a value that is known to win
+ * @param smaller the change to lower, with a value that is known to win
  */
 function findLowestValue(trials: Trials, changes: readonly Change[], smaller: ReducedChanges): readonly Change[] {
   const { change } = smaller;

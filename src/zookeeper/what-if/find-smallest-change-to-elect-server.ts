@@ -46,10 +46,11 @@ export function mergeChanges(changes: readonly Change[], others: readonly Change
 }
 
 /**
- * Returns a function that checks whether scenario changes help a server that still loses. They help if:
- * - it now loses for another reason,
- * - it now loses to another vote, or
- * - it lacked a quorum, and more servers are now running.
+ * Returns a function that checks whether scenario changes bring a losing server closer to winning. One of these must
+ * hold:
+ * - It now loses for a different reason.
+ * - It now loses to a different vote.
+ * - It lacked a quorum, and more servers are now running.
  */
 function makesProgress(trials: Trials, before: Loss) {
   return (changes: readonly Change[]): boolean => {

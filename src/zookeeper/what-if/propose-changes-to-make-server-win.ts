@@ -12,7 +12,7 @@ export type Fixes = readonly (readonly Change[])[];
 /** The highest usable zxid. FastLeaderElection ignores a zxid of all ones (`lastLoggedZxid == -1`). */
 const highestZxid = maxZxid - 1n;
 
-/** Proposes scenario changes that remove the reason why a server lost, such as a higher zxid. */
+/** Proposes scenario changes that fix the reason why a server lost. Example: raise its zxid if it lost by zxid. */
 export function proposeFixes(loss: Loss, cluster: Cluster, explanation: Explanation): Fixes {
   const { sid, criterion, own, winner } = loss;
   switch (criterion) {
@@ -72,9 +72,7 @@ function proposeHigherVote(sid: number, winner: Vote): Fixes {
   return [...proposeZxid(sid, winner.zxid + 1n), ...proposeEpoch(sid, winner.peerEpoch + 1)];
 }
 
-/**
- * Proposes moving the server to an earlier `start` step, before the election is decided. The smallest move is first.
- */
+/** Proposes starting the server earlier, in time for the election. The smallest move comes first. */
 function proposeEarlierStart({ sid, decided = 0 }: Loss, cluster: Cluster, { parts }: Explanation): Fixes {
   const order = startOrder(cluster);
   const indexes = cluster.steps.flatMap(({ action }, index) => (action.kind === "start" ? [index] : []));

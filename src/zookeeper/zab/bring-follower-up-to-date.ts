@@ -27,8 +27,8 @@ export interface SyncPlan {
  * Chooses DIFF, TRUNC or SNAP for a learner whose last zxid is `zxid` (LearnerHandler.syncFollower and
  * queueCommittedProposals).
  *
- * The simulated leader reads only from memory and from its newest log file. A real leader reads at most a third of its
- * snapshot size from log files (snapshotSizeFactor). One 64 MiB file is usually more than that.
+ * The simulated leader reads only its newest log file. A real leader rarely reads more: one 64 MiB file usually exceeds
+ * its limit, a third of the snapshot size (snapshotSizeFactor).
  *
  * @param leader the leader's data; only applied transactions count
  */
@@ -36,8 +36,8 @@ export function planSync(zxid: bigint, leader: History): SyncPlan {
   const { processed, committedLog } = leader;
   const minCommittedLog = committedLog[0]?.first ?? processed;
   const maxCommittedLog = committedLog.length > 0 ? lastZxidOf(committedLog) : processed;
-  // A zxid with counter 0 marks the start of an epoch, and is in no log. A learner with such a zxid has logged nothing
-  // since its last snapshot, so it never gets a TRUNC.
+  // A zxid such as 2:0 is not a transaction. A learner that reports it has logged nothing since its last snapshot, so
+  // there is nothing to truncate.
   const isEpochStart = counterOf(zxid) === 0;
 
   if (zxid === processed) return { mode: "DIFF", why: "same", zxid, proposals: emptyLog, last: zxid };
@@ -50,10 +50,7 @@ export function planSync(zxid: bigint, leader: History): SyncPlan {
   return proposalsFrom(appendToLog(onDisk, logAfter(committedLog, minCommittedLog)), zxid, maxCommittedLog, processed);
 }
 
-/**
- * Reads the leader's newest log file up to zxid `minCommittedLog`. Returns nothing if the file does not go back as far as the
- * learner's last `zxid`.
- */
+/** Reads the leader's newest log file up to `minCommittedLog`. Empty if it does not go back to the learner's `zxid`. */
 function readNewestLogFile(zxid: bigint, minCommittedLog: bigint, { files, log }: History): TransactionLog {
   const newest = files.at(-1);
   const isThere = newest !== undefined && (newest < zxid || (newest === zxid && files.length === 1));

@@ -51,9 +51,8 @@ export interface LearnerState {
 /** The differences between ZooKeeper releases in how a learner handles NEWLEADER (Learner.syncWithLeader). */
 export interface SyncOrder {
   /**
-   * True if the learner writes currentEpoch and acknowledges NEWLEADER before the transactions are on disk. Releases up
-   * to 3.8.4 and 3.9.1 do this (ZOOKEEPER-4643, 4646, 4785). A crash at that point leaves the learner with a new epoch
-   * but old data.
+   * True if the learner writes currentEpoch and acknowledges NEWLEADER before it saves the transactions. A crash in
+   * between leaves a new epoch with old data. Applies up to releases 3.8.4 and 3.9.1 (ZOOKEEPER-4643, 4646, 4785).
    */
   readonly epochFirst: boolean;
   /**
@@ -192,19 +191,13 @@ function beginSync(before: LearnerState, packet: Extract<Packet, { kind: "DIFF" 
   return { state, effects: [synchronized] };
 }
 
-/**
- * Returns which transactions a learner loses through a SNAP (`discarded`), and which it gets only in its data tree, not
- * in its log (`inTree`).
- */
+/** Returns the transactions that a SNAP deletes (`discarded`), and those that it puts only in memory (`inTree`). */
 function snapshotChanges(before: History, { log, treeOnly }: Snapshot) {
   const had = mergeLogs(before.log, before.treeOnly);
   return { discarded: subtractLog(subtractLog(had, log), treeOnly), inTree: treeOnly };
 }
 
-/**
- * Returns which transactions a learner loses through a TRUNC (`discarded`), and which stay only in its data tree
- * (`inTree`).
- */
+/** Returns the transactions that a TRUNC deletes (`discarded`), and those that it leaves in memory (`inTree`). */
 function truncationChanges(before: History, after: History) {
   const inTree = after === before ? emptyLog : logAfter(after.treeOnly, after.zxid);
   return { discarded: subtractLog(subtractLog(before.log, after.log), inTree), inTree };
@@ -221,8 +214,8 @@ function handleNewLeader(state: LearnerState, epoch: number): Result {
   const { history: before, queued, queuedCommit, synced, order, votes } = state;
   const ready = logUpTo(queued, queuedCommit);
   const open = order.logsOpen && votes ? logAfter(queued, lastZxidOf(ready)) : emptyLog;
-  // Compute the data on disk for the case that the learner writes its epoch first. A DIFF's transactions are not logged
-  // yet at that point. After TRUNC or SNAP, they are already saved in a snapshot.
+  // Older releases write the epoch first. `base` is the data on disk at that moment. It lacks a DIFF's transactions,
+  // but includes those of a TRUNC or SNAP.
   const base = historyAfterSync(state, state.mode === "DIFF" && order.epochFirst ? emptyLog : ready);
   const complete = logTransactions(historyAfterSync(state, ready), open);
   const history = { ...complete, currentEpoch: epoch };
@@ -257,7 +250,7 @@ function historyAfterSync(
   if (mode === "DIFF") return written;
   return {
     ...written,
-    // After a TRUNC, an older snapshot can have a higher zxid than the new one. Keep the higher zxid.
+    // A TRUNC does not delete the old snapshot, which can have a higher zxid than the new one. The higher zxid counts.
     snapshot: mode === "TRUNC" ? max(before.snapshot, written.zxid) : written.zxid,
     // Transactions that come with a snapshot are applied without being added to committedLog.
     ...(mode === "SNAP" && { committedLog: emptyLog }),

@@ -107,7 +107,7 @@ function receive(state: LeaderState, from: number, packet: Packet): Result {
   }
 }
 
-/** Chains two leader transitions: runs `next` on the state in `first`, and combines the effects of both. */
+/** Runs the leader's `next` action after `first`, and returns the final state with the effects of both. */
 function then(first: Result, next: (state: LeaderState) => Result): Result {
   const { state, effects } = next(first.state);
   return { state, effects: [...first.effects, ...effects] };
@@ -190,7 +190,7 @@ function finishElection(state: LeaderState): Result {
   return then(result, serve);
 }
 
-/** Sends a learner DIFF, TRUNC or SNAP, then any later commits and proposals, and finally NEWLEADER. */
+/** Sends a learner DIFF, TRUNC or SNAP, then any uncommitted proposals, and finally NEWLEADER. */
 function synchronize(state: LeaderState, to: number): Result {
   const view = learnerViewOf(state, to);
   const { history, epoch, committed } = state;

@@ -11,7 +11,7 @@ export type SyncReason = "same" | "behind" | "new-epoch" | "ahead" | "diverged" 
 
 /** A packet between a leader and a learner. The names are those in Leader.java. */
 export type Packet =
-  /** A learner's first packet to its leader. If `votes` is false, this stands for OBSERVERINFO. */
+  /** A learner's first packet to its leader. An observer's OBSERVERINFO is the same packet with `votes: false`. */
   | { readonly kind: "FOLLOWERINFO"; readonly acceptedEpoch: number; readonly votes: boolean }
   | { readonly kind: "LEADERINFO"; readonly epoch: number }
   /** A learner accepts the leader's new epoch. `currentEpoch` is null if the learner had accepted that epoch before. */
@@ -34,7 +34,9 @@ export type Packet =
   | { readonly kind: "ACK"; readonly zxid: bigint }
   | { readonly kind: "UPTODATE" };
 
-/** A step that a server completes after the election, before it starts serving. "acknowledged" refers to NEWLEADER. */
+/**
+ * A step that a server completes between the election and serving clients. "acknowledged" means its ACK for NEWLEADER.
+ */
 export type SyncMilestone = "epoch-accepted" | "transactions-written" | "epoch-written" | "acknowledged";
 
 /** Something that a leader or learner asks the simulator to do, such as sending a packet or reporting an event. */

@@ -17,8 +17,8 @@ export interface History {
   /** The transactions that the server has logged or received in a snapshot from its leader. */
   readonly log: TransactionLog;
   /**
-   * Transactions that are in the data tree but not in the log (ZOOKEEPER-1549). A TRUNC removes them from the log, but
-   * then reloads a snapshot that still has them. Snapshots can spread them to other servers.
+   * Transactions that are in memory (the data tree) but not in the log. This happens when a TRUNC removes them from the
+   * log, and then reloads a snapshot that has them (ZOOKEEPER-1549).
    */
   readonly treeOnly: TransactionLog;
   /** On disk: the zxid of the last snapshot. At startup, the server replays only the transactions after it. */
@@ -27,8 +27,8 @@ export interface History {
   readonly files: readonly bigint[];
   readonly beginsFile: boolean;
   /**
-   * The zxid that the server votes with: normally its last transaction. A new leader instead has its epoch with counter
-   * 0, such as 2:0. So does a learner that has just received that leader's snapshot.
+   * The zxid that the server votes with, normally that of its last transaction. A new leader has the start of its epoch
+   * instead, such as 2:0, and passes that on in its snapshots.
    */
   readonly zxid: bigint;
   /** In memory: the last zxid applied to the data tree (DataTree.lastProcessedZxid). */

@@ -1,11 +1,10 @@
 /**
- * The language-independent data of a glossary term: its names, its place in the Java source, and a command that
- * demonstrates it. Definitions and translated names are in each language's `glossary.ts`, or on the rules page.
+ * The parts of a glossary term that are the same in every language. Definitions and translations are in each language's
+ * `glossary.ts`, or on the rules page.
  */
 interface Term {
-  /** Synonyms of the term. */
   readonly names: readonly string[];
-  /** Search keywords that are related but not synonyms, such as "snapshot" for SNAP. Several terms may share one. */
+  /** Related words that also find this term in a search, such as "snapshot" for SNAP. Several terms may share one. */
   readonly found?: readonly string[];
   /** The Java classes or members that implement the term. */
   readonly java?: readonly string[];

@@ -6,12 +6,12 @@ import type { ScenarioFlags } from "../../../scenario/flags/parse-flags.ts";
 import type { Mistake, Question } from "../quiz-questions/question-types.ts";
 import type { MythId } from "./misconceptions.ts";
 
-/** What a lesson asks about: an election, with the kinds of question to ask, or a misconception. */
+/** The source of a lesson's quiz questions: either a simulated election or a misconception. */
 export type LessonQuiz =
   | {
       readonly election: string | ScenarioFlags;
       readonly kinds: readonly Question["kind"][];
-      /** If set, only questions that offer this mistake as a wrong answer are asked. */
+      /** If set, the lesson asks only questions that test for this misconception. */
       readonly mistake?: Mistake;
     }
   | { readonly myth: MythId };

@@ -59,7 +59,6 @@ type Groups = typeof myths;
 export type MythGroup = keyof Groups;
 export type MythId = { [Group in MythGroup]: keyof Groups[Group] }[MythGroup];
 
-/** All misconceptions as a flat list, each with its id and group. */
 export const allMyths: readonly (Myth & { readonly id: MythId; readonly group: MythGroup })[] = Object.entries(
   myths,
 ).flatMap(([group, ofGroup]) =>

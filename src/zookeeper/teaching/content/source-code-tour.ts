@@ -6,7 +6,7 @@ import type { JavaBranch } from "../../explain/map-events-to-java-code-branches.
 
 interface Step {
   readonly name: string;
-  /** The Java classes and members that the step mentions. Users can look the step up by any of them. */
+  /** The Java classes and members that this step of the tour mentions. A search for any of them finds the step. */
   readonly java: readonly string[];
 }
 
@@ -65,8 +65,8 @@ const steps = {
 export type TourStepId = keyof typeof steps;
 
 /**
- * The branches of the Java method lookForLeader. Each has its first line number in ZooKeeper 3.8.0, and the Java
- * members that it uses.
+ * For each branch of the Java method lookForLeader: its line number in ZooKeeper 3.8.0, and the Java names that it
+ * uses.
  */
 export const branchSteps: Record<JavaBranch, { readonly line: number; readonly java: readonly string[] }> = {
   begin: {
@@ -117,7 +117,9 @@ export const sourceTourNames: readonly string[] = [
   ...Object.values(branchSteps).flatMap(({ java }) => [...java]),
 ];
 
-/** A place in the source tour: a step outside lookForLeader, one branch of its loop, or the whole loop. */
+/**
+ * One part of the tour through ZooKeeper's source: a single step, one branch of lookForLeader, or all of lookForLeader.
+ */
 export type TourStop = { readonly step: TourStepId } | { readonly branch: JavaBranch } | "loop";
 
 /**

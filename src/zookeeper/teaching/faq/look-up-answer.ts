@@ -30,7 +30,7 @@ import {
 } from "./render-answer.ts";
 import { buildDictionary, type Dictionary, type Token, tokenize } from "./tokenize.ts";
 
-/** Matches the number or heading mark in front of a question that was copied from a list. */
+/** Matches a prefix such as "1.", "Q2:" or "##" in a question that was copied from a list. */
 const listNumber = /^\s*(?:[qQ]?\d*\s*[.、:：)）]|#+)\s*/;
 
 /** Matches text that looks like code: a call or a class member. */
@@ -98,7 +98,7 @@ function findPageForEntryId(id: string, language: Language): FaqPage | undefined
   return found && buildPageForEntry(found.entry, language);
 }
 
-/** Returns [word, id] pairs for all rules, terms and Java members: names in `called`, search keywords in `found`. */
+/** Lists all search words as [word, id] pairs: exact names in `called`, related words in `found`. */
 function listAllNames(language: Language) {
   const [rules, terms] = [listRuleNames(rulesMessagesOf(language)), listTermNames(languages.map(glossaryMessagesOf))];
   const javaNames = sourceTourNames.map((name) => [memberOf(name), name] as const);
@@ -117,8 +117,8 @@ function listQuestionWords() {
 }
 
 /**
- * Returns the FAQ page for the first glossary name inside a phrase such as `Leader.lead()`. The phrase must look like
- * code, or consist only of known names.
+ * Looks for a known name inside a phrase such as `Leader.lead()`, and returns its FAQ page. Ordinary questions are not
+ * searched this way.
  */
 function findPageForNameIn(phrase: string, words: readonly Token[], language: Language): FaqPage | undefined {
   const isQuestion = words.some(({ meanings }) => [...meanings].some((one) => Object.hasOwn(en, one)));

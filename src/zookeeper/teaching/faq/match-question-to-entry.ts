@@ -12,7 +12,7 @@ import type { Token } from "./tokenize.ts";
 type WordCategory = keyof FaqMessages;
 type Meaning = WordCategory | TermId | "epoch";
 
-/** Word categories that may appear in any question without affecting which FAQ entry matches. */
+/** Word categories, such as `how`, that are allowed in every question. */
 const neutralMeanings: readonly Meaning[] = ["filler", "how", "what", "needs", "and", "server", "ensemble"];
 
 /** Word categories that may appear in a request for a definition, such as "what is a zxid". */
@@ -26,7 +26,7 @@ const definitionMeanings: readonly WordCategory[] = [
   "purpose",
   "differ",
 ];
-/** Terms such as "server" that are too common to show what a question is about. The most common group comes first. */
+/** Terms such as "server" that are too general to show what a question is about. The most general ones come first. */
 const generalTerms: readonly (readonly string[])[] = [
   ["server", "ensemble"],
   ["leader", "follower", "election", "vote", "Zab"],
@@ -36,9 +36,7 @@ const generalTerms: readonly (readonly string[])[] = [
 /** A parsed question pattern. Example: [["why", "purpose"], ["majority"]] means (why or purpose) and majority. */
 type Pattern = readonly (readonly string[])[];
 
-/**
- * Returns the FAQ entry with the longest pattern that matches the question. The `fits` callback can reject a pattern.
- */
+/** Returns the FAQ entry with the longest matching pattern. Only patterns that `fits` accepts count. */
 function findBestEntry(
   words: readonly Token[],
   fits: (parts: Pattern, besides: readonly string[]) => boolean,
@@ -54,7 +52,7 @@ function findBestEntry(
   return best?.entry;
 }
 
-/** Returns the FAQ entry that matches a question exactly, with no word left over, or undefined. */
+/** Returns the FAQ entry that matches every word of a question, or undefined. */
 export function findFaqEntry(words: readonly Token[]): FaqEntry | undefined {
   if (words.some(({ meanings }) => meanings.size === 0)) return undefined;
   const best = findBestEntry(words, (parts, besides) =>
@@ -63,10 +61,7 @@ export function findFaqEntry(words: readonly Token[]): FaqEntry | undefined {
   return best ?? findDefinitionEntry(words);
 }
 
-/**
- * Ranks the FAQ entries for a question, best first. An entry scores if one of its patterns matches, and for each rare
- * word that it shares with the question.
- */
+/** Ranks the FAQ entries for a question, best first. A matching pattern and shared rare words raise an entry's rank. */
 export function rankFaqEntries(question: readonly Token[]): FaqEntry[] {
   const words = withoutNumerals(question);
   const common = [...neutralMeanings, ...generalTerms.flat(), ...questionMeanings, "elects", "not"];
@@ -86,7 +81,7 @@ export function rankFaqEntries(question: readonly Token[]): FaqEntry[] {
     .map(({ entry }) => entry);
 }
 
-/** Drops the numbers from a question. A question that mentions "5 servers" need not be about the number of servers. */
+/** Drops the numbers from a question, because "5 servers" would otherwise match "how many servers". */
 function withoutNumerals(words: readonly Token[]): readonly Token[] {
   return words.filter(({ text }) => !isNumeral(text));
 }
@@ -134,7 +129,7 @@ export function findClosestFaqEntry(words: readonly Token[]): FaqEntry | undefin
   return best ?? (terms.length > 0 ? { terms: terms.slice(0, maxTerms) } : undefined);
 }
 
-/** Word categories that alone show what a question is about, such as `paxos`. */
+/** Word categories, such as `paxos`, that are so specific that one such word is enough to choose an FAQ entry. */
 const specificMeanings = "firstStart ties sites grows speed consistent sequence paxos odd leadsNow uncommitted".split(
   " ",
 );
@@ -170,8 +165,7 @@ function findDefinitionEntry(words: readonly Token[]): FaqEntry | undefined {
 }
 
 /**
- * Returns the glossary terms that a phrase is about. Ignores general terms such as "server" if it has more specific
- * ones.
+ * Returns the glossary terms in a phrase. A general term such as "server" is dropped if there is a more specific one.
  */
 export function findSubjectTerms(words: readonly Token[]): readonly Token[] {
   const named = words.filter(({ meanings }) => termsAmong(meanings).length > 0);

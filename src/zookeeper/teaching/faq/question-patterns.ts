@@ -14,8 +14,8 @@ export type FaqEntry =
   | { readonly terms: readonly string[]; readonly question?: QuestionId };
 
 /**
- * An FAQ entry with the patterns of the questions that it answers. Patterns consist of word categories, such as `why`
- * or `fails`. Each category is a key in every language's `faq.ts`, or the id of a glossary term.
+ * An FAQ entry, with the patterns that recognize a user's question. A pattern lists word categories, such as `why` (see
+ * each language's `faq.ts`), and ids of glossary terms.
  */
 interface Answer {
   readonly entry: FaqEntry;
@@ -25,8 +25,7 @@ interface Answer {
    */
   readonly patterns: readonly string[];
   /**
-   * Further word categories that the question may contain, separated by spaces. Any other word prevents a match, except
-   * neutral ones such as "how".
+   * Optional word categories, separated by spaces. The question may contain these words besides those in `patterns`.
    */
   readonly alsoAllowed?: string;
 }

@@ -1,4 +1,4 @@
-/** Another system that elects a leader, such as Kafka. Questions about it are answered from its glossary terms. */
+/** Answers FAQ questions about other systems that elect a leader, such as Kafka, by showing glossary terms. */
 import type { FaqMessages } from "../../locales/en/faq.ts";
 import type { TermId } from "../content/glossary-terms.ts";
 import type { FaqEntry, QuestionId } from "./question-patterns.ts";
@@ -54,8 +54,8 @@ const systems: readonly OtherSystem[] = [
 ];
 
 /**
- * The topics on which questions about other systems, such as Kafka, get an exact answer. Data loss, for example, is not
- * one.
+ * The topics that the FAQ covers for other systems, such as Kafka. A question on another topic, such as data loss, gets
+ * only the closest match.
  */
 const coveredMeanings: readonly (keyof FaqMessages | TermId)[] = [
   ...(["filler", "what", "how", "why", "when", "who", "differ", "and", "purpose", "needs", "acts"] as const),

@@ -29,7 +29,8 @@ const afterServerCount = new RegExp(
 );
 const outOf = String.raw`(?: (?:out )?of (?:the |my )?\d+)?`;
 /**
- * Matches a word such as "fail" or "down". It does not match if a count follows, as in 「3 台挂了 2 台」 ("2 of 3 are down").
+ * Matches a word such as "fail" or "down", unless a count follows it. In 「3 台挂了 2 台」 ("2 of 3 are down"), the failed
+ * servers are the 2, not the 3.
  */
 const failure =
   `(?:fail|crash|die|dead|down|offline|lost|unavailable|unreachable|故障|宕|挂|掛|当机|當機|坏|壞|停|死|失联|失聯|下线|下線|不可用)` +

@@ -9,10 +9,7 @@ import type { Token } from "./tokenize.ts";
 
 const maxRelated = 2;
 
-/**
- * Appends the headings of the next best search results to an FAQ answer. Each heading comes with the command that shows
- * that entry.
- */
+/** Adds the next best search results below an FAQ answer, each as a heading and a command that shows it. */
 export function appendRelatedEntries(page: FaqPage, words: readonly Token[], language: Language): FaqPage {
   const { questions, misunderstandings, myths, terms } = page.data;
   const shown = new Set<string>([...questions, ...misunderstandings, ...myths, ...terms].map(({ id }) => id));
@@ -31,14 +28,14 @@ export function appendRelatedEntries(page: FaqPage, words: readonly Token[], lan
   return { blocks: [...page.blocks, ...blocks], data: { ...page.data, related } };
 }
 
-/** Returns the name under which `zk-elect rules` shows an entry. */
+/** Returns an FAQ entry's id, as typed in `zk-elect rules ID`. */
 function idOf(entry: FaqEntry): string {
   if ("terms" in entry) return entry.question ?? entry.terms[0] ?? "";
   if ("myth" in entry) return entry.myth;
   return "question" in entry ? entry.question : entry.misunderstanding;
 }
 
-/** Returns the question that an entry answers, the claim that it corrects, or the term that it defines. */
+/** Returns an FAQ entry's heading: its question, its misconception or its glossary term. */
 function headingOf(entry: FaqEntry, language: Language): string {
   const id = idOf(entry);
   const find = <Item extends { readonly id: string }>(items: readonly Item[] = []) =>

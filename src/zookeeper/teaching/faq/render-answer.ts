@@ -68,7 +68,6 @@ export function buildPageForNames(names: readonly string[], language: Language):
   return buildPage({ about, entries, place, myths }, language);
 }
 
-/** Builds the page for an FAQ entry, including related content. */
 export function buildPageForEntry(entry: FaqEntry, language: Language): FaqPage | undefined {
   if ("terms" in entry) {
     const page = buildPageForNames(entry.terms, language);
@@ -144,7 +143,7 @@ interface Found {
 
 function buildPage({ about, entries, place, myths }: Found, language: Language): FaqPage {
   const rules = rulesMessagesOf(language);
-  // Leave out rules that a glossary entry already shows.
+  // Do not print an election rule twice: skip it if a glossary entry on this page includes it.
   const rest = { ...about, rules: about.rules.filter((rule) => !entries.some(({ id }) => id === rule.id)) };
   const isHeaded = rest.misunderstandings.length > 0 || myths.length === 0;
   const blocks: Block[] = [

@@ -1,7 +1,7 @@
 /** Splits a phrase in any supported language into known and unknown words. */
 import type { FaqMessages } from "../../locales/en/faq.ts";
 
-/** A word or multi-word expression, as written in the phrase. */
+/** One word of the user's question, or a fixed expression such as "split brain". */
 export interface Token {
   readonly text: string;
   /** What the word can mean: categories such as `why`, or ids of glossary terms. Empty if the word is unknown. */
@@ -45,7 +45,7 @@ function formsOf(word: string): Set<string> {
  * Splits a phrase into tokens, taking the longest known expression at each position. English words also match by stem.
  */
 export function tokenize(phrase: string, dictionary: Dictionary): Token[] {
-  // Append "?" as an end marker. A dictionary entry such as `for ?` then matches only at the end of a phrase.
+  // End every phrase with "?". This lets a dictionary entry such as `for ?` match "for" only as the last word.
   const parts = piecesOf(`${phrase.replace(/[\s?？。.!！]+$/, "")} ?`);
   const words: Token[] = [];
   for (let at = 0; at < parts.length; ) {

@@ -31,7 +31,7 @@ interface LookingServer {
   changes: number;
   clock: number;
   newer: ClockQuestion["newer"];
-  /** The event index of the server's latest vote, which shows its election epoch. */
+  /** The index of the trace event with the server's latest vote. */
   last: number;
 }
 

@@ -13,7 +13,7 @@ export const winsByZxid: Wins = (a, b) => a.zxid > b.zxid;
 export const winsByZxidThenSid: Wins = (a, b) => a.zxid > b.zxid || (a.zxid === b.zxid && winsBySid(a, b));
 
 /**
- * Returns the vote that this server would cast under each misconception, such as "the highest sid wins". The vote is
+ * Returns wrong quiz answers: the vote that each misconception predicts, such as "the highest sid wins". The vote is
  * undefined if the misconception does not apply.
  */
 export function mistakenVotes(voter: Voter): [Mistake, Vote | undefined][] {

@@ -56,7 +56,7 @@ export function selectQuestions(
       scoreQuestion(one, asked) > scoreQuestion(best, asked) ? one : best,
     );
     remaining.delete(next);
-    // Skip a question if a selected question of the same kind already tests the same misconceptions.
+    // Skip near-duplicates: questions of the same kind that test the same misconceptions.
     if (chosen.some((other) => signatureOf(other) === signatureOf(next))) continue;
     for (const key of keysOf(next)) asked.set(key, (asked.get(key) ?? 0) + 1);
     chosen.push(next);

@@ -53,8 +53,8 @@ export function leaderQuestions(view: ZooKeeperView): (LeaderQuestion | NeededQu
 }
 
 /**
- * Returns the index of the event at which servers begin to react to each other's votes. The quiz hides the events from
- * there on, because they reveal the answer.
+ * Returns the index of the first event in which a server reacts to another server's vote. The quiz hides this event and
+ * all later ones, because they reveal the answer.
  */
 function findFirstExchange({ events, from }: ZooKeeperSegment): number | undefined {
   const needsNoOtherServer = (event: TraceEvent) => {
@@ -142,7 +142,7 @@ function buildNeededQuestion(view: ZooKeeperView, segment: ZooKeeperSegment, bef
 
 const timingOrder: readonly DecisionTiming[] = ["at-once", "after-wait", "all-voted"];
 
-/** Builds quiz questions that ask: a server has a quorum of votes, so when does it become leader? */
+/** Builds the quiz question "This server has a quorum of votes. When does it become leader?". */
 export function decisionQuestions(view: ZooKeeperView): DecisionQuestion[] {
   const { cluster } = view.trace.header;
   return view.ofType("decide").flatMap(({ event: decision, index, line }) => {

@@ -75,8 +75,7 @@ export interface LeaderQuestion extends Asked<number | null> {
   /** The initial votes of the LOOKING servers. */
   readonly votes: readonly Vote[];
   /**
-   * The servers that had a better vote than the winner, but whose vote arrived too late. Undefined if the winner is not
-   * LOOKING when the question is asked.
+   * The servers whose vote was better than the winner's, but arrived too late. Undefined if the winner was not LOOKING.
    */
   readonly unheard: readonly number[] | undefined;
 }

@@ -14,8 +14,8 @@ import {
 const outcomeOrder: readonly LearnerDataOutcome[] = ["gets", "copies", "drops", "keeps", "gives"];
 
 /**
- * The quiz answers to "What happens to this learner's data?", by sync reason. Each value has the form `[right answer,
- * [[misconception, wrong answer], …]]`.
+ * The answers to the quiz question "What happens to this learner's data?", such as "drops" for a learner that is ahead.
+ * Format: `[right answer, [[misconception, wrong answer], …]]`.
  */
 const outcomesByReason: Partial<
   Record<SyncReason, readonly [LearnerDataOutcome, readonly (readonly [Mistake, LearnerDataOutcome])[]]>
@@ -57,7 +57,7 @@ export function dataQuestions(view: ZooKeeperView): DataQuestion[] {
     const { leader, why, from } = detail;
     const [right, wrong] = (phase === "synchronization" && why && outcomesByReason[why]) || [];
     const leaderZxid = writes.of(leader, index)?.zxid;
-    // Skip the confusing case in which truncated writes stay in the learner's data tree (ZOOKEEPER-1549).
+    // Ask nothing if a TRUNC left the removed writes in the learner's memory (ZOOKEEPER-1549). That is too confusing.
     if (right === "drops" && !detail.discarded?.length) return [];
     if (!right || !wrong || from === undefined || leaderZxid === undefined || from === leaderZxid) return [];
     const order = (a: LearnerDataOutcome, b: LearnerDataOutcome) => outcomeOrder.indexOf(a) - outcomeOrder.indexOf(b);

@@ -16,7 +16,9 @@ class VoteQuestionBuilder {
   #hasQuorum = false;
   #stateAtBegin: { readonly holds: Vote; readonly clock: number; readonly hasQuorum: boolean } | undefined;
   #heard: (IncomingVote & { readonly index: number })[] = [];
-  /** The event index of the first vote change since `begin()` was called. The quiz hides that event and later ones. */
+  /**
+   * The index of the trace event in which a vote first changed. The quiz hides it, because it could reveal the answer.
+   */
   #changedAt: number | undefined;
 
   constructor(sid: number, vote: Vote, clock: number) {
@@ -33,7 +35,6 @@ class VoteQuestionBuilder {
     this.#changedAt = undefined;
   }
 
-  /** Records that some server changed its vote at this event index. */
   recordVoteChange(index: number): void {
     this.#changedAt ??= index;
   }
@@ -48,7 +49,7 @@ class VoteQuestionBuilder {
     this.#hasQuorum = false;
   }
 
-  /** Adds a received vote to the quiz question that is being built. Returns false if the question cannot take it. */
+  /** Adds a received vote to the quiz question. Returns false if the question is closed, full or has this sender. */
   addReceivedVote({ from, vote, electionEpoch }: ReceiveEvent, index: number): boolean {
     if (!this.#stateAtBegin || this.#heard.length === maxReceivedVotes || this.#heard.some((one) => one.from === from))
       return false;

@@ -46,7 +46,7 @@ interface Words {
 }
 
 const keys = ["a", "b", "c", "d"];
-/** With more servers than this, votes that include their epoch do not fit in a quiz's election table. */
+/** A quiz's election table has room for long votes such as `(2, 8, e1)` for at most this many servers. */
 const maxServersWithEpochs = 4;
 
 export function renderQuestionTexts(
@@ -84,7 +84,7 @@ export function renderQuestionTexts(
   });
 }
 
-/** Rotates a quiz question's sorted choices. Otherwise the right answer would often be in the middle. */
+/** Rotates the order of a quiz question's choices, so that the right answer is not usually in the middle. */
 function rotateChoices<Q extends Question>(question: Q): Q {
   const { choices, before } = question;
   const first = before % choices.length;
@@ -95,7 +95,7 @@ interface Texts {
   readonly text: string;
   readonly choices: readonly string[];
   readonly because: string;
-  /** For each choice that is a losing vote, a simple reason why it loses, such as a lower zxid. */
+  /** For each choice, why that vote loses, such as "zxid 8 > 7". Undefined if there is no simple reason. */
   readonly against?: readonly (string | undefined)[];
 }
 

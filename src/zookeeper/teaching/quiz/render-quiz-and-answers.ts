@@ -23,7 +23,7 @@ function rightChoiceText({ choices, answer }: RenderedQuestion): string {
   return (choices.find(({ key }) => key === answer)?.text ?? "").replace(/[.。]$/, "");
 }
 
-/** Returns the explanation for the user's quiz answer. Falls back to the explanation of the right answer. */
+/** Returns why the user's quiz answer is wrong, if there is a text for that. Otherwise explains the right answer. */
 function explainChoice(
   { because }: RenderedQuestion,
   chosen: RenderedChoice | undefined,

@@ -199,7 +199,10 @@ export function renderTermRules(
   ];
 }
 
-/** Returns [word, id] pairs for everything on the rules page: names in `called`, search keywords in `found`. */
+/**
+ * Lists the search words for the rules page, as [word, id] pairs. `called` has exact names, and `found` has related
+ * words.
+ */
 export function listRuleNames(texts: RulesMessages) {
   const { rules, questions, epochs } = buildRulesData(texts);
   return {
@@ -209,7 +212,8 @@ export function listRuleNames(texts: RulesMessages) {
     ],
     found: [
       ...rules.map(({ id, term }) => [id, [term]] as const),
-      // Skip hyphenated ids, because users do not write them in questions.
+      // An id such as "majority" is also a search word. Skip ids such as "why-leader", which nobody writes in a
+      // question.
       ...questions.filter(({ id }) => !id.includes("-")).map(({ id }) => [id, [id]] as const),
       ...Object.entries(otherNames),
     ].flatMap(([id, names]) => names.map((name) => [name, id] as const)),

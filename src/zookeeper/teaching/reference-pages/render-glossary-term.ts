@@ -7,9 +7,7 @@ export interface Entry {
   readonly id: TermId;
   readonly term: string;
   readonly text: string;
-  /**
-   * The election rule that involves this term. Present only if the term has its own definition in addition to the rule.
-   */
+  /** The election rule for this term. Absent if there is none, or if `text` already is that rule. */
   readonly rule?: { readonly term: string; readonly text: string };
   /** A common misunderstanding of the term. It is printed after the label "is not". */
   readonly not?: string;
@@ -18,7 +16,7 @@ export interface Entry {
   readonly command: string;
 }
 
-/** A line of the rules page. It has the same id as the glossary term that it describes. */
+/** An election rule from `zk-elect rules`. Its `id` is the glossary term that it explains. */
 interface Rule {
   readonly id: string;
   readonly term?: string;
@@ -56,7 +54,7 @@ export function findTermsByName(name: string, languages: readonly GlossaryMessag
   return called === undefined ? ids.filter((id) => isAmong(keywordsOf(id, languages))) : [called];
 }
 
-/** Returns [word, id] pairs for all glossary terms: names in `called`, search keywords in `found`. */
+/** Lists the glossary's search words as [word, id] pairs: exact names in `called`, related words in `found`. */
 export function listTermNames(languages: readonly GlossaryMessages[]) {
   const pairs = (names: (id: TermId) => readonly string[]) =>
     ids.flatMap((id) => names(id).map((name) => [name, id] as const));

@@ -21,7 +21,6 @@ import { renderCaption } from "./captions.ts";
 import { buildElectionScenes } from "./election-scenes.ts";
 import { buildLabelScene, type PlannedScene, type SceneContext, trackOwnVotes } from "./scene.ts";
 
-/** The last write of each server, by sid. */
 type Writes = ReadonlyMap<number, { readonly zxid: bigint }>;
 
 interface Options {
@@ -141,7 +140,7 @@ function buildInitialScene(frame: Frame, row: number, context: SceneContext): Pl
   return { ...rest, moment, statement: { kind: "initial", leader, ...compared, events: [1] } };
 }
 
-/** Lists the servers that are behind or ahead of the leader's last write. A zxid with counter 0 is not a write. */
+/** Lists the servers that have fewer or more writes than the leader. A zxid such as 2:0 does not count as a write. */
 function compareWithLeader(leader: number, writes: Writes) {
   const own = writes.get(leader)?.zxid ?? 0n;
   const having = (fits: (zxid: bigint) => boolean) =>

@@ -54,7 +54,7 @@ function buildOpeningScenes(
   const { view } = context;
   const { cellStates, moment, cause, counts } = frame;
   const voters = [...cellStates].flatMap(([sid, { kind }]) => (kind === "vote" ? [sid] : []));
-  // Collect the servers' votes for themselves, except those that an earlier table row has already shown.
+  // Collect the new votes that servers cast for themselves since the previous table row.
   const casts = voters.flatMap((sid) => {
     const cast = timelineOf(view).voteAt(sid, moment);
     return cast?.event.was === null && cast.event.vote.leader === sid && cast.index >= (above?.moment ?? 0)
@@ -73,8 +73,7 @@ function buildOpeningScenes(
   for (const { event, line } of casts) before.set(event.sid, { kind: "looking", line: line - 1 });
   const support = supportOf(view.clusterAt(moment), voters);
   const looking = { kind: "looking", sids: voters, support, events: [view.lineBefore(moment)] } as const;
-  // The caption says how many servers are LOOKING. Omit that for real logs, which may not show every server, and for
-  // quorums that are not a simple majority.
+  // Only a simulation with a simple majority says how many servers are LOOKING. Real logs may miss some servers.
   const showsLookingCount = support.unit === "votes" && view.trace.header.source === "simulation";
   const own = buildScene(frame, row + 1, context);
   const votes = { sids: sidsOf(casts.map(({ event }) => event)), events: sortUnique(casts.map(({ line }) => line)) };
@@ -121,7 +120,7 @@ function buildVoteChangeScenes(frame: Frame, above: Frame, row: number, context:
   });
 }
 
-/** Picks the vote change to show as an example: the one whose old vote lost most narrowly. */
+/** Picks the closest contest as the example: the vote change whose old vote was the best. */
 function pickClosestChange(changes: readonly [VoteChange, ...VoteChange[]]): VoteChange {
   return changes.reduce((best, change) => (isBetterVote(change.was, best.was) ? change : best));
 }

@@ -21,7 +21,7 @@ export interface SceneContext {
   readonly networkAt: NetworkLookup;
 }
 
-/** An animation scene whose caption is still data, not text. */
+/** An animation scene before its caption has been translated into the user's language. */
 export interface PlannedScene extends Omit<Scene, "caption"> {
   /** The label of the scene's row in the election table. If set, the caption starts with this label. */
   readonly label?: string;
@@ -70,7 +70,7 @@ export function buildScene(
     ...scene,
     writes: [...cellStates].map(([sid, { kind }]) => {
       const zxid = lastWrites.of(sid, moment)?.zxid ?? 0n;
-      // Hide a server's last write if its vote shows a different zxid, such as 2:0 (the start of an epoch).
+      // Hide a server's last write if it votes with a different zxid, such as 2:0.
       const voteHasOtherZxid = kind === "vote" && ownVotes.of(sid, moment)?.zxid !== zxid;
       return voteHasOtherZxid ? "" : formatElectionTableZxid(zxid, rows.notation);
     }),

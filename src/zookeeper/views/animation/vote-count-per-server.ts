@@ -9,10 +9,11 @@ import type { SceneContext } from "./scene.ts";
 const maxServers = 9;
 
 /**
- * Returns the votes that each server has counted (its recvset) at one row of the election table. For a row with vote
- * changes, only votes received in earlier rounds count.
+ * Returns the votes that each server has counted so far (its recvset), for one row of the election table. Votes sent in
+ * that row's own round are not included.
  *
- * @param shownStates each server's state in the scene. If the scene still shows a server's old vote, only that vote is listed.
+ * @param shownStates the states that the scene shows. A server that is still shown with its old vote lists only that
+ * vote.
  */
 export function findCountedVotes(
   frame: Frame,

@@ -60,8 +60,8 @@ export class FlightFinder {
   }
 
   /**
-   * Returns the votes to animate when servers change their votes. The better vote travels to the server, and the
-   * server's rejected old vote travels the other way.
+   * Returns the votes to animate when servers change their votes. Example: S1 adopts S2's vote. That vote moves from S2
+   * to S1, and S1's losing vote moves to S2.
    */
   changedVotes(changes: readonly VoteChange[]): Flight[] {
     const { view } = this.#context;
@@ -84,7 +84,7 @@ export class FlightFinder {
   }
 
   /**
-   * Returns the votes to animate while a quorum forms: the winning `vote`, arriving at servers that already hold it.
+   * Returns the votes to animate while a quorum forms: servers that agree on the winning `vote` send it to each other.
    */
   countedVotes(vote: Vote): Flight[] {
     const { moment, election } = this.#frame;
@@ -153,7 +153,7 @@ export class FlightFinder {
     for (const { vote, fate, ...ends } of find()) {
       const [from, to] = [this.#sids.indexOf(ends.from), this.#sids.indexOf(ends.to)];
       if (from < 0 || to < 0 || from === to || vote.leader === null) continue;
-      // A reply names an existing leader. Omit the reply's zxid, which is from an old election and would be confusing.
+      // For an "I already have a leader" reply, show only the leader. The reply's zxid is outdated and would confuse.
       const text = fate === "reply" ? words.server(vote.leader) : formatElectionTableVote(vote, notation);
       flights.set(`${from} ${to}`, { from, to, fate, text, short: String(vote.leader) });
     }

@@ -5,17 +5,19 @@ import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts
 import type { Outage } from "../../../trace/trackers/outages.ts";
 
 /**
- * Returns the timeout settings that explain how long followers took to notice a silent leader. Undefined for other
- * outages, and for real logs, whose settings may differ.
+ * If a silent leader caused this outage, returns the timeouts after which its followers give up. Undefined for real
+ * logs, whose settings may differ.
  */
 export function findDetectionTimeout({ reason }: Outage, view: ZooKeeperView): SyncTimeout | undefined {
   return reason === "leader-silent" && view.trace.header.source === "simulation" ? timingOf(view) : undefined;
 }
 
-/** A wait for better votes counts as restarted if it is longer than finalizeWait times this factor. */
+/** A wait for better votes may exceed finalizeWait by 10%. Anything longer means that a message restarted the wait. */
 const waitTolerance = 1.1;
 
-/** Checks whether a wait for better votes clearly exceeded finalizeWait, which means that a message restarted it. */
+/**
+ * Checks whether a server waited clearly longer than finalizeWait. That happens when a new message restarts the wait.
+ */
 export function isRestartedWait(ms: number, view: ZooKeeperView): boolean {
   return ms > timingOf(view).finalizeWait * waitTolerance;
 }

@@ -37,7 +37,9 @@ export function formatRoundVote(vote: Vote, notation: RoundNotation, noVote: str
   return vote.leader === null ? noVote : formatVote(vote, formatRoundZxid(vote.zxid, notation), notation);
 }
 
-/** Formats a vote as `(sid, zxid)`, as most articles about ZooKeeper do. With the epoch, an example is `(2, 8, e1)`. */
+/**
+ * Formats a vote as `(2, 8)`, which is (sid, zxid) as in most ZooKeeper articles, or with its epoch as `(2, 8, e1)`.
+ */
 function formatVote({ leader, peerEpoch }: Vote, zxid: string, { withEpoch }: Notation): string {
   return `(${leader}, ${zxid}${withEpoch ? `, e${peerEpoch}` : ""})`;
 }
@@ -57,7 +59,7 @@ export function chooseElectionTableNotation(
   };
 }
 
-/** Returns the zxids that the output may mention: each server's initial zxid, and both ends of each range of writes. */
+/** Returns the zxids that the output may mention: the initial ones, and the first and last of each batch of writes. */
 function writesIn(view: ZooKeeperView): bigint[] {
   const written = [...view.ofType("propose"), ...view.ofType("logged")].map(({ event }) => {
     const { zxid, count } = event;
@@ -86,15 +88,13 @@ export function needsEpochs(zxids: readonly bigint[]): boolean {
 export interface RoundNotation extends Notation {
   /** The epoch that all votes share; undefined if they differ. */
   readonly epoch: number | undefined;
-  /**
-   * True if votes have an epoch but their zxids do not, such as peerEpoch 1 with zxid 8. This is common in articles.
-   */
+  /** True if the zxids are bare counters, as in many articles: zxid 8 with peerEpoch 1, instead of zxid 1:8. */
   readonly short: boolean;
 }
 
 export function chooseSectionNotation(section: Section): RoundNotation {
-  // Collect the votes that servers compared, to decide whether epochs must be printed. Servers do not compare votes
-  // from an older election, or from a sender that already has a leader.
+  // Collect the votes that servers compared, to choose a format for them. Servers do not compare votes from an older
+  // election, or "I already have a leader" replies.
   const votes = section.rounds.flatMap((round) =>
     round.rows.flatMap((row) => [
       row.held,
@@ -102,7 +102,7 @@ export function chooseSectionNotation(section: Section): RoundNotation {
       ...row.heard.map(({ event }) => (event.state === "LOOKING" && event.outcome !== "replied" ? event.vote : null)),
     ]),
   );
-  // If there are no voting rounds, the text still mentions the votes of the LOOKING servers, so use those.
+  // Without voting rounds, the output shows only the votes of the LOOKING servers.
   return chooseVoteNotation(section.rounds.length > 0 ? votes : section.proposals.map(({ vote }) => vote));
 }
 

@@ -21,7 +21,7 @@ interface RowTime {
   readonly at?: string;
 }
 
-/** A long election table collapses several rows into one. That row then reports who joined and who won. */
+/** Who joined the leader and who won, for a table row that summarizes several rows. */
 interface CollapsedResults {
   readonly joins: readonly number[];
   readonly wins?: number;
@@ -46,7 +46,7 @@ export type FrameCause =
       CollapsedResults)
   /** A table row for servers that start voting late, when the election is already under way. */
   | { readonly kind: "first-votes"; readonly sids: readonly number[] }
-  /** A table row for one voting round. `newElectionEpoch` is the new electionEpoch, if servers moved to a newer election. */
+  /** A table row for one voting round. `newElectionEpoch` is set if servers moved to a newer election. */
   | { readonly kind: "round"; readonly round: number; readonly newElectionEpoch: number | undefined }
   | { readonly kind: "elected"; readonly leader: number }
   /**
@@ -87,10 +87,10 @@ export interface Frame {
   readonly counts: readonly VoteCount[];
   /** The votes that have changed since the table row above. */
   readonly changes: readonly VoteChange[];
-  /** True if this table row also shows the servers' first votes (round 1), which have no row of their own. */
+  /** True if this table row also shows the servers' first votes (round 1), to save a row. */
   readonly isFirstRound?: true;
   readonly election?: Election;
-  /** The round number that the trace gives to this table row's votes. The row's label may show a different number. */
+  /** The number of this row's voting round in the trace. The table numbers its rounds separately. */
   readonly traceRound?: number;
   /** Each server's last zxid, by sid. If set, the table shows them in an extra row below this one. */
   readonly lastWrites?: ReadonlyMap<number, bigint>;
@@ -184,7 +184,7 @@ class FrameBuilder {
     return [{ segment: { ...segment, step: undefined, settled: undefined }, frames, elections: [] }];
   }
 
-  /** Returns the table row for the servers' initial states, unless no server is known to be running yet. */
+  /** Returns the table row with the servers' initial states. Empty if no server is running yet. */
   #initialFrames(): Frame[] {
     const frame = this.#snapshot({ kind: "first" }, 0);
     return [...frame.cellStates.values()].some(({ kind }) => kind !== "off" && kind !== "unknown") ? [frame] : [];
@@ -213,8 +213,8 @@ class FrameBuilder {
     const isAtOnce = next !== undefined && next.first.t - start <= maxReactionMs;
     if (stepCause && !(isAtOnce && (next.kind === "begin" || isJoin(next)))) {
       const frame = this.#snapshot(stepCause, next?.from ?? to);
-      // The servers may still hold votes from before this step, as when a partition heals. Show those votes as round 1
-      // if a vote change comes next.
+      // LOOKING servers can have votes from an earlier step, as when a partition heals. If those votes are about to
+      // change, show them as round 1.
       frames.push(next?.kind === "change" ? this.#asFirstRound({ ...frame, ...electionOf(next) }) : frame);
       stepCause = undefined;
     }
@@ -303,7 +303,7 @@ function lookingCause({ states }: EventGroup, time: RowTime): FrameCause {
 function decisionCause(move: EventGroup, time: RowTime): FrameCause {
   const { states, decisions, election } = move;
   const leading = states.find(({ to }) => to === "LEADING");
-  // Check whether the leader's own log shows that it was elected. If not, its followers' logs may show that.
+  // A server counts as elected if its own log says so, or if its followers' logs do.
   const isElected = leading?.reason === "elected" || leading?.reason === "joined";
   if (leading && (isElected || (election && findElectedLeader(election) === leading.sid)))
     return { kind: "elected", leader: leading.sid };

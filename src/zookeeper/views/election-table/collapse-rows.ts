@@ -19,8 +19,8 @@ export function collapseChapters(chapters: readonly Chapter[], maxRows: number):
 }
 
 /**
- * Returns all rows of the election table, giving each election's round 1 a row of its own. If that would exceed
- * `maxRows`, at most the last election gets such a row.
+ * Returns the election table's rows, with an extra row for each election's first votes. If the extra rows do not all
+ * fit in `maxRows`, only the last one is added, if that fits.
  */
 export function splitFirstRounds(chapters: readonly Chapter[], maxRows: number): Frame[] {
   const frames = chapters.flatMap((chapter) => chapter.frames);
@@ -66,7 +66,7 @@ function collapseToOneRow(chapter: Chapter): Chapter {
 function omitStepsToFit(chapters: readonly Chapter[], lastElectionIndex: number, maxRows: number): readonly Chapter[] {
   const end = chapters.length - 1;
   const kept = new Set([0, Math.max(lastElectionIndex, 0), end]);
-  // Show more scenario steps while they fit: the second, the third, and then the others from the end backwards.
+  // Add omitted scenario steps back while they fit. Try steps 2 and 3 first, then go backwards from the last step.
   const next = [1, 2, ...Array.from({ length: end }, (_, back) => end - back)];
   for (const at of next) {
     const more = new Set([...kept, at]);

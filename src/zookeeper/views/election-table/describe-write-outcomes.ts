@@ -67,15 +67,15 @@ function describeWriteOutcomes(view: ZooKeeperView, context: Context): string[] 
   }
 }
 
-/** Checks whether a client may have received "success" for writes that were then lost. If so, returns the reason. */
+/** Returns why a lost write may have been committed before the trace began. Example: a quorum had it. */
 function findWhyMaybeConfirmed({ mayBeConfirmed: why, had = [], sids }: Fate, { trace }: ZooKeeperView) {
   const empty = trace.header.cluster.servers.filter(({ role, zxid }) => role === "participant" && zxid === 0n);
   return why && { why, empty: sidsOf(empty), isOddStart: had.length === sids.length };
 }
 
 /**
- * Describes writes that a TRUNC removed from a server's log but left in its data tree (ZOOKEEPER-1549). The server can
- * then pass them to other servers in a snapshot.
+ * Describes writes that a TRUNC removed from a server's log, but not from its memory (ZOOKEEPER-1549). The server's
+ * snapshots can spread these writes to other servers.
  */
 function describeWritesLeftInTree(view: ZooKeeperView, context: Context): string[] {
   const last = new Map<number, { readonly sid: number; readonly sender: number | undefined; ranges: ZxidRange[] }>();
@@ -94,7 +94,7 @@ function describeWritesLeftInTree(view: ZooKeeperView, context: Context): string
   });
 }
 
-/** Explains why servers vote with a zxid such as 2:0, which is not a write: it came with a leader's snapshot. */
+/** Explains a vote with a zxid such as 2:0. No write has this zxid: the server got it with a leader's snapshot. */
 function describeSnapshotZxids({ facts }: TransactionTracker, { words, notation }: Context): string[] {
   const votes = facts.flatMap(({ fact }) => (fact.kind === "snapshot-vote" ? [fact] : []));
   const last = votes.filter(({ zxid }) => zxid === votes.at(-1)?.zxid);
@@ -110,8 +110,8 @@ function describeSnapshotZxids({ facts }: TransactionTracker, { words, notation 
 }
 
 /**
- * Returns a hint such as "If a client had written anything in epoch 2, S5 would win". It applies only if the winner's
- * zxid is the start of an epoch, such as 2:0.
+ * Returns a hint such as "If a client had written anything in epoch 2, S5 would win". It is shown only if the winner's
+ * zxid has counter 0, such as 2:0.
  */
 function describeWinnerAfterWrite(view: ZooKeeperView, { words }: Context): string[] {
   const won = findLastWonElection(timelineOf(view));
@@ -126,8 +126,7 @@ function describeWinnerAfterWrite(view: ZooKeeperView, { words }: Context): stri
 }
 
 /**
- * Checks whether to print that all committed writes survived. That is printed only if there is no other news about the
- * scenario's writes.
+ * Checks whether to print "Every write that reached a majority is kept". Any other note about the writes replaces it.
  */
 function shouldMentionSurvivingWrites(fates: readonly Fate[], { steps }: ZooKeeperView): boolean {
   return fates.length === 1 && steps.some(({ step }) => step?.action["write"] !== undefined);

@@ -10,7 +10,9 @@ export interface Election {
   to: number;
   /** The time of the election's first event, in ms. */
   readonly start: number;
-  /** The servers that became LOOKING in this election, by sid. `stillLooking` has those that already were. */
+  /**
+   * The servers that became LOOKING in this election, by sid. Servers that were LOOKING before are in `stillLooking`.
+   */
   readonly looking: Map<number, Occurrence<StateEvent>>;
   readonly stillLooking: ReadonlySet<number>;
   readonly votes: Occurrence<VoteEvent>[];

@@ -49,7 +49,7 @@ function formatVoteComparison(
   }
 }
 
-/** Below an election table with more rows than this, repeat who leads. The headline may have scrolled away. */
+/** If the election table has more rows than this, repeat the leader below it. The headline may be off screen. */
 const maxRowsWithoutRepeat = 13;
 
 /**
@@ -84,7 +84,7 @@ export function renderFooter(
   return texts.flatMap((text): Block[] => (known.has(text) ? [] : [{ kind: "line", text }]));
 }
 
-/** Returns the sentences that explain a slide's result: how votes are compared, or why the best vote lost. */
+/** Explains the result for a presentation slide: how votes are compared, or why the best vote lost. */
 export function describeSlideResult(
   view: ZooKeeperView,
   chapters: readonly Chapter[],

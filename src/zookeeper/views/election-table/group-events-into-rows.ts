@@ -104,7 +104,8 @@ class EventGrouper {
     if (sameVote(was, vote)) return;
     const last = this.moves.at(-1);
     const isNextRound = last?.first.type === "vote" && round > last.first.round;
-    // The table must show each vote that helped to elect a leader. If this change would overwrite one, start a new row.
+    // A row shows one vote per server. If the server's old vote helped to elect a leader, keep it visible: start a new
+    // row.
     const hidesDecisive = this.#quorumVoters.get(was.leader)?.has(sid) === true && last?.sids.has(sid) === true;
     const move = this.#groupFor("change", event, index, isNextRound || hidesDecisive);
     move.sids.add(sid);
@@ -118,7 +119,7 @@ class EventGrouper {
     this.#votes.delete(sid);
     if (to === "LOOKING") this.#newEpoch = undefined;
     const kind = to === "LOOKING" ? "begin" : to === "DOWN" ? "down" : "decide";
-    // Add no table row for a state change that a reconfiguration caused, or for a follower that is simply new in the
+    // Some state changes need no table row: those caused by a reconfiguration, and a follower's first appearance in the
     // logs.
     const isSideEffect = last?.kind === "members" || (last?.kind !== "down" && from === "DOWN" && to !== "LEADING");
     if (last && kind === "decide" && isSideEffect) return;
@@ -132,7 +133,8 @@ class EventGrouper {
   }
 
   /**
-   * Returns the table row that an event belongs to: the last row if it is recent and of the same kind, or a new row.
+   * Returns the table row for an event. The event joins the last row if that row is recent and of the same kind.
+   * Otherwise it starts a new row.
    */
   #groupFor(kind: EventGroup["kind"], event: TraceEvent, index: number, mustBeNew = false): EventGroup {
     while ((this.#elections[this.#electionAt + 1]?.from ?? this.#end) <= index) this.#electionAt++;

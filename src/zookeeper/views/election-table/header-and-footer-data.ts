@@ -64,7 +64,7 @@ export type FooterStatement = Proof &
       }
     | ({ readonly kind: "passed-over" } & PassedOver)
     /**
-     * The servers in `sids` moved to a newer election, with electionEpoch `epoch`. Server `alreadyInElection` was already in it.
+     * The servers in `sids` switched to the higher electionEpoch `epoch`, which server `alreadyInElection` had first.
      */
     | {
         readonly kind: "newer-election";
@@ -153,20 +153,20 @@ function findUnsuccessfulVotes(timeline: Timeline, chapters: readonly Chapter[])
   const passedOver: FooterStatement[] = found ? [{ kind: "passed-over", ...found }] : [];
   const late = findLateVotes(timeline, chapters);
   if (!late) return passedOver;
-  // If both notes are about the same server and leader, show only one. They would repeat each other.
+  // A server can both start late and have the better vote. Show only one note about it, not two.
   if (!found || !late.sids.includes(found.sid) || found.leader !== late.leader) return [late, ...passedOver];
   return found.why.kind === "late" && found.by === "sid" && late.sids.length > 1 ? [late] : passedOver;
 }
 
 /**
- * Finds the servers that voted for themselves although a leader was already serving, and then joined it. If that
- * happened under several leaders, only the last leader counts.
+ * Finds servers that started too late: they voted for themselves, but a leader was already serving. If this happened
+ * under several leaders, only the last leader counts.
  */
 function findLateVotes(
   timeline: Timeline,
   chapters: readonly Chapter[],
 ): Extract<FooterStatement, { kind: "late-votes" }> | undefined {
-  // Ignore joins in collapsed table rows, because the user cannot see the joining server's vote there.
+  // Use only table rows that show a join. In a collapsed row, the user cannot see the joining server's vote.
   const frames = chapters.flatMap((chapter) => chapter.frames).filter(({ cause }) => cause.kind === "joined");
   const elections = [...new Set(frames.flatMap(({ election }) => election ?? []))].filter(isJoinOnly);
   const joins = elections.flatMap(({ votes, decisions, decidedIndex }) =>

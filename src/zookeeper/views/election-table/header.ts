@@ -34,15 +34,14 @@ export function describeOutcome(
   return outcome.kind === "several-leaders" ? words.severalLeaders(outcome.sids) : words.noLeaderOutcome[outcome.kind];
 }
 
-/**
- * Returns the first half of the headline if the trace has no title: the election's cause, or the only scenario step.
- */
+/** Returns the start of the headline for a trace without a title. It says what caused the election, such as a crash. */
 export function describeSubject(
   view: ZooKeeperView,
   chapters: readonly Chapter[],
   words: ElectionTableMessages,
 ): string | undefined {
-  // The headline names the cause of one election: the only one that was won or, if nobody leads, the last one.
+  // The headline names the cause of one election. If there is no leader, that is the last election. Otherwise it is the
+  // election that had a winner, if there was only one.
   const elections = chapters.flatMap((chapter) => chapter.elections).filter((one) => !isJoinOnly(one));
   const [won, ...others] = elections.filter((one) => findElectedLeader(one) !== undefined);
   const { outcome } = timelineOf(view);
@@ -103,7 +102,7 @@ export function renderLegend(view: ZooKeeperView, frames: readonly Frame[], { wo
   ]);
 }
 
-/** Explains the table cells for a leader that is not serving yet and for an unknown state, if the table has any. */
+/** Returns the legend for two rare table cells, if present: a leader that is not serving yet, and an unknown state. */
 export function describeSpecialCells(
   view: ZooKeeperView,
   frames: readonly Frame[],
@@ -147,7 +146,7 @@ export function describeExampleVote(vote: Vote | undefined, { words, notation }:
   const [epoch, counter] = [zxid >> 32n, zxid & 0xffff_ffffn];
   const isSplit = notation.split && zxid !== 0n;
   const written = formatElectionTableZxid(zxid, notation);
-  // The table shows zxid 0x10000000c as 12, which is hard to find in a log. In such a case, add the hexadecimal form.
+  // The table shortens zxid 0x10000000c to 12. Users would not find "12" in their logs, so the legend shows both forms.
   const isEasyToRecognize = isSplit || epoch === 0n || counter < 10n;
   return [
     words.vote(
@@ -173,7 +172,7 @@ function exampleIn(frames: readonly Frame[]): Vote | undefined {
   const won = cause?.kind === "elected" && votesIn(frames.slice(0, end)).find(({ leader }) => leader === cause.leader);
   if (won) return won;
   const votes = votesIn(frames);
-  // Prefer a vote that several servers hold. The table may print a server's vote for itself as just "itself".
+  // Prefer a vote that several servers share. A server's vote for itself may appear in the table as just "itself".
   const sharedVotes = votes.filter((vote) => votes.filter(({ leader }) => leader === vote.leader).length > 1);
   return (sharedVotes.length > 0 ? sharedVotes : votes).reduce<Vote | undefined>(
     (best, vote) => (!best || isBetterVote(vote, best) ? vote : best),

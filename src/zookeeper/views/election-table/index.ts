@@ -70,7 +70,7 @@ export function renderElectionTable(whole: ZooKeeperView, options: ElectionTable
 }
 
 /**
- * Chooses whether a slide or diagram writes votes and zxids with epochs. Votes in omitted rows count too.
+ * Chooses whether a slide or diagram writes votes and zxids with epochs. All votes count, even those not shown.
  *
  * @param shown the trace up to the last scenario step that is shown
  */
@@ -95,7 +95,7 @@ export function createHeaderJoiner(words: ElectionTableMessages) {
   return (heads: readonly string[]) => words.columns(heads.map((head) => Number(head.replace(/\D+/g, ""))));
 }
 
-/** Drops the scenario steps that only write data, to save rows on a slide. The zxids in later votes show the writes. */
+/** Drops `write` steps from a slide, to save rows. The later votes still show the new zxids. */
 function withoutWrites(chapters: readonly Chapter[]): Chapter[] {
   const isWrite = ({ segment, elections }: Chapter) =>
     segment.step?.action["write"] !== undefined && elections.length === 0;
@@ -103,7 +103,7 @@ function withoutWrites(chapters: readonly Chapter[]): Chapter[] {
   return rest.length < 2 ? [...chapters] : rest;
 }
 
-/** Adds a table row with each server's last zxid wherever a scenario step changes zxids without an election. */
+/** Adds a table row with each server's last zxid after a scenario step that changes zxids but has no election. */
 function withLastWrites(chapters: readonly Chapter[], view: ZooKeeperView): Chapter[] {
   // Real logs show a server's zxid only during elections, so a row of zxids could be outdated.
   if (view.trace.header.source === "log") return [...chapters];

@@ -42,7 +42,7 @@ export function buildElectionTable(frames: readonly Frame[], general: RowContext
   };
 }
 
-/** Returns the last trace line whose effect is visible in this table row. */
+/** Returns the number of the last trace line that a table row takes into account. */
 function lineOf({ cellStates }: Frame): number {
   const [first] = cellStates.values();
   return first?.line ?? 1;
@@ -256,10 +256,7 @@ function writesRow(lastWrites: ReadonlyMap<number, bigint>, { words, notation }:
   };
 }
 
-/**
- * Builds extra table rows with the epoch and zxid of each server's first vote. They are shown only if the table is too
- * narrow for whole votes.
- */
+/** Builds rows with each server's epoch and zxid, for a narrow table that shortens a vote to just "S2". */
 function buildVoteDetailRows(
   { cause, cellStates, counts }: Frame,
   { words, notation }: RowContext,

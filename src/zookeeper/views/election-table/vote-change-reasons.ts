@@ -5,7 +5,12 @@ import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import { isEpochStart } from "../../../zxid.ts";
 import type { Chapter, VoteChange } from "./build-rows.ts";
 
-/** What the zxids in some votes mean: real "writes", "nothing" (zxid 0), or the start of an "epoch" (such as 2:0). */
+/**
+ * What the zxids in a group of votes stand for:
+ * - "writes": real writes.
+ * - "nothing": all are 0.
+ * - "epoch": the start of an epoch, such as 2:0.
+ */
 export type ZxidKind = "writes" | "nothing" | "epoch";
 
 function classifyZxids(zxids: readonly bigint[]): ZxidKind {
@@ -19,10 +24,7 @@ export interface VoteChangeReason {
   readonly sids: readonly number[];
   /** The candidate that the servers now vote for. Undefined if the note is a summary, or covers several candidates. */
   readonly to: number | undefined;
-  /**
-   * The new and the old vote, to print a comparison such as "8 > 7". Undefined if no single comparison fits all
-   * servers.
-   */
+  /** The new and the old vote, for printing "8 > 7". Undefined if the servers compared different values. */
   readonly votes: readonly [Vote, Vote] | undefined;
   readonly zxidKind: ZxidKind;
   /** True if every vote change in several elections had this reason. The note then says "Votes always changed to …". */
@@ -31,7 +33,7 @@ export interface VoteChangeReason {
   readonly events: readonly number[];
 }
 
-/** At most this many notes explain vote changes. More are merged into one note per deciding field, such as zxid. */
+/** The maximum number of notes about vote changes. Beyond that, there is one note per reason, such as "higher zxid". */
 const maxNotes = 4;
 
 /** Builds the notes below the election table that explain why servers changed their votes. */
@@ -47,8 +49,8 @@ export function findVoteChangeReasons(chapters: readonly Chapter[]): VoteChangeR
 }
 
 /**
- * Groups the vote changes that one note can describe, such as all changes to S2 because of "zxid 8 > 7". Each server's
- * changes stay in time order, even if that needs an extra group.
+ * Groups vote changes that can share a note, such as all changes to S2 because of "zxid 8 > 7". A group is split if the
+ * notes would otherwise list a server's changes out of order.
  */
 function groupInOrder(changes: readonly VoteChange[]): [VoteChange, ...VoteChange[]][] {
   const groups: [VoteChange, ...VoteChange[]][] = [];
@@ -67,15 +69,15 @@ function groupInOrder(changes: readonly VoteChange[]): [VoteChange, ...VoteChang
 }
 
 /**
- * Returns the field in which a server's new vote beats its old one. Returns "restart" if the new vote is no better,
- * because the server moved to a newer election.
+ * Returns why a server changed its vote: the field in which the new vote is higher, such as "zxid". Returns "restart"
+ * if the server only started over in a newer election.
  */
 export function decidingRuleOf({ was, vote }: VoteChange): VoteChangeReason["rule"] {
   const field = firstDifference(vote, was);
   return field !== "equal" && isBetterVote(vote, was) ? field : "restart";
 }
 
-/** Returns a key for grouping vote changes: the two epochs or zxids that were compared, or "" if neither decided. */
+/** Returns a grouping key: the two epochs or zxids that decided a vote change, such as "8 7". "" if neither did. */
 function comparedValuesKey(change: VoteChange): string {
   const { was, vote } = change;
   const rule = decidingRuleOf(change);

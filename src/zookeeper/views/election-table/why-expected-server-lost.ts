@@ -59,8 +59,8 @@ export function findPassedOverServer(timeline: Timeline): PassedOver | undefined
 }
 
 /**
- * Returns a server's vote for itself, to compare it with the winner's. For a server that missed the election, its next
- * such vote is used. Returns undefined if the server got data from a leader in between.
+ * Returns the vote that a server cast for itself in the election `won`. For a server that missed the election, uses its
+ * next one. Undefined if a leader has synchronized the server in between.
  */
 function findOwnVote(votes: readonly Cast[], won: Occurrence<DecideEvent>, timeline: Timeline): Cast | undefined {
   const sid = votes[0]?.event.sid;
@@ -73,8 +73,8 @@ function findOwnVote(votes: readonly Cast[], won: Occurrence<DecideEvent>, timel
 }
 
 /**
- * Returns why a server lost despite having a better vote or being the former leader. Undefined if the loss is not
- * surprising, or if its reason is unknown.
+ * Explains a surprising loss: why a former leader, or a server with a better vote, did not win. Undefined if the loss
+ * is no surprise or has no known reason.
  *
  * @param winnerVote the winner's vote for itself
  */

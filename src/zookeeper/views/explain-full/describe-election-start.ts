@@ -33,8 +33,7 @@ export function describePartStart(
     const isFirst = !before.some(({ facts: others }) => others.some(({ kind }) => kind === "looking"));
     const paused = voters.filter(({ sid }) => !part.down.includes(sid) && isPaused(sid, [...before, part])).length;
     const upCountText = (isFirst ? words.needed : words.up)(explanation.quorum, running - paused, paused);
-    // `upCountText`, the sentence about how many servers are up, can be "" for a hierarchical quorum. There, the number alone
-    // does not show whether a quorum is possible.
+    // The sentence about how many servers are up can be empty, for example with a hierarchical quorum.
     texts.push(...(upCountText === "" ? [] : [upCountText]), ...epochTexts(part, before, context));
   }
   return texts;
@@ -58,7 +57,8 @@ function lookingTexts(
 ): string[] {
   // Only the first election mentions the other names for "election epoch", such as logicalclock.
   let synonyms = before.some(({ facts }) => factsOfKind(facts, "looking").length > 0) ? "" : signs.electionEpoch;
-  // Servers share a sentence if they became LOOKING at the same time. For real logs, ignore the time: it always varies.
+  // Servers that became LOOKING at the same time share a sentence. Times in real logs never match exactly, so ignore
+  // them.
   const time = (t: number) => (part.at === undefined ? t : "");
   const groupKey = ({ t, reason, lost, electionEpoch, detail }: LookingFact) =>
     `${time(t)} ${reason} ${lost} ${electionEpoch} ${detail}`;
@@ -110,7 +110,7 @@ export function firstDecisionTime({ facts }: Part): number | undefined {
   return times.length === 0 ? undefined : minOf(times);
 }
 
-/** For real logs, returns the crashes after an election's first decision. Those servers still took part in it. */
+/** Returns the crashes in real logs that came after a leader was chosen. These servers still took part. */
 export function findCrashesAfterDecision(part: Part): CrashedFact[] {
   const decided = firstDecisionTime(part);
   if (part.at === undefined || decided === undefined) return [];
@@ -142,7 +142,7 @@ function describeStillLooking(facts: readonly Fact[], context: ExplainContext): 
   });
 }
 
-/** If the first votes all carry the epoch that the previous leader started, returns a sentence that points this out. */
+/** Returns "Their votes now carry epoch 2, the epoch of the previous leader", if that is true of all first votes. */
 function epochTexts(part: Part, before: readonly Part[], { words }: ExplainContext): string[] {
   const epochOf = (facts: readonly Fact[]) => {
     const epochs = new Set(

@@ -45,7 +45,7 @@ function electors({ sid, sids, voters, both }: Extract<Fact, { kind: "kept" | "l
   return { leader: sid, sids, voters, both };
 }
 
-/** Describes the servers that vote with a zxid such as 2:0, which came with a snapshot and is not a transaction. */
+/** Explains a vote with a zxid such as 2:0. No write has this zxid: the server got it with a leader's snapshot. */
 export function describeSnapshotVotes(facts: readonly Fact[], { words, notation }: ExplainContext): ExplanationEntry[] {
   return groupBy(factsOfKind(facts, "snapshot-vote"), ({ leader, zxid }) => `${leader} ${zxid}`).map(
     (group): ExplanationEntry => {
@@ -73,7 +73,7 @@ export function describeTransactionFates(
   if (answer.kind !== "elected") return paragraph(texts);
   const facts = parts.flatMap((part) => factsOfKind(part.facts, "snapshot-vote"));
   const { vote, field } = answer;
-  // Mention where the winner's zxid came from only if that zxid beat another candidate's.
+  // If all candidates with the highest epoch had the same zxid, the zxid decided nothing and needs no explanation.
   if (field.highestZxid.length === field.highestEpoch.length) return paragraph(texts);
   const ofSnapshot = facts.filter(({ sid, zxid }) => zxid === vote.zxid && field.highestZxid.includes(sid));
   if (ofSnapshot.length > 0)

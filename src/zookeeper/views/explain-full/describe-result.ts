@@ -36,7 +36,7 @@ export function describeAnswer(
   }
 }
 
-/** Returns all servers that voted for the winner, including those that it did not count once it had a quorum. */
+/** Returns all servers that voted for the winner, even those that it did not count because it had a quorum. */
 export function findWinnerSupporters({ support, supporters, field }: Extract<Answer, { kind: "elected" }>): {
   voters: number[];
   voted: Support;

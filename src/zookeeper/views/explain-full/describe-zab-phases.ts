@@ -56,7 +56,7 @@ function describeRefusal(
   return { text: say(sid, from, texts), kinds: ["refused"] };
 }
 
-/** Describes how learners catch up with their leader. Learners with the same mode and data share a paragraph. */
+/** Describes how learners catch up with their leader. Learners that catch up in the same way share a paragraph. */
 function describeSynchronization(facts: readonly SynchronizedFact[], context: ExplainContext): ExplanationEntry[] {
   const same = ({ leader, mode, why, from, zxid, discarded, inTree, received, written }: SynchronizedFact) =>
     [leader, mode, why, from, zxid, discarded, inTree, received, written].join(" ");
@@ -73,8 +73,7 @@ function describeLearnerSync(
   const { words, notation } = context;
   const [{ leader, mode, why, from, zxid, discarded, inTree = [], received, written }] = group;
   const sids = sidsOf(group);
-  // Collect the writes that the learner had but the leader lacks. After a TRUNC, some may remain in its data tree
-  // (`inTree`). After a SNAP, `inTree` came from the leader instead.
+  // Collect the writes that only the learner had. After a TRUNC, that includes those still in its memory (`inTree`).
   const learnerOnlyWrites = [...discarded, ...(mode === "TRUNC" ? inTree : [])];
   const description: SyncDescription = {
     ...{ sids, leader },
@@ -91,7 +90,7 @@ function describeLearnerSync(
   if (texts[0] === "") return "";
   const isStart = mode === "SNAP" && zxid !== undefined && zxid !== 0n && counterOf(zxid) === 0;
   if (isStart) texts.push(words.zab.snapshotZxid(sids, formatZxidInContext(zxid, notation), epochOf(zxid)));
-  // Say that the data is not on disk yet. Only a simulation knows this, and only a simulation sets `why`.
+  // Mention data that is not on disk yet, but only for a simulation. Real logs have no `why`.
   if (!written && why !== undefined) texts.push(words.zab.notWritten(sids));
   return words.paragraph(texts);
 }
@@ -106,10 +105,7 @@ function modeText(
   return mode === "TRUNC" ? zab.truncated(brought) : zab.snapshot(brought, why);
 }
 
-/**
- * Describes a leader that has to wait for a quorum to acknowledge NEWLEADER. It is either still waiting, or got the
- * quorum only in a later scenario step.
- */
+/** Describes a leader that could not start its epoch at once, because too few servers had acknowledged NEWLEADER. */
 function describeAcknowledgements(
   part: Part,
   facts: readonly Fact[],

@@ -12,7 +12,7 @@ export function groupRepeatedParts(parts: readonly Part[]): (readonly [Part, ...
   return runs.map((run) => run.parts);
 }
 
-/** Returns a key for finding identical elections in real logs, ignoring times and event order. "" for a simulation. */
+/** Returns a string that is equal for elections that differ only in timing. Returns "" for a simulation. */
 function keyOf({ step, at, facts, down }: Part): string {
   if (step || at === undefined) return "";
   return JSON.stringify([down, facts.map(withoutTimes).sort()]);

@@ -39,7 +39,7 @@ export function renderFullExplanation(
   ];
 }
 
-/** With `--source`, sentences get a note that lists Java methods. This keeps only the first copy of each note. */
+/** Removes repeated `--source` notes, so that each list of Java methods is printed only once. */
 function dropRepeatedNotes(blocks: readonly Block[]): Block[] {
   const seen = new Set<string>();
   return blocks.map((block) => {

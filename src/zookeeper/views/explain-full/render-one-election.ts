@@ -142,7 +142,7 @@ function decisionSentences(decided: readonly DecidedFact[], part: Part, context:
   const { words, messages, explanation } = context;
   const waited = groupBy(
     decided.filter((fact) => fact.waited !== undefined),
-    // Servers share a sentence if they waited equally long. For real logs, ignore the duration: it always varies.
+    // Servers that waited equally long share a sentence. Times in real logs never match exactly, so ignore them.
     (fact) => (part.at === undefined ? String(fact.waited) : ""),
   );
   const withActiveLeader = decided.filter(({ leaderState }) => leaderState === "LEADING");
@@ -166,7 +166,7 @@ function decisionSentences(decided: readonly DecidedFact[], part: Part, context:
   ];
 }
 
-/** Checks whether a leader's new epoch came from the election in `decided`, and not from another one that it won. */
+/** Checks whether a leader's new epoch is the result of this election (`decided`). It may have won several. */
 function resultsFromDecisions({ sid, events }: EstablishedFact, decided: readonly DecidedFact[], part: Part): boolean {
   const last = events.at(-1) ?? 0;
   const before = factsOfKind(part.facts, "decided").filter(
@@ -175,7 +175,7 @@ function resultsFromDecisions({ sid, events }: EstablishedFact, decided: readonl
   return before.length === 0 || before.at(-1)?.electionEpoch === decided[0]?.electionEpoch;
 }
 
-/** The output lists at most this many different quorums that servers counted for one vote. More are summarized. */
+/** The output lists at most this many different quorums for one vote. With more, it prints a summary. */
 const maxListedSupporterSets = 4;
 
 /** Describes who counted a quorum for which vote. Servers that counted the same supporters share a sentence. */
@@ -188,7 +188,7 @@ function countedTexts(decided: readonly DecidedFact[], context: ExplainContext):
     const vote = formatVote(facts[0].vote, context);
     const voters = sidsOf(facts).filter((sid) => !observers.includes(sid));
     const voted = supportOf({ servers: explanation.servers }, voters);
-    // Servers stop counting at a quorum. Check whether the winner had more votes than any one server counted.
+    // Each server stops counting at a quorum, so the winner may have more votes than any server counted.
     const hasUncountedVotes = voted.unit === "votes" && facts.every(({ support }) => support.have < voted.have);
     if (hasUncountedVotes && groups.length <= maxListedSupporterSets && voters.length === facts.length) {
       const counts = groups.map((group) => ({ sids: sidsOf(group), supporters: group[0].supporters }));

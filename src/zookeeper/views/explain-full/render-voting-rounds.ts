@@ -54,8 +54,8 @@ export function renderRounds(
 }
 
 /**
- * Builds the heading of a voting round: normally its number. If servers only count votes or only learn of an existing
- * leader, the heading says that instead.
+ * Builds the heading of a voting round, normally its number. Two kinds of round have a special heading: counting the
+ * final votes, and learning of an existing leader.
  */
 function heading(round: number, facts: readonly Fact[], part: Part, { messages, words }: ExplainContext): Block {
   const isOwn = facts.every((fact) => fact.kind === "initial-vote" && isForItself(fact));
@@ -74,10 +74,7 @@ function heading(round: number, facts: readonly Fact[], part: Part, { messages, 
   return { kind: "subheading", text: messages.counting };
 }
 
-/**
- * Checks whether a first vote is for the server itself, or is empty (an observer's). Incomplete logs can show a first
- * vote for another server.
- */
+/** Checks whether a server's first known vote is for itself. An observer's empty vote also counts. */
 function isForItself({ sid, vote }: InitialVoteFact): boolean {
   return vote.leader === null || vote.leader === sid;
 }
@@ -112,7 +109,8 @@ function describeServerActions(facts: readonly Fact[], context: ExplainContext):
   const bySid = groupBy(reactions, (fact) => ("sid" in fact ? String(fact.sid) : ""));
   const sentences = bySid.map((own) => {
     const sid = sidsOf(own.flatMap((fact) => ("sid" in fact ? [fact] : [])))[0] ?? 0;
-    // Write the sentence with a dummy sid, -1. Servers that did the same thing then get the same key.
+    // Write each server's sentence with the placeholder sid -1, so that servers that did the same thing get equal
+    // texts.
     return { sid, own, key: describeActions([-1], own, context) };
   });
   return groupBy(
@@ -124,14 +122,14 @@ function describeServerActions(facts: readonly Fact[], context: ExplainContext):
   });
 }
 
-/** Checks whether several servers can share a sentence. It must mention its server (dummy sid -1) exactly once. */
+/** Checks whether a sentence can be reused for several servers. Its placeholder sid, -1, must appear exactly once. */
 function canBeShared(key: string): boolean {
   return key.split("-1").length === 2;
 }
 
 /** Describes what these servers did in a round, in order. Returns "" if there is nothing to report. */
 function describeActions(sids: readonly number[], facts: readonly Fact[], context: ExplainContext): string {
-  // Split the server's actions into one group per election, so that the text keeps them in order.
+  // A server can move to a newer election during a round. Describe its actions before and after each move separately.
   const moves = facts.flatMap((fact, at) => (fact.kind === "election-joined" ? [at] : []));
   const bounds = [0, ...moves, facts.length];
   const stretches = bounds.slice(1).map((end, at) => facts.slice(bounds[at], end));
@@ -149,7 +147,7 @@ function stretchTexts(sids: readonly number[], facts: readonly Fact[], context: 
       words.waitBroken(sids, formatVote(vote, context), formatVote(better, context), waited),
     ),
   ];
-  // Agreeing votes and reached quorums are details, shown only with `--server` or `--round`.
+  // Only `--server` and `--round` show the details: which votes agreed, and when a server reached a quorum.
   if (selection.server === undefined && selection.round === undefined) return texts;
   const agreed = groupBy(factsOfKind(facts, "agreed"), ({ vote }) => formatVote(vote, context)).map((group) =>
     words.agrees(sids, sendersOf(group), formatVote(group[0].vote, context)),
@@ -202,7 +200,7 @@ function describeVoteChanges(sids: readonly number[], facts: readonly Fact[], co
   return first.against ? [words.keeps(sids, formatVote(first.against, context), lost)] : [words.alsoLost(lost)];
 }
 
-/** Formats a vote that a server rejected. Also names the vote that beat it, unless that is the server's final vote. */
+/** Formats a vote that a server rejected. Also names the vote that beat it, if the server later gave that one up. */
 function formatLostVote(
   { vote, against, comparison }: VoteLostFact,
   held: Vote | undefined,
@@ -214,8 +212,8 @@ function formatLostVote(
 }
 
 /**
- * Returns the field in which a server's own vote was higher than the vote that it adopted. Example: "sid", if S5 gives
- * up (5, 7) for (2, 8).
+ * Returns the field in which a server's own vote was higher, although the vote lost. Example: "sid", if S5 gives up (5,
+ * 7) for (2, 8).
  */
 function findIgnoredAdvantage(changed: readonly VoteChangedFact[]): "zxid" | "sid" | undefined {
   const [first] = changed;
@@ -248,8 +246,8 @@ function describeLeaderReports(
 ): string[] {
   const reported = factsOfKind(facts, "reported");
   if (reported.length === 0) return [];
-  // For a large ensemble, only the last "I already have a leader" reply is stored. If the server then joined that
-  // leader, omit the incomplete list of replies.
+  // For a large ensemble, only the last "I already have a leader" reply is recorded. So do not list the replies if the
+  // server joined that leader.
   const isCondensed = explanation.unknown.some(({ kind }) => kind === "condensed");
   if (isCondensed && reported.some(({ joined }) => joined)) return [];
   const states = groupBy(reported, ({ state, leader }) => `${state} ${leader}`).map((group) => {

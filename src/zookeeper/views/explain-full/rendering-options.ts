@@ -50,8 +50,8 @@ export function toComparedVote(vote: Vote, comparison: Comparison | undefined, c
 }
 
 /**
- * Returns the field in which the losing vote, the second one, was higher. Example: (5, 7) loses to (2, 8) because of
- * its zxid, but has the higher "sid".
+ * Returns the field in which the losing vote was higher. Example: (5, 7) loses to (2, 8), but has the higher "sid". The
+ * losing vote must be the second in the comparison.
  */
 export function findUncomparedField({ rule, zxid, sid }: Comparison): "zxid" | "sid" | undefined {
   if (rule === "peerEpoch" && zxid[1] > zxid[0]) return "zxid";

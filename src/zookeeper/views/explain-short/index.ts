@@ -28,9 +28,7 @@ export interface ShortExplanationOptions {
   readonly unknown: readonly string[];
 }
 
-/**
- * How many items a shortened "What happened" list keeps: from the start, important ones in between, and from the end.
- */
+/** A long "What happened" list keeps its `first` and `last` items, and up to `major` important items in between. */
 const keptItems = { first: 8, major: 12, last: 20 };
 
 /** Renders the short explanation: the answer, what happened, and why the other servers did not win. */

@@ -23,7 +23,7 @@ const maxListedVotes = 5;
 /** If the first election takes at least this many ms, the explanation says how long clients had no service. */
 const slowStartMs = 1000;
 
-/** For this many ms after a printed log timestamp, events get a relative label such as "+20 ms". */
+/** For this many ms after a printed timestamp, events get a relative label such as "+20 ms". */
 const maxRelativeMs = 5000;
 
 const majorKinds: ReadonlySet<string> = new Set(["step", "elected", "two-leaders", "takes-over", "serves"]);

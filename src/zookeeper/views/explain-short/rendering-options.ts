@@ -11,10 +11,7 @@ export interface SentenceContext {
   readonly view: ZooKeeperView;
 }
 
-/**
- * Compares one field of two groups of votes, as a text such as `7 < 8`. Returns undefined if the votes within a group
- * differ in that field.
- */
+/** Formats a comparison such as `7 < 8` for one field of the votes. Undefined if a side has several values. */
 export function formatFieldComparison(
   field: "peerEpoch" | "zxid" | "sid",
   left: readonly Vote[],

@@ -93,8 +93,7 @@ function writtenTexts({ step, batches, written, commits }: Section, context: Sec
   const texts = [
     ...commits.map((commit) => {
       const zxid = formatRoundZxid(commit.zxid, batchNotation(batches));
-      // List every server that logged the write during this scenario step. The `commit` event lacks those that
-      // acknowledged it after the commit.
+      // The `commit` event lacks servers that logged the write after the commit. List those too.
       const loggedBy = batches.findLast(({ committed }) => committed === commit)?.servers ?? commit.servers;
       return messages.commit(commit.count, commit.sid, zxid, votersAmong(cluster, loggedBy));
     }),
@@ -157,7 +156,7 @@ function undecidedTexts(section: Section, header: Header, context: SectionContex
   );
 }
 
-/** Returns the leader that a server cannot follow, because the server has accepted a higher epoch than the leader's. */
+/** Returns the leader that server `sid` cannot follow, because `sid` has already accepted a higher epoch. */
 function findOutdatedLeader(sid: number, { looking, states, standings }: Section): number | undefined {
   if (!looking.some((event) => event.sid === sid && event.reason === "leader-behind")) return undefined;
   const accepted = standings.get(sid)?.acceptedEpoch ?? 0;

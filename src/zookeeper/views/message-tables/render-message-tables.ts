@@ -153,11 +153,11 @@ function lookingText(
     synonyms = "";
     return text;
   };
-  // If all servers have the same election epoch, it starts the line. Otherwise each group of servers shows its own.
+  // If the election epochs differ, show one for each group of servers. Otherwise the line starts with the shared one.
   const epochLabel = (epoch: number) => (epochs.length > 1 ? [named(epoch)] : []);
   const parts = epochs.length > 1 ? [] : epochs.map(named);
-  // Servers are listed together if they became LOOKING at the same time. For real logs, ignore the time: it always
-  // varies.
+  // Servers that became LOOKING at the same time are listed together. Times in real logs never match exactly, so ignore
+  // them.
   const time = (t: number) => (section.at === undefined ? t : "");
   const detailOf = ({ reason, detail = "" }: StateEvent) => (reason === "left" ? sanitize(detail) : "");
   const groups = groupBy(
@@ -197,10 +197,7 @@ function joinsOnly({ decisions }: Section): boolean {
   return decisions.length > 0 && decisions.every(({ via }) => via === "joined");
 }
 
-/**
- * Merges all rounds after the first votes into one. This is for servers that join an existing leader: they only collect
- * replies, so rounds mean nothing.
- */
+/** Merges all rounds after the first votes into one. Used when servers only join an existing leader. */
 function mergeReplyRounds([first, ...rest]: readonly Round[]): Round[] {
   if (!first) return [];
   const [next, ...later] = first.rows.some(hasReceivedVotes) ? [first, ...rest] : rest;
@@ -242,7 +239,7 @@ function roundBlocks(round: Round, section: Section, selection: RoundSelection, 
   const answers = joinsOnly(section) && !first;
   const isLast = round.round === section.rounds.at(-1)?.round;
   const text = answers ? messages.answers : round.casts || !isLast ? messages.round(round.round) : messages.counting;
-  // Check that every server votes for itself. If its log is missing, its first known vote can be for another server.
+  // Check that every server votes for itself. Without a server's log, its first known vote may be for another server.
   const own = first && round.rows.every(({ sid, holds }) => holds?.leader == null || holds.leader === sid);
   const isOld = shown.rows.some(({ heard }) => heard.some(({ event }) => context.isOld(event)));
   const note = answers

@@ -49,7 +49,7 @@ export function isUncounted({ by, from }: ReceiveEvent, tally: TallyEvent | unde
   return by === "equal" && tally?.quorum === true && !tally.supporters.includes(from);
 }
 
-/** Describes a notification from a server that already has a leader. Omits the epoch if all votes have that epoch. */
+/** Describes an "I already have a leader" reply. Omits its epoch if all votes have that epoch. */
 function reportText({ event }: ReceivedVote, notation: RoundNotation, messages: TableMessages): ReceivedVoteText {
   const { leader, peerEpoch } = event.vote;
   const otherEpoch = peerEpoch === notation.epoch ? undefined : peerEpoch;

@@ -178,7 +178,7 @@ function placeOf(
   return { step, afterMs: part && !part.step ? part.start : undefined, round: round ?? undefined };
 }
 
-/** Describes what a server does where two runs first differ. `other` is what it does in the other run. */
+/** Describes a server's action at the first difference between two runs. `other` is its action in the other run. */
 function actionText(
   action: ServerAction,
   other: ServerAction,

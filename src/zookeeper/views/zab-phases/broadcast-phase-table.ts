@@ -107,9 +107,7 @@ function leaderOf({ proposed, committed }: Batch): number | undefined {
   return proposed?.sid ?? committed?.sid;
 }
 
-/**
- * Merges consecutive transactions into one table row if they have the same leader, outcome and acknowledging voters.
- */
+/** Merges consecutive writes into one table row if their leader, outcome and logging voters are the same. */
 function mergeSimilarBatches(batches: readonly Batch[], { cluster }: ZabContext): Batch[] {
   const keyOf = (batch: Batch) => `${leaderOf(batch)} ${batchOutcomeOf(batch)} ${votersAmong(cluster, batch.servers)}`;
   const found: Batch[] = [];

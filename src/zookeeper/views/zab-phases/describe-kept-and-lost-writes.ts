@@ -35,17 +35,14 @@ export function describeSettledWrites({ batches, serving }: Section, context: Za
     }),
   ];
 
-  /**
-   * Checks whether these writes are known to have been uncommitted. A write that is older than the logs may have been
-   * committed long ago.
-   */
+  /** Returns false for writes that are older than real logs, because they may have been committed long ago. */
   function wasUncommitted({ proposed }: Batch): boolean {
     return context.simulated || proposed !== undefined;
   }
 
   /**
-   * Checks whether the commit status of these writes is known. For writes older than the trace, that requires a leader
-   * or a committed zxid in the trace header.
+   * Checks whether the trace shows if these writes were committed. For writes from before the trace, the header must
+   * name a leader or a committed zxid.
    */
   function isCommitStatusKnown({ proposed }: Batch): boolean {
     const { leader, committed } = context.cluster;

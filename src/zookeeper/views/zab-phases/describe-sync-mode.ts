@@ -41,8 +41,8 @@ function whyText(detail: PhaseEvent["detail"], zab: PhaseMessages, { notation }:
     case "other-epoch":
       return zab.otherEpoch(more);
     case "too-far":
-      // If the learner lacks nothing, do not call it "too far behind". It got a snapshot only because the leader has no
-      // recent transactions in memory.
+      // An up-to-date learner also gets a snapshot if the leader has no recent transactions in memory. Do not call that
+      // learner "too far behind".
       return lacks || zxid === undefined ? zab.tooFar : zab.keepsNone(formatRoundZxid(zxid, notation));
     case "unknown":
       return zab.unknown;

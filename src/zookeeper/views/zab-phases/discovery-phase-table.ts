@@ -28,7 +28,7 @@ function captionOf({ leader, members }: LeaderAttempt, context: ZabContext): str
     return zab.newEpoch(
       epoch,
       heard.map(({ sid }) => sid),
-      // If the scenario starts with a leader, epoch 0 is only a default value: no leader serves in it. Do not print it.
+      // If a scenario starts with a leader, epoch 0 only means that it gave no epoch. Do not print it.
       highest === 0 && cluster.leader != null ? undefined : highest,
     );
   }
@@ -88,10 +88,7 @@ export function elapsedTimeColumn(timeOf: (member: AttemptMember) => number | un
   };
 }
 
-/**
- * Builds the table cell that says whether the leader counted this server when choosing the new epoch. If not, the
- * server connected later or was refused.
- */
+/** Builds the table cell that says if a server helped to choose the new epoch, came too late, or was refused. */
 function countedCell(
   { sid, accepted, refused }: AttemptMember,
   { leader, members }: LeaderAttempt,

@@ -10,7 +10,9 @@ export interface Column {
   readonly cell: (member: AttemptMember) => Cell;
   /** Whether the column's text may wrap. */
   readonly flexible?: true;
-  /** On a narrow terminal, merge this column with the column headed `into`, under the new heading `head`. */
+  /**
+   * On a narrow terminal, this column is merged into another. `into` is that column's heading, and `head` replaces it.
+   */
   readonly joins?: { readonly into: string; readonly head: string };
 }
 

@@ -72,7 +72,7 @@ function columnsOf({ leader }: LeaderAttempt, context: ZabContext): Column[] {
   ];
 }
 
-/** Builds the table cell with the zxids that a learner drops, even if a TRUNC leaves them in its data tree. */
+/** Builds the table cell with the zxids that a learner drops, including those removed only from its log. */
 function dropsCell({ synchronization }: AttemptMember, context: ZabContext): Cell {
   const { mode, discarded, inTree } = synchronization?.detail ?? {};
   const kept = mode === "TRUNC" ? formatRangeLines(toValidRanges(inTree), context).map(context.zab.logOnly) : [];
